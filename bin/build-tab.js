@@ -4,7 +4,7 @@
  * rules may import, since an installed package has no bundler. They share their chunks, so a player downloads Effect once.
  * Also builds the client as one file, for a plain `<script type="module">`.
  */
-import { copyFileSync, writeFileSync } from "node:fs"
+import { cpSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { build } from "rolldown"
 import { licencesOf, packagesOf } from "./bundling.js"
@@ -57,7 +57,9 @@ const [builtIn, own, qr] = await Promise.all([
   bundle("qr", { qrcode: "qrcode" }),
   bundle("script", { hostless: "bin/script.js" }, false)
 ])
-copyFileSync(join(root, "src/web/shell/shell.css"), join(outdir, "shell.css"))
+for (const name of ["shell.css", "loading.js", "pictures"]) {
+  cpSync(join(root, "src/web/shell", name), join(outdir, name), { recursive: true })
+}
 writeFileSync(
   join(outdir, "licences.md"),
   licencesOf(root, "Third-party licences in this folder", packagesOf(root, [...builtIn, ...own, ...qr]))

@@ -98,6 +98,16 @@ export class Client {
     this.put({ _tag: "close" })
   }
 
+  /** Forgets the room and its pending actions, because the node now runs another match. */
+  reset(): void {
+    this.put({ _tag: "close" })
+    const { codec, counters, node, options } = this.session
+    this.session = { ...Session.initial(options), codec, counters, node }
+    this.cluster = null
+    this.acts = Acts.initial
+    this.play.enter()
+  }
+
   /** Enables packed views, prediction and the checks of inputs and actions. */
   use(played: Played & { readonly game: Schemas }, tickRate: number): void {
     this.schemas = played.game

@@ -3,6 +3,7 @@ import * as NodeLink from "../core/screen/NodeLink.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
+import type { SeatId } from "../protocol/Ids.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
 import { sleep } from "../webrtc/Clock.ts"
 import { Client, type ClientEvents } from "./Client.ts"
@@ -18,6 +19,8 @@ import { withRoom } from "./RoomLink.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import { stateOf } from "./RoomState.ts"
 import { Seating } from "./Seating.ts"
+import { SeatQueue } from "./SeatQueue.ts"
+import type { Restart } from "./tab/NodeInTab.ts"
 import type { Endpoint, NodeRequest } from "./Transport.ts"
 
 export interface Setup extends Motion<unknown>, Pick<Options, "game" | "relocate">, Pick<JoinOptions, "room"> {
@@ -46,6 +49,7 @@ export class ConnectedRoom implements Room {
   readonly seating: Seating
   readonly client: Client
   readonly news: News
+  readonly queue: SeatQueue
   readonly updates = new Listeners<void>()
   state: RoomState | null = null
   private shown: ReceivedView | null = null
@@ -54,14 +58,13 @@ export class ConnectedRoom implements Room {
   /** Settles the pending `connect`, `join` or `watch`. */
   private arrival: ((error: ClientError | null) => void) | null = null
   private isRequested = false
-  private awaitsFreeSeat = false
   private isDrawing = false
   private framedAtMs: number | null = null
   private readonly changes = new Listeners<void>()
   private readonly frames = new Listeners<Frame<unknown>>()
   private readonly errors = new Listeners<ClientError>()
 
-  private readonly unwatchTab: (() => void) | undefined
+  private readonly unwatchTab: ReadonlyArray<() => void>
 
   constructor(private readonly setup: Setup, private readonly opening: Opening) {
     const { clock, seats, tab } = opening
@@ -75,7 +78,10 @@ export class ConnectedRoom implements Room {
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined)
     this.news = new News(this.client, () => tab && seats.setPlayed(this.seating.wanted.room, null), tab?.announce)
-    this.unwatchTab = tab?.node.onStatus(() => this.refresh())
+    this.queue = new SeatQueue(this.client, tab?.node)
+    this.unwatchTab = tab === null
+      ? []
+      : [tab.node.onStatus(() => this.refresh()), tab.node.restarts.add(this.restarted)]
   }
 
   get game() {
@@ -163,6 +169,7 @@ export class ConnectedRoom implements Room {
     if (game !== undefined && game.Action === undefined) {
       throw new ClientError("invalid", "This game defines no Action.")
     }
+    tab?.node.willPlay()
     await client.send(action)
     // The tab's node may lose this action while the page is closed, and then cannot know that it was confirmed.
     const view = client.play.shown?.view
@@ -170,7 +177,7 @@ export class ConnectedRoom implements Room {
   }
 
   readonly setReady = (isReady = true): void => {
-    this.client.setReady(isReady)
+    if (!this.takeTurns(isReady)) this.client.setReady(isReady)
     this.refresh()
   }
 
@@ -208,7 +215,8 @@ export class ConnectedRoom implements Room {
     if (this.isClosed) return
     this.isClosed = true
     this.error = error
-    this.unwatchTab?.()
+    for (const stop of this.unwatchTab) stop()
+    this.queue.leave()
     this.client.close()
     this.news.tell()
     this.refresh()
@@ -224,7 +232,8 @@ export class ConnectedRoom implements Room {
   async go(choose: () => void): Promise<void> {
     this.checkOpen()
     choose()
-    this.awaitsFreeSeat = false
+    this.queue.leave()
+    this.opening.tab?.enter?.(this.seating.wanted.room)
     const arrived = this.arrive()
     this.enter()
     this.refresh()
@@ -283,17 +292,45 @@ export class ConnectedRoom implements Room {
     if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
     else if (output._tag === "refused") this.refused(new ClientError(output.reason, output.detail))
-    else if (output._tag === "seated") this.seating.seated(output.seat)
+    else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
-    } else if (output._tag === "viewed" && this.awaitsFreeSeat && this.seating.isSeatFree) {
-      this.awaitsFreeSeat = false
-      this.seating.choose({}, "play")
-      this.enter()
-    }
+    } else if (output._tag === "viewed") this.takeTurns(this.client.isReady)
     this.refresh()
     this.seating.checkOptions()
     this.news.handle(output)
+  }
+
+  private seated(seat: SeatId): void {
+    const { name } = this.seating.wanted.profile
+    this.seating.seated(seat)
+    this.queue.leave()
+    this.opening.tab?.node.introduce({ name })
+  }
+
+  /** Takes a seat that has become free, or gives one up for a player who waits. Returns whether it has done either. */
+  private takeTurns(isReady: boolean): boolean {
+    const { queue, seating } = this
+    if (this.setup.spectate !== "if-full") return false
+    const role = queue.isSeatFree ? "play" : queue.isTurnOver(isReady) ? "watch" : null
+    if (role === null) return false
+    if (role === "play") queue.request()
+    else queue.enter(true)
+    seating.choose({}, role)
+    this.client.setReady(false)
+    this.enter()
+    return true
+  }
+
+  private readonly restarted = (restart: Restart): void => {
+    if (restart !== "moved") {
+      this.news.switched(restart === "abandoned" && this.shown !== null ? this.shown.view.clock : null)
+      this.client.reset()
+      this.seating.restore()
+      this.isRequested = false
+    }
+    this.client.connection.hangUp()
+    this.refresh()
   }
 
   private welcomed(node: typeof Welcome.Type): void {
@@ -311,8 +348,8 @@ export class ConnectedRoom implements Room {
     const { reason } = error
     if (reason === "version") return this.end(error)
     this.seating.refused(reason === "token")
-    this.awaitsFreeSeat = this.setup.spectate === "if-full" && (reason === "full" || reason === "started")
-    if (this.awaitsFreeSeat) return
+    if (this.setup.spectate === "if-full" && (reason === "full" || reason === "started")) return this.queue.enter(false)
+    this.queue.leave()
     if (this.arrival === null) this.report(error)
     else this.arrival(error)
   }
@@ -321,7 +358,7 @@ export class ConnectedRoom implements Room {
     const { client, error, isClosed, opening: { tab }, state: before } = this
     this.shown = client.play.shown ?? this.shown
     if (this.shown !== null) {
-      const around = { error, isClosed, link: withRoom(this.gameLink, this.shown.view.room), tab: tab?.node.status }
+      const around = { error, isClosed, link: withRoom(this.gameLink, this.shown.view.room), tab: tab?.node }
       const state = this.state = stateOf(before, client, this.shown, around)
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {
@@ -335,6 +372,6 @@ export class ConnectedRoom implements Room {
   private get gameLink(): string {
     const { cluster, connection, session } = this.client
     const shared = cluster?.elsewhere.findLast(({ name }) => name === session.node?.name)?.page
-    return this.opening.link ?? shared ?? connection.endpoint?.link ?? ""
+    return this.opening.tab?.node.link ?? this.opening.link ?? shared ?? connection.endpoint?.link ?? ""
   }
 }

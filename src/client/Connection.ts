@@ -41,7 +41,8 @@ export class Connection {
   slackMs = 0
   cable: Cable = (_direction, _bytes, deliver) => deliver()
   private socket: Socket | null = null
-  private hangUp = (): void => {}
+  /** Ends the current socket. Another one follows, unless the connection is closed. */
+  hangUp = (): void => {}
   private isClosed = false
 
   constructor(private readonly events: ConnectionEvents, private readonly clock: Clock) {

@@ -53,6 +53,12 @@ export class News {
     return this.rollbacks.add(listener)
   }
 
+  /** The tab has changed to another match. `ticks` is the length of the play that it has left behind, if any. */
+  switched(ticks: number | null): void {
+    this.seen = null
+    if (ticks !== null) this.undone("split", ticks, [])
+  }
+
   handle(output: Output): void {
     if (output._tag === "lost") {
       const { scores, ticks, wasStored } = output.lost

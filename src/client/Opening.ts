@@ -14,6 +14,7 @@ import { meta, type WebOptions, webTransport } from "./WebTransport.ts"
 
 export interface Options extends WebOptions {
   readonly game?: AnyGame | undefined
+  readonly name?: string | undefined
   readonly storage?: StorageLike | undefined
   readonly transport?: Transport | undefined
   readonly timeoutMs?: number | undefined
@@ -28,6 +29,7 @@ export interface Tab {
   readonly invitedRoom: string | null
   readonly announce?: Announce | undefined
   readonly invite?: () => void
+  readonly enter?: (room: string) => void
 }
 
 export interface Opening {
@@ -36,16 +38,16 @@ export interface Opening {
   readonly seats: Seats
   readonly nodes: Nodes
   readonly invitedRoom: string | null
-  /** The link to the game, unless that is the node's own page. */
+  /** The link to the game, unless that is the node's own page or the node runs in this tab. */
   readonly link: string | null
 }
 
 /** In a built site, shows the start screen or joins the game in the link. Null in any other page. */
-export const tabOfSite = async ({ game, transport, url }: Options): Promise<Tab | null> => {
+export const tabOfSite = async ({ game, name, transport, url }: Options): Promise<Tab | null> => {
   const site = url === undefined && transport === undefined ? siteFolder() : null
   if (site === null) return null
-  const [invitedRoom, { announce, invite, open }] = [roomIn(location.href), await loadShell(site)]
-  return { node: await open(game !== undefined), invitedRoom, announce, invite }
+  const { announce, enter, invite, invitedRoom, open } = await loadShell(site)
+  return { node: await open(game !== undefined, name), invitedRoom: invitedRoom(), announce, enter, invite }
 }
 
 const localStorageOrNone = (): StorageLike | undefined => {
@@ -75,6 +77,6 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
     // Nodes that one cluster advertised must not be used for another.
     nodes: new Nodes(transport, store, `nodes:${typeof url === "function" ? "" : url ?? ""}`, clock),
     invitedRoom: unlessUsed(tab?.invitedRoom ?? roomIn(url) ?? roomIn(href), store),
-    link: tab?.node.link ?? (isOwnPage ? href.split("#")[0] + (key === null ? "" : `#key=${key}`) : null)
+    link: isOwnPage ? href.split("#")[0] + (key === null ? "" : `#key=${key}`) : null
   }
 }

@@ -95,6 +95,8 @@ export interface ConnectionState {
   /** The names of the node that the client uses and of the room's host. */
   readonly node: string | null
   readonly host: string | null
+  /** Between tabs, the name of the player whose tab is the host, or null if that player has given none. */
+  readonly hostPlayer?: string | null
   readonly epoch: number
   /** The round trip to the host, in milliseconds. */
   readonly pingMs: number | null

@@ -31,6 +31,8 @@ export interface SessionDetails {
   readonly epoch: number | null
   /** The seat that the node has granted. */
   readonly seat: number | null
+  /** Whether the client spectates until a seat is free. */
+  readonly awaitsSeat: boolean
   /** How long the game has appeared to be stalled, in milliseconds. */
   readonly silentMs: number
   /** The last acknowledged input's number and hash, and how many inputs are pending or were disputed. */
@@ -68,6 +70,16 @@ export interface RoomSession extends Omit<Room, keyof RoomState | "game" | "fram
   /** Like `join`, for a seat that exists. */
   resume(seat: SavedSeat): Promise<void>
 
-  /** Set if the node runs in this tab. `storage` belongs to its game and outlasts the tab; `invite` shows the invitation. */
-  readonly tab: { readonly link: string; readonly storage: StorageLike; readonly invite: () => void } | null
+  /** Set if the node runs in this tab. */
+  readonly tab: {
+    readonly link: string
+    /** It belongs to the tab's match, and outlasts the tab. */
+    readonly storage: StorageLike
+    /** The name that the player has given so far, or null. */
+    readonly name: string | null
+    /** Shows the invitation. */
+    readonly invite: () => void
+    /** The name of the player at the node with this name, or null. */
+    readonly playerAt: (node: string) => string | null
+  } | null
 }

@@ -4,7 +4,7 @@ import type { ReceivedView } from "../core/screen/Views.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
 import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
-import type { TabStatus } from "./tab/NodeInTab.ts"
+import type { NodeInTab } from "./tab/NodeInTab.ts"
 
 /** Keeps the identity of small, plain values that have not changed. */
 const stable = <A>(before: A | undefined, now: A): A => JSON.stringify(before) === JSON.stringify(now) ? before! : now
@@ -35,12 +35,12 @@ export interface Around {
   readonly error: ClientError | null
   readonly isClosed: boolean
   readonly link: string
-  readonly tab: TabStatus | undefined
+  readonly tab: Pick<NodeInTab, "party" | "status"> | undefined
 }
 
 const statusOf = ({ cluster, link, session }: Client, { isClosed, tab }: Around): ConnectionState["status"] => {
   if (isClosed) return "closed"
-  if (link.standing._tag !== "open" || !session.isWelcome || tab?.isReconnecting === true) return "reconnecting"
+  if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
   if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"
   return cluster?.host == null ? "waiting" : "connected"
 }
@@ -52,10 +52,11 @@ const connectionOf = (client: Client, epoch: number, around: Around): Connection
     status: statusOf(client, around),
     node: node?.name ?? null,
     host: host?.name ?? null,
+    ...around.tab && { hostPlayer: around.tab.party.people.find(({ id }) => id === host?.peerId)?.name ?? null },
     epoch,
     pingMs: pingMs === null ? null : Math.round(pingMs + (host?.rttMs ?? 0)),
     majority: missing === undefined ? null : { missing, needed: majority(voters), of: voters },
-    isSaved: around.tab?.isSaved ?? (servers !== undefined || (node?.saves === true && trouble !== "stopped")),
+    isSaved: around.tab?.status.isSaved ?? (servers !== undefined || (node?.saves === true && trouble !== "stopped")),
     error: around.error
   }
 }

@@ -1,5 +1,4 @@
 /** The room and seat that an app wants. They are stored, so that a reload resumes them. */
-import { isOpen } from "../core/Match.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { mainRoom, nameOf, type RoomId, type SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
@@ -45,13 +44,6 @@ export class Seating {
     return shown !== null && (this.wanted.token === null || ledger !== null)
   }
 
-  get isSeatFree(): boolean {
-    const view = this.client.play.shown?.view
-    if (view === undefined || (view.match !== null && !isOpen(view.match))) return false
-    const seatsMax = this.client.cluster?.rooms.find(({ room }) => room === view.room)?.seatsMax ?? 0
-    return Object.keys(view.seats).length < seatsMax
-  }
-
   get saved(): SavedSeat | null {
     const { profile, room, token } = this.wanted
     const tokens = this.seats.tokensOf(room).read()
@@ -85,6 +77,12 @@ export class Seating {
     if (tokens !== undefined) this.seats.tokensOf(room).write(tokens)
     this.change({ room, profile, token })
     this.options = undefined
+  }
+
+  /** The storage is now that of another match, in which the player may have had a seat before. */
+  restore(): void {
+    const { room, token } = this.wanted
+    if (this.isChosen) this.store({ ...this.wanted, token: token && (this.seats.of(room)?.token ?? randomToken()) })
   }
 
   /** Asks the node for the chosen room and seat. Call it only once a node has sent its welcome. */

@@ -22,7 +22,7 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
   readonly autoJoin?: boolean | undefined
   /**
    * With true, the client takes no seat. With `if-full`, it spectates while the room is full or a match is under way,
-   * and takes a seat as soon as one is free.
+   * and takes a seat as soon as one is free. Between tabs, such clients also take turns after each match.
    * @default false
    */
   readonly spectate?: boolean | "if-full" | undefined

@@ -3,8 +3,9 @@ import type { AnyGame } from "../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
 import type { ConnectOptions } from "./connect.ts"
 import type { Room } from "./Room.ts"
-import type { Absence, TabStatus } from "./tab/NodeInTab.ts"
+import type { CodeOffer } from "./tab/CodeOffer.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
+import type { Absence, TabStatus } from "./tab/TabStatus.ts"
 
 /** The options of `host`. Only `game` is required in a page that `hostless build` has written. */
 export interface HostOptions<G extends AnyGame = AnyGame>
@@ -15,6 +16,10 @@ export interface HostOptions<G extends AnyGame = AnyGame>
    * @default the invitation in the page's URL, or a new game if there is none
    */
   readonly link?: string | null | undefined
+  /** Joins with the short code that a player shows (see `offerCode`), in place of a link. It needs `onCheck`. */
+  readonly code?: string | undefined
+  /** Called with three emoji. Show them, because the other player admits this one only if both see the same. */
+  readonly onCheck?: ((check: string) => void) | undefined
   /**
    * The URLs of the Nostr relays through which tabs find each other. Without any, only tabs of this browser can join.
    * @default those in the site's hostless.json, or none
@@ -56,6 +61,11 @@ export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
   readonly link: string
   /** Continues a committed game without its closed tabs, whose unshared moves are lost. Use it in `no-majority`. */
   recover(): Promise<void>
+  /**
+   * Creates a short code with which others can ask to join. Calls the listener now, and whenever a guest arrives or the code
+   * ends. Returns a function that ends it.
+   */
+  offerCode(listener: (offer: CodeOffer) => void): () => void
 }
 
 /**
@@ -72,8 +82,8 @@ export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
  */
 export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<TabRoom<G>> => {
   if (typeof options.game?.view !== "function") throw new ClientError("invalid", "host() needs the game from define().")
-  if (globalThis.document === undefined || globalThis.RTCPeerConnection === undefined) {
-    throw new ClientError("invalid", "host() needs a browser with WebRTC. In Node, use LanNode or connect().")
+  if (globalThis.document === undefined) {
+    throw new ClientError("invalid", "host() needs a browser. In Node, use LanNode or connect().")
   }
   const folder = siteFolder()
   if (folder === null && options.worker === undefined) {

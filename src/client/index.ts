@@ -43,7 +43,8 @@ export type {
   ViewOf
 } from "./Room.ts"
 export type { RoomSession, SavedSeat, SessionDetails } from "./RoomSession.ts"
-export type { Absence, TabStatus } from "./tab/NodeInTab.ts"
+export type { CodeGuest, CodeOffer } from "./tab/CodeOffer.ts"
+export type { Absence, OtherMatch, TabStatus, Waiting } from "./tab/TabStatus.ts"
 export type { StorageLike } from "./TabStore.ts"
 export type { Admission, Endpoint, NodeRequest, Socket, SocketEvents, Transport } from "./Transport.ts"
 export type { WebSocketClass } from "./WebSocketEndpoint.ts"

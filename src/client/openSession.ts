@@ -12,6 +12,8 @@ import * as Opening from "./Opening.ts"
 import type { RoomSession, SessionDetails } from "./RoomSession.ts"
 
 export interface SessionOptions extends Pick<ConnectOptions, "url" | "key" | "WebSocket" | "transport" | "storage"> {
+  /** As for `connect`: a player who gets no seat spectates, and takes one as soon as it is free. */
+  readonly spectate?: "if-full" | undefined
   /**
    * For a page that navigates to another node's page when its own node is gone, instead of only connecting there. It is
    * called for each other node until it resolves to true. Take `savedSeat` along.
@@ -19,7 +21,7 @@ export interface SessionOptions extends Pick<ConnectOptions, "url" | "key" | "We
   readonly relocate?: ((to: Elsewhere) => Promise<boolean>) | undefined
 }
 
-const detailsOf = (client: Client, lastChange: SessionDetails["lastChange"]): SessionDetails => {
+const detailsOf = ({ client, news: { lastChange }, queue }: ConnectedRoom): SessionDetails => {
   const { clock, cluster, link, play: { ledger, mispredicted, seat, shown }, session } = client
   return {
     link,
@@ -30,6 +32,7 @@ const detailsOf = (client: Client, lastChange: SessionDetails["lastChange"]): Se
     view: shown?.view ?? null,
     epoch: shown?.epoch ?? null,
     seat,
+    awaitsSeat: queue.isWaiting,
     silentMs: client.silentMs(clock.nowMs()),
     inputs: ledger && { acknowledged: ledger.acknowledged, waiting: ledger.pending.length, disputed: ledger.disputed },
     counters: { ...session.counters, regressions: session.views.regressions, mispredicted }
@@ -59,7 +62,17 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
     ...Struct.pick(room, "join", "watch", "resume", "leave", "close", "send", "setInput", "setReady", "addBot"),
     ...Struct.pick(room, "request", "lock", "remove", "recover", "subscribe", "onError", "onHostChange", "onRollback"),
     invitedRoom,
-    tab: tab && { link: tab.node.link, storage: tab.node.storage, invite: tab.invite! },
+    tab: tab && {
+      storage: tab.node.storage,
+      invite: tab.invite!,
+      playerAt: (name) => tab.node.party.people.find(({ node }) => node === name)?.name ?? null,
+      get link() {
+        return tab.node.link
+      },
+      get name() {
+        return tab.node.visitor.name
+      }
+    },
     onUpdate: (listener) => updates.add(listener),
     use: (played) => client.use(played as Parameters<Client["use"]>[0], client.session.node?.tickRate ?? 60),
     useRules: (rules) => client.useRules(rules),
@@ -67,7 +80,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       return room.state && room
     },
     get details() {
-      return detailsOf(client, news.lastChange)
+      return detailsOf(room)
     },
     get recentRoom() {
       return seats.kept.find((kept) => client.cluster?.rooms.some((one) => one.room === kept.room))?.room ?? null

@@ -173,7 +173,7 @@ const predict = (view: PongView, seat: SeatId, inputs: ReadonlyArray<PongInput>)
 const decodeOptions = Schema.decodeUnknownSync(PongOptions)
 
 const initial = (seed: number, options: unknown = {}): PongState => {
-  const { lagMs = 0, points, seats } = decodeOptions(options)
+  const { lagMs = 0, points, seats, seatsMax = seats } = decodeOptions(options)
   return {
     seats,
     points,
@@ -188,12 +188,32 @@ const initial = (seed: number, options: unknown = {}): PongState => {
     goal: null,
     winner: null,
     random: Random.make(seed),
-    ...(lagMs > 0 && { late: LateHits.initial(lagMs) })
+    ...(lagMs > 0 && { late: LateHits.initial(lagMs) }),
+    ...(seatsMax > seats && { seatsMax })
   }
 }
 
+/** Whether the board may still get another side. The players of a match all join before its first tick. */
+const canGrow = ({ phase, seats, seatsMax = seats, serveIn, serves }: PongState): boolean =>
+  seats < seatsMax && phase === "serving" && serves === 1 && serveIn === pongRules.serveTicks
+
+/** The same players, waiting for one more. */
+const grown = (state: PongState): PongState => {
+  const seats = state.seats + 1 as PongState["seats"]
+  const empty = {
+    phase: "waiting",
+    paddles: {},
+    scores: {},
+    ball: restingBall(boardOf(seats)),
+    serveIn: 0,
+    serves: 0
+  } as const
+  return seatsOf(state.paddles).reduce(join, { ...state, ...empty, seats })
+}
+
 const join = (state: PongState, seat: SeatId): PongState => {
-  if (state.phase !== "waiting" || state.paddles[seat] !== undefined) return state
+  if (state.paddles[seat] !== undefined) return state
+  if (state.phase !== "waiting") return canGrow(state) ? join(grown(state), seat) : state
   const board = boardOf(state.seats)
   const guards = guardsOf(state.paddles)
   const side = sides.find((side) => guards[side] === null)!
@@ -228,7 +248,7 @@ const outcome = ({ paddles, phase, scores, winner }: PongState): Outcome => ({
   over: phase === "over"
 })
 
-const view = ({ late: _late, random: _random, ...shown }: PongState): PongView => shown
+const view = ({ late: _late, random: _random, seatsMax: _seatsMax, ...shown }: PongState): PongView => shown
 
 /**
  * Pong, a game of matches for two to four players. `initial` takes `PongOptions` and throws a ParseError if they are
@@ -244,7 +264,7 @@ export const Pong = define<PongState, PongInput, PongView>({
     Options: Schema.typeSchema(PongOptions),
     defaults: decodeOptions({}),
     internetDefaults: { lagMs: LateHits.internetLagMs },
-    players: ({ seats }: PongOptions) => ({ min: seats, max: seats }),
+    players: ({ seats, seatsMax = seats }: PongOptions) => ({ min: seats, max: Math.max(seats, seatsMax) }),
     absence: ({ absence }: PongOptions) => absence
   },
   State: PongState,

@@ -18,7 +18,7 @@ export interface Cleaned {
 const unexpanded = /^(?:~[^/\\]+|\$\{?\w+\}?|%\w+%)(?=$|[/\\])/
 
 /** An invitation, alone or in a link. */
-const invitation = /(?:^|#join=)h1-[0-9a-z -]{24,}$/i
+const invitation = /^h1-[0-9a-z -]{24,}$|#.*h1-[0-9a-z -]{24}/i
 
 export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Cleaned => {
   const args: Array<string> = []

@@ -1,6 +1,6 @@
 /** `hostless build`: writes a game as a static site in which every tab is a node. */
 import { Args, Command, HelpDoc, Options } from "@effect/cli"
-import { Console, Effect, Option } from "effect"
+import { Console, Effect, Option, Record, Struct } from "effect"
 import { existsSync } from "node:fs"
 import { resolve } from "node:path"
 import { hasSecrets } from "../protocol/View.ts"
@@ -43,6 +43,27 @@ const options = {
     Options.text("app"),
     "DIR",
     "your own built app, in place of the built-in page (default: the Vite app of the game's project, if there is one)"
+  ),
+  title: OptionChecks.optional(
+    Options.text("title"),
+    "TEXT",
+    "the title of the page and of a link's preview (default: the app's title, or the game's name)"
+  ),
+  description: OptionChecks.optional(
+    Options.text("description"),
+    "TEXT",
+    "a sentence for the start screen and a link's preview (default: the one in package.json, or the app's)"
+  ),
+  icon: OptionChecks.optional(Options.text("icon"), "FILE", "a square image (default: icon.png in the project)"),
+  picture: OptionChecks.optional(
+    Options.text("picture"),
+    "FILE",
+    "an image of 1200 by 630 pixels for the start screen and a link's preview (default: picture.png in the project)"
+  ),
+  url: OptionChecks.optional(
+    Options.text("url"),
+    "URL",
+    "the site's public address, which most chat apps need to show the picture"
   ),
   rules: OptionChecks.optional(
     Options.text("rules"),
@@ -102,11 +123,13 @@ const build = (given: Given) =>
     const { iceServers, problems } = checkIce(flags.iceServers ?? [])
     const servers = { relays, ...flags, iceServers }
     const sources = { file, scene: Option.getOrUndefined(scene), app: Option.getOrUndefined(app) }
+    const described = Struct.pick(given, "title", "description", "icon", "picture", "url")
+    const preview = Record.map(described, Option.getOrUndefined)
     const rules = Option.getOrUndefined(given.rules)
     const page = yield* Effect.tryPromise({
       try: async () => {
         if (rules !== undefined) await writeRules(file, rules)
-        return Site.write({ ...sources, game, out, servers })
+        return Site.write({ ...sources, game, out, preview, servers })
       },
       catch: (error) => new NodeProgram.StartError({ detail: (error as Error).message })
     })

@@ -5,6 +5,7 @@ import { existsSync } from "node:fs"
 import { join as joinPath } from "node:path"
 import { expandHome } from "../layers/identity/UserPath.ts"
 import * as Invitation from "../protocol/Invitation.ts"
+import * as InvitationLink from "../protocol/InvitationLink.ts"
 import * as InvitationFile from "./InvitationFile.ts"
 import * as SecretOption from "./SecretOption.ts"
 
@@ -20,12 +21,8 @@ export const parse = (text: string): Either.Either<Joining, string> => {
   if (!/^https?:\/\//i.test(text) || !URL.canParse(text)) {
     return Either.map(Invitation.parse(text), (invitation) => ({ invitation }))
   }
-  const link = new URL(text)
-  const inside = new URLSearchParams(link.hash.slice(1)).get("join")
-  link.hash = ""
-  return inside === null
-    ? Either.left("This link holds no invitation. Copy the whole link, including #join=h1-….")
-    : Either.map(Invitation.parse(inside), (invitation) => ({ invitation, link: link.href }))
+  const { href: link } = new URL(text.split(/#|%23/)[0]!)
+  return Either.map(InvitationLink.read(text), (place) => ({ invitation: InvitationLink.clusterOf(place), link }))
 }
 
 export const joinOption = (description: string): Options.Options<Joining | undefined> =>

@@ -24,6 +24,8 @@ export const Introduction = Schema.Struct({
   gameVersion: Schema.Int,
   /** A hash of the game's schemas, which catches changes made without a new game version. */
   gameShape: Count,
+  /** A hash of the rules' code. Only pages that `hostless build` has written have one. */
+  fingerprint: Schema.optionalWith(Schema.String.pipe(Schema.maxLength(64)), { exact: true }),
   /** How the cluster elects its host. */
   election: Schema.Literal("bully", "raft"),
   quorum: Schema.Boolean,

@@ -12,6 +12,8 @@ export const NetworkReport = Schema.Struct({
   /** The best result among the TURN servers. */
   turn: Schema.Literal("allocated", "refused", "unreachable", "unnamed"),
   hasCredentialsFailed: Schema.Boolean,
-  isRelayOnly: Schema.Boolean
+  isRelayOnly: Schema.Boolean,
+  /** Set in a browser that has no WebRTC. */
+  lacksWebRtc: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
 export type NetworkReport = typeof NetworkReport.Type

@@ -130,6 +130,8 @@ export const RoomSummary = Schema.Struct({
   room: RoomId,
   players: Count,
   seatsMax: Count,
+  /** Set if a match can begin with fewer players than that. */
+  seatsMin: Schema.optionalWith(Count, { exact: true }),
   clock: Count,
   /** Null for drop-in games, which have no matches. */
   stage: Schema.NullOr(Stage),

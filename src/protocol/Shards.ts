@@ -66,7 +66,7 @@ export const ShardMessage = Schema.Union(
 export type ShardMessage = typeof ShardMessage.Type
 export type ShardMessageOf<T extends ShardMessage["_tag"]> = Extract<ShardMessage, { readonly _tag: T }>
 
-export const Callee = Schema.Literal("entity", "storage", "trace", "voters", "presence", "members", "rooms")
+export const Callee = Schema.Literal("entity", "storage", "trace", "voters", "presence", "members", "rooms", "party")
 
 /**
  * A request and its single response, whose body is null if there is no answer. Each callee defines the schemas of its

@@ -25,6 +25,14 @@ const otherTabs: MeetingDriver = (topic, emit) => {
   }
 }
 
+/** Joins topics at the site's relays, and with the other tabs of this browser. */
+export const meetingAt = (relays: Servers["relays"]): MeetingDriver => {
+  const { invalid, urls } = checkRelays(relays, location.href)
+  // A page cannot read the date of another origin, so its own server stands in for the relay.
+  const askDate: Nostr.Options["askDate"] = (_url, answer) => void dateAt(location.href).then(answer)
+  return allOf([otherTabs, Nostr.driver(urls, WebSocket, { askDate, invalid })])
+}
+
 /** The messages that one use of a driver sends when the page closes. */
 class Wills {
   private readonly all = new Map<string, () => void>()
@@ -43,8 +51,12 @@ class Wills {
  * WebRTC takes many seconds to notice a closed tab, and a Worker gets no chance to run when its page goes. So this
  * thread says goodbye to every peer itself, at `pagehide` and on `close`.
  */
-export const serve = (port: MessagePort, servers: Servers): { readonly close: () => void } => {
-  const { relayOnly, relays } = servers
+export const serve = (
+  port: MessagePort,
+  servers: Servers,
+  atRelays: MeetingDriver = meetingAt(servers.relays)
+): { readonly close: () => void } => {
+  const { relayOnly } = servers
   const ice = IceServers.make(servers, location.href, (iceServers) =>
     BrowserRtc.driver({
       iceServers: iceServers as Array<RTCIceServer>,
@@ -65,10 +77,7 @@ export const serve = (port: MessagePort, servers: Servers): { readonly close: ()
       else control(command)
     }
   }
-  const { invalid, urls } = checkRelays(relays, location.href)
-  // A page cannot read the date of another origin, so its own server stands in for the relay.
-  const askDate: Nostr.Options["askDate"] = (_url, answer) => void dateAt(location.href).then(answer)
-  const join = allOf([otherTabs, ice.meeting, Nostr.driver(urls, WebSocket, { askDate, invalid })])
+  const join = allOf([ice.meeting, atRelays])
   const meeting: MeetingDriver = (topic, emit) => {
     const control = join(topic, emit)
     const wills = new Wills()

@@ -1,15 +1,28 @@
 /** The operator's routes of a Node process that also make sense in a tab. */
 import { Effect, Schema } from "effect"
 import type { Answer, Order } from "../client/tab/Messages.ts"
+import { PartyLinks } from "../layers/tab/PartyLinks.ts"
 import { RoomId } from "../protocol/Ids.ts"
 import { Measure } from "../protocol/Moderation.ts"
 import { ClusterMembers } from "../services/ClusterMembers.ts"
 import { Election } from "../services/Election.ts"
 import { GameClient } from "../services/GameClient.ts"
+import { Replica } from "../services/Replica.ts"
 
-type Needs = ClusterMembers | Election | GameClient
+type Needs = ClusterMembers | Election | GameClient | PartyLinks | Replica
 
 const readModeration = Schema.decode(Schema.parseJson(Schema.Struct({ room: RoomId, measure: Measure })))
+
+/** Removes a node and frees its seats. They stay reserved if another node moderates their rooms. */
+const removePlayer = Effect.fnUntraced(function*(id: string) {
+  const [client, members, replica] = yield* Effect.all([GameClient, ClusterMembers, Replica])
+  yield* members.remove(id)
+  for (const { room, seats } of yield* replica.rooms) {
+    for (const { seat } of seats.filter(({ node }) => node === id)) {
+      yield* Effect.ignore(client.moderate(room, { _tag: "remove", seat }))
+    }
+  }
+})
 
 const route = ({ body, path }: Order): Effect.Effect<unknown, { readonly detail: string }, Needs> => {
   const [name, query] = path.split("?")
@@ -33,6 +46,10 @@ const route = ({ body, path }: Order): Effect.Effect<unknown, { readonly detail:
       return Effect.flatMap(ClusterMembers, ({ unlock }) => unlock)
     case "api/members/remove":
       return Effect.flatMap(ClusterMembers, ({ remove }) => remove(new URLSearchParams(query).get("member") ?? ""))
+    case "api/party/remove":
+      return removePlayer(body)
+    case "api/party/move":
+      return Effect.flatMap(PartyLinks, ({ move }) => move(body))
     default:
       return Effect.fail({ detail: "A node in a tab cannot do that." })
   }

@@ -30,6 +30,8 @@ export interface Surroundings {
 const lingerMs = 200
 
 const noFacts: Facts = {
+  party: { people: [], isLocked: false, removals: 0 },
+  standing: "waiting",
   relays: [],
   heard: 0,
   failed: 0,
@@ -52,7 +54,7 @@ const factsOf = ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterVi
 const run = Effect.fnUntraced(
   function*(engine: TabEngine, game: AnyGame, { ask, inbox, openDatabase, post }: Surroundings) {
     const start = (yield* inbox.take) as Start
-    let [{ tab }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
+    let [{ tab, visitor }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
     const learn = (news: Partial<Facts>): void => {
       facts = { ...facts, ...news }
       if (isRunning) post({ _tag: "facts", facts, isSaved: store.isSaved() })
@@ -65,6 +67,10 @@ const run = Effect.fnUntraced(
       onOutdated: (isOutdated) => Effect.map(ask({ _tag: "outdated", isOutdated }), () => learn({}))
     })
     if (start.isOutdated && store.isSaved()) yield* ask({ _tag: "outdated", isOutdated: false })
+    const isFounder = start.isFounder && !isNewVoter
+    const hasLog = (yield* Effect.orDie(store.read("raft/"))).length > 0
+    const withoutRooms = hasLog ? "stored" : isFounder ? "fresh" : "waiting"
+    learn({ standing: "stored" })
 
     const serve = Effect.gen(function*() {
       const screens = yield* Screens
@@ -73,6 +79,7 @@ const run = Effect.fnUntraced(
       yield* errand("progress reports", Stream.runForEach(cluster, (view) => Effect.sync(() => learn(factsOf(view)))))
       for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
         if (next._tag === "tab") tab = next.tab
+        else if (next._tag === "visitor") visitor = next.visitor
         else if (next._tag === "continue") hasChosen = true
         else if (next._tag === "client") PortClients.attach(screens, next.port)
         else if (next._tag === "order") {
@@ -86,13 +93,16 @@ const run = Effect.fnUntraced(
     const probe = ask({ _tag: "probe" }) as Effect.Effect<NetworkReport>
     const node = TabNode.layer({
       ...start,
-      isFounder: start.isFounder && !isNewVoter,
+      isFounder,
       engine,
       game,
       invitation: Redacted.make(start.invitation),
       isConnecting: () => expectsPeers(facts),
       takeChoice: () => hasChosen && !(hasChosen = false),
       onWait: learn,
+      visitor: () => visitor,
+      onParty: ({ party, standing }) => learn({ party, standing: standing === "waiting" ? withoutRooms : standing }),
+      onMove: (invitation) => post({ _tag: "move", invitation: Redacted.value(invitation) }),
       store,
       transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn, probe })
     })

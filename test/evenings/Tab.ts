@@ -95,6 +95,9 @@ export class Tab {
       lock: this.lock,
       url: () => this.url,
       replaceUrl: (next) => void (this.url = next),
+      isEmbedded: false,
+      site: "/",
+      isPublished: async () => null,
       browser: name,
       languages: ["en"],
       state: () => this.state,
@@ -104,10 +107,14 @@ export class Tab {
         signal.addEventListener("abort", () => this.watchers.delete(watcher))
       },
       channel: this.channel,
-      serve: (port) => {
-        const home = internet.homes++
-        this.homes.push(home)
-        Bridge.serve(port, internet.driversOf(home))
+      meeting: () => {
+        this.homes.push(internet.homes++)
+        const { meeting } = internet.driversOf(this.homes.at(-1)!)
+        return (topic, emit) => meeting(topic, (event) => this.main.post(() => emit(event)))
+      },
+      serve: (port, _servers, meeting) => {
+        const home = this.homes.at(-1)!
+        Bridge.serve(port, { rtc: internet.driversOf(home).rtc, meeting: meeting! })
         return { close: () => internet.closePage(home) }
       },
       probe: async () => ({

@@ -1,6 +1,6 @@
 /** The question to a player who has returned before the others, in the browser's language. */
 import { inLanguage } from "../../core/Language.ts"
-import type { Absence } from "./NodeInTab.ts"
+import type { Absence } from "./TabStatus.ts"
 
 const english = {
   locale: "en-GB",

@@ -1,18 +1,21 @@
 /** The body of `host`, which loads it on demand. */
 import type { AnyGame } from "../../games/Game.ts"
 import { prepare } from "../../games/Prepare.ts"
+import { nameOf } from "../../protocol/Ids.ts"
 import { ClientError } from "../ClientError.ts"
 import { connectIn } from "../connect.ts"
 import type { HostOptions, TabRoom } from "../host.ts"
 import type { Announce } from "../News.ts"
 import { roomIn } from "../RoomLink.ts"
+import { errorOf, joinByCode } from "./CodeJoin.ts"
+import { type CodePlace, offerCode } from "./CodeOffer.ts"
 import * as Link from "./Link.ts"
-import type { Absence, SiteSettings } from "./NodeInTab.ts"
 import { browserPage, type Page } from "./Page.ts"
 import * as PlainPrompt from "./PlainPrompt.ts"
 import { loadShell } from "./SiteFolder.ts"
-import { readSite, siteWorker } from "./SiteSettings.ts"
+import { readSite, type SiteSettings, siteWorker } from "./SiteSettings.ts"
 import * as Tabs from "./Tabs.ts"
+import type { Absence } from "./TabStatus.ts"
 
 /** What the site provides where the app's options are silent. */
 export interface Defaults extends SiteSettings {
@@ -23,23 +26,35 @@ export interface Defaults extends SiteSettings {
 
 const cancelled = (): ClientError => new ClientError("cancelled", "The connection attempt was cancelled.")
 
+const linkByCode = async (place: CodePlace, { code, link, onCheck, signal }: HostOptions, name: string | null) => {
+  if (typeof code !== "string" || typeof onCheck !== "function" || link != null) {
+    throw new ClientError("invalid", "To join by code, give host() the code as text and onCheck, but no link.")
+  }
+  const result = await joinByCode(place, { code, name, onCheck, signal })
+  if (typeof result === "string") throw errorOf(result)
+  return result.fragment
+}
+
 export const hostIn = async <G extends AnyGame>(
   page: Page,
   options: HostOptions<G>,
   site: Defaults
 ): Promise<TabRoom<G>> => {
-  const { link = page.url(), onAbsence = site.onAbsence, onStatus, signal } = options
+  const { onAbsence = site.onAbsence, onStatus, relays = site.relays, signal } = options
   if (signal?.aborted) throw cancelled()
-  const text = options.link === undefined ? Link.joinIn(link!) : link
+  const [name, place] = [nameOf(options.name ?? "", 24) || null, { page, relays, game: options.game.name }]
+  const link = options.code === undefined ? options.link : await linkByCode(place, options as HostOptions, name)
+  const invitedRoom = roomIn(link === undefined ? page.url() : link)
   const { node, release } = await Tabs.open(page, {
-    invitation: text === null ? null : Link.parse(text),
-    relays: options.relays ?? site.relays,
+    found: link === undefined ? Link.ofPage(page) : link === null ? null : Link.parse(link),
+    relays,
     iceServers: options.iceServers ?? site.iceServers,
     turnCredentials: options.turnCredentials ?? site.turnCredentials,
     relayOnly: options.relayOnly ?? site.relayOnly,
     timeouts: site.timeouts,
     worker: options.worker ?? site.worker
   })
+  if (name !== null) node.introduce({ name })
   const stopAsking = node.onAbsence(onAbsence)
   const end = (): void => {
     stopAsking()
@@ -60,10 +75,15 @@ export const hostIn = async <G extends AnyGame>(
     if (signal?.aborted) throw cancelled()
     signal?.addEventListener("abort", () => ending.abort())
     void node.ended.then(() => ending.abort())
-    const tab = { node, invitedRoom: roomIn(link), announce: site.announce }
+    const tab = { node, invitedRoom, announce: site.announce }
     const room = await connectIn({ ...options, signal: ending.signal }, tab, page.clock)
     room.subscribe(() => room.connection.status === "closed" && end())
-    return room
+    const offer: TabRoom["offerCode"] = (listener) => {
+      const close = offerCode(place, () => room.link, listener)
+      void node.ended.then(close)
+      return close
+    }
+    return Object.assign(room, { offerCode: offer })
   } catch (error) {
     end()
     throw error

@@ -1,18 +1,53 @@
-/** The link to a game: a page's URL with the invitation in its fragment, which browsers never send to a server. */
+/** Keeps the page's URL and its game in step (see `protocol/InvitationLink`). */
 import { Either, Redacted } from "effect"
-import * as Invitation from "../../protocol/Invitation.ts"
+import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import { ClientError } from "../ClientError.ts"
+import { TabStore } from "../TabStore.ts"
+import type { Page } from "./Page.ts"
 
-/** The text after `#join=` in a link, or null. */
-export const joinIn = (link: string): string | null => new URLSearchParams(link.split("#")[1]).get("join")
+const orThrow = (found: Either.Either<InvitationLink.Found, string>): InvitationLink.Found =>
+  Either.getOrThrowWith(found, (problem) => new ClientError("key", problem))
+
+/** Each page of an origin may be another game. */
+const memoryOf = (page: Page): TabStore =>
+  new TabStore(`hostless:link:${page.site}`, {
+    getItem: (key) => page.session().getItem(key),
+    setItem: (key, value) => page.session().setItem(key, value)
+  })
 
 /**
  * Reads a link or a bare invitation.
- * @throws ClientError if the invitation is damaged.
+ * @throws ClientError if there is no valid invitation.
  */
-export const parse = (text: string): Invitation.Invitation =>
-  Either.getOrThrowWith(Invitation.parse(joinIn(text) ?? text), (problem) => new ClientError("key", problem))
+export const parse = (text: string): InvitationLink.Found => orThrow(InvitationLink.read(text))
 
-/** A page's URL with the invitation. */
-export const linkTo = (invitation: Invitation.Invitation, url: string): string =>
-  `${url.split("#")[0]}#join=${Redacted.value(invitation)}`
+/**
+ * The game in the page's URL, or else the tab's last one where the URL cannot hold it: a portal reloads its frame with the
+ * first URL, and an app may use the fragment for its own routes.
+ * @throws ClientError if the URL's invitation is damaged.
+ */
+export const ofPage = (page: Page): InvitationLink.Found | null => {
+  const last = page.isEmbedded || /#./.test(page.url()) ? memoryOf(page).read("last") : null
+  const found = InvitationLink.find(page.url()) ?? InvitationLink.find(last ?? "")
+  return found && orThrow(found)
+}
+
+/** Makes the next load of this page show the start screen. Returns the URL to load. */
+export const forget = (page: Page): string => {
+  memoryOf(page).write("last", "")
+  const [url] = page.url().split("#") as [string]
+  return InvitationLink.find(url) === null ? url : url.split("?")[0]!
+}
+
+/** Makes a reload return to this match instead of the one `before`. Returns its link, without the sender's query. */
+export const show = (page: Page, place: InvitationLink.Place, before: InvitationLink.Place): string => {
+  const [url, fragment] = [page.url(), InvitationLink.fragmentOf(place)]
+  const [base, hash = ""] = url.split(/#(.*)/) as [string, string?]
+  const [old, current] = [Redacted.value(before.invitation), Redacted.value(place.invitation)]
+  const isOurs = hash === "" || /^\/?(?:join(?:=|%3d|%253d)|h1-)/i.test(hash)
+  const isShown = hash.replace(/&(?:from|hostless-room)=[\w%-]*/g, "") === fragment.slice(1)
+  const next = isOurs && !isShown ? base.replaceAll(old, current) + fragment : url.replaceAll(old, current)
+  if (next !== url) page.replaceUrl(next)
+  memoryOf(page).write("last", fragment)
+  return base.split("?")[0] + fragment
+}

@@ -1,6 +1,7 @@
 /** The messages between a page and the Worker that runs its node. Both come from one build, so none is validated. */
 import type { Facts } from "../../core/tab/Joining.ts"
 import type { TabState } from "../../protocol/Beat.ts"
+import type { Visitor } from "../../protocol/Party.ts"
 
 export interface Start {
   readonly _tag: "start"
@@ -11,7 +12,9 @@ export interface Start {
   readonly database: string
   /** Whether the node has played on while its database could not be written. */
   readonly isOutdated: boolean
+  readonly fingerprint: string | undefined
   readonly tab: TabState
+  readonly visitor: Visitor
   readonly timeouts: Readonly<Record<string, number>>
   /** Leads to the WebRTC connections, which only the main thread can make. */
   readonly bridge: MessagePort
@@ -32,6 +35,7 @@ export interface Answer {
 export type ToWorker =
   | Start
   | { readonly _tag: "tab"; readonly tab: TabState }
+  | { readonly _tag: "visitor"; readonly visitor: Visitor }
   /** A client's connection. It carries `PortMessage`s. */
   | { readonly _tag: "client"; readonly port: MessagePort }
   /** The port receives the `Answer`. */
@@ -51,6 +55,8 @@ export type Question =
 export type FromWorker =
   /** Sent once the node runs, and on every change. */
   | { readonly _tag: "facts"; readonly facts: Facts; readonly isSaved: boolean }
+  /** The moderator asks this tab to continue under a new invitation. */
+  | { readonly _tag: "move"; readonly invitation: string }
   | Question & { readonly port: MessagePort }
   | { readonly _tag: "stopped"; readonly failure: string | null; readonly isRefused: boolean }
 

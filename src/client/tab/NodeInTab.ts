@@ -1,136 +1,98 @@
-/** The page's side of the node in its Worker: starts it, reports its progress, and passes on the tab's state. */
+/**
+ * The page's handle on its node. It reports the node's progress, and outlasts a restart: the node starts again when the tab
+ * changes to another match of its link, and when the match moves to a new link.
+ */
 import { Redacted } from "effect"
-import { explain, type Explanation } from "../../core/diagnosis/Explain.ts"
-import { wordingFor } from "../../core/diagnosis/Languages.ts"
-import { type Facts, type Majority, type Stage, stageOf } from "../../core/tab/Joining.ts"
-import type * as Invitation from "../../protocol/Invitation.ts"
-import type { RoutesStatus } from "../../protocol/Routes.ts"
-import { repeat } from "../../webrtc/Clock.ts"
+import type { Party } from "../../core/tab/Joining.ts"
+import type { Own } from "../../core/tab/Matches.ts"
+import * as Invitation from "../../protocol/Invitation.ts"
+import type { Found, Place } from "../../protocol/InvitationLink.ts"
+import type { Visitor } from "../../protocol/Party.ts"
+import { repeat, sleep } from "../../webrtc/Clock.ts"
 import { ClientError } from "../ClientError.ts"
 import { Listeners } from "../Listeners.ts"
-import type { StorageLike } from "../TabStore.ts"
+import { randomToken, type StorageLike } from "../TabStore.ts"
 import type { Transport } from "../Transport.ts"
-import { type Answer, type FromWorker, listen, type Order, type ToWorker } from "./Messages.ts"
+import * as Link from "./Link.ts"
+import type { Answer, Order } from "./Messages.ts"
+import { type Ending, NodeRun, type Owner } from "./NodeRun.ts"
 import type { Page } from "./Page.ts"
 import { portEndpoint } from "./PortEndpoint.ts"
-import type { Slot } from "./Slots.ts"
+import { Progress } from "./Progress.ts"
+import type { SiteSettings } from "./SiteSettings.ts"
+import * as Slots from "./Slots.ts"
+import { type Absence, starting, type TabStatus } from "./TabStatus.ts"
 
-/** The contents of `hostless.json`. */
-export interface SiteSettings {
-  readonly relays: ReadonlyArray<string>
-  readonly iceServers: ReadonlyArray<RTCIceServer>
-  readonly turnCredentials?: string | undefined
-  readonly relayOnly?: boolean | undefined
-  /** Overrides for the node's timeouts, such as `suspectAfterMs`. */
-  readonly timeouts: Readonly<Record<string, number>>
-}
-
-/** A returning tab is waiting for players who were still there when it left, and who may have played on. */
-export interface Absence {
-  /** Their names. A name is null if this tab never knew it. */
-  readonly names: ReadonlyArray<string | null>
-  /** Continues from this tab's state. If they have played on, one side's play is undone when they return. */
-  readonly continueWithout: () => void
-}
-
-/** How far a tab has got in joining its game. */
-export interface TabStatus {
-  /** `stopped` is final, and so is `refused`: the moderator has locked the game or removed this tab. */
-  readonly stage: Stage | "starting" | "stopped" | "refused"
-  /** Set in the stage `no-majority`. */
-  readonly majority: Majority | null
-  /** In that stage, `host` adds the room's `recover`, because there may be no room yet. */
-  readonly recover?: () => Promise<void>
-  /** Set while the tab waits for absent players: their names (see `Absence`). */
-  readonly absent?: Absence["names"] | null
-  /** Whether the tab was frozen and has not caught up yet. */
-  readonly isReconnecting?: boolean
-  /** Why the node has stopped, unless it was closed. */
-  readonly failure: string | null
-  /** False while the browser's storage is blocked, full or failing, so that a reload would lose the latest play. */
-  readonly isSaved: boolean
-  /** Why this tab cannot connect, in the browser's language. There can be some while `playing`, if others cannot join. */
-  readonly diagnoses: ReadonlyArray<Explanation>
-  /** The route and round trip to each peer, and the state of the servers. It changes about once a second. */
-  readonly routes: RoutesStatus | null
-}
+/** Why a node starts again. `abandoned` is a change of match that leaves play behind. */
+export type Restart = "moved" | "switched" | "abandoned"
 
 /** Stages also change with time. */
 const refreshEveryMs = 500
-/** How long the node may take to hand over and save. */
-const stopMs = 4_000
+/** Lets the confirmation of a move reach the moderator. */
+const confirmMs = 1_500
 
-const starting: TabStatus = {
-  stage: "starting",
-  majority: null,
-  absent: null,
-  isReconnecting: false,
-  failure: null,
-  isSaved: true,
-  diagnoses: [],
-  routes: null
-}
+const noParty: Party = { people: [], isLocked: false, removals: 0 }
 
-export class NodeInTab {
+export class NodeInTab implements Owner {
   status = starting
-  readonly storage: StorageLike
-  readonly transport: Transport
-  /** Resolves once the node has stopped and has released its slot. */
+  party = noParty
+  visitor: Visitor = { name: null, queued: null }
+  link = ""
+  /** Reports a restart once `storage` is that of the new run. */
+  readonly restarts = new Listeners<Restart>()
+  /** Resolves once the node has stopped for good and has released its slot. */
   readonly ended: Promise<void>
+  readonly storage: StorageLike = {
+    getItem: (key) => this.run.slot.storage.getItem(key),
+    setItem: (key, value) => this.run.slot.storage.setItem(key, value)
+  }
+  readonly transport: Transport
+  place: Place
+  private run!: NodeRun
+  private progress!: Progress
+  /** Set from the decision to restart until the new run has begun. */
+  private restarting: Promise<void> | null = null
   private readonly changes = new Listeners<TabStatus>()
   private readonly running = new AbortController()
-  private facts: Facts | null = null
-  private hostedAtMs: number
+  private isStopping = false
 
-  constructor(
-    private readonly page: Page,
-    private readonly worker: Worker,
-    invitation: Invitation.Invitation,
-    readonly link: string,
-    private readonly slot: Slot,
-    private readonly settings: SiteSettings
+  private constructor(
+    readonly page: Page,
+    readonly settings: SiteSettings,
+    private readonly worker: () => Worker,
+    private readonly found: Found
   ) {
-    const { timeouts, ...servers } = settings
     const { signal } = this.running
-    this.storage = slot.storage
-    this.hostedAtMs = page.clock.nowMs()
+    this.place = found
     const endpoint = portEndpoint({
       channel: page.channel,
-      attach: (port) => this.post({ _tag: "client", port }, port),
+      attach: (port) => void this.current().then((run) => run.post({ _tag: "client", port }, port)),
       order: (order) => this.order(order),
-      isRunning: () => !signal.aborted
+      isRunning: () => this.until((stage) => stage !== "starting").then(() => true, () => false)
     })
     this.transport = { endpoints: async () => [endpoint] }
-
-    const { port1, port2: bridge } = page.channel()
-    const connections = page.serve(port1, servers)
-    const stopRefreshing = repeat(page.clock, refreshEveryMs, () => this.refresh())
-    this.ended = new Promise((resolve) =>
-      signal.addEventListener("abort", () => {
-        stopRefreshing()
-        connections.close()
-        worker.terminate()
-        slot.release()
-        resolve()
-      })
-    )
-    worker.addEventListener("message", ({ data }) => this.hear(data))
-    worker.addEventListener("error", ({ message }) => this.end(message || "The node's Worker could not be loaded."))
-    page.watch((tab) => this.post({ _tag: "tab", tab }), () => this.end(null), signal)
-
-    const { isFounder, isOutdated, name: database } = slot
-    const start = {
-      invitation: Redacted.value(invitation),
-      isFounder,
-      isOutdated,
-      label: page.browser,
-      database,
-      bridge
-    }
-    this.post({ _tag: "start", ...start, timeouts, tab: page.state() }, bridge)
+    this.ended = new Promise((resolve) => signal.addEventListener("abort", () => resolve()))
   }
 
-  /** Calls the listener now and after each change. */
+  /** Resolves as soon as the Worker has its instructions. `isNew`: this tab has just created the invitation. */
+  static async start(
+    page: Page,
+    settings: SiteSettings,
+    worker: () => Worker,
+    found: Found,
+    isNew: boolean
+  ): Promise<NodeInTab> {
+    const node = new NodeInTab(page, settings, worker, found)
+    await node.begin(found, isNew ? "found" : "open", null)
+    void node.ended.then(repeat(page.clock, refreshEveryMs, node.changed))
+    return node
+  }
+
+  get inviter(): string | null {
+    return this.found.inviter
+  }
+
+  /** Calls the listener now, and after each change of the status or the party. */
   onStatus(listener: (status: TabStatus) => void): () => void {
     listener(this.status)
     return this.changes.add(listener)
@@ -138,17 +100,18 @@ export class NodeInTab {
 
   /** Resolves once the stage satisfies `isReached`. Rejects with a `ClientError` if the node stops first. */
   until(isReached: (stage: TabStatus["stage"]) => boolean): Promise<void> {
-    return new Promise((resolve, reject) =>
-      this.onStatus(({ failure, stage }) => {
+    let stop = (): void => {}
+    return new Promise<void>((resolve, reject) => {
+      stop = this.onStatus(({ failure, stage }) => {
         if (!this.running.signal.aborted) return isReached(stage) && resolve()
         reject(new ClientError(failure === null ? "cancelled" : "unreachable", failure ?? "The node was closed."))
       })
-    )
+    }).finally(() => stop())
   }
 
   /** Calls the listener when the tab begins to wait for absent players, when they change, and with null at the end. */
   onAbsence(listener: (absence: Absence | null) => void): () => void {
-    const continueWithout = (): void => this.post({ _tag: "continue" })
+    const continueWithout = (): void => this.run.post({ _tag: "continue" })
     let told = "null"
     const stop = this.onStatus(({ absent = null }) => {
       if (told !== (told = JSON.stringify(absent))) listener(absent && { names: absent, continueWithout })
@@ -159,13 +122,21 @@ export class NodeInTab {
     }
   }
 
-  private order(order: Order): Promise<Answer> {
-    const { port1, port2: port } = this.page.channel()
-    this.post({ _tag: "order", ...order, port }, port)
-    const stopped = this.ended.then((): Answer => ({ isDone: false, text: "This tab's node has stopped." }))
-    return Promise.race([new Promise<Answer>((resolve) => listen(port1, resolve)), stopped]).finally(() =>
-      port1.close()
-    )
+  /** Tells the other tabs the player's name, or that the player waits for a seat. */
+  introduce(news: Partial<Visitor>): void {
+    const visitor = { ...this.visitor, ...news }
+    if (JSON.stringify(visitor) === JSON.stringify(this.visitor)) return
+    this.visitor = visitor
+    this.run.post({ _tag: "visitor", visitor })
+  }
+
+  /** Call before an action is sent. The tab then never leaves this match without being asked. */
+  willPlay(): void {
+    if (!this.run.slot.hasPlay()) this.run.slot.update({ hasPlay: true })
+  }
+
+  async order(order: Order): Promise<Answer> {
+    return (await this.current()).order(order)
   }
 
   /** Continues a committed game without its closed tabs. */
@@ -173,47 +144,94 @@ export class NodeInTab {
     return this.order({ path: "api/recover", body: "" })
   }
 
+  /** Moves the match and the linked tabs to a new link, and unlocks it. The answer lists the ids of the nodes left behind. */
+  async move(): Promise<Answer> {
+    const invitation = Invitation.create()
+    const answer = await this.order({ path: "api/party/move", body: Redacted.value(invitation) })
+    if (!answer.isDone) return answer
+    await this.restart({ invitation, match: "" }, "move")
+    await this.order({ path: "api/members/unlock", body: "" })
+    return answer
+  }
+
   /** Hands over if this tab is the host, and stops the node. */
   stop(): void {
-    this.post({ _tag: "stop" })
-    this.page.clock.after(stopMs, () => this.end(null))
+    this.isStopping = true
+    void this.current().then((run) => run.stop())
   }
 
-  private post(message: ToWorker, ...ports: Array<MessagePort>): void {
-    this.worker.postMessage(message, ports)
+  readonly own = (): Own => this.progress.own
+
+  readonly moved = (invitation: string): void =>
+    void sleep(this.page.clock, confirmMs).then(() =>
+      this.restart({ invitation: Redacted.make(invitation), match: "" }, "move")
+    )
+
+  readonly changed = (): void => {
+    const { facts, isOver } = this.run
+    if (facts === null || isOver || this.restarting !== null) return
+    const { follow, status } = this.progress.look(facts)
+    this.run.look()
+    if (follow !== null) this.switchTo(follow)
+    else this.report(status, facts.party)
   }
 
-  private hear(message: FromWorker): void {
-    if (this.running.signal.aborted) return
-    if (message._tag === "stopped") return this.end(message.failure, message.isRefused ? "refused" : "stopped")
-    if (message._tag === "probe") {
-      return void this.page.probe(this.settings).then((report) => message.port.postMessage(report, []))
+  private async current(): Promise<NodeRun> {
+    await this.restarting
+    return this.run
+  }
+
+  private readonly switchTo = (match: string | null): void => {
+    const place = { ...this.place, match: match ?? randomToken().slice(0, 8) }
+    void this.restart(place, match === null ? "found" : "switch")
+  }
+
+  private restart(place: Place, how: "found" | "switch" | "move"): Promise<void> {
+    if (this.isStopping || this.run.isOver) return Promise.resolve()
+    return this.restarting ??= (async () => {
+      const { progress, run } = this
+      const wasWaiting = progress.own.standing === "waiting"
+      const back = how === "switch" && !wasWaiting ? this.place.match : null
+      run.stop()
+      await Promise.resolve()
+      this.report({ ...starting, isSaved: this.status.isSaved }, noParty)
+      await run.ended
+      if (how !== "move") run.slot.update({ isLeft: true })
+      await this.begin(place, how === "move" ? { keep: run.slot.name } : how, back)
+      this.restarts.emit(how === "move" ? "moved" : run.slot.hasPlay() ? "abandoned" : "switched")
+    })().catch(({ message }: Error) => this.end({ failure: message })).finally(() => this.restarting = null)
+  }
+
+  /** `back` is the match to return to if nobody is left in this one. */
+  private async begin({ invitation, match }: Place, how: Slots.Wish, back: string | null): Promise<void> {
+    const { page } = this
+    const lost = (): void => this.run.end("Another tab has taken over this tab's seat.")
+    const slot = await Slots.take(page, { topic: Invitation.keysOf(invitation).topic, match }, how, lost)
+    const before = this.place
+    this.place = { invitation, match: slot.match }
+    this.link = Link.show(page, this.place, before)
+    try {
+      this.run = new NodeRun(this, this.worker(), this.place, slot)
+    } catch (error) {
+      slot.release()
+      throw error
     }
-    if (message._tag === "outdated") {
-      this.slot.setOutdated(message.isOutdated)
-      return message.port.postMessage(null, [])
-    }
-    if (this.facts?.hasHost === true) this.hostedAtMs = this.page.clock.nowMs()
-    this.facts = message.facts
-    this.refresh(message.isSaved)
+    const { run } = this
+    this.progress = new Progress(page, run, { inviter: this.inviter, back, switchTo: this.switchTo })
+    void run.ended.then((ending) => this.restarting === null && this.end(ending))
   }
 
-  private refresh(isSaved = this.status.isSaved): void {
-    if (this.facts === null || this.running.signal.aborted) return
-    const stage = stageOf(this.facts, this.page.clock.nowMs() - this.hostedAtMs)
-    const majority = stage === "no-majority" ? this.facts.majority : null
-    const diagnoses = this.facts.diagnoses.map((one) => explain(one, wordingFor(this.page.languages)))
-    const { absent, isReconnecting, routes } = this.facts
-    this.report({ stage, majority, absent, isReconnecting, failure: null, isSaved, diagnoses, routes })
-  }
-
-  end(failure: string | null, stage: "stopped" | "refused" = "stopped"): void {
-    if (this.running.signal.aborted) return
+  private end({ failure, isRefused }: Ending): void {
     this.running.abort()
-    this.report({ ...starting, stage, failure, isSaved: this.status.isSaved })
+    this.report(
+      { ...starting, stage: isRefused ? "refused" : "stopped", failure, isSaved: this.status.isSaved },
+      noParty
+    )
   }
 
-  private report(status: TabStatus): void {
-    if (JSON.stringify(status) !== JSON.stringify(this.status)) this.changes.emit(this.status = status)
+  private report(status: TabStatus, party: Party): void {
+    if (JSON.stringify([status, party]) === JSON.stringify([this.status, this.party])) return
+    this.party = party
+    this.changes.emit(this.status = status)
   }
 }

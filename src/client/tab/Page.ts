@@ -5,10 +5,11 @@ import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 import { gatherer } from "../../webrtc/BrowserProbe.ts"
 import { type Clock, systemClock } from "../../webrtc/Clock.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
-import { serve } from "../../webrtc/PageBridge.ts"
+import { meetingAt, serve } from "../../webrtc/PageBridge.ts"
 import { probeServers } from "../../webrtc/Probe.ts"
 import type { StorageLike } from "../TabStore.ts"
 import { acquire } from "./Locks.ts"
+import { siteFolder } from "./SiteFolder.ts"
 
 export interface Page {
   readonly clock: Clock
@@ -20,6 +21,14 @@ export interface Page {
 
   readonly url: () => string
   readonly replaceUrl: (url: string) => void
+  /** Whether the page is in a frame. */
+  readonly isEmbedded: boolean
+  /** The directory of the site, or the page's own path if `hostless build` has not written it. */
+  readonly site: string
+  /** The fingerprint of the rules, in a page that `hostless build` has written. */
+  readonly fingerprint?: string | undefined
+  /** Whether the site still serves the build that this page runs. Null if that cannot be told. */
+  readonly isPublished: () => Promise<boolean | null>
   readonly browser: string
   readonly languages: ReadonlyArray<string>
   readonly state: () => TabState
@@ -29,6 +38,7 @@ export interface Page {
   readonly channel: () => MessageChannel
   /** Makes the WebRTC and relay connections for the node at the other end of the port. */
   readonly serve: typeof serve
+  readonly meeting: typeof meetingAt
   readonly probe: (servers: Servers) => Promise<NetworkReport>
   /** Where `Tabs` keeps the nodes that this page has started. */
   readonly nodes: Map<string, unknown>
@@ -48,6 +58,28 @@ const watch: Page["watch"] = (changed, closing, signal) => {
   }, { signal })
 }
 
+const metaOf = (name: string): string | undefined =>
+  document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content
+
+/** The name of a build's folder contains a hash of its files. */
+const isPublished = async (): Promise<boolean | null> => {
+  const folder = /hostless-[0-9a-f]{12}/
+  const html = await fetch(location.pathname, { cache: "no-cache" }).then((response) => response.text(), () => "")
+  const [own, published] = [metaOf("hostless-site") ?? "", html].map((text) => folder.exec(text)?.[0])
+  return own === undefined || published === undefined ? null : own === published
+}
+
+export const hasWebRtc = (): boolean => globalThis.RTCPeerConnection !== undefined
+
+const withoutWebRtc: NetworkReport = {
+  stun: "unnamed",
+  nat: "unknown",
+  turn: "unnamed",
+  hasCredentialsFailed: false,
+  isRelayOnly: false,
+  lacksWebRtc: true
+}
+
 /** The shell and an app each have a copy of this module, and must know of each other's nodes. */
 const nodesKey = Symbol.for("hostless.nodes")
 
@@ -59,6 +91,10 @@ export const browserPage = (): Page => ({
   lock: acquire,
   url: () => location.href,
   replaceUrl: (url) => history.replaceState(history.state, "", url),
+  isEmbedded: window.top !== window,
+  site: new URL(siteFolder()?.concat("..") ?? location.href).pathname,
+  fingerprint: metaOf("hostless-rules"),
+  isPublished,
   browser: [["Firefox", "Firefox"], ["Edg", "Edge"], ["Chrome", "Chrome"], ["Safari", "Safari"]]
     .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser",
   languages: navigator.languages,
@@ -66,6 +102,8 @@ export const browserPage = (): Page => ({
   watch,
   channel: () => new MessageChannel(),
   serve,
-  probe: (servers) => probeServers(gatherer, servers, location.href).then(reportOf),
+  meeting: meetingAt,
+  probe: async (servers) =>
+    hasWebRtc() ? reportOf(await probeServers(gatherer, servers, location.href)) : withoutWebRtc,
   nodes: (globalThis as { [nodesKey]?: Page["nodes"] })[nodesKey] ??= new Map()
 })

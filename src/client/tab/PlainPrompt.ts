@@ -1,6 +1,6 @@
 /** Asks about absent players in a page that has no shell and does not ask by itself. */
 import { absenceWords } from "./AbsenceWords.ts"
-import type { Absence } from "./NodeInTab.ts"
+import type { Absence } from "./TabStatus.ts"
 
 let dialog: HTMLDialogElement | null = null
 

@@ -7,7 +7,8 @@ interface OwnNode {
   /** Passes a new connection's other end to the node. */
   readonly attach: (port: MessagePort) => void
   readonly order: (order: Order) => Promise<Answer>
-  readonly isRunning: () => boolean
+  /** Waits while the node starts. */
+  readonly isRunning: () => Promise<boolean>
 }
 
 export const portEndpoint = ({ attach, channel, isRunning, order }: OwnNode): Endpoint => ({
@@ -30,7 +31,7 @@ export const portEndpoint = ({ attach, channel, isRunning, order }: OwnNode): En
       }
     }
   },
-  probe: async () => isRunning() ? "open" : null,
+  probe: async () => await isRunning() ? "open" : null,
   request: async (path, { body } = {}) => {
     const { isDone, text } = await order({ path, body: typeof body === "string" ? body : "" })
     return new Response(text, { status: isDone ? 200 : 409 })

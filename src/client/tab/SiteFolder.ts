@@ -1,6 +1,7 @@
 /** Finds the files that `hostless build` adds to a page. */
 import type { Announce } from "../News.ts"
-import type { Absence, NodeInTab } from "./NodeInTab.ts"
+import type { NodeInTab } from "./NodeInTab.ts"
+import type { Absence } from "./TabStatus.ts"
 
 /** The URL of the folder with the node's Worker and the start screen. Null unless `hostless build` made this page. */
 export const siteFolder = (): string | null => {
@@ -10,10 +11,17 @@ export const siteFolder = (): string | null => {
 
 /** The module that shows the start screen, the invitation and the progress of joining (src/web/shell). */
 export interface Shell {
-  /** Starts the tab's node, once. With `isApp`, the shell adds an Invite button and explains waits for a majority. */
-  readonly open: (isApp: boolean) => Promise<NodeInTab>
-  /** Shows the link and its QR code. */
+  /**
+   * Starts the tab's node, once. With `isApp`, the shell adds an Invite button and explains waits for a majority. Without
+   * the player's `name`, it asks for one.
+   */
+  readonly open: (isApp: boolean, name?: string) => Promise<NodeInTab>
+  /** Shows the link, its QR code and the players. */
   readonly invite: () => void
+  /** Makes the invitation lead to this room. */
+  readonly enter: (room: string) => void
+  /** The room in the invitation that the player has pasted or been sent after giving a code, or else in the page's URL. */
+  readonly invitedRoom: () => string | null
   /** Shows a notice about a rollback or a change of host. */
   readonly announce: Announce
   /** Asks whether to wait for absent players, or with null takes the question back. */

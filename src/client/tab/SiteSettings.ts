@@ -1,7 +1,16 @@
 /** Reads `hostless.json`, in which a site names its relays, and its STUN and TURN servers. */
 import { readJson } from "../../webrtc/Http.ts"
 import { ClientError } from "../ClientError.ts"
-import type { SiteSettings } from "./NodeInTab.ts"
+
+/** The contents of `hostless.json`. */
+export interface SiteSettings {
+  readonly relays: ReadonlyArray<string>
+  readonly iceServers: ReadonlyArray<RTCIceServer>
+  readonly turnCredentials?: string | undefined
+  readonly relayOnly?: boolean | undefined
+  /** Overrides for the node's timeouts, such as `suspectAfterMs`. */
+  readonly timeouts: Readonly<Record<string, number>>
+}
 
 type Site = SiteSettings & { readonly game?: string; readonly unknownKeys: ReadonlyArray<string> }
 

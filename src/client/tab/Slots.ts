@@ -1,7 +1,7 @@
 /**
  * Decides which stored node a tab runs. A slot holds one node's identity, match and seat for one invitation, and a tab
  * locks the slot that it uses. A reloaded tab gets its slot back, a duplicated tab gets a new one, and any other tab
- * continues the most recently used slot that is free.
+ * continues the most recently used slot that is free. Each match of a link has slots of its own.
  */
 import { randomToken, type StorageLike, TabStore } from "../TabStore.ts"
 import type { Release } from "./Locks.ts"
@@ -10,11 +10,13 @@ import type { Page } from "./Page.ts"
 export interface Slot {
   /** The name of the slot's lock, of its database, and of its record in `localStorage`. */
   readonly name: string
-  /** Whether the invitation was created in this slot. */
+  readonly match: string
+  /** Whether the match was started in this slot. */
   readonly isFounder: boolean
   /** Whether the node has played on while its database could not be written. */
   readonly isOutdated: boolean
-  readonly setOutdated: (isOutdated: boolean) => void
+  readonly hasPlay: () => boolean
+  readonly update: (change: Pick<Stored, "hasPlay" | "isLeft" | "isOutdated">) => void
   /** For the client's seats. */
   readonly storage: StorageLike
   readonly release: Release
@@ -25,9 +27,23 @@ interface Stored {
   /** Identifies the invitation without revealing it. */
   readonly topic: string
   readonly isFounder: boolean
+  /** Missing for the founder's match. */
+  readonly match?: string
   readonly isOutdated?: boolean
+  /** Missing in the slots of 0.3.0, which count as played. */
+  readonly hasPlay?: boolean
+  /** Whether the player has changed to another match of the link. */
+  readonly isLeft?: boolean
   readonly usedAtMs: number
 }
+
+/**
+ * - `open`: the match that this browser was in last, or else the given one.
+ * - `switch`: the given match.
+ * - `found`: a new slot, in which the match is started.
+ * - `keep`: that slot, which moves to the given topic.
+ */
+export type Wish = "open" | "switch" | "found" | { readonly keep: string }
 
 const slotName = /^hostless-node-[0-9a-f]{32}$/
 /** Slots that have not been used for this long are deleted. */
@@ -80,32 +96,45 @@ const storageOf = (page: Page, name: string): StorageLike => {
   }
 }
 
-/** `isNew` says that this tab has just created the invitation. `lost` is called if another tab takes the slot. */
-export const take = async (page: Page, topic: string, isNew: boolean, lost: () => void): Promise<Slot> => {
+/** `lost` is called if another tab takes the slot. */
+export const take = async (
+  page: Page,
+  place: { readonly topic: string; readonly match: string },
+  wish: Wish,
+  lost: () => void
+): Promise<Slot> => {
+  const { match, topic } = place
   // Duplicating a tab copies its sessionStorage while the slot is `open`.
   const session = new TabStore(`hostless:tab:${topic}`, {
     getItem: (key) => page.session().getItem(key),
     setItem: (key, value) => page.session().setItem(key, value)
   })
   const all = storedSlots(page)
-  const own = all.find(({ name }) => name === session.read("slot"))
-  const fresh: Stored = { name: `hostless-node-${randomToken()}`, topic, isFounder: isNew, usedAtMs: 0 }
-  const waitMs = own !== undefined && session.read("state") === "left" ? reloadMs : 0
-  const candidates = own === undefined ? all.filter((slot) => slot.topic === topic) : [own]
+  const kept = typeof wish === "string" ? null : wish.keep
+  const fits = (slot: Stored): boolean =>
+    slot.topic === topic && (wish === "open" ? slot.isLeft !== true : wish === "switch" && (slot.match ?? "") === match)
+  const own = all.find((slot) => kept === null ? slot.name === session.read("slot") && fits(slot) : slot.name === kept)
+  const name = kept ?? `hostless-node-${randomToken()}`
+  const fresh: Stored = { name, ...place, isFounder: wish === "found", hasPlay: kept !== null, usedAtMs: 0 }
+  const waitMs = wish !== "open" || (own !== undefined && session.read("state") === "left") ? reloadMs : 0
+  const candidates = own === undefined ? all.filter(fits) : [own]
 
   const use = (found: Stored, unlock: Release | null): Slot => {
     // The previous holder may have changed the record while this tab waited for the lock.
-    let slot = storedSlots(page).find(({ name }) => name === found.name) ?? found
+    const latest = storedSlots(page).find((one) => one.name === found.name) ?? found
+    let slot: Stored = { ...latest, ...kept !== null && place, isLeft: false }
     touch(page, slot)
     session.write("slot", slot.name)
     session.write("state", "open")
     for (const old of all) if (old !== found && page.clock.dateMs() - old.usedAtMs > keptMs) void remove(page, old)
     return {
       name: slot.name,
+      match: slot.match ?? "",
       isFounder: slot.isFounder,
       isOutdated: slot.isOutdated === true,
       storage: storageOf(page, slot.name),
-      setOutdated: (isOutdated) => touch(page, slot = { ...slot, isOutdated }),
+      hasPlay: () => slot.hasPlay !== false,
+      update: (change) => touch(page, slot = { ...slot, ...change }),
       release: () => {
         touch(page, slot)
         session.write("state", "left")
@@ -114,7 +143,7 @@ export const take = async (page: Page, topic: string, isNew: boolean, lost: () =
     }
   }
   for (const slot of candidates) {
-    const unlock = await page.lock(slot.name, waitMs, lost)
+    const unlock = await page.lock(slot.name, slot === own ? waitMs : 0, lost)
     if (unlock !== null) return use(slot, unlock)
   }
   return use(fresh, await page.lock(fresh.name, 0, lost))

@@ -2,16 +2,19 @@
  * The one place where a tab's node is started. A page runs one node for each invitation, however many rooms use it. A second
  * node would find its slot locked, and join as a stranger.
  */
+import { Redacted } from "effect"
 import * as Invitation from "../../protocol/Invitation.ts"
+import type { Found } from "../../protocol/InvitationLink.ts"
 import * as Link from "./Link.ts"
-import { NodeInTab, type SiteSettings } from "./NodeInTab.ts"
+import { NodeInTab } from "./NodeInTab.ts"
 import type { Page } from "./Page.ts"
-import * as Slots from "./Slots.ts"
+import type { SiteSettings } from "./SiteSettings.ts"
 
 export interface Setup extends SiteSettings {
+  /** Called for each run of the node. */
   readonly worker: () => Worker
   /** Null to start a new game. */
-  readonly invitation: Invitation.Invitation | null
+  readonly found: Found | null
 }
 
 /** A node, and the number of rooms that use it. */
@@ -27,33 +30,22 @@ export interface Lease {
 }
 
 /** The game's link replaces the page's URL at once. Resolves as soon as the Worker has its instructions. */
-export const open = async (page: Page, { invitation: given, worker, ...settings }: Setup): Promise<Lease> => {
-  const invitation = given ?? Invitation.create()
-  const { topic } = Invitation.keysOf(invitation)
-  const link = Link.linkTo(invitation, page.url())
-  if (Link.joinIn(page.url()) !== Link.joinIn(link)) page.replaceUrl(link)
+export const open = async (page: Page, { found: given, worker, ...settings }: Setup): Promise<Lease> => {
+  const found = given ?? { invitation: Invitation.create(), match: "", inviter: null }
+  const key = Redacted.value(found.invitation)
+  if (given === null) Link.show(page, found, found)
 
   const start = async (before: Started | undefined): Promise<NodeInTab> => {
     await before?.node.then(({ ended }) => ended)
-    let node: NodeInTab | undefined
-    const slot = await Slots.take(
-      page,
-      topic,
-      given === null,
-      () => node?.end("Another tab has taken over this tab's seat.")
-    )
-    try {
-      return node = new NodeInTab(page, worker(), invitation, link, slot, settings)
-    } catch (error) {
-      slot.release()
-      throw error
-    }
+    const node = await NodeInTab.start(page, settings, worker, found, given === null)
+    node.restarts.add(() => page.nodes.set(Redacted.value(node.place.invitation), started))
+    return node
   }
-  const known = page.nodes.get(topic) as Started | undefined
-  const started = known !== undefined && known.users > 0 ? known : { node: start(known), users: 0 }
-  const forget = (): void => void (page.nodes.get(topic) === started && page.nodes.delete(topic))
+  const known = page.nodes.get(key) as Started | undefined
+  const started: Started = known !== undefined && known.users > 0 ? known : { node: start(known), users: 0 }
+  const forget = (): void => page.nodes.forEach((one, name) => one === started && page.nodes.delete(name))
   if (started !== known) void started.node.then(({ ended }) => ended).then(forget, forget)
-  page.nodes.set(topic, started)
+  page.nodes.set(key, started)
   started.users++
   const node = await started.node
   let isReleased = false

@@ -2,8 +2,21 @@
 import type { Diagnosis } from "../../protocol/Diagnosis.ts"
 import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 
+/** The nodes reach each other, but one refuses the link. */
+export type RefusalCause =
+  | "other-version"
+  | "other-game"
+  | "other-settings"
+  | "game-full"
+  | "same-node"
+  | "not-admitted"
+  | "handshake-failed"
+
 /** `here` is the network of the node that reports the cause, and `there` is its peer's. */
 export type Cause =
+  | RefusalCause
+  | "no-webrtc-here"
+  | "no-webrtc-there"
   | "meeting-unreachable"
   | "meeting-refused"
   | "meeting-rate-limited"
@@ -39,6 +52,7 @@ export interface Finding {
 /** A node that announces itself at the meeting, but to which there is no route. */
 export interface Stranded {
   readonly name: string
+  readonly refusal?: RefusalCause | undefined
   /** How long that has been so. */
   readonly waitedMs: number
   /** The time since its last message. */
@@ -57,6 +71,8 @@ export interface Evidence {
   readonly meetingServers: ReadonlyArray<
     { readonly state: "connecting" | "connected" | "failed"; readonly detail: string | null; readonly refusal?: string }
   >
+  /** Set while a node is heard that differs so much that it is never dialled. */
+  readonly foreign?: RefusalCause | undefined
   /** How long no meeting server has accepted messages; 0 while one does. */
   readonly cutOffMs: number
   /** How long this node has been a guest that has not found anybody; otherwise 0. */
@@ -91,6 +107,8 @@ const withoutStun = (here: NetworkReport, there: NetworkReport | null): Cause | 
 }
 
 const direct = (here: NetworkReport, there: NetworkReport | null): Cause => {
+  if (here.lacksWebRtc) return "no-webrtc-here"
+  if (there?.lacksWebRtc) return "no-webrtc-there"
   if (here.isRelayOnly) return "relay-only-here"
   if (there?.isRelayOnly) return "relay-only-there"
   const [isStrictHere, isStrictThere] = [here.nat === "strict", there?.nat === "strict"]
@@ -126,6 +144,7 @@ const ofPair = (
   isQuotaUsedUp: boolean
 ): Finding => {
   const first = direct(here, there)
+  if (first.startsWith("no-webrtc")) return only(isQuotaUsedUp ? "quota-used-up" : first, name)
   if (negotiatedMs === null && !first.startsWith("relay-only")) return only("no-answer", name)
   const turn = throughTurn(there === null ? [here] : [here, there])
     // Without the peer's report, the fault may be that it has no allocation.
@@ -154,10 +173,14 @@ export const meetingCause = (servers: Evidence["meetingServers"]): Cause =>
 
 /** The problems that have lasted long enough to report. Empty while all is well, or too early to tell. */
 export const diagnose = (evidence: Evidence): ReadonlyArray<Finding> => {
-  const { aloneMs, cutOffMs, isQuotaUsedUp, meetingServers, network, stranded } = evidence
-  const pairs = network === null
-    ? []
-    : stranded.filter(isDue).map((peer) => ofPair(network, peer, isQuotaUsedUp))
+  const { aloneMs, cutOffMs, foreign, isQuotaUsedUp, meetingServers, network, stranded } = evidence
+  const pairs = [
+    ...foreign === undefined ? [] : [only(foreign)],
+    ...stranded.flatMap(({ name, refusal }) => refusal === undefined ? [] : [only(refusal, name)]),
+    ...stranded.flatMap((peer) =>
+      network !== null && peer.refusal === undefined && isDue(peer) ? [ofPair(network, peer, isQuotaUsedUp)] : []
+    )
+  ]
   if (meetingServers.length > 0 && cutOffMs >= patienceMs) {
     // Without a meeting server, a peer's silence has a known cause.
     return [
@@ -165,7 +188,7 @@ export const diagnose = (evidence: Evidence): ReadonlyArray<Finding> => {
       ...pairs.filter(({ code }) => code !== "no-answer")
     ]
   }
-  return aloneMs >= patienceMs && cutOffMs === 0 && stranded.length === 0 ? [only("nobody")] : pairs
+  return aloneMs >= patienceMs && cutOffMs === 0 && stranded.length + pairs.length === 0 ? [only("nobody")] : pairs
 }
 
 /** An empty room is no problem for a node that has a game to continue. */

@@ -3,6 +3,8 @@ import type { Cause } from "./Diagnose.ts"
 
 export interface Wording {
   readonly cannotJoin: string
+  /** Stands for a player whose name is unknown. */
+  readonly somebody: string
   readonly cannotConnect: (peer: string) => string
   /** For each cause: what happened, and what to do about it. */
   readonly causes: Readonly<Record<Cause, readonly [what: string, advice: string]>>
@@ -15,8 +17,42 @@ const otherNetwork = `Try another network, or turn off your VPN. ${addTurn}`
 
 export const english: Wording = {
   cannotJoin: "Cannot join the game yet",
+  somebody: "another player",
   cannotConnect: (peer) => `Cannot connect to ${peer}.`,
   causes: {
+    "other-version": [
+      "The game was updated, and not all players have the same version.",
+      "Players who opened the game before the update need to reload it."
+    ],
+    "other-game": [
+      "Someone has opened this invitation with another game.",
+      "Everybody needs to open the link as it was sent."
+    ],
+    "other-settings": [
+      "Not all players run the game with the same settings.",
+      "Everybody needs to reload the game. A server must join with the whole link."
+    ],
+    "game-full": ["The game cannot take any more devices.", "Try again when somebody has left."],
+    "same-node": [
+      "The same player is already in the game from another tab or device.",
+      "Close the other one, or open the link in a private window."
+    ],
+    "not-admitted": [
+      "The game is locked, or the player was removed from it.",
+      "The player who started the game can unlock it under Invite."
+    ],
+    "handshake-failed": [
+      "The connection works, but the two devices do not understand each other.",
+      "Everybody needs to reload the game."
+    ],
+    "no-webrtc-here": [
+      "WebRTC is turned off in this browser, and this game needs it.",
+      "Turn it on, or use another browser. The game's developer can fix this with “hostless meet”."
+    ],
+    "no-webrtc-there": [
+      "WebRTC is turned off in their browser, and this game needs it.",
+      "Ask them to use another browser. The game's developer can fix this with “hostless meet”."
+    ],
     "meeting-unreachable": [
       "The meeting server is not responding, so new players cannot find the game.",
       "Check your internet connection. If it works, the server may be down."

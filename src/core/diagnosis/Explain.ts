@@ -34,3 +34,6 @@ export const paragraphOf = (diagnosis: Diagnosis, wording: Wording): string => {
 /** `via` is the name of the player who relays the link, if that is known. */
 export const routeText = (route: string, via: string | null, wording: Wording): string =>
   via === null ? entryOf(wording.routes, route) ?? readable(route) : wording.through(via)
+
+/** Whether the players in a tab's game need this diagnosis. Another version has its own notice, and a lock is on purpose. */
+export const concernsPlayers = (code: string): boolean => code !== "other-version" && code !== "not-admitted"

@@ -9,8 +9,45 @@ const addRelay =
 
 export const german: Wording = {
   cannotJoin: "Beitritt noch nicht möglich",
+  somebody: "Unbekannt",
   cannotConnect: (peer) => `Keine Verbindung zu ${peer}.`,
   causes: {
+    "other-version": [
+      "Das Spiel wurde aktualisiert, und nicht alle haben dieselbe Version.",
+      "Wer das Spiel vor der Aktualisierung geöffnet hat, muss es neu laden."
+    ],
+    "other-game": [
+      "Jemand hat diese Einladung mit einem anderen Spiel geöffnet.",
+      "Alle müssen den Link so öffnen, wie er verschickt wurde."
+    ],
+    "other-settings": [
+      "Das Spiel läuft nicht bei allen mit denselben Einstellungen.",
+      "Alle müssen das Spiel neu laden. Ein Server muss mit dem ganzen Link beitreten."
+    ],
+    "game-full": [
+      "Das Spiel kann keine weiteren Geräte aufnehmen.",
+      "Versuch es noch einmal, wenn jemand gegangen ist."
+    ],
+    "same-node": [
+      "Dieselbe Person ist schon in einem anderen Tab oder auf einem anderen Gerät im Spiel.",
+      "Schließe das Spiel dort oder öffne den Link in einem privaten Fenster."
+    ],
+    "not-admitted": [
+      "Das Spiel ist gesperrt, oder die Person wurde entfernt.",
+      "Wer das Spiel gestartet hat, kann es unter „Einladen“ entsperren."
+    ],
+    "handshake-failed": [
+      "Die Verbindung steht, aber die beiden Geräte verstehen sich nicht.",
+      "Alle müssen das Spiel neu laden."
+    ],
+    "no-webrtc-here": [
+      "WebRTC ist in diesem Browser deaktiviert, aber das Spiel braucht es.",
+      "Aktiviere es oder nimm einen anderen Browser. Der Entwickler des Spiels kann das mit „hostless meet“ beheben."
+    ],
+    "no-webrtc-there": [
+      "WebRTC ist im Browser der Gegenseite deaktiviert, aber das Spiel braucht es.",
+      "Bitte darum, einen anderen Browser zu nehmen. Der Entwickler des Spiels kann das mit „hostless meet“ beheben."
+    ],
     "meeting-unreachable": [
       "Der Vermittlungsserver antwortet nicht. Neue Spieler können das Spiel deshalb nicht finden.",
       "Prüfe deine Internetverbindung. Wenn sie funktioniert, ist vielleicht der Server ausgefallen."

@@ -9,8 +9,42 @@ const addRelay =
 
 export const spanish: Wording = {
   cannotJoin: "Aún no puedes unirte",
+  somebody: "otro jugador",
   cannotConnect: (peer) => `No se puede conectar con ${peer}.`,
   causes: {
+    "other-version": [
+      "El juego se ha actualizado y no todos tienen la misma versión.",
+      "Quienes lo abrieron antes de la actualización deben recargarlo."
+    ],
+    "other-game": [
+      "Alguien ha abierto esta invitación con otro juego.",
+      "Todos deben abrir el enlace tal como se envió."
+    ],
+    "other-settings": [
+      "No todos ejecutan el juego con la misma configuración.",
+      "Todos deben recargar el juego. Un servidor debe unirse con el enlace completo."
+    ],
+    "game-full": ["La partida no admite más dispositivos.", "Inténtalo de nuevo cuando alguien salga."],
+    "same-node": [
+      "El mismo jugador ya está en la partida desde otra pestaña u otro dispositivo.",
+      "Cierra allí el juego o abre el enlace en una ventana privada."
+    ],
+    "not-admitted": [
+      "La partida está cerrada o el jugador ha sido expulsado.",
+      "Quien empezó la partida puede abrirla en «Invitar»."
+    ],
+    "handshake-failed": [
+      "La conexión funciona, pero los dos dispositivos no se entienden.",
+      "Todos deben recargar el juego."
+    ],
+    "no-webrtc-here": [
+      "WebRTC está desactivado en este navegador, y el juego lo necesita.",
+      "Actívalo o usa otro navegador. El desarrollador del juego puede solucionarlo con «hostless meet»."
+    ],
+    "no-webrtc-there": [
+      "WebRTC está desactivado en su navegador, y el juego lo necesita.",
+      "Pídele que use otro navegador. El desarrollador del juego puede solucionarlo con «hostless meet»."
+    ],
     "meeting-unreachable": [
       "El servidor de encuentro no responde, así que los nuevos jugadores no pueden encontrar la partida.",
       "Comprueba tu conexión a internet. Si funciona, puede que el servidor esté caído."

@@ -1,5 +1,6 @@
 /** Turns what a tab's node knows into the stage that its player sees. */
 import type { Diagnosis } from "../../protocol/Diagnosis.ts"
+import type { Standing, Visitor } from "../../protocol/Party.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"
 
 /**
@@ -28,7 +29,28 @@ export interface Majority {
   readonly of: number
 }
 
+/** A node of the match, with its player. */
+export interface Person extends Visitor {
+  /** The node's id and name. */
+  readonly id: string
+  readonly node: string
+  readonly isSelf: boolean
+  readonly isOnline: boolean
+  readonly isModerator: boolean
+}
+
+export interface Party {
+  /** The nodes that are linked, or were in the last ten minutes, oldest first. */
+  readonly people: ReadonlyArray<Person>
+  readonly isLocked: boolean
+  /** How many players have been removed. */
+  readonly removals: number
+}
+
 export interface Facts {
+  readonly party: Party
+  /** `stored`: the node has a log that it cannot read until a majority is back. */
+  readonly standing: Standing | "stored"
   readonly relays: ReadonlyArray<{ readonly state: "connecting" | "connected" | "failed" }>
   /** The numbers of nodes that have announced themselves, that could not be connected to, and that are linked. */
   readonly heard: number
@@ -60,7 +82,7 @@ export const stageOf = (facts: Facts, waitedMs: number): Stage => {
   if (facts.hasHost) return "playing"
   const isLate = waitedMs >= searchMs
   if (majority !== null && isLate) return "no-majority"
-  if (facts.diagnoses.some(({ peer }) => peer !== null)) return "unreachable"
+  if (facts.diagnoses.some(({ code, peer }) => peer !== null || code.startsWith("other-"))) return "unreachable"
   // Other guests may be waiting too.
   if (linked > 0 && linked >= heard) return isLate ? "nobody" : "syncing"
   if (heard > 0) return (isLate && failed > 0) || waitedMs >= connectMs ? "unreachable" : "connecting"

@@ -14,6 +14,7 @@ const Points = Schema.Int.pipe(Schema.between(1, pongRules.pointsMax))
 /**
  * The options of a Pong room.
  * - `seats`: the number of players, 2 to 4. The default is 2.
+ * - `seatsMax`: if it is higher than `seats`, a match takes up to this many players, and the board fits their number.
  * - `points`: the score that wins, 1 to 99. The default is 5.
  * - `absence`: whether a player who stays away is replaced by a `bot` (the default) or must `forfeit`.
  * - `lagMs`: how late a move may reach the host and still hit the ball, up to 250 ms (see `LateHits`). Without it, no late
@@ -21,6 +22,7 @@ const Points = Schema.Int.pipe(Schema.between(1, pongRules.pointsMax))
  */
 export const PongOptions = Schema.Struct({
   seats: Schema.optionalWith(Seats, { default: () => 2 as const }),
+  seatsMax: Schema.optionalWith(Seats, { exact: true }),
   points: Schema.optionalWith(Points, { default: () => 5 }),
   absence: Schema.optionalWith(Schema.Literal("bot", "forfeit"), { default: () => "bot" as const }),
   lagMs: Schema.optionalWith(Schema.Int.pipe(Schema.between(0, lagMsMax)), { exact: true })
@@ -103,7 +105,13 @@ const Late = Schema.Struct({
 }).annotations(unhashed)
 export interface PongLate extends Schema.Schema.Type<typeof Late> {}
 
-const State = Schema.Struct({ ...PongView.fields, random: Random, late: Schema.optionalWith(Late, { exact: true }) })
+const State = Schema.Struct({
+  ...PongView.fields,
+  random: Random,
+  late: Schema.optionalWith(Late, { exact: true }),
+  /** Only rooms with the option `seatsMax` have it. */
+  seatsMax: Schema.optionalWith(Seats.annotations(unhashed), { exact: true })
+})
 export interface PongState extends Schema.Schema.Type<typeof State> {}
 
 const isOnBoard = ({ ball: { x, y }, seats }: PongState): boolean => {

@@ -19,11 +19,22 @@ import * as NodeStates from "../election/NodeStates.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
 import * as Networks from "../sockets/Networks.ts"
 
+/** Rules that throw end their room, but must not stop the list. */
+const seatsMinOf = ({ match }: AnyGame, { options }: RoomState): Pick<RoomSummary, "seatsMin"> => {
+  try {
+    const { max = 0, min = 0 } = match?.players(options) ?? {}
+    return Number.isInteger(min) && min > 0 && min < max ? { seatsMin: min } : {}
+  } catch {
+    return {}
+  }
+}
+
 /** A room's summary for room lists. */
 export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
   room: state.room,
   players: state.seats.filter((record) => record.awaySince === null).length,
   seatsMax: seatsMax(game, state.options),
+  ...seatsMinOf(game, state),
   clock: state.clock,
   stage: state.match?.stage ?? null,
   options: state.options

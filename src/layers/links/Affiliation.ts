@@ -4,7 +4,7 @@ import type { Introduction } from "../../protocol/Handshake.ts"
 
 export interface AffiliationService {
   /** What this node adds to its introduction. */
-  readonly introduce: () => Pick<Introduction, "founding">
+  readonly introduce: () => Pick<Introduction, "founding" | "fingerprint">
   /** Returns the reason to refuse a node, or null. */
   readonly judge: (other: Introduction) => string | null
 }

@@ -32,6 +32,8 @@ export interface Wire {
   readonly seen?: string | null
   /** Whether the transport is repairing an outage, which loses nothing. The link is then not renewed, or relayed soon. */
   readonly isHealing?: () => boolean
+  /** Called when either side refuses the link for a reason that a retry does not change. */
+  readonly refused?: (refusal: Refusal) => void
   /** Called when the outbox has frames. Send only what the transport accepts now, and leave the rest in the outbox. */
   readonly wake: () => void
   /** Flushes pending frames, waiting only briefly, and then closes. */

@@ -302,6 +302,7 @@ export class LinkMesh implements LinkOwner {
       link.say({ _tag: "refused", reason: refusal.reason, detail: refusal.detail.slice(0, 256) })
     } else this.options.privacy?.refusedBy(link, refusal)
     this.fork(this.refusals.add(link, refusal, ours))
+    if (LinkRules.isForeign(refusal) || LinkRules.isActionable(refusal, link.role, ours)) link.wire.refused?.(refusal)
     const isTwin = refusal.reason === "twin" && !ours && link.handshake.other !== null && this.me.incarnation > 0
     if (isTwin) this.twinOwner.stop(refusal.detail)
     if (link.phase === "up") return this.end(link, "closed", `refused: ${refusal.reason}`)

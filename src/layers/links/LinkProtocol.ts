@@ -113,6 +113,9 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
       `both nodes run ${me.game} version ${me.gameVersion}, but their schemas differ: give the changed game a new version`
     return { reason: "game", detail }
   }
+  if (me.fingerprint !== undefined && (other.fingerprint ?? me.fingerprint) !== me.fingerprint) {
+    return { reason: "game", detail: `both pages run ${me.game} version ${me.gameVersion}, but their rules differ` }
+  }
   if (other.quorum !== me.quorum) return differ("settings", "quorum", onOff(me.quorum), onOff(other.quorum))
   if (other.election !== me.election) {
     return other.quorum && other.election === "bully"

@@ -21,6 +21,10 @@ const pinsMax = 256
 /** Starts the detail of a refusal by a gate. */
 const notAdmitted = "not admitted: "
 
+/** Whether the cluster is locked against the refused node, or has removed it. */
+export const isNotAdmitted = ({ detail, reason }: Refusal): boolean =>
+  reason === "settings" && detail.startsWith(notAdmitted)
+
 /** The public key that the other end of a link has proved, in hex. */
 export const keyOf = (link: Link): string => Encoding.encodeHex(link.session!.remoteKey)
 
@@ -69,8 +73,9 @@ export class Privacy {
   }
 
   /** Takes a refusal that a peer has sent. */
-  refusedBy(link: Link, { detail, reason }: Refusal): void {
-    if (reason !== "settings" || !detail.startsWith(notAdmitted)) return
+  refusedBy(link: Link, refusal: Refusal): void {
+    if (!isNotAdmitted(refusal)) return
+    const { detail } = refusal
     this.turnedAway.publish({ key: keyOf(link), detail: detail.slice(notAdmitted.length) })
   }
 

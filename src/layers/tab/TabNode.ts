@@ -15,8 +15,10 @@ import { Organs } from "../../services/Organs.ts"
 import type { PeerLinks } from "../../services/PeerLinks.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
+import { Affiliation } from "../links/Affiliation.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as HostPreference from "./HostPreference.ts"
+import * as PartyLinks from "./PartyLinks.ts"
 import * as Returning from "./Returning.ts"
 import type { Store } from "./Store.ts"
 import * as StoredDisk from "./StoredDisk.ts"
@@ -24,12 +26,14 @@ import * as StoredIdentity from "./StoredIdentity.ts"
 import * as StoredMembers from "./StoredMembers.ts"
 import type { TabEngine } from "./TabEngines.ts"
 
-export interface Options<E> extends Returning.Options {
+export interface Options<E> extends Returning.Options, PartyLinks.Options {
   readonly game: AnyGame
   readonly engine: TabEngine
   readonly invitation: Invitation
   /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
   readonly isFounder: boolean
+  /** Identifies the code of the rules. Two tabs that have different ones do not link. */
+  readonly fingerprint?: string | undefined
   /** The start of the node's name. */
   readonly label: string
   readonly timeouts?: Partial<Timeouts> | undefined
@@ -41,14 +45,17 @@ export interface Options<E> extends Returning.Options {
 /** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
 const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }
 
+/** A tab's store belongs to one match, which a guest too may therefore take along to a new invitation. */
+const asFounder = Layer.effect(ClusterConfig, Effect.map(ClusterConfig, (config) => ({ ...config, guest: false })))
+
 /** Provides `Screens`, `GameClient` and the engine's other services. A host hands over when the scope closes. */
 export const layer = <E>(
-  { engine, game, invitation, isFounder, label, store, timeouts, transport, ...waiting }: Options<E>
+  { engine, fingerprint, game, invitation, isFounder, label, store, timeouts, transport, ...hooks }: Options<E>
 ) =>
   Layer.unwrapEffect(Effect.gen(function*() {
     const { identity, moderator } = yield* StoredIdentity.make(store, label)
     const isCommitted = game.ordering === "committed"
-    const returning = yield* Returning.make(store, identity.peerId, isCommitted, waiting)
+    const returning = yield* Returning.make(store, identity.peerId, isCommitted, hooks)
     const self = Layer.mergeAll(
       ClusterConfig.layer({
         ...tabSettings,
@@ -62,14 +69,18 @@ export const layer = <E>(
       CurrentGame.layer(game),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
+      Layer.succeed(Affiliation, {
+        introduce: () => fingerprint === undefined ? {} : { fingerprint },
+        judge: () => null
+      }),
       returning.before,
       StoredMembers.layer(store),
       Layer.fresh(Organs.layer)
     )
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
-      : JournalOver.layer(yield* StoredDisk.make(store), journal)
-    return Layer.mergeAll(ScreensServed.layer, HostPreference.layer, returning.after).pipe(
+      : Layer.provide(JournalOver.layer(yield* StoredDisk.make(store), journal), asFounder)
+    return Layer.mergeAll(ScreensServed.layer, HostPreference.layer, PartyLinks.layer(hooks), returning.after).pipe(
       Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(transport),
       Layer.provideMerge(stored),

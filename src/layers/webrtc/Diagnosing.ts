@@ -3,7 +3,7 @@
  * networks and exchange the results at the meeting. A node whose peers all connect sends nothing.
  */
 import { Effect, type Fiber, Schedule, Stream } from "effect"
-import { diagnose, type Finding, type Stranded } from "../../core/diagnosis/Diagnose.ts"
+import { diagnose, type Finding, type RefusalCause, type Stranded } from "../../core/diagnosis/Diagnose.ts"
 import { english } from "../../core/diagnosis/English.ts"
 import { paragraphOf } from "../../core/diagnosis/Explain.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -14,8 +14,12 @@ import type { DiscoveryService } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, runner } from "../../services/Organs.ts"
+import type { Refusal } from "../links/LinkProtocol.ts"
+import { isNotAdmitted } from "../links/Privacy.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { presenceAt } from "./Presence.ts"
+import type { RouteTable } from "./RouteTable.ts"
 
 const checkEveryMs = 250
 /** Most connections open sooner, and need no probe. */
@@ -25,6 +29,8 @@ const probeEveryMs = 20_000
 /** A report is repeated, because meeting messages can be lost. Like announcements, it becomes rarer with time. */
 const sendEveryMs = 3_500
 const reportKeptMs = 3 * sendEveryMs
+/** After a pause this long, the node was frozen. The time in which it could not connect does not count. */
+const frozenMs = 2_000
 
 interface Heard {
   endpoint: string
@@ -38,15 +44,29 @@ const log = (finding: Finding): Effect.Effect<void> =>
     ...(finding.peer !== null && { peer: finding.peer })
   })
 
+const refusalCauses: Partial<Record<Refusal["reason"], RefusalCause>> = {
+  version: "other-version",
+  game: "other-version",
+  cluster: "other-settings",
+  settings: "other-settings",
+  full: "game-full",
+  duplicate: "same-node",
+  twin: "same-node"
+}
+
+export const causeOf = (refusal: Refusal): RefusalCause =>
+  isNotAdmitted(refusal) ? "not-admitted" : refusalCauses[refusal.reason] ?? "handshake-failed"
+
 /** Returns a function that gives the current findings. */
 export const make = Effect.fnUntraced(function*(
   probe: Effect.Effect<NetworkReport>,
-  announcements: DiscoveryService["announcements"],
-  routes: () => RoutesStatus
+  { announcements, otherGames }: DiscoveryService,
+  routes: RouteTable
 ) {
   const meeting = yield* Meeting
   const { peerId: self } = yield* NodeIdentity
-  const { guest } = yield* ClusterConfig
+  const { cluster, guest } = yield* ClusterConfig
+  const otherProtocols = yield* OtherProtocols.ofNode
   const clock = yield* Effect.clock
   const run = yield* runner("network probe")
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -57,6 +77,7 @@ export const make = Effect.fnUntraced(function*(
   let probing: Fiber.RuntimeFiber<unknown> | null = null
   let network: NetworkReport | null = null
   let [sentAtMs, reachedAtMs, isAlone] = [-Infinity, startedAtMs, guest === true]
+  let [checkedAtMs, awakeSinceMs] = [startedAtMs, startedAtMs]
   let findings: ReadonlyArray<Finding> = []
 
   meeting.listen({
@@ -92,10 +113,11 @@ export const make = Effect.fnUntraced(function*(
       const sinceMs = negotiating.get(peerId)
       return {
         name,
-        waitedMs,
+        refusal: routes.refusalOf(peerId),
+        waitedMs: Math.min(waitedMs, nowMs() - awakeSinceMs),
         silentMs: nowMs() - atMs,
         slackMs,
-        negotiatedMs: sinceMs === undefined ? null : nowMs() - sinceMs,
+        negotiatedMs: sinceMs === undefined ? null : nowMs() - Math.max(sinceMs, awakeSinceMs),
         isTurnTried: [...local, ...remote ?? []].includes("relay"),
         network: isFresh ? report.network : null
       }
@@ -111,7 +133,7 @@ export const make = Effect.fnUntraced(function*(
   )
 
   const exchange = (stranded: ReadonlyArray<Stranded>): void => {
-    if (!stranded.some(({ waitedMs }) => waitedMs >= probeAfterMs)) {
+    if (!stranded.some(({ refusal, waitedMs }) => refusal === undefined && waitedMs >= probeAfterMs)) {
       probing?.unsafeInterruptAsFork(probing.id())
       probing = network = null
     } else probing ??= run(probeRepeatedly)
@@ -122,7 +144,11 @@ export const make = Effect.fnUntraced(function*(
   }
 
   const check = Effect.gen(function*() {
-    const status = routes()
+    if (nowMs() - checkedAtMs >= frozenMs) awakeSinceMs = nowMs()
+    checkedAtMs = nowMs()
+    const status = routes.status()
+    const [otherGame] = yield* otherGames
+    const foreign = otherGame && (otherGame.cluster === cluster ? "other-game" : "other-settings")
     const { peers, relays } = status
     const stranded = strandedIn(status)
     exchange(stranded)
@@ -134,7 +160,8 @@ export const make = Effect.fnUntraced(function*(
     const before = findings
     findings = diagnose({
       meetingServers: relays,
-      cutOffMs: atMs - reachedAtMs,
+      foreign: otherProtocols.list().length > 0 ? "other-version" : foreign,
+      cutOffMs: atMs - Math.max(reachedAtMs, awakeSinceMs),
       aloneMs: isAlone ? atMs - startedAtMs : 0,
       isQuotaUsedUp: relays.some(({ frames }) => frames?.state === "used-up"),
       network,

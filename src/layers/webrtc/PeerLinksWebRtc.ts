@@ -49,6 +49,7 @@ const wireOf = (stream: RtcStream, session: RtcSession, end: LinkEnd): Wire => {
     remote: "WebRTC",
     ends: null,
     isHealing: () => session.isHealing,
+    refused: (refusal) => void (session.findings.refusal = Diagnosing.causeOf(refusal)),
     wake: flush,
     end: () => {
       flush()
@@ -86,7 +87,8 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
       sessions.set(wire, session)
       return wire
     },
-    routes: Effect.fnUntraced(function*(links, { announcements }) {
+    routes: Effect.fnUntraced(function*(links, discovery) {
+      const { announcements } = discovery
       const routes = table = new RouteTable(
         endpoint,
         () => links().map(({ peer, wire }) => ({ peer, session: sessions.get(wire) }))
@@ -96,7 +98,7 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
       const reports = Effect.forever(Effect.zipRight(Effect.sync(() => report(true)), Effect.sleep(reportEveryMs)))
       if (onProgress !== undefined) yield* errand("route reports", reports)
       const diagnoses = probe && (yield* Effect.mapInputContext(
-        Diagnosing.make(probe, announcements, () => routes.status()),
+        Diagnosing.make(probe, discovery, routes),
         (own: Context.Context<Scope.Scope>) => Context.merge(context, own)
       ))
       return () => ({ ...routes.status(), diagnoses: diagnoses?.() ?? [] })

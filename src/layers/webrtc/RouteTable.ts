@@ -1,4 +1,5 @@
 /** Builds a node's `RoutesStatus` from its links, its sessions and the announcements at the meeting. */
+import type { RefusalCause } from "../../core/diagnosis/Diagnose.ts"
 import type { Roster, Standing } from "../../core/routes/Announcing.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -42,6 +43,11 @@ export class RouteTable {
     }
   }
 
+  refusalOf(peerId: PeerId): RefusalCause | undefined {
+    const announced = this.announced.get(peerId)
+    return announced && this.endpoint.remotes.get(announced.endpoint).refusal
+  }
+
   roster(): Roster {
     const { isHeard, remotes } = this.endpoint
     const routed = new Set(this.links().filter(({ session }) => session?.path !== null).map(({ peer }) => peer.peerId))
@@ -70,6 +76,7 @@ export class RouteTable {
       const route = link === undefined || path === null ? null : path?.route ?? (carrier ? "player" : "direct")
       if (route === null) this.waiting.set(peerId, waited.get(peerId) ?? nowMs())
       const findings = link?.session?.findings ?? (announced && remotes.get(announced.endpoint))
+      if (findings !== undefined && link !== undefined) findings.refusal = undefined
       const rttMs = path?.rttMs ?? null
       return {
         peerId,

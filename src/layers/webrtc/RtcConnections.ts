@@ -2,6 +2,7 @@
  * The peer connections of one session. The Node library cannot restart ICE, so a route is repaired or improved by
  * negotiating another connection beside the old one. Only the side that dialled offers.
  */
+import type { RefusalCause } from "../../core/diagnosis/Diagnose.ts"
 import type { KeyPair } from "../../core/noise/KeyPair.ts"
 import { type Best, Upgrades } from "../../core/routes/Upgrades.ts"
 import type { Signal } from "../../protocol/Meeting.ts"
@@ -21,6 +22,8 @@ export interface Findings {
   readonly local: Set<CandidateType>
   remote: Set<CandidateType> | null
   failure: string | null
+  /** Why the last handshake with it was refused, until a link comes up. */
+  refusal?: RefusalCause | undefined
 }
 
 /** What all sessions of an endpoint share. */

@@ -4,13 +4,13 @@
  */
 import { existsSync } from "node:fs"
 import { createRequire } from "node:module"
-import { join } from "node:path"
+import { join, resolve } from "node:path"
 import type * as Vite from "vite"
 import type { AnyGame } from "../../games/Game.ts"
 import { browsers } from "../../vite/Rules.ts"
 
-/** The paths of the entries in the site. */
-export type Entries = Readonly<Record<"shell" | "worker" | "rules", string>>
+/** The paths of the entries in the site, and the `code` of the rules' modules without that of packages. */
+export type Entries = Readonly<Record<"shell" | "worker" | "rules", string>> & { readonly code: ReadonlyArray<string> }
 
 export const isApp = ({ build, root }: Vite.ResolvedConfig): boolean =>
   existsSync(join(root, "index.html")) || JSON.stringify(build.rollupOptions.input ?? "").includes(".html\"")
@@ -23,6 +23,7 @@ const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: E
   const library = join(createRequire(file).resolve("hostless"), "..")
   const worker = join(library, "worker", game.ordering === "committed" ? "ownCommitted.js" : "ownTick.js")
   const modules = { shell: join(library, "web/shell/main.js"), worker, rules: file }
+  const code: Array<string> = []
   let references: ReadonlyArray<readonly [name: string, reference: string]> = []
   return {
     name: "hostless:site",
@@ -42,8 +43,20 @@ const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: E
     },
     resolveId: (id, importer) =>
       id === "qrcode" && importer?.includes("/web/shell/") ? join(prebuilt, "qr", "qrcode.js") : null,
+    async buildEnd(error) {
+      if (error !== undefined) return
+      const ids = new Set([(await this.resolve(file))?.id ?? file])
+      const isOwn = (id: string): boolean =>
+        !id.includes("/node_modules/") && !id.startsWith("\0") && !resolve(id).startsWith(library)
+      for (const id of ids) {
+        const { code: text, dynamicallyImportedIds = [], importedIds = [] } = this.getModuleInfo(id) ?? {}
+        code.push(text ?? "")
+        for (const other of [...importedIds, ...dynamicallyImportedIds].filter(isOwn)) ids.add(other)
+      }
+    },
     generateBundle() {
-      done(Object.fromEntries(references.map(([name, reference]) => [name, this.getFileName(reference)])) as Entries)
+      const paths = Object.fromEntries(references.map(([name, reference]) => [name, this.getFileName(reference)]))
+      done({ ...paths as Omit<Entries, "code">, code })
     }
   }
 }

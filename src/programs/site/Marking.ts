@@ -2,6 +2,7 @@
 import * as Fs from "node:fs"
 import { join, posix, sep } from "node:path"
 import { withHeadTags } from "../../layers/screens/AppFiles.ts"
+import type { NodeFolder } from "./NodeFolder.ts"
 
 /** These modules and all that they import statically. The Worker's entry also needs its dynamic import, the rules. */
 const closureOf = async (site: string, entries: ReadonlyArray<string>): Promise<ReadonlySet<string>> => {
@@ -16,10 +17,14 @@ const closureOf = async (site: string, entries: ReadonlyArray<string>): Promise<
   return paths
 }
 
+/** At the start of the head, tags would push the charset out of the part in which browsers look for it. */
+export const withHeadEnd = (html: string, tags: string): string =>
+  html.replace(/<\/head>|<body[\s>]|$/i, (end) => tags + end)
+
 /** `later` has the modules that the page itself loads on demand, but always needs. Returns warnings. */
 export const markPages = async (
   site: string,
-  folder: string,
+  { fingerprint, name: folder }: NodeFolder,
   later: ReadonlyArray<string>
 ): Promise<ReadonlyArray<string>> => {
   const needed = [...await closureOf(site, [`${folder}/shell.js`, `${folder}/node.js`, ...later])]
@@ -30,8 +35,11 @@ export const markPages = async (
       // Any other page may never start a node.
       const preloads = (path === "index.html" ? needed : needed.slice(0, 1)).filter((one) => !html.includes(one))
         .map((one) => `<link rel="modulepreload" fetchpriority="low" href="${top}${one}">`)
-      // At the start of the head, these would push the charset out of the part in which browsers look for it.
-      const loading = html.replace(/<\/head>|$/i, (end) => preloads.join("") + end)
+      const rules = fingerprint === null ? "" : `<meta name="hostless-rules" content="${fingerprint}">`
+      const loading = withHeadEnd(
+        html,
+        `${rules}<script async src="${top}${folder}/loading.js"></script>${preloads.join("")}`
+      )
       Fs.writeFileSync(
         join(site, path),
         withHeadTags(loading, `<meta name="hostless-site" content="${top}${folder}/">`)

@@ -15,6 +15,8 @@ export interface NodeFolder {
   readonly files: ReadonlyMap<string, string>
   /** The file that exports the user's own game. */
   readonly rules: string | null
+  /** A hash of the code of the user's own rules. */
+  readonly fingerprint: string | null
 }
 
 export const isNodeFolder = (name: string): boolean => /^hostless-[0-9a-f]{12}$/.test(name)
@@ -77,10 +79,15 @@ runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].fi
 const builtInEntry = ({ name, ordering }: AnyGame): string =>
   `import { runBuiltIn } from "./run-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
 
-const folderOf = (prebuilt: string, own: Files, rules: string | null): NodeFolder => {
-  const files = new Map([...read(prebuilt, ["licences.md", "shell.css"]), ...own])
-  const hash = createHash("sha256").update(JSON.stringify([...files])).digest("hex").slice(0, 12)
-  return { name: `hostless-${hash}`, files, rules }
+const hashOf = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12)
+
+/** `code` has the modules of the user's own rules. */
+const folderOf = (prebuilt: string, own: Files, rules: string | null, code?: Iterable<string>): NodeFolder => {
+  const files = new Map([...read(prebuilt, ["licences.md", "loading.js", "shell.css"]), ...own])
+  const fingerprint = code === undefined
+    ? null
+    : hashOf(Array.from(code, (text) => text.replaceAll("\r\n", "\n")).sort())
+  return { name: `hostless-${hashOf([...files])}`, files, rules, fingerprint }
 }
 
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
@@ -90,12 +97,22 @@ export const make = async (game: AnyGame, file: string | undefined, prebuilt: st
   }
   const { entry, sources } = await rulesOf(file, prebuilt)
   const node = ownEntry(game, `./run-${game.ordering}.js`, `./${entry}`)
-  return folderOf(prebuilt, [...filesFor(game, join(prebuilt, "own")), ...sources, ["node.js", node]], entry)
+  return folderOf(
+    prebuilt,
+    [...filesFor(game, join(prebuilt, "own")), ...sources, ["node.js", node]],
+    entry,
+    sources.values()
+  )
 }
 
 /** The folder of a site whose app was built with the shell, the Worker and the rules. */
-export const leadingTo = ({ rules, shell, worker }: Entries, game: AnyGame, prebuilt: string): NodeFolder =>
-  folderOf(prebuilt, [
-    ["shell.js", `export * from "../${shell}"\n`],
-    ["node.js", ownEntry(game, `../${worker}`, `../${rules}`)]
-  ], null)
+export const leadingTo = ({ code, rules, shell, worker }: Entries, game: AnyGame, prebuilt: string): NodeFolder =>
+  folderOf(
+    prebuilt,
+    [
+      ["shell.js", `export * from "../${shell}"\n`],
+      ["node.js", ownEntry(game, `../${worker}`, `../${rules}`)]
+    ],
+    null,
+    code
+  )

@@ -13,6 +13,7 @@ import * as AppBuild from "./AppBuild.ts"
 import * as Installing from "./Installing.ts"
 import { markPages } from "./Marking.ts"
 import * as NodeFolder from "./NodeFolder.ts"
+import * as Preview from "./Preview.ts"
 
 export interface Plan {
   readonly game: AnyGame
@@ -22,6 +23,7 @@ export interface Plan {
   readonly app: string | undefined
   readonly out: string
   readonly servers: Servers
+  readonly preview?: Preview.Given
 }
 
 const settingsName = "hostless.json"
@@ -65,11 +67,12 @@ const copyScene = (scene: string, site: string): void => {
 
 const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.NodeFolder, site: string): void => {
   const web = builtFolder("web", "index.html")
-  for (const name of ["index.html", "assets", "icon.png", "icon.svg", "manifest.webmanifest", "licences.md"]) {
+  for (const name of ["index.html", "assets", "icon.png", "icon.svg", "licences.md"]) {
     // The page takes the rules' libraries from the node's folder here.
     const filter = (path: string): boolean => !basename(path).startsWith("rules-")
     Fs.cpSync(join(web, name), join(site, name), { recursive: true, filter })
   }
+  Fs.writeFileSync(join(site, "index.html"), Preview.blank(Fs.readFileSync(join(web, "index.html"), "utf8")))
   if (scene !== undefined) copyScene(scene, site)
   const about = {
     scene: scene !== undefined,
@@ -167,14 +170,17 @@ const writePage = async (plan: Plan, site: string): Promise<Page> => {
 /** Returns which page it has used, and warnings. A failed build leaves an earlier one as it was. */
 export const write = async (given: Plan): Promise<Pick<Page, "name" | "warnings">> => {
   const plan = { ...given, file: given.file && resolve(given.file) }
-  const { game, out, servers } = plan
+  const { file, game, out, preview = {}, servers } = plan
   checkOut(plan)
+  Preview.check(preview)
   const site = Fs.mkdtempSync(join(tmpdir(), "hostless-site-"))
   try {
     const { later, name, node, warnings } = await writePage(plan, site)
     Fs.mkdirSync(join(site, node.name))
-    for (const [file, text] of node.files) Fs.writeFileSync(join(site, node.name, file), text)
-    const ofPages = await markPages(site, node.name, later)
+    for (const [path, text] of node.files) Fs.writeFileSync(join(site, node.name, path), text)
+    const project = file === undefined ? null : ProjectVite.find(file).directory
+    Preview.write(site, Preview.of(game, preview, project, join(builtFolder("tab", "exports.json"), "pictures")))
+    const ofPages = await markPages(site, node, later)
     Fs.writeFileSync(join(site, settingsName), `${JSON.stringify({ game: game.name, ...servers }, null, 2)}\n`)
     await Installing.install(site, out)
     return { name, warnings: [...warnings, ...ofPages] }

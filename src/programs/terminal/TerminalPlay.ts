@@ -158,7 +158,7 @@ class TerminalPlayer {
         seat: this.play.seat,
         wants: this.acts.wants,
         tickRate: this.tickRate,
-        seatsMin: summary?.seatsMax ?? 2,
+        seatsMin: summary?.seatsMin ?? summary?.seatsMax ?? 2,
         winner: description.winner?.(view.game) ?? null
       }),
       banner: halt !== null

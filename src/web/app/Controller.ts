@@ -222,7 +222,7 @@ export class Controller {
         clock: view.clock,
         epoch: epoch!,
         log: cluster?.log ?? null,
-        host: cluster?.host?.name ?? null,
+        host: cluster?.host == null ? null : this.display.nameOf(cluster.host.name),
         silentMs,
         stage: view.match?.stage ?? null,
         passedMs: Math.min(250, now - this.framedAtMs)
@@ -255,7 +255,7 @@ export class Controller {
 
   private readonly update = (): void => {
     const [before, now, nowMs] = [this.known, this.known = this.session.details, performance.now()]
-    const { cluster, lastChange, link, node, seat, view } = now
+    const { cluster, lastChange, link, node, view } = now
     if (link !== before?.link) {
       if (link.standing._tag !== "open") this.notices.told = false
       this.set(state.link, link.standing)
@@ -273,13 +273,21 @@ export class Controller {
       this.display.updatePlayers()
     }
     if (lastChange !== null && lastChange !== before?.lastChange) this.notices.hostChanged(lastChange, nowMs)
-    if (seat !== null && now.room === this.room && this.get(state.presence).stance === "joining") this.seated()
+    this.followSeat(now)
     if (view !== null && view !== before?.view) {
-      this.joinAfterMatch(view)
+      if (this.session.tab === null) this.joinAfterMatch(view)
       this.display.viewed()
       this.notices.viewed(nowMs)
     }
     this.set(state.pingMs, this.session.room?.connection.pingMs ?? null)
+  }
+
+  /** Between tabs, the session queues for a seat and gives it up by itself. */
+  private followSeat({ awaitsSeat, room, seat }: SessionDetails): void {
+    const { refusal, stance } = this.get(state.presence)
+    if (room !== this.room) return
+    if (seat !== null && (stance === "joining" || (stance === "watching" && refusal !== null))) this.seated()
+    else if (awaitsSeat && (stance === "joining" || stance === "playing")) this.refused("started")
   }
 
   private seated(): void {

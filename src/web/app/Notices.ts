@@ -106,7 +106,7 @@ export class Notices {
       silentMs: this.session.details.view === null ? null : this.session.details.silentMs,
       isReconnecting: this.session.room?.connection.status === "reconnecting",
       host: cluster?.host == null ? null : this.display.machineOf(cluster.host),
-      tooSlow: cluster?.tooSlow ?? [],
+      tooSlow: cluster?.tooSlow?.map(this.display.nameOf) ?? [],
       told: this.told,
       isMuted: isMuted(this.session.details.view?.moderation, this.session.details.seat),
       measure: newest(this.measures.last, this.botDepartures.last),
@@ -133,7 +133,7 @@ export class Notices {
     const { link } = this.session.details
     const cluster = this.registry.get(state.cluster)
     const node = this.registry.get(state.node)
-    if (link.standing._tag === "open") return cluster === null ? null : Halt.ofCluster(cluster)
+    if (link.standing._tag === "open") return cluster === null ? null : Halt.ofCluster(cluster, this.display.nameOf)
     return Halt.ofLink({
       link,
       node: node?.name ?? null,

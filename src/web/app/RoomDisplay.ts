@@ -10,6 +10,7 @@ import { isSame, matchShown } from "./play/MatchShown.ts"
 import { scoreLines } from "./play/ScoreLines.ts"
 import type { SceneHost } from "./scenes/SceneHost.ts"
 import * as state from "./state.ts"
+import { wording, words } from "./words/words.ts"
 
 export class RoomDisplay {
   players: ReadonlyMap<number, ScenePlayer> = new Map()
@@ -36,11 +37,12 @@ export class RoomDisplay {
   updateMatch(): void {
     const { cluster, node, seat, view } = this.session.details
     if (view?.match == null) return this.registry.set(state.match, null)
+    const summary = cluster?.rooms.find(({ room }) => room === view.room)
     const shown = matchShown(view, {
       seat,
       wants: this.session.room?.match?.ready ?? false,
       tickRate: node?.tickRate ?? 60,
-      seatsMin: cluster?.rooms.find(({ room }) => room === view.room)?.seatsMax ?? 2,
+      seatsMin: summary?.seatsMin ?? summary?.seatsMax ?? 2,
       winner: this.field.scene?.winner?.(view.game) ?? null
     })
     if (!isSame(shown, this.registry.get(state.match))) this.registry.set(state.match, shown)
@@ -78,7 +80,19 @@ export class RoomDisplay {
   machineOf(node: Parameters<typeof machineOf>[0]): string {
     // In the demo every node is on this machine, so they go by their names.
     if (this.registry.get(state.demoUrl) !== null) return node.name
+    if (this.session.tab !== null) return node.self ? words.machines.this : this.deviceOf(node.name)
     return machineOf(node, this.session.details.view?.seats ?? {}, Place.isAtThisMachine)
+  }
+
+  /** Between tabs, a node goes by its player's name. */
+  readonly nameOf = (node: string): string => {
+    const { tab } = this.session
+    return tab === null ? node : tab.playerAt(node) ?? wording.somebody
+  }
+
+  private deviceOf(node: string): string {
+    const player = this.session.tab!.playerAt(node)
+    return player === null ? words.machines.another : words.machines.of(player)
   }
 
   private remember(winners: ReturnType<typeof Evening.winners>): void {

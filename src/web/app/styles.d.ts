@@ -6,3 +6,8 @@ declare module "*?url" {
   const address: string
   export default address
 }
+
+declare module "*.png?no-inline" {
+  const url: string
+  export default url
+}

@@ -1,20 +1,30 @@
 /** Short notices that float over the game: undone play, a new host, a tab that is reconnecting or cannot save. */
 import type { Rollback } from "../../client/Room.ts"
-import type { TabStatus } from "../../client/tab/NodeInTab.ts"
-import { button, element, type Overlay } from "./Overlay.ts"
+import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
+import type { TabStatus } from "../../client/tab/TabStatus.ts"
+import { reload } from "./cards.ts"
+import { button, type Child, element } from "./elements.ts"
+import type { Overlay } from "./Overlay.ts"
 import { words } from "./words.ts"
 
-type Name = "rollback" | "host" | "reconnecting" | "unsaved"
+type Name = "rollback" | "host" | "reconnecting" | "unsaved" | "updated" | "moved" | "blocked"
 
 const hostShownMs = 4_000
 
 export class Notices {
   private readonly list = element("div", { className: "toasts", role: "status" })
+  private isBlocked = false
   private readonly shown = new Map<Name, HTMLElement>()
   private wasSaved = true
+  private outdated: TabStatus["outdated"] = null
 
   constructor(overlay: Overlay) {
     overlay.pin(this.list)
+    addEventListener("securitypolicyviolation", ({ disposition, effectiveDirective }) => {
+      const isNeeded = disposition === "enforce" && /^(?:connect|worker)-src/.test(effectiveDirective)
+      if (isNeeded && !this.isBlocked) this.show("blocked", words.blocked(effectiveDirective), true)
+      this.isBlocked ||= isNeeded
+    })
   }
 
   announce(rollback: Rollback | null): void {
@@ -25,8 +35,26 @@ export class Notices {
     setTimeout(() => notice.remove(), hostShownMs)
   }
 
+  follow(node: NodeInTab, isApp: boolean): void {
+    node.onStatus((status) => {
+      this.showHealth(status, isApp)
+      this.showVersion(status)
+    })
+    node.restarts.add((restart) => restart === "moved" && this.show("moved", words.party.hasMoved, true))
+  }
+
+  /** A tab that is not playing shows a card instead. */
+  private showVersion({ outdated: found = null, stage }: TabStatus): void {
+    const outdated = stage === "playing" ? found : null
+    if (outdated === this.outdated) return
+    this.outdated = outdated
+    if (outdated === null) this.hide("updated")
+    else if (outdated === "there") this.show("updated", words.updated.thereWhilePlaying, true)
+    else this.show("updated", `${words.updated.title}. ${words.updated[outdated]}`, true, reload("primary"))
+  }
+
   /** The built-in page has its own banner for reconnecting. */
-  follow({ isReconnecting, isSaved }: TabStatus, isApp: boolean): void {
+  private showHealth({ isReconnecting, isSaved }: TabStatus, isApp: boolean): void {
     if (!isReconnecting) this.hide("reconnecting")
     else if (isApp && !this.shown.has("reconnecting")) this.show("reconnecting", words.reconnecting)
     if (isSaved) this.hide("unsaved")
@@ -35,10 +63,10 @@ export class Notices {
   }
 
   /** A notice that `stays` has a button to close it. */
-  private show(name: Name, text: string, stays = false): HTMLElement {
+  private show(name: Name, text: string, stays = false, action: Child = false): HTMLElement {
     this.hide(name)
     const close = stays && button("secondary", words.close, () => this.hide(name))
-    const notice = element("div", { className: "toast" }, element("p", {}, text), close)
+    const notice = element("div", { className: "toast" }, element("p", {}, text), action, close)
     notice.dataset["notice"] = name
     this.shown.set(name, this.list.appendChild(notice))
     return notice

@@ -1,28 +1,13 @@
 /** The shell's dialog. It lives in a shadow root, so that an app's styles and the shell's do not affect each other. */
+import { type Child, element } from "./elements.ts"
 import { words } from "./words.ts"
-
-export type Child = Node | string | false
-
-export const element = <Tag extends keyof HTMLElementTagNameMap>(
-  tag: Tag,
-  properties: Partial<HTMLElementTagNameMap[Tag]>,
-  ...children: ReadonlyArray<Child>
-): HTMLElementTagNameMap[Tag] => {
-  const made = Object.assign(document.createElement(tag), properties)
-  made.append(...children.filter((child) => child !== false))
-  return made
-}
-
-export const button = (className: string, text: string, act: (pressed: HTMLButtonElement) => void): HTMLElement => {
-  const made = element("button", { type: "button", className }, text)
-  made.addEventListener("click", () => act(made))
-  return made
-}
 
 export interface Card {
   /** Names the card for styles and tests. */
   readonly name: string
   readonly title: string
+  /** Shown above the title. */
+  readonly picture?: HTMLElement | false
   readonly content: ReadonlyArray<Child>
   /** Called when the player presses Escape. Without it, the card cannot be dismissed and hides the page. */
   readonly dismiss?: () => void
@@ -58,6 +43,7 @@ export class Overlay {
   }
 
   show(card: Card | null): void {
+    if (card !== null && card === this.usual) return
     this.usual = card
     if (this.first === null) this.draw()
   }
@@ -80,9 +66,9 @@ export class Overlay {
     this.dialog.dataset["card"] = card.name
     const title = element("h1", { id: "title" }, card.title)
     title.style.setProperty("--letters", String(card.title.length))
-    this.dialog.replaceChildren(element("section", {}, title, ...card.content))
+    this.dialog.replaceChildren(element("section", {}, card.picture ?? false, title, ...card.content))
     if (!this.dialog.open) this.dialog.showModal()
-    const first = this.dialog.querySelector<HTMLElement>(".primary") ?? this.dialog
+    const first = this.dialog.querySelector<HTMLElement>("[autofocus], .primary") ?? this.dialog
     first.focus({ preventScroll: true, focusVisible: false } as FocusOptions)
   }
 

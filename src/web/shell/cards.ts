@@ -1,83 +1,26 @@
-/** The shell's screens. */
+/** The shell's screens for the progress of joining, and for whatever keeps a player from playing. */
 import { absenceWords } from "../../client/tab/AbsenceWords.ts"
-import type { Absence } from "../../client/tab/NodeInTab.ts"
+import * as Link from "../../client/tab/Link.ts"
+import { browserPage } from "../../client/tab/Page.ts"
+import type { Absence, OtherMatch, TabStatus, Waiting } from "../../client/tab/TabStatus.ts"
 import type { Explanation } from "../../core/diagnosis/Explain.ts"
 import type { Majority } from "../../core/tab/Joining.ts"
-import { type Connections, notes } from "./connections.ts"
-import { button, type Card, type Child, element } from "./Overlay.ts"
-import { words } from "./words.ts"
+import { notes } from "./connections.ts"
+import { actions, button, type Child, element, text } from "./elements.ts"
+import type { Card } from "./Overlay.ts"
+import { listed, words } from "./words.ts"
 
-const text = (content: string, className = ""): HTMLElement => element("p", { className }, content)
-const actions = (...buttons: ReadonlyArray<Child>): HTMLElement => element("div", { className: "actions" }, ...buttons)
-
-const startNew = (className: string): HTMLElement =>
-  button(className, words.startNew, () => {
-    history.pushState(null, "", location.href.split("#")[0])
+export const startNew = (className: string, label: string = words.startNew): HTMLElement =>
+  button(className, label, () => {
+    history.pushState(null, "", Link.forget(browserPage()))
     location.reload()
   })
 
-export const start = (game: string, hasRelay: boolean, begin: () => void): Card => ({
-  name: "start",
-  title: game,
-  content: [
-    text(words.about),
-    !hasRelay && text(words.onlyHere, "note"),
-    actions(button("primary", words.start, begin)),
-    text(words.haveLink, "quiet")
-  ]
-})
+export const reload = (className: string): HTMLElement => button(className, words.reload, () => location.reload())
 
-const qrCode = (link: string): HTMLElement => {
-  const image = element("img", { alt: words.code, width: 220, height: 220 })
-  void import("qrcode").then(async ({ default: qr }) => {
-    const svg = await qr.toString(link, { type: "svg", margin: 2, errorCorrectionLevel: "M" })
-    image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`
-  }).catch(() => image.remove())
-  return image
-}
+type Step = keyof typeof words.steps
 
-export const invitation = (
-  link: string,
-  hasRelay: boolean,
-  isSaved: boolean,
-  { peers, problems }: Connections,
-  dismiss: () => void
-): Card => {
-  const isShareable = hasRelay && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname)
-  const field = element("input", { readOnly: true, value: link })
-  field.setAttribute("aria-label", words.link)
-  const copy = (pressed: HTMLElement): void => {
-    field.select()
-    // `navigator.clipboard` is only available over HTTPS.
-    if (document.execCommand("copy")) pressed.textContent = words.copied
-  }
-  return {
-    name: "invitation",
-    title: words.inviteTitle,
-    dismiss,
-    content: [
-      problems,
-      isShareable ? text(words.share) : text(hasRelay ? words.onlyThisComputer : words.onlyHere, "note"),
-      isShareable && qrCode(link),
-      element("div", { className: "link" }, field, button("secondary", words.copy, copy)),
-      !isSaved && text(words.notSaved, "note"),
-      peers,
-      actions(
-        isShareable
-          ? "share" in navigator &&
-            button("secondary", words.send, () => navigator.share({ url: link }).catch(() => {}))
-          : button("secondary", words.openWindow, () => open(link, "_blank", "noopener,width=900,height=700")),
-        button("primary", words.continue, dismiss)
-      )
-    ]
-  }
-}
-
-export type Step = keyof typeof words.steps
-
-export const isStep = (stage: string): stage is Step => Object.hasOwn(words.steps, stage)
-
-export const progress = (current: Step, hasRelay: boolean): Card => {
+export const progress = (current: Step, hasRelay: boolean, inviter: string | null): Card => {
   const steps = (Object.keys(words.steps) as Array<Step>).filter((step) => hasRelay || step !== "contacting")
   const rows = steps.map((step, at) => {
     const className = step === current ? "current" : at < steps.indexOf(current) ? "done" : ""
@@ -85,18 +28,50 @@ export const progress = (current: Step, hasRelay: boolean): Card => {
     if (step === current) row.setAttribute("aria-current", "step")
     return row
   })
-  return { name: "joining", title: words.joining, content: [element("ol", {}, ...rows)] }
+  return {
+    name: "joining",
+    title: inviter === null ? words.joining : words.invitedBy(inviter),
+    content: [element("ol", {}, ...rows)]
+  }
 }
 
-export const problem = (
-  name: "nobody" | "no-relay" | "unreachable",
-  hasRelay: boolean,
-  diagnoses: ReadonlyArray<Explanation>
-): Card => {
+/** `parts` are the field for the player's name and the list of the others who wait. */
+export const waiting = ({ inviter, startWithout }: Waiting, hasRelay: boolean, parts: ReadonlyArray<Child>): Card => ({
+  name: "nobody",
+  title: words.waiting.title(inviter),
+  content: [
+    text(words.waiting.because(inviter), "trying"),
+    !hasRelay && text(words.onlyHere, "note"),
+    ...parts,
+    actions(button("secondary", words.waiting.start, startWithout)),
+    text(words.waiting.later, "quiet")
+  ]
+})
+
+export const otherMatch = ({ join, players }: OtherMatch, stay: () => void): Card => ({
+  name: "other-match",
+  title: words.otherMatch.title,
+  dismiss: stay,
+  content: [
+    text(words.otherMatch.because(listed(players.length === 0 ? [null] : players))),
+    text(words.otherMatch.warning, "quiet"),
+    actions(button("secondary", words.otherMatch.stay, stay), button("secondary", words.otherMatch.join, join))
+  ]
+})
+
+export const updated = (outdated: NonNullable<TabStatus["outdated"]>): Card => ({
+  name: "updated",
+  title: words.updated.title,
+  content: [
+    text(words.updated[outdated], outdated === "there" ? "trying" : ""),
+    actions(outdated === "there" ? startNew("secondary") : reload("primary"))
+  ]
+})
+
+export const problem = (name: "no-relay" | "unreachable", diagnoses: ReadonlyArray<Explanation>): Card => {
   const [title, because] = words[name]
   const content = [
     ...diagnoses.length === 0 ? [text(because)] : notes(diagnoses),
-    name === "nobody" && !hasRelay && text(words.onlyHere, "note"),
     text(words.trying, "trying"),
     actions(startNew("secondary"))
   ]
@@ -137,6 +112,6 @@ export const stopped = (failure: string): Card => ({
   title: words.stopped,
   content: [
     text(failure, "note"),
-    actions(startNew("secondary"), button("primary", words.reload, () => location.reload()))
+    actions(startNew("secondary"), reload("primary"))
   ]
 })

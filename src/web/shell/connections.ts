@@ -1,9 +1,10 @@
 /** Shows the route to each peer, and why a connection fails. */
-import { type Explanation, routeText } from "../../core/diagnosis/Explain.ts"
+import { concernsPlayers, type Explanation, routeText } from "../../core/diagnosis/Explain.ts"
 import { wordingFor } from "../../core/diagnosis/Languages.ts"
+import type { Person } from "../../core/tab/Joining.ts"
 import { readable } from "../../protocol/Ids.ts"
 import type { PeerRoute } from "../../protocol/Routes.ts"
-import { button, element } from "./Overlay.ts"
+import { button, element } from "./elements.ts"
 import { words } from "./words.ts"
 
 const wording = wordingFor(navigator.languages)
@@ -36,16 +37,23 @@ const row = ({ name, route, rttMs, via }: PeerRoute, _at: number, all: ReadonlyA
 export class Connections {
   /** For the invitation. */
   readonly problems = element("div", { className: "stack" })
-  readonly peers = element("ul", { className: "peers", ariaLabel: words.connections, ariaLive: "off" })
+  private readonly peers = element("ul", { className: "peers", ariaLabel: words.connections, ariaLive: "off" })
+  readonly details = element("details", { hidden: true }, element("summary", {}, words.details), this.peers)
   /** Floats over an app, which has no other place for problems. */
   readonly notice = element("aside", { className: "notice", role: "status" })
   private shown = ""
 
-  showPeers(peers: ReadonlyArray<PeerRoute>): void {
-    this.peers.replaceChildren(...peers.filter(({ route }) => route !== null).map(row))
+  showPeers(peers: ReadonlyArray<PeerRoute>, people: ReadonlyArray<Person>): void {
+    const named = peers.map((peer) => ({
+      ...peer,
+      name: people.find(({ id }) => id === peer.peerId)?.name ?? peer.name
+    }))
+    this.peers.replaceChildren(...named.filter(({ route }) => route !== null).map(row))
+    this.details.hidden = this.peers.childElementCount === 0
   }
 
-  showDiagnoses(diagnoses: ReadonlyArray<Explanation>): void {
+  showDiagnoses(all: ReadonlyArray<Explanation>): void {
+    const diagnoses = all.filter(({ code }) => concernsPlayers(code))
     const key = JSON.stringify(diagnoses)
     if (key === this.shown) return
     this.shown = key

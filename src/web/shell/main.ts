@@ -2,20 +2,28 @@
  * The shell of a site that `hostless build` writes: it offers to start a game, shows the invitation, and explains the
  * progress of joining. The built-in page and `connect` load it on demand.
  */
+import { Either, Redacted } from "effect"
+import { roomIn } from "../../client/RoomLink.ts"
 import * as Link from "../../client/tab/Link.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
-import { browserPage } from "../../client/tab/Page.ts"
+import { browserPage, hasWebRtc } from "../../client/tab/Page.ts"
 import { type Shell, siteFolder } from "../../client/tab/SiteFolder.ts"
 import { readSite, siteWorker } from "../../client/tab/SiteSettings.ts"
 import * as Tabs from "../../client/tab/Tabs.ts"
+import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import * as cards from "./cards.ts"
-import { Connections } from "./connections.ts"
+import { button } from "./elements.ts"
+import { Following } from "./Following.ts"
 import { Notices } from "./Notices.ts"
-import { button, type Card, Overlay } from "./Overlay.ts"
+import { type Card, Overlay } from "./Overlay.ts"
+import { PlayerName } from "./PlayerName.ts"
+import { StartScreen } from "./StartScreen.ts"
 import { words } from "./words.ts"
 
 let opened: Promise<NodeInTab> | null = null
-let showInvitation = (): void => {}
+let following: Following | null = null
+/** The text through which this tab has joined. */
+let joinedBy = location.href
 let created: Promise<{ readonly overlay: Overlay; readonly notices: Notices }> | null = null
 
 const parts = () =>
@@ -28,81 +36,72 @@ export const announce: Shell["announce"] = (rollback) => void parts().then(({ no
 export const ask: Shell["ask"] = (absence) =>
   void parts().then(({ overlay }) => overlay.showFirst(absence && cards.absent(absence)))
 
-/** Keeps the overlay in step with the node. A game that is under way explains its own short interruptions. */
-const follow = (node: NodeInTab, overlay: Overlay, hasRelay: boolean, isApp: boolean, isNew: boolean): void => {
-  let [isInviting, hasPlayed] = [isNew, false]
-  const connections = new Connections()
-  const setInviting = (wanted: boolean): void => {
-    isInviting = wanted
-    overlay.show(cardNow())
-  }
-  const cardNow = (): Card | null => {
-    const { diagnoses, failure, isSaved, majority, stage } = node.status
-    if (stage === "stopped") return failure === null ? null : cards.stopped(failure)
-    if (stage === "refused") return cards.unusable(stage)
-    if (isInviting) return cards.invitation(node.link, hasRelay, isSaved, connections, () => setInviting(false))
-    if (majority !== null && (isApp || !hasPlayed)) {
-      return cards.noMajority(majority, () => void node.recover())
-    }
-    if (stage === "playing" || stage === "no-majority" || hasPlayed) return null
-    return cards.isStep(stage) ? cards.progress(stage, hasRelay) : cards.problem(stage, hasRelay, diagnoses)
-  }
-  let shown = ""
-  node.onStatus(({ diagnoses, failure, isSaved, majority, routes, stage }) => {
-    hasPlayed ||= stage === "playing"
-    connections.showPeers(routes?.peers ?? [])
-    connections.showDiagnoses(hasPlayed ? diagnoses : [])
-    // Redrawing the invitation would make its QR code flicker.
-    const key = JSON.stringify(isInviting && failure === null ? isSaved : [stage, majority, hasPlayed || diagnoses])
-    if (key !== shown) overlay.show(cardNow())
-    shown = key
+/** Pasting another link changes only the fragment, which does not reload the page by itself. */
+const reloadForOtherLinks = (node: () => NodeInTab | null): void =>
+  addEventListener("hashchange", () => {
+    const [found, current] = [InvitationLink.find(location.href), node()?.place.invitation]
+    if (found === null) return
+    const isSame = Either.isRight(found) && current !== undefined &&
+      Redacted.value(found.right.invitation) === Redacted.value(current)
+    if (!isSame) location.reload()
   })
-  node.onAbsence(ask)
-  showInvitation = () => setInviting(true)
-  void parts().then(({ notices }) => node.onStatus((status) => notices.follow(status, isApp)))
-  if (!isApp) return
-  overlay.pin(button("pinned", words.invite, showInvitation))
-  overlay.pin(connections.notice)
+
+/** Starts the first Worker at once, so that it loads while the player reads the start screen. */
+const workers = (folder: string) => {
+  const early = [siteWorker(folder)]
+  let failure: string | null = null
+  early[0]!.addEventListener("error", ({ message }) => failure = message || `Cannot load ${folder}node.js.`)
+  const take = (): Worker => {
+    if (failure !== null) throw new Error(failure)
+    return early.pop() ?? siteWorker(folder)
+  }
+  return { take, discard: (): void => early.pop()?.terminate() }
 }
 
-const start = async (isApp: boolean): Promise<NodeInTab> => {
-  const folder = siteFolder()!
-  const text = Link.joinIn(location.href)
-  // Pasting another link changes only the fragment, which does not reload the page by itself.
-  let joined = text
-  addEventListener("hashchange", () => ![null, joined].includes(Link.joinIn(location.href)) && location.reload())
-  const [worker, reading] = [siteWorker(folder), readSite(folder)]
-  let loadFailure: Error | null = null
-  worker.addEventListener("error", ({ message }) => loadFailure = new Error(message || `Cannot load ${folder}node.js.`))
-  const { overlay } = await parts()
+const start = async (isApp: boolean, name: PlayerName): Promise<NodeInTab> => {
+  const [folder, page] = [siteFolder()!, browserPage()]
+  let [node, worker] = [null as NodeInTab | null, null as ReturnType<typeof workers> | null]
+  reloadForOtherLinks(() => node)
   let failure: Card | null = null
   try {
-    const site = await reading
-    const hasRelay = site.relays.length > 0
+    worker = workers(folder)
+    const [site, { notices, overlay }] = await Promise.all([readSite(folder), parts()])
+    const place = { page, relays: site.relays, game: site.game ?? document.title }
     failure = cards.unusable("unsupported")
-    if (globalThis.RTCPeerConnection === undefined) throw new Error(words.unsupported[1])
+    // A meeting server may be able to carry the game.
+    if (!hasWebRtc() && site.relays.length === 0) throw new Error(words.unsupported[1])
     failure = cards.unusable("invalid")
-    const invitation = text === null ? null : Link.parse(text)
+    let found = Link.ofPage(page)
     failure = null
-    if (invitation === null) {
-      await new Promise<void>((begin) => overlay.show(cards.start(site.game ?? document.title, hasRelay, begin)))
+    if (found === null) {
+      const leave = (): void => overlay.show(cards.progress("starting", site.relays.length > 0, null))
+      joinedBy = await new StartScreen(overlay, place, name).run(leave) ?? ""
+      found = joinedBy === "" ? null : Link.parse(joinedBy)
     }
-    const { node } = await Tabs.open(browserPage(), { ...site, worker: () => worker, invitation })
-    if (loadFailure !== null) throw loadFailure
-    joined = Link.joinIn(node.link)
-    follow(node, overlay, hasRelay, isApp, invitation === null)
+    const started = node = (await Tabs.open(page, { ...site, worker: worker.take, found })).node
+    ;(name.onChange = () => started.introduce({ name: name.value }))()
+    following = new Following(node, overlay, place, name, isApp)
+    if (found === null) following.inviting.open()
+    node.onStatus(following.update)
+    node.onAbsence(ask)
+    notices.follow(node, isApp)
+    if (isApp) {
+      for (const part of [button("pinned", words.invite, invite), following.connections.notice]) overlay.pin(part)
+    }
     return node
   } catch (error) {
-    worker.terminate()
-    overlay.show(failure ?? cards.stopped((error as Error).message))
+    worker?.discard()
+    ;(await parts()).overlay.show(failure ?? cards.stopped((error as Error).message))
     throw error
   }
 }
 
-export const open: Shell["open"] = (isApp) =>
-  opened ??= start(isApp).then(async (node) => {
+export const open: Shell["open"] = (isApp, name) =>
+  opened ??= start(isApp, new PlayerName(name)).then(async (node) => {
     // The built-in page loads its scene while the node is still joining.
     await node.until((stage) => isApp ? stage === "playing" : stage !== "starting")
     return node
   })
-export const invite: Shell["invite"] = () => showInvitation()
+export const invite: Shell["invite"] = () => following?.inviting.open()
+export const enter: Shell["enter"] = (room) => void (following && (following.inviting.room = room))
+export const invitedRoom: Shell["invitedRoom"] = () => roomIn(joinedBy)

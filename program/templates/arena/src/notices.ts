@@ -3,11 +3,11 @@ import type { ConnectionState, Room } from "hostless/client"
 
 const statusTexts: Record<string, string> = { waiting: "Waiting for a host…", reconnecting: "Reconnecting…" }
 
-const statusOf = ({ error, host, isSaved, majority, status }: ConnectionState) => {
+const statusOf = ({ error, host, hostPlayer, isSaved, majority, status }: ConnectionState) => {
   if (error !== null) return error.message
   if (majority !== null) return `Paused until ${majority.needed} of ${majority.of} devices are back`
   return status === "connected"
-    ? `Host: ${host}${isSaved || import.meta.env.DEV ? "" : " (not saved)"}`
+    ? `Host: ${hostPlayer ?? host}${isSaved || import.meta.env.DEV ? "" : " (not saved)"}`
     : statusTexts[status] ?? "Disconnected"
 }
 

@@ -4,9 +4,9 @@ import { useState } from "react"
 import type { RoomProps } from "./props.ts"
 
 export const Status = ({ room }: RoomProps) => {
-  const { error, host, status } = useConnection(room)
+  const { error, host, hostPlayer, status } = useConnection(room)
   const texts: Record<string, string> = {
-    connected: `Host: ${host}`,
+    connected: `Host: ${hostPlayer ?? host}`,
     waiting: "Waiting for a host…",
     reconnecting: "Reconnecting…"
   }

@@ -137,12 +137,13 @@ export const ofCluster = (
       Cluster,
       "behind" | "diagnoses" | "host" | "missing" | "servers" | "voters" | "waitsFor"
     >
-    & Partial<Pick<Cluster, "epoch">>
+    & Partial<Pick<Cluster, "epoch">>,
+  nameOf: (node: string) => string = (node) => node
 ): Halt | null => {
   if (servers === "unavailable") return halt(words.halt.servers, words.halt.serversBecause, words.halt.serversTodo)
   if (behind !== undefined) {
     return halt(
-      words.halt.behind(host?.name ?? words.halt.itsHost),
+      words.halt.behind(host === null ? words.halt.itsHost : nameOf(host.name)),
       words.halt.behindBecause(behind),
       words.halt.behindTodo
     )
@@ -156,16 +157,16 @@ export const ofCluster = (
   }
   if (missing !== undefined) {
     const here = voters - missing.length
-    const needed = majority(voters)
+    const [needed, names] = [majority(voters), missing.map(nameOf)]
     return halt(
-      words.halt.missing(listed(missing)),
+      words.halt.missing(listed(names)),
       words.halt.missingBecause(needed, voters, here),
       words.halt.missingTodo,
-      { majority: { missing, needed, of: voters } }
+      { majority: { missing: names, needed, of: voters } }
     )
   }
   // A node that has no epoch has never reached the game.
   if (diagnosis === undefined || epoch !== null) return null
-  const { advice, message } = explain(diagnosis, wording)
+  const { advice, message } = explain({ ...diagnosis, peer: diagnosis.peer && nameOf(diagnosis.peer) }, wording)
   return halt(wording.cannotJoin, message, advice)
 }

@@ -15,11 +15,15 @@ export class SceneHost {
   private mounted: MountedScene | null = null
   private parent: HTMLElement | null = null
   private hasFailed = false
+  private isImageBlocked = false
   private drawnFrames = 0
 
   constructor(private readonly registry: Registry.Registry, private readonly stage: Omit<Stage, "Phaser" | "parent">) {
     addEventListener("error", ({ error, filename }) => isFromScene(error, filename) && this.show(error))
     addEventListener("unhandledrejection", ({ reason }) => isFromScene(reason) && this.show(reason))
+    addEventListener("securitypolicyviolation", ({ disposition, effectiveDirective }) => {
+      if (disposition === "enforce" && effectiveDirective === "img-src") this.isImageBlocked = true
+    })
   }
 
   /** Null until it has loaded. */
@@ -125,6 +129,7 @@ export class SceneHost {
 
   private show(error: unknown): void {
     if (this.registry.get(state.sceneError) !== null) return
-    this.registry.set(state.sceneError, words.scenes.failed(error instanceof Error ? error.message : String(error)))
+    const message = error instanceof Error ? error.message : String(error)
+    this.registry.set(state.sceneError, words.scenes.failed(this.isImageBlocked ? words.scenes.imageBlocked : message))
   }
 }

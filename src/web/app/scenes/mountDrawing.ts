@@ -1,6 +1,8 @@
 /** Sets up Phaser for the built-in scenes. */
 import type Phaser from "phaser"
 import type { Frame, MountedScene, Stage } from "../../Scene.ts"
+import clear from "./clear.png?no-inline"
+import white from "./white.png?no-inline"
 
 /** A scene's contents, created once Phaser is ready. */
 export interface Drawing<View> {
@@ -24,6 +26,8 @@ export const mountDrawing = <View>(
     preserveDrawingBuffer: true,
     parent,
     banner: false,
+    // Phaser's own are data URLs, which a Content Security Policy may forbid.
+    images: { default: clear, missing: clear, white },
     audio: { noAudio: true },
     input: { keyboard: false, mouse: false, touch: false, gamepad: false },
     autoFocus: false,

@@ -2,6 +2,7 @@
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import { DemoPanel } from "../demo/DemoPanel.tsx"
+import { isInSite } from "../net/Place.ts"
 import * as state from "../state.ts"
 import { Debugging } from "./Debugging.tsx"
 import { EveningPanel } from "./EveningPanel.tsx"
@@ -14,6 +15,9 @@ import { ReplayBar } from "./ReplayBar.tsx"
 import { ReplayRefusal } from "./ReplayList.tsx"
 import { Scoreboard } from "./Scoreboard.tsx"
 
+/** A field that is wider than this is limited by the width of a window, so the panels go below it. */
+const wideAspect = 1.8
+
 export const App = (): JSX.Element => {
   const { stance } = useAtomValue(state.presence)
   const spoken = useAtomValue(state.spoken)
@@ -21,13 +25,14 @@ export const App = (): JSX.Element => {
   const link = useAtomValue(state.link)
   const showing = useAtomValue(state.showing)
   const demoUrl = useAtomValue(state.demoUrl)
+  const isWide = useAtomValue(state.aspect) > wideAspect
   const isCovered = stance === "lobby" || stance === "elsewhere" || halt !== null
   const isLive = link._tag === "open" && halt === null
   return (
     <>
       <div className={isLive ? "page" : "page page-still"} inert={isCovered}>
         <Header />
-        <main className={showing === null ? "table" : "table table-replay"}>
+        <main className={showing !== null ? "table table-replay" : isInSite && isWide ? "table table-wide" : "table"}>
           <Field />
           <aside className="side" inert={!isLive}>
             {demoUrl !== null && <DemoPanel url={demoUrl} />}

@@ -1,9 +1,10 @@
 /** The line below the field: the host, the ping, key hints and connection warnings. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
-import { paragraphOf } from "../../../core/diagnosis/Explain.ts"
+import { concernsPlayers, paragraphOf } from "../../../core/diagnosis/Explain.ts"
 import * as state from "../state.ts"
 import { wording, words } from "../words/words.ts"
+import { useController } from "./context.ts"
 import { ms } from "./NodesPanel.tsx"
 
 /** More would push the field off the screen. */
@@ -42,6 +43,11 @@ export const HostLine = (): JSX.Element => {
   const isUnavailable = link._tag === "open" && cluster?.servers === "unavailable"
   const problem = isUnavailable ? words.halt.servers : link._tag === "open" ? words.host.none : words.host.notConnected
   const roundTrip = pingMs === null || host === null ? null : pingMs + (host.rttMs ?? 0)
+  const { tab } = useController().session
+  const diagnoses = (cluster?.diagnoses ?? []).flatMap((one) => {
+    if (tab === null) return [one]
+    return concernsPlayers(one.code) ? [{ ...one, peer: one.peer && (tab.playerAt(one.peer) ?? wording.somebody) }] : []
+  })
   return (
     <footer className="host-line">
       <p>
@@ -61,7 +67,7 @@ export const HostLine = (): JSX.Element => {
       {cluster?.trouble !== undefined && <p role="status">{words.trouble[cluster.trouble]}</p>}
       {cluster?.unanswered?.map((one) => <p key={one.name + one.address} role="status">{words.host.unanswered(one)}
       </p>)}
-      {cluster?.diagnoses?.slice(0, diagnosesMax).map((one, at) => (
+      {diagnoses.slice(0, diagnosesMax).map((one, at) => (
         <p key={at} className="diagnosis" role="status" data-diagnosis={one.code} data-causes={one.causes.join(" ")}>
           {paragraphOf(one, wording)}
         </p>

@@ -171,7 +171,8 @@ const JoinForm = (): JSX.Element => {
   const banner = useAtomValue(state.banner)
   const players = useAtomValue(state.players)
   const remembered = useState(Place.profile)[0]
-  const [name, setName] = useState(remembered?.name ?? "")
+  const [typed, setName] = useState<string | null>(null)
+  const name = typed ?? controller.session.tab?.name ?? remembered?.name ?? ""
   const [wanted, setWanted] = useState(remembered?.color ?? null)
   const [chosen, setChosen] = useState<string | null | undefined>(undefined)
   const [opened, setOpened] = useState("")
@@ -204,7 +205,9 @@ const JoinForm = (): JSX.Element => {
       <div className="card-half">
         <div className="card-head">
           <h1 id={`${id}-title`} style={{ "--letters": title.length } as CSSProperties}>{title}</h1>
-          <p className={goal === null ? "goal-to-come" : ""}>{goal ?? ""} {words.page.outlives}</p>
+          <p className={goal === null ? "goal-to-come" : ""}>
+            {goal ?? ""} {cluster?.log == null ? words.page.outlives : words.page.outlivesWithThree}
+          </p>
         </div>
         {presence.refusal !== null && <p className="refusal" role="alert">{presence.refusal}</p>}
         <Offers />

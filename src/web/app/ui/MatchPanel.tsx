@@ -39,7 +39,8 @@ const Players = ({ mark, match }: { readonly match: MatchShown; readonly mark: s
 
 const Ready = ({ again, match }: { readonly match: MatchShown; readonly again: boolean }): JSX.Element | null => {
   const controller = useController()
-  if (!match.seated) return <p className="match-note">{words.match.watching}</p>
+  const isQueued = useAtomValue(state.presence).refusal !== null
+  if (!match.seated) return <p className="match-note">{isQueued ? words.match.playsNext : words.match.watching}</p>
   const others = match.players.filter(({ away, own, ready }) => !own && !away && !ready)
   const waiting = match.missing > 0
     ? words.match.waitingForPlayers

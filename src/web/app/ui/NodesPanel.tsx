@@ -3,7 +3,7 @@ import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import { routeText } from "../../../core/diagnosis/Explain.ts"
 import type { HostChanged, NodeView } from "../../../protocol/Session.ts"
-import { isAtThisMachine } from "../net/Place.ts"
+import { isAtThisMachine, isInSite } from "../net/Place.ts"
 import { attendanceOf } from "../play/Attendance.ts"
 import * as state from "../state.ts"
 import { wording, words } from "../words/words.ts"
@@ -65,11 +65,13 @@ export const NodesPanel = (): JSX.Element => {
   const { online, total, unlisted } = attendanceOf(cluster ?? { nodes })
   const isPrivate = node?.isPrivate === true
   return (
-    <details className="nodes" open={openAtFirst}>
+    <details className="nodes" open={openAtFirst && !isInSite}>
       <summary>
-        <h2>{words.nodes.title}</h2>
+        <h2>{isInSite ? words.nodes.details : words.nodes.title}</h2>
         <span className="nodes-count">{cluster !== null && words.nodes.up(online, total)}</span>
-        {node !== null && <span className="tag">{isPrivate ? words.members.private : words.members.public}</span>}
+        {node !== null && !isInSite && (
+          <span className="tag">{isPrivate ? words.members.private : words.members.public}</span>
+        )}
       </summary>
       <div className="nodes-body">
         <p className="quiet">

@@ -11,6 +11,7 @@ export const english = {
   page: {
     connecting: "Connecting…",
     outlives: "The game keeps going even if the host leaves.",
+    outlivesWithThree: "With three or more players, the game keeps going even if the host leaves.",
     waitingForGame: "Waiting for the game…",
     noDebugPanel: "Could not load the debug panel. Reload the page.",
     playField: "Playing field",
@@ -184,6 +185,7 @@ export const english = {
 
   match: {
     watching: "You are watching.",
+    playsNext: "You are watching, and will play when it is your turn.",
     waitingForPlayers: "Waiting for players.",
     waitingFor: (names: string) => `Waiting for ${names}`,
     waitingForPlayer: "open seat",
@@ -222,6 +224,7 @@ export const english = {
   },
 
   nodes: {
+    details: "Details",
     title: "Nodes",
     up: (up: number, of: number) => up === of ? `${up} online` : `${up} of ${of} online`,
     about: (cluster: string) => `Cluster “${cluster}”. If the host leaves, another of these nodes takes over.`,
@@ -273,6 +276,7 @@ export const english = {
 
   machines: {
     this: "This machine",
+    another: "Another player's machine",
     of: (player: string) => `${player}'s machine`,
     yours: (machine: string) => `${machine} (your node)`,
     slow: (name: string) => `${name}'s machine is overloaded and cannot keep up with the game.`,
@@ -376,6 +380,7 @@ export const english = {
   },
 
   scenes: {
+    imageBlocked: "this site's Content Security Policy blocks its images. It needs img-src 'self' data: blob:.",
     none: (game: string) => `The scene for “${game}” is invalid: its default export must be { game, mount }.`,
     notLoaded: (game: string, why: string) => `Could not load the scene for “${game}”. ${why}`,
     nodeAway: "The connection was lost while the game was loading. It will load when the node is back.",
@@ -425,7 +430,7 @@ export const english = {
   },
 
   raftian: {
-    goal: "The last city standing wins the round.",
+    goal: "A demonstration of Raft, in which a majority confirms every move. The last city standing wins the round.",
     keys: "Click a city or press its number to attack it",
     choose: "Choose a city to attack",
     onItsWay: "pending",

@@ -8,6 +8,7 @@ export const german: Words = {
   page: {
     connecting: "Verbindung wird hergestellt …",
     outlives: "Das Spiel läuft weiter, auch wenn der Host ausfällt.",
+    outlivesWithThree: "Ab drei Personen läuft das Spiel weiter, auch wenn der Host ausfällt.",
     waitingForGame: "Warten auf das Spiel …",
     noDebugPanel: "Die Diagnose konnte nicht geladen werden. Lade die Seite neu.",
     playField: "Spielfeld",
@@ -181,6 +182,7 @@ export const german: Words = {
   },
 
   match: {
+    playsNext: "Du schaust zu und spielst, sobald du an der Reihe bist.",
     watching: "Du schaust zu.",
     waitingForPlayers: "Warten auf Mitspieler.",
     waitingFor: (names) => `Warten auf ${names}`,
@@ -225,6 +227,7 @@ export const german: Words = {
   },
 
   nodes: {
+    details: "Details",
     title: "Knoten",
     up: (up, of) => up === of ? `${up} online` : `${up} von ${of} online`,
     about: (cluster) => `Cluster „${cluster}“. Fällt der Host aus, übernimmt ein anderer dieser Knoten.`,
@@ -279,6 +282,7 @@ export const german: Words = {
 
   machines: {
     this: "Dieser Rechner",
+    another: "Ein anderer Rechner",
     of: (player) => `Der Rechner von ${player}`,
     yours: (machine) => `${machine} (dein Knoten)`,
     slow: (name) => `Der Rechner von ${name} ist überlastet und zu langsam für das Spiel.`,
@@ -382,6 +386,8 @@ export const german: Words = {
   },
 
   scenes: {
+    imageBlocked:
+      "Die Content Security Policy dieser Website blockiert seine Bilder. Nötig ist img-src 'self' data: blob:.",
     none: (game) => `Die Szene für „${game}“ ist ungültig: Ihr Default-Export muss { game, mount } sein.`,
     notLoaded: (game, why) => `Die Szene für „${game}“ konnte nicht geladen werden. ${why}`,
     nodeAway: "Die Verbindung ist beim Laden des Spiels abgebrochen. Es wird geladen, sobald der Knoten wieder da ist.",
@@ -431,7 +437,8 @@ export const german: Words = {
   },
 
   raftian: {
-    goal: "Die letzte verbliebene Stadt gewinnt die Runde.",
+    goal:
+      "Eine Vorführung von Raft: Eine Mehrheit bestätigt jeden Zug. Die letzte verbliebene Stadt gewinnt die Runde.",
     keys: "Klicke auf eine Stadt oder drücke ihre Nummer, um sie anzugreifen",
     choose: "Wähle eine Stadt als Ziel",
     onItsWay: "ausstehend",

@@ -8,6 +8,7 @@ export const spanish: Words = {
   page: {
     connecting: "Conectando…",
     outlives: "La partida continúa aunque se vaya el anfitrión.",
+    outlivesWithThree: "Con tres o más jugadores, la partida continúa aunque se vaya el anfitrión.",
     waitingForGame: "Esperando la partida…",
     noDebugPanel: "No se pudo cargar el panel de depuración. Recarga la página.",
     playField: "Campo de juego",
@@ -179,6 +180,7 @@ export const spanish: Words = {
   },
 
   match: {
+    playsNext: "Estás mirando y jugarás cuando te toque.",
     watching: "Estás mirando.",
     waitingForPlayers: "Esperando jugadores.",
     waitingFor: (names) => `Esperando a ${names}`,
@@ -223,6 +225,7 @@ export const spanish: Words = {
   },
 
   nodes: {
+    details: "Detalles",
     title: "Nodos",
     up: (up, of) => up === of ? `${up} en línea` : `${up} de ${of} en línea`,
     about: (cluster) => `Clúster «${cluster}». Si el anfitrión se va, otro de estos nodos toma el relevo.`,
@@ -275,6 +278,7 @@ export const spanish: Words = {
 
   machines: {
     this: "Este equipo",
+    another: "El equipo de otro jugador",
     of: (player) => `El equipo de ${player}`,
     yours: (machine) => `${machine} (tu nodo)`,
     slow: (name) => `El equipo de ${name} está sobrecargado y no puede seguir el ritmo del juego.`,
@@ -378,6 +382,8 @@ export const spanish: Words = {
   },
 
   scenes: {
+    imageBlocked:
+      "la política de seguridad de contenido de este sitio bloquea sus imágenes. Necesita img-src 'self' data: blob:.",
     none: (game) => `La escena de «${game}» no es válida: su exportación por defecto debe ser { game, mount }.`,
     notLoaded: (game, why) => `No se pudo cargar la escena de «${game}». ${why}`,
     nodeAway: "Se perdió la conexión mientras se cargaba el juego. Se cargará cuando vuelva el nodo.",
@@ -428,7 +434,8 @@ export const spanish: Words = {
   },
 
   raftian: {
-    goal: "La última ciudad en pie gana la ronda.",
+    goal:
+      "Una demostración de Raft, en la que una mayoría confirma cada jugada. La última ciudad en pie gana la ronda.",
     keys: "Haz clic en una ciudad o pulsa su número para atacarla",
     choose: "Elige una ciudad para atacar",
     onItsWay: "pendiente",

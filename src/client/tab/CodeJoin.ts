@@ -1,0 +1,84 @@
+/** The guest's side of joining by code (see `core/tab/CodeCheck`). */
+import { randomBytes } from "@noble/hashes/utils.js"
+import * as Envelope from "../../core/noise/Envelope.ts"
+import { keyBytes, keyPairOf } from "../../core/noise/KeyPair.ts"
+import { agree, type Agreement, commitmentOf, meetingOf, parseCode } from "../../core/tab/CodeCheck.ts"
+import { CodeMessage } from "../../protocol/Party.ts"
+import { repeat } from "../../webrtc/Clock.ts"
+import { ClientError } from "../ClientError.ts"
+import type { CodePlace } from "./CodeOffer.ts"
+import * as Topic from "./Topic.ts"
+
+const problems = {
+  malformed: ["invalid", "A code has six letters and digits."],
+  unknown: ["key", "Nobody is showing this code. It has a typing error, or it has expired."],
+  expired: ["key", "This code has expired, or its player has closed it. Ask for a new one."],
+  attempts: ["busy", "This code has been tried too often. Ask for a new one."],
+  declined: ["refused", "The other player did not admit you."],
+  offline: ["unreachable", "The meeting server is not responding, so the code cannot be checked."],
+  cancelled: ["cancelled", "The connection attempt was cancelled."]
+} as const
+
+export type CodeProblem = keyof typeof problems
+
+export const errorOf = (problem: CodeProblem): ClientError =>
+  new ClientError(problems[problem][0], problems[problem][1])
+
+export interface Attempt {
+  readonly code: string
+  readonly name: string | null
+  readonly onCheck: (check: string) => void
+  readonly signal?: AbortSignal | undefined
+}
+
+const repeatEveryMs = 2_000
+/** Gives up after this many messages without an answer. Counting messages excuses a guest that was frozen. */
+const unansweredMax = 5
+
+/** Resolves to the fragment of the game's link. It never tries again by itself, because each attempt is a guess. */
+export const joinByCode = (
+  { game, page: { clock, meeting }, relays }: CodePlace,
+  { code: typed, name, onCheck, signal }: Attempt
+): Promise<{ readonly fragment: string } | CodeProblem> =>
+  new Promise((resolve) => {
+    const code = parseCode(typed)
+    if (code === null || signal?.aborted) return resolve(code === null ? "malformed" : "cancelled")
+    const keyPair = keyPairOf(randomBytes(keyBytes))
+    const attempt = commitmentOf(keyPair.publicKey, name)
+    let [agreement, unanswered] = [null as Agreement | null, 0]
+
+    const end = (result: Parameters<typeof resolve>[0]): void => {
+      stopRepeating()
+      topic.close()
+      resolve(result)
+    }
+    const send = (): void =>
+      topic.send(
+        agreement === null
+          ? { _tag: "knock", attempt }
+          : { _tag: "reveal", attempt, publicKey: keyPair.publicKey, name },
+        attempt
+      )
+    const hear = (message: CodeMessage): void => {
+      if (message.attempt !== attempt || message._tag === "knock" || message._tag === "reveal") return
+      unanswered = 0
+      if (message._tag === "refused") return end(message.reason)
+      if (message._tag === "key" && agreement === null) {
+        agreement = agree(keyPair, message.publicKey, attempt, message.publicKey)
+        if (agreement === null) return
+        send()
+        onCheck(agreement.check)
+      } else if (message._tag === "admitted" && agreement !== null) {
+        const plain = Envelope.open(agreement.key, message.sealed)
+        if (plain !== null) end({ fragment: new TextDecoder().decode(plain) })
+      }
+    }
+    const topic = Topic.join(meeting(relays), meetingOf(game, code), CodeMessage, { message: hear, connected: send })
+    const stopRepeating = repeat(clock, repeatEveryMs, () => {
+      if (++unanswered < unansweredMax) return send()
+      const works = relays.length === 0 || topic.relays().some(({ detail, state }) => state === "connected" && !detail)
+      end(!works ? "offline" : agreement === null ? "unknown" : "expired")
+    })
+    signal?.addEventListener("abort", () => end("cancelled"))
+    send()
+  })

@@ -1,0 +1,84 @@
+/** Turns the facts of one run into the status that its player sees, and decides when the tab follows another match. */
+import { explain } from "../../core/diagnosis/Explain.ts"
+import { wordingFor } from "../../core/diagnosis/Languages.ts"
+import { type Facts, type Stage, stageOf } from "../../core/tab/Joining.ts"
+import type { Own } from "../../core/tab/Matches.ts"
+import type { NodeRun } from "./NodeRun.ts"
+import type { Page } from "./Page.ts"
+import type { TabStatus } from "./TabStatus.ts"
+
+interface Choices {
+  readonly inviter: string | null
+  /** The match that this tab has just left, to which it returns if it finds no host here. */
+  readonly back: string | null
+  /** Changes to this match, or with null starts a separate one. */
+  readonly switchTo: (match: string | null) => void
+}
+
+/** A guest that hears another match looks this long for the one in its link. */
+const ownMatchFirstMs = 2_000
+
+export class Progress {
+  own: Own = { standing: "waiting", hasHost: false, players: [] }
+  private outdated: TabStatus["outdated"] = null
+  private hasPlayed = false
+
+  constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {}
+
+  /** `follow` is the match to change to, if any. */
+  look(facts: Facts): { readonly status: TabStatus; readonly follow: string | null } {
+    const { choices: { back, inviter, switchTo }, page: { clock, languages }, run } = this
+    const waitedMs = clock.nowMs() - run.hostedAtMs
+    const stage = stageOf(facts, waitedMs)
+    const { hasHost, isReconnecting, party: { people }, routes } = facts
+    const online = people.filter(({ isOnline }) => isOnline)
+    const standing = this.standingOf(facts, stage)
+    this.own = { standing, hasHost, players: online.flatMap(({ name }) => name ?? []) }
+    this.hasPlayed ||= hasHost
+
+    const isAlone = stage === "nobody" || (stage === "searching" && waitedMs >= ownMatchFirstMs)
+    const isWaiting = standing === "waiting" && stage === "nobody"
+    const follow = standing !== "waiting" || isAlone ? run.matches.toFollow(standing, clock.dateMs()) : null
+    const [other] = standing === "played" || stage === "unreachable" ? run.matches.others(clock.dateMs()) : []
+    const wording = wordingFor(languages)
+    const playerAt = (node: string): string => people.find((one) => one.node === node)?.name ?? wording.somebody
+    const outdated = this.checkVersion(facts)
+    const others = online.filter(({ isSelf }) => !isSelf).map(({ name }) => name)
+    const status: TabStatus = {
+      stage,
+      majority: stage === "no-majority" ? facts.majority : null,
+      // Players who have another version are not absent.
+      absent: outdated === null ? facts.absent : null,
+      waiting: isWaiting ? { inviter, others, startWithout: () => switchTo(null) } : null,
+      // A match that has not been played comes over by itself.
+      otherMatch: other !== undefined && (other.standing === "played" || !hasHost)
+        ? { id: other.match, players: other.players, join: () => switchTo(other.match) }
+        : null,
+      outdated,
+      isReconnecting,
+      failure: null,
+      isSaved: run.isSaved,
+      diagnoses: facts.diagnoses.map((one) => ({
+        ...explain({ ...one, peer: one.peer && playerAt(one.peer) }, wording),
+        peer: one.peer
+      })),
+      routes
+    }
+    return { status, follow: isWaiting && !this.hasPlayed && back !== null ? back : follow }
+  }
+
+  private standingOf({ hasHost, standing }: Facts, stage: Stage): Own["standing"] {
+    if (standing === "stored") return stage === "nobody" ? "waiting" : "played"
+    return standing === "waiting" && !hasHost ? "waiting" : this.run.slot.hasPlay() ? "played" : "fresh"
+  }
+
+  /** Asks the site once for each time that another version appears. */
+  private checkVersion({ diagnoses }: Facts): Exclude<TabStatus["outdated"], undefined> {
+    if (!diagnoses.some(({ code }) => code === "other-version")) return this.outdated = null
+    if (this.outdated !== null) return this.outdated ?? "unknown"
+    void this.page.isPublished().then((isPublished) => {
+      if (this.outdated === "unknown" && isPublished !== null) this.outdated = isPublished ? "there" : "here"
+    })
+    return this.outdated = "unknown"
+  }
+}

@@ -1,0 +1,107 @@
+/**
+ * Lets the matches of one link find each other, and decides when a tab changes to another. There are several if friends
+ * have started without the founder. Only a tab that has nothing to lose changes by itself. Times are dates in milliseconds,
+ * because a phone's monotonic clock stops while it sleeps.
+ */
+import { playersListedMax, type Signpost, type Standing } from "../../protocol/Party.ts"
+import { TokenBucket } from "../admission/TokenBucket.ts"
+
+export interface Own {
+  readonly standing: Standing
+  /** A match without a host is not advertised. */
+  readonly hasHost: boolean
+  readonly players: ReadonlyArray<string>
+}
+
+export interface Other extends Pick<Signpost, "match" | "standing" | "players"> {
+  readonly confirmedAtMs: number
+  readonly heardAtMs: number
+}
+
+const echoWithinMs = 5_000
+/** A tab changes by itself only to a match that has answered this recently. */
+const recentMs = 10_000
+/** One tab of a separate match calls this often. The founder's match only answers, so a usual game sends nothing. */
+const callEveryMs = 30_000
+const keptMs = 2 * callEveryMs + recentMs
+/** The pause between the calls of a waiting tab doubles. */
+const waitingPauseMs = { first: 4_000, most: 120_000 }
+/** After a pause this long between two calls of `due`, the tab was frozen and may have missed a call. */
+const frozenMs = 3_000
+const othersMax = 16
+
+/** Positive if `a` is the one to join. A match only ever rises in this order, so two tabs never swap places. */
+const compare = (a: Pick<Other, "match" | "standing">, b: Pick<Other, "match" | "standing">): number =>
+  Number(a.standing === "played") - Number(b.standing === "played") || (a.match > b.match ? 1 : -1)
+
+export class Matches {
+  private readonly known = new Map<string, Other>()
+  private readonly answers: TokenBucket
+  private calledAtMs = -Infinity
+  private pauseMs = waitingPauseMs.first
+  private advertised: Standing | null = null
+
+  /** `tab` is random. */
+  constructor(private readonly match: string, private readonly tab: string, private lookedAtMs: number) {
+    this.answers = new TokenBucket(1, 16, lookedAtMs)
+  }
+
+  /** Makes the next `due` return a call, for a meeting server that has just connected. */
+  callSoon(): void {
+    this.calledAtMs = -Infinity
+  }
+
+  /** The call to send now, if any. Ask about twice a second. */
+  due(own: Own, nowMs: number): Signpost | null {
+    const call = this.signpost("call", null, own, nowMs)
+    const isAwake = Math.abs(nowMs - this.lookedAtMs) >= frozenMs
+    const isNews = call.standing !== this.advertised && (this.match !== "" || this.others(nowMs).length > 0)
+    const pauseMs = own.standing === "waiting" ? this.pauseMs : this.match === "" ? Number.MAX_VALUE : callEveryMs
+    this.lookedAtMs = nowMs
+    if (!isAwake && !isNews && nowMs - this.calledAtMs < pauseMs) return null
+    if (this.calledAtMs !== -Infinity) this.pauseMs = Math.min(2 * this.pauseMs, waitingPauseMs.most)
+    this.calledAtMs = nowMs
+    this.advertised = call.standing
+    return call
+  }
+
+  /** Returns the answer to send, if any. */
+  hear({ echo, kind, match, players, stamp, standing }: Signpost, own: Own, nowMs: number): Signpost | null {
+    if (match === this.match) {
+      const isCovered = kind === "call" && standing !== "waiting" && own.hasHost && this.calledAtMs !== -Infinity
+      if (isCovered) this.calledAtMs = nowMs
+      return null
+    }
+    const isEcho = echo?.tab === this.tab && Math.abs(nowMs - echo.atMs) <= echoWithinMs
+    const before = this.others(nowMs).find((other) => other.match === match)
+    if (standing !== "waiting" && (before !== undefined || (isEcho && this.known.size < othersMax))) {
+      const news = isEcho ? { match, standing, players, confirmedAtMs: nowMs } : before!
+      this.known.set(match, { ...news, heardAtMs: nowMs })
+    }
+    // A reply from a tab that waits needs a confirmation, but not one that says the same.
+    const isOwed = kind === "call" ? own.hasHost || standing !== "waiting" : kind === "reply" && isEcho && own.hasHost
+    if (!isOwed || !this.answers.take(1, nowMs)) return null
+    return this.signpost(kind === "call" ? "reply" : "confirm", stamp, own, nowMs)
+  }
+
+  /** The other matches that are running, best first. */
+  others(nowMs: number): ReadonlyArray<Other> {
+    for (const [match, { heardAtMs }] of this.known) if (Math.abs(nowMs - heardAtMs) > keptMs) this.known.delete(match)
+    return [...this.known.values()].sort((a, b) => compare(b, a))
+  }
+
+  /** The match to change to without asking the player, if any. */
+  toFollow(standing: Standing, nowMs: number): string | null {
+    const best = this.others(nowMs).find(({ confirmedAtMs }) => nowMs - confirmedAtMs <= recentMs)
+    if (best === undefined || standing === "played") return null
+    return standing === "waiting" || compare(best, { match: this.match, standing }) > 0 ? best.match : null
+  }
+
+  private signpost(kind: Signpost["kind"], echo: Signpost["echo"], own: Own, atMs: number): Signpost {
+    const [standing, players] = [
+      own.hasHost ? own.standing : "waiting",
+      own.players.slice(0, playersListedMax)
+    ] as const
+    return { kind, stamp: { tab: this.tab, atMs }, echo, match: this.match, standing, players }
+  }
+}

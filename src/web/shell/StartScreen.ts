@@ -1,0 +1,106 @@
+/** The screens before a tab has a game: start one, or join one with a code or a pasted link. */
+import { Either } from "effect"
+import { joinByCode } from "../../client/tab/CodeJoin.ts"
+import type { CodePlace } from "../../client/tab/CodeOffer.ts"
+import { parseCode } from "../../core/tab/CodeCheck.ts"
+import * as InvitationLink from "../../protocol/InvitationLink.ts"
+import { actions, button, element, text } from "./elements.ts"
+import type { Overlay } from "./Overlay.ts"
+import type { PlayerName } from "./PlayerName.ts"
+import { words } from "./words.ts"
+
+const metaOf = (selector: string): string | undefined =>
+  document.querySelector<HTMLMetaElement>(`meta[${selector}]`)?.content
+
+export class StartScreen {
+  private choose = (_link: string | null): void => {}
+
+  constructor(
+    private readonly overlay: Overlay,
+    private readonly place: CodePlace,
+    private readonly name: PlayerName
+  ) {}
+
+  /** Resolves to text that holds a valid invitation, or to null for a new game. `leave` is called at the same moment. */
+  run(leave: () => void): Promise<string | null> {
+    return new Promise((resolve) => {
+      this.choose = (link) => {
+        leave()
+        resolve(link)
+      }
+      this.showStart()
+    })
+  }
+
+  private showStart(): void {
+    const [picture, description] = [metaOf("name=hostless-picture"), metaOf("name=hostless-description")]
+    const form = element(
+      "form",
+      {},
+      this.name.field(),
+      actions(
+        element("button", { className: "primary" }, words.start),
+        button("secondary", words.join.open, () => this.showJoin())
+      )
+    )
+    form.addEventListener("submit", (event) => (event.preventDefault(), this.choose(null)))
+    this.overlay.show({
+      name: "start",
+      title: metaOf("property='og:title'") ?? this.place.game,
+      picture: picture !== undefined && element("img", { className: "picture", src: picture, alt: "" }),
+      content: [
+        description !== undefined && text(description),
+        text(metaOf("name=hostless-majority") === undefined ? words.about : words.aboutMajority, "quiet"),
+        this.place.relays.length === 0 && text(words.onlyHere, "note"),
+        form
+      ]
+    })
+  }
+
+  private showJoin(typed = "", problem?: keyof typeof words.join.problems): void {
+    const field = element("input", { value: typed, required: true, spellcheck: false, autofocus: true })
+    for (const name of ["autocomplete", "autocorrect", "autocapitalize"]) field.setAttribute(name, "off")
+    const form = element(
+      "form",
+      {},
+      element("label", { className: "entry" }, words.join.field, field),
+      problem !== undefined && element("p", { className: "note", role: "alert" }, words.join.problems[problem]),
+      this.name.field(),
+      actions(
+        button("secondary", words.back, () => this.showStart()),
+        element("button", { className: "primary" }, words.join.join)
+      )
+    )
+    form.addEventListener("submit", (event) => (event.preventDefault(), void this.join(field.value)))
+    this.overlay.show({ name: "join", title: words.join.title, content: [text(words.join.how), form] })
+  }
+
+  private async join(typed: string): Promise<void> {
+    if (parseCode(typed) === null) {
+      if (Either.isRight(InvitationLink.read(typed))) return this.choose(typed)
+      return this.showJoin(typed, typed.trim().length > 12 ? "damaged" : "malformed")
+    }
+    const cancelling = new AbortController()
+    const cancel = actions(button("secondary", words.cancel, () => cancelling.abort()))
+    this.overlay.show({
+      name: "knocking",
+      title: words.join.title,
+      content: [text(words.join.looking, "trying"), cancel]
+    })
+    const onCheck = (check: string): void =>
+      this.overlay.show({
+        name: "check",
+        title: words.join.checkTitle,
+        content: [text(check, "check"), text(words.join.check), text(words.join.waiting, "trying"), cancel]
+      })
+    const result = await joinByCode(this.place, {
+      code: typed,
+      name: this.name.value,
+      onCheck,
+      signal: cancelling.signal
+    })
+    if (typeof result === "string") this.showJoin(typed, result === "cancelled" ? undefined : result)
+    else if (Either.isRight(InvitationLink.read(result.fragment))) this.choose(result.fragment)
+    else this.showJoin(typed, "damaged")
+  }
+}

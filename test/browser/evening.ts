@@ -1,12 +1,11 @@
 /** An evening of three friends, each with a browser profile, with the default timeouts. Ada leaves first and Cleo last. */
 import { strict as assert } from "node:assert"
-import { mkdirSync } from "node:fs"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { eventually, sleep } from "../process/nodes.ts"
 import { sliceOf } from "../setup/slice.ts"
 import { findChromium } from "./chromium.ts"
-import { card, entered, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
+import { card, entered, picture, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
 
 /** How to use one front end. */
 export interface FrontEnd {
@@ -23,18 +22,6 @@ export interface FrontEnd {
 const names = ["Ada", "Bo", "Cleo"]
 const [ada, bo, cleo] = [0, 1, 2]
 const orders = [[ada, bo, cleo], [ada, cleo, bo], [bo, ada, cleo], [bo, cleo, ada], [cleo, ada, bo], [cleo, bo, ada]]
-
-/** `PICTURES` names a directory for screenshots. */
-const picture = async (page: Page, name: string): Promise<void> => {
-  const directory = process.env["PICTURES"]
-  if (directory === undefined) return
-  mkdirSync(directory, { recursive: true })
-  for (const [width, height, colorScheme] of [[390, 800, "dark"], [960, 680, "light"]] as const) {
-    await page.setViewportSize({ width, height })
-    await page.emulateMedia({ colorScheme })
-    await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` })
-  }
-}
 
 const friends = async ({ build, greet, play, sit }: FrontEnd) => {
   const site = await build((await startRelay()).url)

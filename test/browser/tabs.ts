@@ -3,7 +3,7 @@
  * page look visible, so this starts the browser itself and attaches to it.
  */
 import { strict as assert } from "node:assert"
-import { readFileSync, writeFileSync } from "node:fs"
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { readFile } from "node:fs/promises"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
@@ -195,4 +195,17 @@ export const startGame = async (page: Page): Promise<string> => {
 /** Waits until the shell no longer covers the page. */
 export const entered = async (page: Page): Promise<void> => {
   await page.locator("#hostless-shell dialog[data-card]:not([open])").waitFor({ state: "attached" })
+}
+
+/** Photographs a page on a phone and on a desktop, if `PICTURES` names a directory. */
+export const picture = async (page: Page, name: string): Promise<void> => {
+  const directory = process.env["PICTURES"]
+  if (directory === undefined) return
+  mkdirSync(directory, { recursive: true })
+  for (const [width, height, colorScheme] of [[390, 800, "dark"], [1280, 800, "light"]] as const) {
+    await page.setViewportSize({ width, height })
+    await page.emulateMedia({ colorScheme })
+    await page.waitForTimeout(700)
+    await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` })
+  }
 }

@@ -13,6 +13,8 @@ export interface Plan {
   readonly ordering: "tick" | "committed"
   /** `patient` players wait for the others, `hasty` ones may continue alone, and `unlucky` ones also lose their storage. */
   readonly mood: "patient" | "hasty" | "unlucky"
+  /** Whether the founder's phone sleeps while the friends open the link. */
+  readonly isFounderAway: boolean
 }
 
 /** One seed in four plays a committed game. */
@@ -20,7 +22,8 @@ export const planOf = (seed: number, seconds = 150): Plan => ({
   seed,
   seconds,
   ordering: seed % 4 === 3 ? "committed" : "tick",
-  mood: (["patient", "hasty", "unlucky"] as const)[seed % 3]!
+  mood: (["patient", "hasty", "unlucky"] as const)[seed % 3]!,
+  isFounderAway: seed % 5 === 0
 })
 
 const names = ["Ada", "Bo", "Cy", "Di"]
@@ -76,11 +79,32 @@ export class Evening {
   }
 
   continueAlone({ absence, status, tab }: App) {
+    if (status?.waiting != null) {
+      this.world.log(`* ${tab.name} starts without the others`)
+      return status.waiting.startWithout()
+    }
     if (absence === null && status?.stage !== "no-majority") return
     this.world.log(`* ${tab.name} continues alone`)
     this.oracle.excuse = "a choice"
     if (absence !== null) absence.continueWithout()
     else status!.recover!().catch((error) => this.world.log(`${tab.name}: ${error}`))
+  }
+
+  /** The players of all other matches of the link choose to join one of them. */
+  async reunite() {
+    const { world } = this
+    const matchOf = ({ tab }: App) => /match=(\w+)/.exec(tab.url)?.[1] ?? ""
+    const isUnited = () => new Set(this.apps.map(matchOf)).size === 1
+    for (const endMs = world.nowMs + settleMs; !isUnited() && world.nowMs < endMs; await world.sleep(1_000)) {
+      for (const app of this.apps) {
+        const { absence, status, tab } = app
+        const other = status?.otherMatch
+        if (other == null || (other.id < matchOf(app) && absence === null && status!.stage === "playing")) continue
+        world.log(`* ${tab.name} joins match ${other.id}`)
+        this.oracle.excuse ??= "a choice"
+        other.join()
+      }
+    }
   }
 
   /** Everybody returns. Then every tab must play, every action must be answered, and all must see the same. */
@@ -95,9 +119,12 @@ export class Evening {
       await world.sleep(chance.between(0, 8_000))
     }
     const isPlaying = () => this.apps.every((app) => app.isPlaying)
+    await this.reunite()
     if (!await world.until(isPlaying, 30_000) && mayContinue) {
       const asked = this.apps.find(({ absence, status }) => absence !== null || status?.stage === "no-majority")
+        ?? this.apps.find(({ status }) => status?.waiting != null)
       if (asked !== undefined) this.continueAlone(asked)
+      await this.reunite()
     }
     const who = (is: (app: App) => boolean) => this.apps.filter(is).map(({ tab }) => tab.name).join(", ")
     if (!await world.until(isPlaying, settleMs)) {
@@ -142,8 +169,10 @@ export const play = (plan: Plan, trace?: (line: string) => void) =>
     const browsers = everybody.slice(0, 2 + chance.below(3))
     const founder = evening.open(browsers[0]!)
     await world.until(() => founder.isPlaying, 10_000)
-    for (const browser of browsers.slice(1)) evening.open(browser)
-    await world.sleep(3_000)
+    if (plan.isFounderAway) await evening.freeze(founder, chance.between(10_000, 40_000), "phone")
+    const friends = browsers.slice(1).map((browser) => evening.open(browser))
+    await world.sleep(plan.isFounderAway ? 9_000 : 3_000)
+    if (plan.isFounderAway) friends.forEach((one) => chance.happens(0.7) && evening.continueAlone(one))
     const unlucky = (browser: Browser, what: string) => {
       world.log(`* ${browser.name}'s storage ${what}`)
       oracle.excuse = "storage"

@@ -6,7 +6,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the rollback notice",
     edits: [edit("client/News.ts", "else this.rollbacks.emit(rollback)", "")],
-    scenario: "random",
+    scenario: "the first to leave continues alone",
     caughtBy: /^told:/
   },
   {
@@ -20,6 +20,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [edit("core/tab/Company.ts", "this.away ??= \"frozen\"", "")],
     scenario: "a phone wakes after the friend has played on and left",
     caughtBy: /^no surprise:/
+  },
+  {
+    lacks: "asking before a played match is left for another",
+    edits: [edit("core/tab/Matches.ts", "best === undefined || standing === \"played\"", "best === undefined")],
+    scenario: "friends start without a founder who has played",
+    caughtBy: /^party:/
   },
   {
     lacks: "reopening a closed database",

@@ -37,7 +37,31 @@ const returnFirst = (isHasty: boolean): Story => async (evening, everybody) => {
   await evening.end(browsers, false)
 }
 
+/** Ada's phone sleeps as soon as she has a seat, or has also played. Her friends both press the button at once. */
+const startWithout = (hasPlayed: boolean): Story => async (evening, everybody) => {
+  const { oracle, world } = evening
+  const browsers = everybody.slice(0, 3)
+  const ada = Object.assign(evening.open(browsers[0]!), { isWriting: hasPlayed })
+  await world.sleep(5_000)
+  await evening.freeze(ada, 30_000, "phone")
+  const friends = browsers.slice(1).map((browser) => Object.assign(evening.open(browser), { isWriting: false }))
+  await world.until(() => friends.every(({ status }) => status?.waiting?.others.length === 1), 12_000)
+  for (const friend of friends) evening.continueAlone(friend)
+  await world.sleep(35_000)
+  const [seats, isAsked] = [ada.room!.players.length, ada.status!.otherMatch !== null]
+  if (friends.some(({ room }) => room?.players.length !== (hasPlayed ? 2 : 3))) {
+    oracle.fail("party", "the friends are apart")
+  }
+  if (seats !== (hasPlayed ? 1 : 3) || isAsked !== hasPlayed) oracle.fail("party", `Ada sees ${seats} players`)
+  await evening.end(browsers, false)
+  if (oracle.counts.rollbacks !== Number(hasPlayed)) {
+    oracle.fail("told", `${oracle.counts.rollbacks} rollbacks were reported`)
+  }
+}
+
 export const stories = {
+  "friends start without a founder who has not played": startWithout(false),
+  "friends start without a founder who has played": startWithout(true),
   "the first to leave returns first": returnFirst(false),
   "the first to leave continues alone": returnFirst(true),
   "a phone wakes after the friend has played on and left": async (evening, everybody) => {

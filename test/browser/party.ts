@@ -1,0 +1,41 @@
+/** Friends at a static site, each with a browser profile of their own. */
+import { strict as assert } from "node:assert"
+import type { Page } from "playwright-core"
+import { slowDisplay } from "./browsing.ts"
+import { card, picture, startBrowser, startRelay } from "./tabs.ts"
+
+/** Serves a site with `hostless meet`. */
+export const meetAt = async (site: string) => (await startRelay(site)).url
+
+/** One browser, whose contexts share no storage and no broadcast channel. */
+export const profiles = async () => {
+  const open = await startBrowser()
+  const { page: first } = await open("about:blank")
+  return async (url: string, prepare?: (page: Page) => Promise<unknown>) => {
+    const context = await first.context().browser()!.newContext({ viewport: { width: 720, height: 700 } })
+    context.setDefaultTimeout(Number(process.env["TAB_PATIENCE_MS"] ?? 120_000))
+    await context.addInitScript(slowDisplay)
+    await context.addInitScript(() => Reflect.deleteProperty(window, "WebGLRenderingContext"))
+    const page = await context.newPage()
+    await prepare?.(page)
+    await page.goto(url)
+    return page
+  }
+}
+
+/** Checks that the page speaks to players, and photographs it. */
+export const seen = async (page: Page, name: string) => {
+  const texts = await page.locator("body, #hostless-shell dialog[open], .toast").allInnerTexts()
+  assert.doesNotMatch(texts.join(" "), /chrome-[0-9a-f]{4}|\b(?:epoch|nodes?|cluster|stun|relay)\b/i, name)
+  await picture(page, name)
+}
+
+export const seenCard = async (page: Page, name: string, as = name) => {
+  await card(page, name)
+  await seen(page, as)
+}
+
+export const linkIn = (page: Page) => page.locator("#hostless-shell input").inputValue()
+
+export const namesIn = (page: Page) =>
+  page.evaluate(() => Object.values(window.__hostless?.view?.seats ?? {}).map(({ profile }) => profile.name).sort())

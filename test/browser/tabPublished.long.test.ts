@@ -1,0 +1,75 @@
+// @duration 100 s
+/** A site where it is published: after an update, under a strict policy, and opened as a file. */
+import { strict as assert } from "node:assert"
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { join as path } from "node:path"
+import { pathToFileURL } from "node:url"
+import { describe, test } from "vitest"
+import { complete, root } from "../process/commands.ts"
+import { eventually, node, program, temporaryDirectory } from "../process/nodes.ts"
+import { join, until } from "./browsing.ts"
+import { findChromium } from "./chromium.ts"
+import { meetAt, namesIn, profiles, seen, seenCard } from "./party.ts"
+import { buildSite, card, entered, press, startGame } from "./tabs.ts"
+
+describe.skipIf(findChromium() === null)("a published site (skipped without Chromium)", () => {
+  test("says who must reload after an update, with or without a new version", async () => {
+    const [parent, site] = [temporaryDirectory(), temporaryDirectory()]
+    await complete(parent, node, program, "new", "coins")
+    mkdirSync(path(parent, "coins/node_modules"))
+    symlinkSync(root, path(parent, "coins/node_modules/hostless"))
+    symlinkSync(path(root, "node_modules/effect"), path(parent, "coins/node_modules/effect"))
+    const file = path(parent, "coins/game.js")
+    const publish = async (old = "", edited = "") => {
+      assert.ok(readFileSync(file, "utf8").includes(old))
+      writeFileSync(file, readFileSync(file, "utf8").replace(old, edited))
+      cpSync(await buildSite(file), site, { recursive: true })
+    }
+    await publish()
+    const open = await profiles()
+    const ada = await open(await meetAt(site))
+    const link = await startGame(ada)
+    const seat = await join(ada, "Ada")
+
+    await publish("x + dx,", "x + 2 * dx,")
+    const bo = await open(link)
+    await bo.getByText("You have the new version").waitFor()
+    await seenCard(bo, "updated")
+    await ada.getByText("Another player has the new version").waitFor()
+    await seen(ada, "outdated")
+    await press(ada, "Reload")
+    await until(ada, (shown, own) => shown.seat === own, seat)
+    await entered(bo)
+    await join(bo, "Bo")
+    assert.deepEqual(await namesIn(bo), ["Ada", "Bo"])
+
+    await publish("version: 1", "version: 2")
+    await bo.reload()
+    await card(bo, "updated")
+    await press(ada, "Reload")
+    for (const page of [ada, bo]) await until(page, ({ view }) => view)
+    await eventually("both to meet again", async () => String(await namesIn(bo)) === "Ada,Bo" || null)
+  })
+
+  test("plays under default-src 'self' without a violation, and explains a page that is opened as a file", async () => {
+    const site = await buildSite("gather")
+    const index = path(site, "index.html")
+    const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'self'">`
+    writeFileSync(index, readFileSync(index, "utf8").replace("<head>", `<head>${policy}`))
+    const open = await profiles()
+    const record =
+      `violations = []; addEventListener("securitypolicyviolation", (one) => violations.push(one.effectiveDirective + " " + one.blockedURI))`
+    const ada = await open(await meetAt(site), (page) => page.addInitScript(record))
+    const bo = await open(await startGame(ada))
+    await join(ada, "Ada")
+    await entered(bo)
+    await ada.waitForTimeout(3_000)
+    assert.equal(await ada.locator(".board-error").count(), 0)
+    assert.deepEqual(await ada.evaluate("violations"), [])
+
+    const local = await open(pathToFileURL(path(await buildSite("pong"), "index.html")).href)
+    await local.getByText("hostless meet").waitFor()
+    assert.equal(await local.title(), "Pong")
+    await seen(local, "file")
+  })
+})

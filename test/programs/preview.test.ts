@@ -1,0 +1,52 @@
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { assert, describe, it } from "vitest"
+import { Gather } from "../../src/games/Gather.ts"
+import * as Preview from "../../src/programs/site/Preview.ts"
+import { temporaryDirectory } from "../process/nodes.ts"
+
+const built = (html: string, given: Preview.Given = {}, files: Record<string, string> = {}) => {
+  const [project, site] = [temporaryDirectory(), temporaryDirectory()]
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text)
+  writeFileSync(join(site, "index.html"), html)
+  Preview.write(site, Preview.of({ ...Gather, name: "coin-rush" }, given, project, ""))
+  return (name = "index.html") => readFileSync(join(site, name), "utf8")
+}
+
+describe("a site's preview", () => {
+  it("takes the title, description, icon and picture from the project", () => {
+    const files = { "package.json": `{ "description": "Grab \\"$&\\" <coins>" }`, "icon.png": "i", "picture.jpg": "p" }
+    const read = built(
+      "<head></head><body><svg><title>A coin</title></svg>",
+      { url: "https://my.example/coins" },
+      files
+    )
+    assert.include(read(), "<title>Coin rush</title>")
+    assert.include(read(), "<title>A coin</title>")
+    assert.include(read(), `<meta property="og:description" content="Grab &#34;$&#38;&#34; &#60;coins&#62;">`)
+    assert.include(read(), `<meta property="og:image" content="https://my.example/coins/game-picture.jpg">`)
+    assert.deepEqual([read("game-icon.png"), read("game-picture.jpg")], ["i", "p"])
+    assert.deepInclude(JSON.parse(read("manifest.webmanifest")), {
+      name: "Coin rush",
+      description: `Grab "$&" <coins>`
+    })
+  })
+
+  it("keeps an app's own tags, unless an option replaces them", () => {
+    const html =
+      `<head><title>Cat &amp; Mouse</title><meta content='Run!' name=description><link rel="manifest" href="m"></head>`
+    const [kept, replaced] = [built(html)(), built(html, { title: "Dog", description: "Sit!" })()]
+    for (const part of [`og:title" content="Cat &#38; Mouse"`, `og:description" content="Run!"`]) {
+      assert.include(kept, part)
+    }
+    for (const tag of [/<title>/g, /name="?description/g, /rel="manifest"/g]) assert.lengthOf(kept.match(tag)!, 1)
+    assert.notMatch(replaced, /Mouse|Run!/)
+  })
+
+  it.each([
+    [{ title: " " }, /--title/],
+    [{ icon: "missing.png" }, /--icon: there is no file/],
+    [{ picture: "package.json" }, /--picture takes a PNG/],
+    [{ url: "my.example" }, /--url takes/]
+  ])("refuses %j", (given, message) => assert.throws(() => Preview.check(given), message))
+})

@@ -43,6 +43,7 @@ export const startOptions = [
   "--relay",
   "--relay-only",
   "--allow-origin",
+  "--allow-embed",
   "--share",
   "--stun",
   "--textbook",

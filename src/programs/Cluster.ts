@@ -115,7 +115,8 @@ const gatewayOptions = {
     "screensMax",
     "scene",
     "app",
-    "allowOrigin"
+    "allowOrigin",
+    "allowEmbed"
   )
 }
 

@@ -59,6 +59,9 @@ const options = {
     defaults.signalMegabytes,
     "the megabytes of signalling that are sent per hour; one address may cause a quarter"
   ),
+  allowEmbed: NodeOptions.allowEmbed(
+    "lets only the named sites show the folder's page in a frame; repeatable (default: any site may)"
+  ),
   trustProxy: NodeOptions.all.trustProxy,
   proxyIp: NodeOptions.all.proxyIp
 }
@@ -73,13 +76,18 @@ const problemOf = (directory: string): string | null =>
 
 const meet = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>) {
   const directory = Option.getOrUndefined(given.directory)
-  const detail = directory === undefined ? null : problemOf(directory)
+  const detail = directory !== undefined
+    ? problemOf(directory)
+    : given.allowEmbed.length > 0
+    ? "--allow-embed applies to a page. Give the folder that \"hostless build\" wrote."
+    : null
   if (detail !== null) return yield* new NodeProgram.StartError({ detail })
   const address = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
   const port = yield* MeetServer.serve({
     address,
     port: given.port,
     directory: directory === undefined ? undefined : resolve(directory),
+    allowEmbed: given.allowEmbed,
     connectionsMax: given.connections,
     perAddressMax: given.perAddress,
     perSecondMax: given.rate,

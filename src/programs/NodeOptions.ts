@@ -7,6 +7,7 @@ import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
 import { parse as parseBroker } from "../layers/broker/BrokerUrl.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
+import * as Embedding from "../layers/screens/Embedding.ts"
 import { outsideOf } from "../layers/screens/RequestChecks.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
@@ -93,6 +94,14 @@ export const transport = (usual: "tcp" | "udp") =>
       "--transport takes tcp, udp, amqp://USER:PASSWORD@HOST:PORT/VHOST, nats://USER:PASSWORD@HOST:PORT or "
       + "nats://TOKEN@HOST:PORT, and so does GAME_TRANSPORT. Use amqps:// or tls:// to require TLS."
   )
+
+/** `--allow-embed`, whose default depends on the command. */
+export const allowEmbed = (description: string): Options.Options<ReadonlyArray<string>> =>
+  OptionChecks.understood(
+    Options.repeated(Options.text("allow-embed")),
+    (all) => all.every((one) => Embedding.ancestorOf(one) !== null) ? all : null,
+    (all) => Embedding.problemOf("--allow-embed", all)!
+  ).pipe(Options.withPseudoName("SITE"), Options.withDescription(description))
 
 export const all = {
   name: OptionChecks.optional(
@@ -213,6 +222,7 @@ export const all = {
         + "With an origin on another machine, local requests need the key too"
     )
   ),
+  allowEmbed: allowEmbed("lets this site show the page in a frame; repeatable (default: no other site may)"),
   logFile: OptionChecks.optional(
     Options.text("log-file"),
     "FILE",
@@ -224,14 +234,18 @@ export type Given = Command.Command.ParseConfig<typeof all>
 
 /** The options that concern the players' page. */
 export const pageOptions = (
-  given: Pick<Given, "allowOrigin" | "app" | "origin" | "proxyIp" | "scene" | "screensMax" | "trustProxy">
+  given: Pick<
+    Given,
+    "allowEmbed" | "allowOrigin" | "app" | "origin" | "proxyIp" | "scene" | "screensMax" | "trustProxy"
+  >
 ) => ({
   origin: Option.getOrUndefined(given.origin),
   proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,
   screensMax: Option.getOrUndefined(given.screensMax),
   scene: Option.getOrUndefined(given.scene),
   app: Option.getOrUndefined(given.app),
-  allowOrigins: given.allowOrigin
+  allowOrigins: given.allowOrigin,
+  allowEmbed: given.allowEmbed
 })
 
 /** The invitation of a node that elects its host. */

@@ -60,6 +60,8 @@ export interface PageSocket {
   readonly scene: string | null
   /** The directory of the user's own app, which is served in place of the built-in page. */
   readonly app?: string | undefined
+  /** Other sites that may show the page in a frame. */
+  readonly allowEmbed?: ReadonlyArray<string> | undefined
   /** Whether a request with this `Origin` header may open a WebSocket. */
   readonly allowsOrigin?: (origin: string | undefined) => boolean
   /** The directory of the built browser client, or null if it was not found. */

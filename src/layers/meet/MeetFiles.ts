@@ -5,9 +5,20 @@ import { Effect, Predicate } from "effect"
 import { readFile } from "node:fs/promises"
 import { filtersMax, topicsMax } from "../../core/MeetRelay.ts"
 import { messageBytesMax, subscriptionIdMax } from "../../protocol/Nostr.ts"
+import * as Embedding from "../screens/Embedding.ts"
 import * as PageFiles from "../screens/PageFiles.ts"
 import * as PublicFiles from "../screens/PublicFiles.ts"
 import { urlOf } from "../screens/RequestChecks.ts"
+
+export interface Options {
+  /** A folder from `hostless build` to serve. Its page then uses this relay. */
+  readonly directory?: string | undefined
+  /**
+   * The only other sites that may show the page in a frame.
+   * @default any site may, as on a static host
+   */
+  readonly allowEmbed?: ReadonlyArray<string> | undefined
+}
 
 /** Relative, so that it also holds behind a proxy that adds HTTPS or a path. */
 const ownRelay = "./meet"
@@ -62,9 +73,10 @@ const decoded = (path: string): string | null => {
 }
 
 export const answer = (
-  directory: string | undefined
+  { allowEmbed = [], directory }: Options
 ): Effect.Effect<HttpServerResponse.HttpServerResponse, never, HttpServerRequest.HttpServerRequest> => {
   const files = PageFiles.make(directory ?? null, null, PageFiles.isImmutableInApp)
+  const policy = allowEmbed.length === 0 ? {} : { "content-security-policy": Embedding.directiveOf(allowEmbed) }
   return Effect.gen(function*() {
     const { headers, url } = yield* HttpServerRequest.HttpServerRequest
     if (headers["accept"]?.includes(informationType)) return information
@@ -75,5 +87,5 @@ export const answer = (
     return site === null
       ? yield* files.client(path, (headers["accept-encoding"] ?? "").includes("gzip"))
       : HttpServerResponse.unsafeJson(site, { headers: { "cache-control": "no-cache" } })
-  })
+  }).pipe(Effect.map(HttpServerResponse.setHeaders(policy)))
 }

@@ -21,7 +21,7 @@ export const defaults = {
   signalMegabytes: signalBytesUsual / 1e6
 } as const
 
-export interface Options {
+export interface Options extends MeetFiles.Options {
   /** The address to listen on, or `0.0.0.0` for all of them. */
   readonly address: string
   /**
@@ -29,8 +29,6 @@ export interface Options {
    * @default 8090
    */
   readonly port?: number | undefined
-  /** A folder from `hostless build` to serve. Its page then uses this relay. */
-  readonly directory?: string | undefined
   /**
    * The maximum number of remote clients, and separately of local ones.
    * @default 4096
@@ -77,7 +75,7 @@ export const serve = Effect.fnUntraced(function*(options: Options): Effect.fn.Re
     Math.round((options[name] ?? defaults[name]) * 1e6)
   const warn = yield* Warnings.make
   const { isAllowed, makeGate, server, visitorOf } = LimitedServer.make(
-    yield* NodeHttpServer.makeHandler(MeetFiles.answer(options.directory)),
+    yield* NodeHttpServer.makeHandler(MeetFiles.answer(options)),
     {
       name: "the meeting server",
       idle: idlePerClient * Math.max(perAddressMax, defaults.perAddressMax),

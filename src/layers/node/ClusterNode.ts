@@ -89,7 +89,9 @@ export interface RaftOptions {
 }
 
 export interface GatewayOptions
-  extends Options, Pick<LanNode.Options, "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "screensMax">
+  extends
+    Options,
+    Pick<LanNode.Options, "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "allowEmbed" | "screensMax">
 {
   /** The link addresses of runners, each as `HOST:PORT` or `HOST`. One live runner is enough to discover the others. */
   readonly peers: ReadonlyArray<string>

@@ -137,6 +137,11 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
   readonly app?: string | undefined
   /** Other origins whose pages may connect, such as `https://game.example`, or `*` for all. They still need the key. */
   readonly allowOrigins?: ReadonlyArray<string> | undefined
+  /**
+   * Other sites that may show the page in a frame, such as `https://portal.example` or `https://*.portal.example`.
+   * @default none
+   */
+  readonly allowEmbed?: ReadonlyArray<string> | undefined
 }
 
 /** A new node waits this long before taking over, so that its warm-up and garbage collection have finished. */
@@ -230,7 +235,8 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
   )
 
 const pageOf = (
-  { address, allowOrigins, app, httpPort, invitation, operatorToken, origin, proxies, scene, share }: Options
+  { address, allowEmbed, allowOrigins, app, httpPort, invitation, operatorToken, origin, proxies, scene, share }:
+    Options
 ) =>
   PageServerHttp.layer({
     port: httpPort,
@@ -241,6 +247,7 @@ const pageOf = (
     scene,
     app,
     allowOrigins,
+    allowEmbed,
     operatorToken,
     invitation
   })
@@ -300,7 +307,7 @@ export const headlessLayer = (options: HeadlessOptions) =>
 
 export type HeadlessOptions = Omit<
   Options,
-  "httpPort" | "share" | "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "trace"
+  "httpPort" | "share" | "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "allowEmbed" | "trace"
 >
 
 export interface ServerOptions extends Options {

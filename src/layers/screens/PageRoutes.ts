@@ -12,6 +12,7 @@ import type { Client } from "../../services/GameClient.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import type { ScreensService } from "../../services/Screens.ts"
 import * as AppFiles from "./AppFiles.ts"
+import * as Embedding from "./Embedding.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PageMoves from "./PageMoves.ts"
@@ -20,7 +21,7 @@ import { hasKey, keyHeader, urlOf } from "./RequestChecks.ts"
 import * as RulesFiles from "./RulesFiles.ts"
 
 /** Resources load only from the page's own origin, and inline scripts and styles are forbidden. */
-const contentSecurityPolicy = (host: string): string =>
+const contentSecurityPolicy = (host: string, ancestors: string): string =>
   [
     "default-src 'none'",
     // Games may compile WebAssembly. This does not allow `eval`.
@@ -36,18 +37,19 @@ const contentSecurityPolicy = (host: string): string =>
     "manifest-src 'self'",
     "base-uri 'none'",
     "form-action 'none'",
-    "frame-ancestors 'self'"
+    ancestors
   ].join("; ")
 
 /** An app may load what it likes, and can declare a policy of its own in its HTML. */
-const secured = (host: string, isApp: boolean) => (response: HttpServerResponse.HttpServerResponse) =>
-  HttpServerResponse.setHeaders(response, {
-    "content-security-policy": isApp ? "frame-ancestors 'self'" : contentSecurityPolicy(host),
-    "x-content-type-options": "nosniff",
-    "referrer-policy": "no-referrer",
-    "cross-origin-resource-policy": response.headers["cross-origin-resource-policy"] ?? "same-origin",
-    ...(!isApp && { "permissions-policy": "camera=(), microphone=(), geolocation=()" })
-  })
+const secured =
+  (host: string, isApp: boolean, ancestors: string) => (response: HttpServerResponse.HttpServerResponse) =>
+    HttpServerResponse.setHeaders(response, {
+      "content-security-policy": isApp ? ancestors : contentSecurityPolicy(host, ancestors),
+      "x-content-type-options": "nosniff",
+      "referrer-policy": "no-referrer",
+      "cross-origin-resource-policy": response.headers["cross-origin-resource-policy"] ?? "same-origin",
+      ...(!isApp && { "permissions-policy": "camera=(), microphone=(), geolocation=()" })
+    })
 
 const takesGzip = (request: HttpServerRequest.HttpServerRequest): boolean =>
   /\bgzip\b/.test(request.headers["accept-encoding"] ?? "")
@@ -150,6 +152,7 @@ export const make = (
   // An app bundles the rules itself.
   const rules = RulesFiles.make(socket.webRoot, app === null ? game : null)
   const { arrive, move } = PageMoves.make(socket)
+  const ancestors = Embedding.directiveOf(socket.allowEmbed ?? [])
   const decided = decidedHere(socket)
   const { forApps, toLoad, toLook } = PageAccess.make(socket)
 
@@ -195,7 +198,7 @@ export const make = (
     Effect.flatMap((response) =>
       Effect.map(
         HttpServerRequest.HttpServerRequest,
-        (request) => secured(request.headers.host ?? "", app !== null)(response)
+        (request) => secured(request.headers.host ?? "", app !== null, ancestors)(response)
       )
     )
   )

@@ -11,6 +11,7 @@ import { listen } from "../links/LinkPlace.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
+import * as Embedding from "./Embedding.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as LimitedServer from "./LimitedServer.ts"
 import { keysOf } from "./PageAccess.ts"
@@ -69,6 +70,11 @@ export interface PageServerOptions {
    * one is not on this machine, the node may be behind a proxy, so local requests need a key too.
    */
   readonly allowOrigins?: ReadonlyArray<string> | undefined
+  /**
+   * Other sites that may show the page in a frame, such as `https://portal.example` or `https://*.portal.example`.
+   * @default none
+   */
+  readonly allowEmbed?: ReadonlyArray<string> | undefined
   /**
    * The players' access key, as 32 hexadecimal digits. Set it when several gateways share one address.
    * @default a random key on each start, or the player key of a private cluster
@@ -156,7 +162,7 @@ const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   return { bindPage, keys: { key: Invitation.clientKeysOf(playerKey).page, ownKey, playerKey } }
 })
 
-/** Parses the page's public URL and the other origins that may connect. */
+/** Parses the page's public URL and the other origins that may connect or embed it. */
 const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   const outside = options.origin === undefined ? null : outsideOf(options.origin)
   if (outside === null && options.origin !== undefined) {
@@ -170,6 +176,8 @@ const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
     const wrong = options.allowOrigins![listed.indexOf("")]
     return yield* because("address", `${wrong} is not an origin. Write one such as https://game.example.`)
   }
+  const embedProblem = Embedding.problemOf("allowEmbed", options.allowEmbed ?? [])
+  if (embedProblem !== null) return yield* because("address", embedProblem)
   const isPublic = outside !== null || listed.some(isRemoteOrigin)
   return { outside, isPublic, allowsOther: otherOrigins(listed, options.app !== undefined) }
 })
@@ -271,6 +279,7 @@ const make = (options: PageServerOptions) =>
       ...Tickets.make(),
       scene: options.scene ?? null,
       app: options.app,
+      allowEmbed: options.allowEmbed,
       allowsOrigin: (origin) => isAllowedOrigin(origin, allowed),
       webRoot: options.webRoot ?? PageFiles.built("index.html"),
       attach: (attached) =>
@@ -289,7 +298,7 @@ const make = (options: PageServerOptions) =>
 
 /**
  * Binds the page's port and provides `PageServer`, along with the `SharedPage` URL that is sent to peers. Fails with
- * `GatewayError` if the port cannot be bound or `origin` or `operatorToken` is invalid.
+ * `GatewayError` if the port cannot be bound or an option is invalid.
  *
  * @example
  * ```ts

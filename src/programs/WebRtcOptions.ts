@@ -12,6 +12,7 @@ import * as IceOptions from "./IceOptions.ts"
 import type { Joining } from "./Invitations.ts"
 import { StartError } from "./NodeProgram.ts"
 import type { Chosen } from "./OwnGame.ts"
+import * as Unreachable from "./Unreachable.ts"
 
 export const all = {
   relay: IceOptions.relay(
@@ -45,8 +46,11 @@ const fetchSite = Effect.fnUntraced(function*(link: string) {
     new StartError({ detail: `${problem.replace(/\.?$/, ".")} Check the link, or name the game's relay with --relay.` })
   const site = yield* Effect.tryPromise({
     try: (signal) => readSite(`${folder}node/`, signal),
-    catch: (error) => fail((error as Error).message)
-  }).pipe(Effect.timeoutFail({ duration: fetchTimeoutMs, onTimeout: () => fail(`${folder} does not answer`) }))
+    catch: (error) => error as Error
+  }).pipe(
+    Effect.timeoutFail({ duration: fetchTimeoutMs, onTimeout: () => new Error(`${folder} does not answer`) }),
+    Effect.catchAll((error) => Effect.flatMap(Unreachable.explainSite(folder, error), fail))
+  )
   if (site.relays.length === 0) {
     return yield* new StartError({
       detail: `${folder} names no relay, so only tabs of one browser can play. `

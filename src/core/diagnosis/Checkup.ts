@@ -10,6 +10,8 @@ export interface MeetingResult {
   readonly detail: string | null
   /** The kind of refusal, as in `RelayRoute`. */
   readonly refusal?: string | undefined
+  /** Why its certificate is not accepted, in whole sentences. */
+  readonly certificate?: string | null
   /** The published limits that a room would exceed. */
   readonly exceeded?: ReadonlyArray<string>
   /** The server's last notice. */
@@ -23,6 +25,8 @@ export interface MeetingResult {
 }
 
 export interface NetworkResult extends Probed {
+  /** Why the certificate of the credentials URL is not accepted, in whole sentences. */
+  readonly credentialsCertificate?: string | null
   readonly stun: ReadonlyArray<Probed["stun"][number] & { readonly url: string }>
   /** `rttMs` is the time that a message took to the server and back, or null if none got through. */
   readonly turn: ReadonlyArray<Probed["turn"][number] & { readonly url: string; readonly rttMs: number | null }>
@@ -88,7 +92,7 @@ const meetingAdvice: Partial<Record<Cause, string>> = {
 }
 
 const ofMeeting = (result: MeetingResult): ReadonlyArray<Check> => {
-  const { detail, exceeded = [], notice, outcome, refusal, rttMs, url } = result
+  const { certificate, detail, exceeded = [], notice, outcome, refusal, rttMs, url } = result
   const limits = exceeded.length === 0
     ? []
     : [check("limits", "warning", `A room may exceed its limits: ${exceeded.join("; ")}.`, { url })]
@@ -96,6 +100,7 @@ const ofMeeting = (result: MeetingResult): ReadonlyArray<Check> => {
   if (outcome === "delivered") {
     return [check("meeting", "ok", `It delivers messages.${noticed}`, { url, rttMs }), ...limits, ofFrames(result)]
   }
+  if (certificate) return [check("meeting", "failed", certificate, { url, code: "meeting-unreachable" })]
   const code = meetingCause([{
     state: outcome === "refused" ? "connected" : "failed",
     detail,
@@ -165,10 +170,15 @@ const ofNetwork = ({ credentialsUrl: url, network }: Measured): ReadonlyArray<Ch
   if (typeof network === "string") return [check("udp", "skipped", network)]
   const credentials = network.credentialsFailure === null
     ? check("credentials", "ok", "It hands out credentials.", { url })
-    : check("credentials", "failed", `It does not work: ${network.credentialsFailure}.`, {
-      url,
-      code: "credentials-failed"
-    })
+    : check(
+      "credentials",
+      "failed",
+      network.credentialsCertificate ?? `It does not work: ${network.credentialsFailure}.`,
+      {
+        url,
+        code: "credentials-failed"
+      }
+    )
   return [
     ...url === null ? [] : [credentials],
     ...ofUdp(network),

@@ -13,6 +13,7 @@ import { readFromServer, type ToServer } from "../../protocol/MeetFrames.ts"
 import type { FrameQuota } from "../../protocol/Routes.ts"
 import type { MeetingCommand, MeetingEvent, RelayStatus } from "../../webrtc/Driver.ts"
 import { readJson } from "../../webrtc/Http.ts"
+import * as Unreachable from "../Unreachable.ts"
 
 const connectMs = 3_500
 const answerMs = 1_500
@@ -155,7 +156,8 @@ export const run = Effect.fnUntraced(function*(urls: ReadonlyArray<string>, invi
     const trying: Effect.Effect<MeetingResult, never, Scope.Scope> = tryServer(url, room, invitation && heard)
     const [result, exceeded] = yield* Effect.all([trying, exceededAt(url)], { concurrency: 2 })
     if (invitation !== null && result.outcome === "delivered") yield* within(listenMs, heard)
-    return { ...result, exceeded }
+    const certificate = result.outcome === "unreachable" ? yield* Unreachable.certificateAt(url) : null
+    return { ...result, exceeded, certificate }
   })
   const meetings = yield* Effect.forEach(new Set(urls), tryOne, { concurrency: "unbounded" })
   return { meetings, isAnybodyThere: invitation === null ? null : yield* Deferred.isDone(heard) }

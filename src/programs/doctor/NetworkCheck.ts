@@ -7,6 +7,7 @@ import type { IceServer, RtcCommand, RtcDriver, RtcEvent, Servers } from "../../
 import type { Checked } from "../../webrtc/IceCheck.ts"
 import { answerMs, iceServersOf, probe, turnServersOf } from "../../webrtc/Probe.ts"
 import * as RelayOnly from "../../webrtc/RelayOnly.ts"
+import * as Unreachable from "../Unreachable.ts"
 
 /** Opening a connection through TURN takes about ten round trips. */
 const relayMs = 5_000
@@ -57,12 +58,16 @@ export const run = (
     const relay = (server: IceServer): Effect.Effect<number | null> => throughTurn(driverFor([server]))
     const probing = Effect.promise(() => probe(gatherer, iceServers))
     const relaying = Effect.forEach(turnServersOf(iceServers), relay, { concurrency: "unbounded" })
-    const [probed, rtts] = yield* Effect.all([probing, relaying], { concurrency: 2 })
+    const explaining = Unreachable.certificateAt(credentialsFailure === null ? undefined : servers.turnCredentials)
+    const [probed, rtts, credentialsCertificate] = yield* Effect.all([probing, relaying, explaining], {
+      concurrency: 3
+    })
     return {
       ...probed,
       problems,
       turn: probed.turn.map((one, at) => ({ ...one, rttMs: rtts[at]! })),
       credentialsFailure: credentialsFailure ?? corsProblem,
+      credentialsCertificate,
       isRelayOnly: servers.relayOnly === true
     }
   }).pipe(Effect.scoped, Effect.catchTag("LinkError", ({ detail }) => Effect.succeed(detail)))

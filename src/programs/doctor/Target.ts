@@ -12,6 +12,7 @@ import * as IceOptions from "../IceOptions.ts"
 import * as InputFile from "../InputFile.ts"
 import * as Invitations from "../Invitations.ts"
 import { StartError } from "../NodeProgram.ts"
+import * as Unreachable from "../Unreachable.ts"
 import * as WebRtcOptions from "../WebRtcOptions.ts"
 
 export interface Target {
@@ -44,8 +45,11 @@ const fromWeb = (link: string): Effect.Effect<Site, StartError> => {
   const folder = new URL(/\/[^/.]+$/.test(pathname) ? `${pathname}/` : ".", href).href
   return Effect.tryPromise({
     try: async (signal) => WebRtcOptions.resolved(await readSite(`${folder}node/`, signal), folder),
-    catch: (error) => fail((error as Error).message)
-  }).pipe(Effect.timeoutFail({ duration: siteTimeoutMs, onTimeout: () => fail(`${folder} does not answer.`) }))
+    catch: (error) => error as Error
+  }).pipe(
+    Effect.timeoutFail({ duration: siteTimeoutMs, onTimeout: () => new Error(`${folder} does not answer.`) }),
+    Effect.catchAll((error) => Effect.flatMap(Unreachable.explainSite(folder, error), fail))
+  )
 }
 
 const fromDisk = Effect.fnUntraced(function*(path: string) {

@@ -6,6 +6,7 @@ import { join, resolve } from "node:path"
 import * as MeetServer from "../layers/meet/MeetServer.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as MeetIceOptions from "./MeetIceOptions.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
@@ -59,12 +60,15 @@ const options = {
     defaults.signalMegabytes,
     "the megabytes of signalling that are sent per hour; one address may cause a quarter"
   ),
+  ...MeetIceOptions.all,
   allowEmbed: NodeOptions.allowEmbed(
     "lets only the named sites show the folder's page in a frame; repeatable (default: any site may)"
   ),
   trustProxy: NodeOptions.all.trustProxy,
   proxyIp: NodeOptions.all.proxyIp
 }
+
+type Given = Command.Command.ParseConfig<typeof options>
 
 /** Everybody can download the folder's files, so it must not be a project. */
 const problemOf = (directory: string): string | null =>
@@ -74,16 +78,18 @@ const problemOf = (directory: string): string | null =>
     ? `${directory} is a project, and serving it would publish its files. Give the folder that "hostless build" wrote.`
     : null
 
-const meet = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>) {
+const problemWithoutFolder = ({ allowEmbed, stun }: Given): string | null => {
+  const flag = allowEmbed.length > 0 ? "--allow-embed" : stun.length > 0 ? "--stun" : null
+  return flag && `${flag} applies to a page. Give the folder that "hostless build" wrote.`
+}
+
+const meet = Effect.fnUntraced(function*(given: Given) {
   const directory = Option.getOrUndefined(given.directory)
-  const detail = directory !== undefined
-    ? problemOf(directory)
-    : given.allowEmbed.length > 0
-    ? "--allow-embed applies to a page. Give the folder that \"hostless build\" wrote."
-    : null
+  const detail = directory === undefined ? problemWithoutFolder(given) : problemOf(directory)
   if (detail !== null) return yield* new NodeProgram.StartError({ detail })
   const address = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
   const port = yield* MeetServer.serve({
+    ...yield* MeetIceOptions.serversOf(given),
     address,
     port: given.port,
     directory: directory === undefined ? undefined : resolve(directory),

@@ -27,7 +27,11 @@ interface Source {
 const variableOf = (name: string): Effect.Effect<Source> =>
   Effect.map(Effect.orDie(Config.option(Config.string(name))), (value) => ({ name, value }))
 
-const either = <A>({ noun, parse }: Secret<A>, text: Source, file: Source): Effect.Effect<A | undefined, string> => {
+const either = <A>(
+  { noun, parse }: Pick<Secret<A>, "noun" | "parse">,
+  text: Source,
+  file: Source
+): Effect.Effect<A | undefined, string> => {
   if (Option.isNone(file.value)) {
     return Option.isNone(text.value) ? Effect.succeed(undefined) : parse(text.value.value, text.name)
   }
@@ -39,13 +43,18 @@ const either = <A>({ noun, parse }: Secret<A>, text: Source, file: Source): Effe
   )
 }
 
+const resolve = Effect.fnUntraced(
+  function*<A>(secret: Omit<Secret<A>, "placeholder">, text: Option.Option<string>, file: Option.Option<string>) {
+    const { name, variable } = secret
+    const given = yield* either(secret, { name: `--${name}`, value: text }, { name: `--${name}-file`, value: file })
+    return given ?? (yield* either(secret, yield* variableOf(variable), yield* variableOf(`${variable}_FILE`)))
+  },
+  Effect.mapError((problem) => ValidationError.invalidValue(HelpDoc.p(problem)))
+)
+
 /** The secret from the options, or else from the environment. Undefined if there is none. */
 export const make = <A>(secret: Secret<A>): Options.Options<A | undefined> => {
   const { description, name, noun, placeholder, variable } = secret
-  const resolve = Effect.fnUntraced(function*(text: Option.Option<string>, file: Option.Option<string>) {
-    const given = yield* either(secret, { name: `--${name}`, value: text }, { name: `--${name}-file`, value: file })
-    return given ?? (yield* either(secret, yield* variableOf(variable), yield* variableOf(`${variable}_FILE`)))
-  })
   return Options.mapEffect(
     Options.all([
       OptionChecks.optional(Options.text(name), placeholder, `${description} (or ${variable})`),
@@ -55,7 +64,15 @@ export const make = <A>(secret: Secret<A>): Options.Options<A | undefined> => {
         `reads the ${noun} from a file, which keeps it out of the process list (or ${variable}_FILE)`
       )
     ]),
-    ([text, file]) =>
-      Effect.mapError(resolve(text, file), (problem) => ValidationError.invalidValue(HelpDoc.p(problem)))
+    ([text, file]) => resolve(secret, text, file)
+  )
+}
+
+/** Like `make`, without the option that would show the secret in the process list. `description` is the file's. */
+export const fileOnly = <A>(secret: Omit<Secret<A>, "placeholder">): Options.Options<A | undefined> => {
+  const { description, name, variable } = secret
+  return Options.mapEffect(
+    OptionChecks.optional(Options.text(`${name}-file`), "FILE", `${description} (or the secret itself in ${variable})`),
+    (file) => resolve(secret, Option.none(), file)
   )
 }

@@ -12,7 +12,6 @@ test("the docs show the examples verbatim", () => {
   const text = [
     "../README.md",
     "from-scratch.md",
-    "internet.md",
     "simulate-your-own-program.md",
     "raft-log.md",
     "test-your-program.md",

@@ -117,7 +117,7 @@ const loopbackFlags = [
 
 /** WebRTC keeps its defaults, as in a player's browser. */
 const namespaceFlags = [
-  "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 203.0.113.*",
+  "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 203.0.113.*, EXCLUDE game.example*",
   `--disable-features=${unwanted}`
 ]
 

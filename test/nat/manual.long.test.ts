@@ -1,60 +1,69 @@
-// @duration 65 s
+// @duration 85 s
 /** Follows docs/internet.md with the page's own configurations and commands, and measures the traffic of a relayed player. */
-import { readFileSync, writeFileSync } from "node:fs"
-import { join } from "node:path"
 import { setTimeout as sleep } from "node:timers/promises"
+import type { Page } from "playwright-core"
 import { assert, describe, test } from "vitest"
 import { english } from "../../src/core/diagnosis/English.ts"
-import { root } from "../process/commands.ts"
-import { filledIn, hasNginx, startNginx } from "../process/nginx.ts"
-import { eventually, figure, node, run, temporaryDirectory } from "../process/nodes.ts"
-import { type Internet, missing as missingForNetwork, serverAddresses, startInternet } from "./internet.ts"
+import { join, known, until } from "../browser/browsing.ts"
+import { entered, startBrowser, startGame } from "../browser/tabs.ts"
+import { figure } from "../process/nodes.ts"
+import { startInternet } from "./internet.ts"
+import { command, manual, missing, setUp } from "./manual.ts"
 import { startCoturn, startMeet, stunUrls, turnUrls, turnUser } from "./servers.ts"
 import { doctorAt, newLink, siteWith, startAt } from "./sites.ts"
 
-const [address] = serverAddresses
-const missing = missingForNetwork ?? (hasNginx ? null : "nginx")
-const manual = readFileSync(join(root, "docs/internet.md"), "utf8")
-const block = (language: string): string => new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, "m").exec(manual)![1]!
-const command = (name: string, places: Readonly<Record<string, string>>): ReadonlyArray<string> =>
-  filledIn(new RegExp(`^npx hostless (${name} .*)`, "m").exec(manual)![1]!, places).split(" ")
+const [, url] = command("doctor") as [string, string]
 
-/** Returns the environment in which Node trusts the server's certificate. */
-const setUp = async ({ core }: Internet): Promise<Record<string, string>> => {
-  const directory = temporaryDirectory()
-  const at = (name: string): string => join(directory, name)
-  writeFileSync(at("turnserver.conf"), filledIn(block("ini"), { SECRET: "a-secret" }))
-  const files = [`--pidfile=${at("pid")}`, `--userdb=${at("users")}`, "--log-file=stdout"]
-  core.start("turnserver", "-c", at("turnserver.conf"), `--listening-ip=${address}`, ...files)
-  writeFileSync(at("turn-credentials.mjs"), block("js"))
-  await core.start("env", `TURN_HOST=${address}`, "TURN_SECRET=a-secret", node, at("turn-credentials.mjs")).firstLine()
-  const built = await run([...command("build", { "game.example": address }), "--out", at("site")])
-  assert.equal(built.code, 0, built.stderr)
-  await core.hostless(command("meet", { "dist-web": at("site") })).firstLine()
-  core.sh(`openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=game -addext subjectAltName=IP:${address} \
-    -keyout ${at("game.example.key")} -out ${at("game.example.pem")}`)
-  startNginx(filledIn(block("nginx"), { "/etc/ssl": directory }), core.enter)
-  const isListening = () => [":443 ", ":3478 "].every((port) => core.sh("ss -Hlnt").includes(port))
-  await eventually("the servers", async () => isListening() || null)
-  return { NODE_EXTRA_CA_CERTS: at("game.example.pem") }
+/** Holds a key until the host has acknowledged the input. */
+const move = async (page: Page, key: string): Promise<void> => {
+  const before = await known(page, ({ inputs }) => inputs!.acknowledged[0])
+  await page.keyboard.down(key)
+  await until(page, ({ inputs }, number) => inputs!.acknowledged[0] > number, before)
+  await page.keyboard.up(key)
 }
 
 describe.skipIf(missing !== null)(`the page about the internet (needs ${missing ?? "nothing more"})`, () => {
-  test("leads to servers through which a strict NAT and blocked UDP can play", async () => {
-    const internet = await startInternet()
-    const env = await setUp(internet)
-    const [strict, blocked] = [await internet.addHome("symmetric"), await internet.addHome("udp-blocked")]
-    const [, url] = command("doctor", { "game.example": address })
-    const checkup = await doctorAt(strict, [url!], env)
+  test("leads, in its first part, to a game between two homes behind NATs", async () => {
+    const { addHome } = await setUp({ proxy: "caddy" })
+    const [founder, friend] = [await addHome("port-restricted"), await addHome("symmetric")]
+    const { code, codes, passed, summary } = await doctorAt(friend, [url])
+    assert.deepEqual([code, passed, codes], [0, "meeting frames", "no-stun"])
+    assert.include(manual, `"${summary}"`)
+
+    const first = await (await startBrowser(founder.machine))(url)
+    const link = await startGame(first.page)
+    const second = await (await startBrowser(friend.machine))(link)
+    await entered(second.page)
+    await join(first.page, "Ada")
+    await join(second.page, "Bo")
+    for (const { page } of [first, second]) await move(page, "ArrowLeft")
+    const epoch = await known(first.page, ({ epoch }) => epoch!)
+    assert.notEqual(await known(first.page, ({ seat }) => seat), await known(second.page, ({ seat }) => seat))
+    await first.page.close()
+    await until(second.page, ({ epoch }, before) => epoch! > before, epoch)
+    await move(second.page, "ArrowUp")
+    assert.deepEqual([...first.errors, ...second.errors], [])
+  })
+
+  test("leads, in its second part, to servers through which a strict NAT and blocked UDP can play", async () => {
+    const { addHome } = await setUp({ proxy: "caddy", hasTurn: true })
+    const [strict, blocked] = [await addHome("symmetric"), await addHome("udp-blocked")]
+    const checkup = await doctorAt(strict, [url])
     assert.deepEqual([checkup.passed, checkup.codes], ["meeting frames credentials stun udp turn turn", ""])
 
-    const play = ["play", "--headless", "--bots", "1", "--join", newLink(url!)]
-    await startAt(strict, [...play, "--private"], env)
-    const guest = await startAt(blocked, play, env)
+    const { page } = await (await startBrowser(strict.machine))(url)
+    const link = await startGame(page)
+    await join(page, "Ada")
+    const guest = await startAt(blocked, ["play", "--headless", "--bots", "1", "--join", link], {})
     await guest.until(
       "play through TURN",
       ({ players, routes }) => players.length === 2 && routes?.peers[0]?.route === "turn"
     )
+  })
+
+  test("has a configuration for nginx", async () => {
+    const { addHome } = await setUp({ proxy: "nginx" })
+    assert.equal((await doctorAt(await addHome("port-restricted"), [url])).passed, "meeting frames")
   })
 
   test("lists every diagnosis", async () => {

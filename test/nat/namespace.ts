@@ -17,8 +17,8 @@ export class Namespace {
   /** The command prefix that runs a program in this namespace. */
   readonly enter: Launcher
 
-  private constructor(readonly pid: number) {
-    this.enter = ["nsenter", "--target", String(pid), "--net"]
+  private constructor(readonly pid: number, prefix: ReadonlyArray<string> = []) {
+    this.enter = ["nsenter", "--target", String(pid), "--net", ...prefix]
   }
 
   static async create(): Promise<Namespace> {
@@ -26,6 +26,11 @@ export class Namespace {
     const holder = new Run([], {}, ["unshare", "--net", "sh", "-c", "ip link set lo up && echo up && exec cat"], "pipe")
     await holder.firstLine()
     return new Namespace(holder.child.pid!)
+  }
+
+  /** The same namespace, in which programs start through a command such as `env NAME=VALUE`. */
+  through(...prefix: ReadonlyArray<string>): Namespace {
+    return new Namespace(this.pid, prefix)
   }
 
   /** Runs a shell script to its end, and fails at the first command that fails. */

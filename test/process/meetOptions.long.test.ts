@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, test } from "vitest"
 import { siteWith } from "../nat/sites.ts"
-import { Run, run, temporaryDirectory } from "./nodes.ts"
+import { node, program, Run, run, temporaryDirectory } from "./nodes.ts"
 
 const secret = "correct-horse-battery"
 const meet = ["meet", "--ip", "127.0.0.1", "--port", "0"]
@@ -16,6 +16,12 @@ test("meet reads the TURN secret from a file", async () => {
   const url = await new Run([...meet, "--turn", "TURN://127.0.0.1:3478", "--turn-secret-file", file]).firstLine()
   const response = await fetch(`${url.replace("ws", "http")}turn`)
   assert.deepNestedInclude(await response.json(), { uris: ["turn:127.0.0.1:3478"] })
+})
+
+test("meet starts for a user without a home directory, as under systemd's DynamicUser", async () => {
+  const preload = join(temporaryDirectory(), "homeless.cjs")
+  writeFileSync(preload, `require("node:os").homedir = () => { throw new Error("uv_os_homedir returned ENOENT") }`)
+  assert.match(await new Run(meet, {}, [node, "--require", preload, program]).firstLine(), /^ws:/)
 })
 
 test.each<[ReadonlyArray<string>, string, string?]>([

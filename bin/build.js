@@ -140,7 +140,9 @@ const step = async (what, script, args) => {
   const began = performance.now()
   // Bundling allocates faster than a young generation of the default size can absorb.
   const run = ["--max-semi-space-size=64", script, ...args]
-  const tool = spawn(process.execPath, run, { cwd: root, stdio: "inherit" })
+  // Vitest sets NODE_ENV to "test", with which Vite would bundle React's development build.
+  const env = { ...process.env, NODE_ENV: "production" }
+  const tool = spawn(process.execPath, run, { cwd: root, env, stdio: "inherit" })
   running.add(tool)
   const code = await new Promise((done, failed) => {
     tool.once("error", failed)

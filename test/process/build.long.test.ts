@@ -82,6 +82,11 @@ test.each([
   assert.equal(code, 1)
 })
 
+test("the page is built for production, although tests run with NODE_ENV=test", () => {
+  const assets = join(root, "dist/web/assets")
+  assert.deepEqual(readdirSync(assets).filter((name) => read(assets, name).includes("Download the React DevTools")), [])
+})
+
 test("leaves a directory with other files alone", async () => {
   const out = temporaryDirectory()
   writeFileSync(join(out, "index.html"), "mine")

@@ -1,9 +1,10 @@
 /** `--set NAME=VALUE`: the options of a new room. */
 import { Options } from "@effect/cli"
-import { Effect, Schema } from "effect"
+import { Effect, Schema, SchemaAST } from "effect"
 import { tidy } from "../core/text/Typed.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
+import * as Guess from "./Guess.ts"
 import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
@@ -32,27 +33,42 @@ export const set: Options.Options<RoomOptions> = OptionChecks.understood(
 export const written = (options: RoomOptions): string =>
   Object.entries(options).map(([name, value]) => `${name}=${value}`).join(" ")
 
+/** The names of a schema's fields. Null stands for fields that it does not name, such as those of a record. */
+const namesIn = (ast: SchemaAST.AST): ReadonlyArray<string | null> => {
+  if (SchemaAST.isRefinement(ast)) return namesIn(ast.from)
+  if (SchemaAST.isUnion(ast)) return ast.types.flatMap(namesIn)
+  if (!SchemaAST.isTypeLiteral(ast)) return [null]
+  return [...ast.propertySignatures.map(({ name }) => String(name)), ...ast.indexSignatures.map(() => null)]
+}
+
 /**
  * Merges the given options with the game's defaults; null if none were given. Fails with StartError if the game rejects
- * them.
+ * them, or has no option of that name.
  */
 export const check = ({ match, name }: AnyGame, given: RoomOptions): Effect.Effect<RoomOptions | null, StartError> => {
   if (Object.keys(given).length === 0) return Effect.succeed(null)
-  const known = Object.keys({ ...match?.defaults, ...match?.internetDefaults })
-  const spelt = (option: string) =>
+  const names = match === undefined ? [] : namesIn(SchemaAST.typeAST(match.Options.ast))
+  const withDefault = Object.keys({ ...match?.defaults, ...match?.internetDefaults })
+  const known = [...new Set([...withDefault, ...names.filter((one) => one !== null)])]
+  const spelt = (option: string): string =>
     known.includes(option) ? option : known.find((one) => one.toLowerCase() === option.toLowerCase()) ?? option
+  // A schema ignores fields that it does not name.
+  const unknown = names.includes(null) ? undefined : Object.keys(given).find((one) => !known.includes(spelt(one)))
   // Values are tried as given, then in lower case.
   for (const fold of [(text: string) => text, (text: string) => text.toLowerCase()]) {
     const entries = Object.entries(given).map((
       [key, value]
     ) => [spelt(key), typeof value === "string" ? fold(value) : value])
     const all: RoomOptions = { ...match?.defaults, ...Object.fromEntries(entries) }
-    if (match !== undefined && Schema.is(match.Options)(all)) return Effect.succeed(all)
+    if (match !== undefined && unknown === undefined && Schema.is(match.Options)(all)) return Effect.succeed(all)
   }
+  const problem = unknown === undefined
+    ? "does not accept these room options."
+    : `has no room option "${unknown}".${Guess.meant(unknown, known)}`
   const others = known.filter((option) => match?.defaults[option] === undefined)
   const also = others.length === 0 ? "" : ` It also takes ${others.join(", ")}.`
   const takes = match === undefined
     ? "It has no room options"
     : `Its options and their defaults are ${written(match.defaults)}`
-  return new StartError({ detail: `${name} does not accept these room options. ${takes}.${also}` })
+  return new StartError({ detail: `${name} ${problem} ${takes}.${also}` })
 }

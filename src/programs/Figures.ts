@@ -24,6 +24,9 @@ export const distribution = (values: ReadonlyArray<number>, digits = 1): Distrib
 /** The header row of a table of distributions. */
 export const titles = (what: string): ReadonlyArray<string> => [what, "p50", "p90", "p99", "max", "samples"]
 
+/** `1 run` or `2 runs`. */
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`
+
 /** A dash where nothing was measured. */
 export const cell = (value: number | null): string => value === null ? "–" : `${value}`
 

@@ -52,7 +52,7 @@ describe("hostless simulate", () => {
     const { code, stderr, stdout } = await run(["simulate", "--duration", "2s", "--nodes", "2", "--faults", "none"])
     assert.equal(code, 0, stderr)
     assert.match(stderr, /^seed \d+$/m)
-    assert.match(stdout, /^1 runs of 2 nodes playing gather, liveness: \d+ s simulated/)
+    assert.match(stdout, /^1 run of 2 nodes playing gather, liveness: \d+ s simulated/)
     assert.match(stdout, /No promise was broken\.$/m)
   })
 

@@ -1,5 +1,6 @@
 /** Formats the results of a simulation for the terminal. */
 import { promises } from "../../simulation/Violation.ts"
+import { counted } from "../Figures.ts"
 import type { Ink } from "../Ink.ts"
 import { quoted } from "../List.ts"
 import * as Table from "../Table.ts"
@@ -48,14 +49,14 @@ const commandOf = ({ setup }: Report, seed: string, only: ReadonlyArray<number> 
 
 const clusterOf = ({ nodes, players, transport }: Setup): string =>
   players === 0
-    ? `${nodes} nodes${transport === "tcp" ? "" : " over UDP"}`
-    : `${nodes} servers${transport === "udp" ? "" : " over TCP"} and ${players} thin clients`
+    ? `${counted(nodes, "node")}${transport === "tcp" ? "" : " over UDP"}`
+    : `${counted(nodes, "server")}${transport === "udp" ? "" : " over TCP"} and ${counted(players, "thin client")}`
 
 export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
   const lines = [
-    `${totals.runs} runs of ${clusterOf(setup)}${setup.private === true ? " in a private cluster" : ""}${
+    `${counted(totals.runs, "run")} of ${clusterOf(setup)}${setup.private === true ? " in a private cluster" : ""}${
       setup.internet === true ? " over the internet" : ""
     } playing ${setup.game}${setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""}${
       setup.textbook === true ? " by the textbook" : ""
@@ -87,7 +88,9 @@ export const describe = (report: Report, ink: Ink): string => {
       "",
       explained.diagram,
       "",
-      `${explained.needed.length} of ${explained.plan.length} faults are needed (found in ${explained.runs} runs):`,
+      `${explained.needed.length} of ${explained.plan.length} faults are needed (found in ${
+        counted(explained.runs, "run")
+      }):`,
       ...explained.needed.map((fault) => `  ${fault}`),
       "",
       `To reproduce: ${commandOf(report, explained.seed, null)}`,

@@ -12,6 +12,7 @@ import { describe } from "../../simulation/faults/Fault.ts"
 import * as Shrinker from "../../simulation/Shrinker.ts"
 import * as Simulation from "../../simulation/Simulation.ts"
 import * as TimeSpaceDiagram from "../../simulation/TimeSpaceDiagram.ts"
+import { counted } from "../Figures.ts"
 import * as OwnGame from "../OwnGame.ts"
 import type { Answer, Explained, Ran, Setup, Task } from "./Protocol.ts"
 
@@ -82,7 +83,10 @@ const explain = (seed: string, settings: Simulation.Settings): Explained => {
   if (first.violation === null) throw new Error(`the violation of seed ${seed} did not reproduce`)
   const atMs = first.violation.atMs
   const shrunk = Shrinker.shrink(settings, first, shrinkRunsMax, (runs, faults) => {
-    send({ _tag: "progress", note: `shrinking seed ${seed}: ${faults} faults after ${runs} runs` })
+    send({
+      _tag: "progress",
+      note: `shrinking seed ${seed}: ${counted(faults, "fault")} after ${counted(runs, "run")}`
+    })
   })
   const only = shrunk.needed.map(({ index }) => index)
   const { trace } = Simulation.run({ ...settings, only }, { kept: keptEntries, write: null })

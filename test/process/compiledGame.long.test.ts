@@ -65,6 +65,17 @@ test("build writes rules that a server runs without Vite or the source", async (
   assert.equal(readFileSync(other, "utf8"), "mine")
 })
 
+test("build warns of a large chunk of the app, but not of the node's Worker", async () => {
+  const page = { "index.html": `<script type="module" src="/src/main.js"></script>`, "src/main.js": "alert(1)" }
+  const project = projectWith({ ...files, ...page }, "vite")
+  const build = () => run(["build", join(project, "src/game.ts"), "--out", join(project, "site")])
+  const { stderr, stdout } = await build()
+  assert.match(stdout, /with the Vite app/, stderr)
+  assert.doesNotMatch(stderr, /chunkSizeWarningLimit/)
+  writeFileSync(join(project, "src/main.js"), `alert("${"large ".repeat(100_000)}")`)
+  assert.match((await build()).stderr, /index-\S+\.js is 60\d kB.*chunkSizeWarningLimit/)
+})
+
 test("play reloads a file in another directory, and names the source's line of a mistake", async () => {
   const project = projectWith(files, "vite")
   const [node] = await new Lan().startAll(1, { command: ["play", join(project, "src/game.ts"), "--headless"] })

@@ -61,6 +61,20 @@ const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: E
   }
 }
 
+/** Replaces Vite's warning about large chunks with one that leaves out the node's Worker, which the app cannot shrink. */
+const warningOfSize = (kilobytesMax: number): Vite.Plugin => ({
+  name: "hostless:chunk-size",
+  config: () => ({ build: { chunkSizeWarningLimit: Infinity } }),
+  writeBundle(_options, bundle) {
+    for (const file of Object.values(bundle)) {
+      if (file.type !== "chunk" || file.moduleIds.some((id) => id.endsWith("/worker/runWith.js"))) continue
+      const kilobytes = Math.round(file.code.length / 1_000)
+      if (kilobytes <= kilobytesMax) continue
+      this.warn(`${file.fileName} is ${kilobytes} kB. Split it with import(), or raise build.chunkSizeWarningLimit.`)
+    }
+  }
+})
+
 /** Returns null if the app was built without the entries. Relative URLs let it work under any path. */
 export const write = async (
   vite: typeof Vite,
@@ -69,7 +83,9 @@ export const write = async (
   outDir: string
 ): Promise<Entries | null> => {
   let entries: Entries | null = null
-  const plugins = canShare(config) ? [adding(game, file, prebuilt, (found) => entries = found)] : []
+  const plugins = canShare(config)
+    ? [adding(game, file, prebuilt, (found) => entries = found), warningOfSize(config.build.chunkSizeWarningLimit)]
+    : []
   await vite.build({ mode: config.mode, base: "./", logLevel: "warn", plugins, build: { outDir, emptyOutDir: false } })
   return entries
 }

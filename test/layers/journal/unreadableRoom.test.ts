@@ -119,6 +119,29 @@ describe("the other rooms keep their matches", () => {
     }
   })
 
+  for (const [when, ticks] of [["before", 20], ["after", 120]] as const) {
+    test(`if a room's input cannot be encoded, in a crash ${when} the next checkpoint`, function*() {
+      const node = yield* open(new MemoryDisk())
+      const [spoilt, other] = ["spoilt", "other"].map(node.room)
+      // The rules would throw on this input, so the state comes from one that they accept.
+      const eventWith = (input: unknown) =>
+        Room.numbered({ _tag: "tick", inputs: [[1, 1, input]] } as object as Room.Draft, spoilt!.state)
+      const [event, accepted] = [eventWith({ text: "", pad: Symbol.iterator }), eventWith({ text: "" })]
+      node.journal.append(spoilt!.state = after(game, spoilt!.state, accepted), event)
+      for (let tick = 0; tick < ticks; tick++) {
+        for (const room of [spoilt!, other!]) room.tick({ text: `${tick}` })
+        yield* Effect.sleep(100)
+      }
+      const { found, warnings } = yield* open(node.left())
+      assert.deepEqual([node.journal.trouble(), found("other")], [null, other!.state])
+      if (when === "before") {
+        return void assert.match(warnings.join(), /is damaged in room "spoilt", but not in any other/)
+      }
+      assert.match(node.warnings.join(), /Room "spoilt" cannot be stored/)
+      assert.deepEqual(found("spoilt"), spoilt!.state)
+    })
+  }
+
   rarely(() =>
     test("if a room's input is larger than a frame", function*() {
       assert.match((yield* play(8, once({ text: "", pad: new Uint8Array(2 ** 24) }))).warnings.join(), /room "spoilt"/)

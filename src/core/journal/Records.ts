@@ -2,8 +2,8 @@
  * Converts the records of journal and replay files to and from frames. Everything read is validated, game states
  * against the game's schema.
  */
+import { Decoder } from "@msgpack/msgpack"
 import { deflateSync, inflateSync } from "fflate"
-import { Packr } from "msgpackr/pack"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
@@ -16,7 +16,15 @@ import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Segment from "./Segment.ts"
 
-const withoutLimits = new Packr({ useRecords: false })
+const utf8 = new TextDecoder()
+/** Reads any MessagePack. It puts a dot before each key, because the decoder refuses the key `__proto__`. */
+const withoutLimits = new Decoder({
+  keyDecoder: {
+    canBeCached: () => true,
+    decode: (bytes, at, length) => `.${utf8.decode(bytes.subarray(at, at + length))}`
+  },
+  mapKeyConverter: String
+})
 
 export type Record =
   | PlainRecord
@@ -138,7 +146,7 @@ const isRoomId = guardOf(RoomId.ast)
 /** The room of a snapshot that is otherwise unreadable. */
 const roomIn = (body: Uint8Array): RoomId | undefined => {
   try {
-    const { room } = (withoutLimits.unpack(body.subarray(1)) as { state: { room: unknown } }).state
+    const room = (withoutLimits.decode(body.subarray(1)) as { ".state": { ".room": unknown } })[".state"][".room"]
     return isRoomId(room) ? room as RoomId : undefined
   } catch {
     return undefined

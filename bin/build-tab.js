@@ -4,7 +4,7 @@
  * rules may import, since an installed package has no bundler. They share their chunks, so a player downloads Effect once.
  * Also builds the client as one file, for a plain `<script type="module">`.
  */
-import { cpSync, writeFileSync } from "node:fs"
+import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { build } from "rolldown"
 import { licencesOf, packagesOf } from "./bundling.js"
@@ -17,15 +17,44 @@ if (given?.startsWith("-") || more.length > 0) {
 }
 const outdir = given === undefined ? join(root, "dist/tab") : resolve(given)
 
-/** @param {string} folder @param {Record<string, string>} input */
-const bundle = async (folder, input, codeSplitting = true) => {
+const libraries = {
+  "rules-effect": "./src/games/RulesEffect.ts",
+  "rules-schema": "effect/Schema",
+  "rules-games": "./src/games/index.ts"
+}
+const copy = "?for-rules"
+
+/**
+ * The rules' libraries export whole modules. A Worker that shared those would load all of them too, even for a built-in
+ * game. So the libraries get their own copies, and share only Effect's internals, which hold its runtime.
+ * @type {import("rolldown").Plugin}
+ */
+const copiesForRules = {
+  name: "copies-for-rules",
+  async resolveId(id, importer) {
+    if (importer === undefined ? !Object.values(libraries).includes(id) : !importer.endsWith(copy)) return null
+    const found = await this.resolve(id, importer?.slice(0, -copy.length))
+    return found === null || /effect.dist.esm.internal/.test(found.id) ? found : { ...found, id: found.id + copy }
+  },
+  load: {
+    filter: { id: /\?for-rules$/ },
+    handler: (id) => ({
+      code: readFileSync(id.slice(0, -copy.length), "utf8"),
+      moduleType: id.endsWith(`.ts${copy}`) ? "ts" : "js",
+      moduleSideEffects: false
+    })
+  }
+}
+
+/** @param {string} folder @param {import("rolldown").InputOptions} options */
+const bundle = async (folder, options, codeSplitting = true) => {
   const { output } = await build({
     cwd: root,
-    input,
     platform: "browser",
     tsconfig: false,
     transform: { target: ["chrome108", "firefox115", "safari15.5"] },
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
+    ...options,
     output: {
       dir: join(outdir, folder),
       cleanDir: true,
@@ -38,35 +67,39 @@ const bundle = async (folder, input, codeSplitting = true) => {
   return output.filter((file) => file.type === "chunk")
 }
 
-const shell = "src/web/shell/main.ts"
-const [builtIn, own, qr] = await Promise.all([
-  bundle("built-in", {
-    shell,
-    "run-tick": "src/worker/builtInTick.ts",
-    "run-committed": "src/worker/builtInCommitted.ts"
-  }),
-  bundle("own", {
-    shell,
-    "run-tick": "src/worker/ownTick.ts",
-    "run-committed": "src/worker/ownCommitted.ts",
-    "rules-effect": "src/games/RulesEffect.ts",
-    "rules-schema": "effect/Schema",
-    "rules-games": "src/games/index.ts"
+const [chunks, qr] = await Promise.all([
+  bundle("node", {
+    input: {
+      shell: "src/web/shell/main.ts",
+      "built-in-tick": "src/worker/builtInTick.ts",
+      "built-in-committed": "src/worker/builtInCommitted.ts",
+      "run-tick": "src/worker/ownTick.ts",
+      "run-committed": "src/worker/ownCommitted.ts",
+      ...libraries
+    },
+    plugins: [copiesForRules]
   }),
   // For a shell that is built with an app, whose project lacks this package.
-  bundle("qr", { qrcode: "qrcode" }),
-  bundle("script", { hostless: "bin/script.js" }, false)
+  bundle("qr", { input: { qrcode: "qrcode" } }),
+  bundle("script", { input: { hostless: "bin/script.js" } }, false)
 ])
 for (const name of ["shell.css", "loading.js", "pictures"]) {
   cpSync(join(root, "src/web/shell", name), join(outdir, name), { recursive: true })
 }
 writeFileSync(
   join(outdir, "licences.md"),
-  licencesOf(root, "Third-party licences in this folder", packagesOf(root, [...builtIn, ...own, ...qr]))
+  licencesOf(root, "Third-party licences in this folder", packagesOf(root, [...chunks, ...qr]))
 )
-// `hostless build` checks the imports of a game's rules against these.
-const libraries = own.filter(({ fileName }) => fileName.startsWith("rules-"))
-writeFileSync(
-  join(outdir, "exports.json"),
-  JSON.stringify(Object.fromEntries(libraries.map(({ exports, fileName }) => [fileName, exports])))
+
+/** @param {string} name @param {ReadonlyArray<readonly [string, ReadonlyArray<string>]>} entries */
+const writeTable = (name, entries) => writeFileSync(join(outdir, name), JSON.stringify(Object.fromEntries(entries)))
+
+// `hostless build` copies only the chunks that a game needs, and checks the imports of its rules against the libraries.
+writeTable(
+  "imports.json",
+  chunks.map(({ dynamicImports, fileName, imports }) => [fileName, [...imports, ...dynamicImports]])
+)
+writeTable(
+  "exports.json",
+  chunks.filter(({ fileName }) => fileName.startsWith("rules-")).map(({ exports, fileName }) => [fileName, exports])
 )

@@ -1,15 +1,14 @@
 /**
- * Serves the source of a game's rules to the built-in page, which needs `View` and `ahead` to read binary views. Modules
- * are looked up by name in a fixed table, so a request never reaches the file system.
+ * Serves the source of a game's rules to the built-in page, which needs `View` and `ahead` to read binary views. Its
+ * modules are looked up by name in a fixed table, so a request never reaches the game's directory.
  */
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
-import { readdir } from "node:fs/promises"
 import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
-import { notFound } from "./PageFiles.ts"
+import * as PageFiles from "./PageFiles.ts"
 
-/** The packages that rules may import in a browser, and the names of their bundles (see vite.config.ts). */
+/** The packages that rules may import in a browser, and the names of their bundles (see bin/build-tab.js). */
 export const libraries: ReadonlyMap<string, string> = new Map([
   ["effect", "rules-effect"],
   ["effect/Schema", "rules-schema"],
@@ -42,7 +41,7 @@ export const shapesViews = ({ ahead, predict, PrivateView, View }: AnyGame): boo
 export interface RulesFiles {
   /** Where the page finds the rules, or why it cannot use them. Null if there are none to serve. */
   readonly offer: Effect.Effect<{ readonly path: string } | Unusable | null>
-  readonly module: (name: string) => Effect.Effect<HttpServerResponse.HttpServerResponse>
+  readonly module: PageFiles.PageFiles["client"]
 }
 
 const script = (text: string): HttpServerResponse.HttpServerResponse =>
@@ -51,27 +50,24 @@ const script = (text: string): HttpServerResponse.HttpServerResponse =>
     headers: { "cache-control": "no-cache" }
   })
 
-/** Re-exports a library from the page's build, where its file name contains a hash. */
-const library = (webRoot: string, bundle: string): Effect.Effect<HttpServerResponse.HttpServerResponse> =>
-  Effect.promise(async () => {
-    const files = await readdir(join(webRoot, "assets")).catch(() => [])
-    const file = files.find((name) => name.startsWith(`${bundle}-`))
-    return file === undefined ? notFound : script(`export * from "../assets/${file}"\n`)
-  })
+/** Whether this is a library's bundle, or a chunk that one may import. */
+const isLibrary = (name: string): boolean =>
+  [...libraries.values()].some((bundle) => name === `${bundle}.js`) || /^shared-[\w-]{8}\.js$/.test(name)
 
 export const make = (webRoot: string | null, game: AnyGame | null): RulesFiles => {
   const rules: Source | undefined = game === null ? undefined : Reflect.get(game, source)
   if (rules === undefined || webRoot === null) {
-    return { offer: Effect.succeed(null), module: () => Effect.succeed(notFound) }
+    return { offer: Effect.succeed(null), module: () => Effect.succeed(PageFiles.notFound) }
   }
+  // The page uses the same libraries as the Worker of a site.
+  const prebuilt = PageFiles.make(join(webRoot, "../tab/node"), null)
   return {
     offer: Effect.map(rules, (found) => "problem" in found ? found : { path: `rules/${found.entry}` }),
-    module: (name) => {
-      const bundle = [...libraries.values()].find((one) => name === `${one}.js`)
-      return bundle !== undefined ? library(webRoot, bundle) : Effect.map(rules, (found) => {
+    module: (name, gzip) =>
+      Effect.flatMap(rules, (found) => {
         const text = "problem" in found ? undefined : found.sources.get(name)
-        return text === undefined ? notFound : script(text)
+        if (text !== undefined) return Effect.succeed(script(text))
+        return isLibrary(name) ? prebuilt.client(name, gzip) : Effect.succeed(PageFiles.notFound)
       })
-    }
   }
 }

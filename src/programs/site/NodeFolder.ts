@@ -1,6 +1,6 @@
 /** The site's folder with the shell, the node's Worker and the game's rules. */
 import { createHash } from "node:crypto"
-import { readdirSync, readFileSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { basename, join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import * as RulesFiles from "../../layers/screens/RulesFiles.ts"
@@ -23,12 +23,16 @@ export const isNodeFolder = (name: string): boolean => /^hostless-[0-9a-f]{12}$/
 
 type Files = ReadonlyArray<readonly [name: string, text: string]>
 
-const read = (directory: string, names: ReadonlyArray<string> = readdirSync(directory).sort()): Files =>
+const read = (directory: string, names: ReadonlyArray<string>): Files =>
   names.map((name) => [name, readFileSync(join(directory, name), "utf8")])
 
-/** Leaves out the engine of the other ordering. */
-const filesFor = ({ ordering }: AnyGame, directory: string): Files =>
-  read(directory).filter(([name]) => !name.startsWith("run-") || name === `run-${ordering}.js`)
+/** The shell and these other entries, with the chunks that they import. */
+const withChunks = (prebuilt: string, entries: ReadonlyArray<string>): Files => {
+  const imports: Record<string, Array<string>> = JSON.parse(readFileSync(join(prebuilt, "imports.json"), "utf8"))
+  const names = new Set(["shell", ...entries].map((entry) => `${entry}.js`))
+  for (const name of names) for (const imported of imports[name]!) names.add(imported)
+  return read(join(prebuilt, "node"), [...names].sort())
+}
 
 /** Fails now on an import that would fail in the players' browsers. */
 const checkImports = async ({ sources }: RulesFiles.Modules, prebuilt: string): Promise<void> => {
@@ -77,7 +81,7 @@ runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].fi
 `
 
 const builtInEntry = ({ name, ordering }: AnyGame): string =>
-  `import { runBuiltIn } from "./run-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
+  `import { runBuiltIn } from "./built-in-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
 
 const hashOf = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12)
 
@@ -93,16 +97,13 @@ const folderOf = (prebuilt: string, own: Files, rules: string | null, code?: Ite
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
 export const make = async (game: AnyGame, file: string | undefined, prebuilt: string): Promise<NodeFolder> => {
   if (file === undefined) {
-    return folderOf(prebuilt, [...filesFor(game, join(prebuilt, "built-in")), ["node.js", builtInEntry(game)]], null)
+    const files = withChunks(prebuilt, [`built-in-${game.ordering}`])
+    return folderOf(prebuilt, [...files, ["node.js", builtInEntry(game)]], null)
   }
   const { entry, sources } = await rulesOf(file, prebuilt)
   const node = ownEntry(game, `./run-${game.ordering}.js`, `./${entry}`)
-  return folderOf(
-    prebuilt,
-    [...filesFor(game, join(prebuilt, "own")), ...sources, ["node.js", node]],
-    entry,
-    sources.values()
-  )
+  const files = withChunks(prebuilt, [`run-${game.ordering}`, ...RulesFiles.libraries.values()])
+  return folderOf(prebuilt, [...files, ...sources, ["node.js", node]], entry, sources.values())
 }
 
 /** The folder of a site whose app was built with the shell, the Worker and the rules. */

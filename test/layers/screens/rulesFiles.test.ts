@@ -12,7 +12,9 @@ import { shelf } from "./sceneShelf.ts"
 const project = {
   "game.js": `import { Schema } from "effect"\nimport "./lib/part.js"\n// import "./other.js"\nimport("./other.js")`,
   "lib/part.js": `export * from 'hostless/games'\nimport "../game.js"`,
-  "assets/rules-effect-ABCDEFGH.js": ""
+  "tab/node/rules-effect.js": `export * from "./shared-ABCDEFGH.js"`,
+  "tab/node/shared-ABCDEFGH.js": "effect",
+  "tab/node/shell.js": ""
 }
 
 const serve = (files: Record<string, string>, { game = Gather as AnyGame, isApp = false, isReloaded = true } = {}) =>
@@ -23,7 +25,10 @@ const serve = (files: Record<string, string>, { game = Gather as AnyGame, isApp 
       writeFileSync(join(directory, name), text)
     }
     const attached = yield* Effect.promise(() => RulesModules.attach(game, join(directory, "game.js"), isReloaded))
-    const { port } = yield* house({ game: attached }, { webRoot: directory, app: isApp ? directory : undefined })
+    const { port } = yield* house({ game: attached }, {
+      webRoot: join(directory, "web"),
+      app: isApp ? directory : undefined
+    })
     const ask = (path: string, headers = {}) => get(port, `/${path}`, { host: `127.0.0.1:${port}`, ...headers })
     const offer = Effect.map(ask("game"), ({ body }) => JSON.parse(body).rules)
     return { ask, directory, offer }
@@ -38,7 +43,9 @@ describe("a game's rules", () => {
       const { ask, offer } = yield* serve(project)
       const { path } = yield* offer
       const [effect, part] = importsOf((yield* ask(path)).body)
-      assert.strictEqual((yield* ask(effect!)).body, "export * from \"../assets/rules-effect-ABCDEFGH.js\"\n")
+      const [chunk] = importsOf((yield* ask(effect!)).body)
+      assert.strictEqual((yield* ask(chunk!)).body, "effect")
+      assert.strictEqual((yield* ask("rules/shell.js")).status, 404)
       assert.deepStrictEqual(importsOf((yield* ask(part!)).body), ["rules/rules-games.js", path])
       for (const other of ["rules/other.js", "rules/game.js", "rules/..%2fother.js", path.replace("game", "other")]) {
         assert.strictEqual((yield* ask(other)).status, 404, other)

@@ -12,7 +12,16 @@ const sidebars = {
   "/tutorial/": { "Tutorial": ["tutorial/index.md", "tutorial/"] },
   "/api/": { "API": ["api/index.md"], "Advanced": ["api/"] },
   "/": {
-    "Start": guide("overview", "getting-started", "play-in-tabs", "internet", "lab", "guarantees", "performance"),
+    "Start": guide(
+      "overview",
+      "getting-started",
+      "play-in-tabs",
+      "inviting-players",
+      "internet",
+      "lab",
+      "guarantees",
+      "performance"
+    ),
     "Build": guide(
       "write-your-own-game",
       "browser-client",

@@ -5,7 +5,7 @@ import { slowDisplay } from "./browsing.ts"
 import { card, picture, startBrowser, startRelay } from "./tabs.ts"
 
 /** Serves a site with `hostless meet`. */
-export const meetAt = async (site: string) => (await startRelay(site)).url
+export const meetAt = async (site: string, ...flags: Array<string>) => (await startRelay(site, ...flags)).url
 
 /** One browser, whose contexts share no storage and no broadcast channel. */
 export const profiles = async () => {
@@ -14,7 +14,8 @@ export const profiles = async () => {
   return async (url: string, prepare?: (page: Page) => Promise<unknown>) => {
     const context = await first.context().browser()!.newContext({ viewport: { width: 720, height: 700 } })
     context.setDefaultTimeout(Number(process.env["TAB_PATIENCE_MS"] ?? 120_000))
-    await context.addInitScript(slowDisplay)
+    // Five pages are drawn in software.
+    for (let times = 0; times < 4; times++) await context.addInitScript(slowDisplay)
     await context.addInitScript(() => Reflect.deleteProperty(window, "WebGLRenderingContext"))
     const page = await context.newPage()
     await prepare?.(page)

@@ -12,7 +12,7 @@ import { buildSite, card, entered, press, startGame } from "./tabs.ts"
 describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", () => {
   test("five friends play Pong from one link, and the fifth plays next", async () => {
     const open = await profiles()
-    const pages = [await open(await meetAt(await buildSite("pong")))]
+    const pages = [await open(await meetAt(await buildSite("pong"), "--room-quota", "0"))]
     const link = await startGame(pages[0]!)
     for (const [at, name] of ["Ada", "Bo", "Cleo", "Di", "Eve"].entries()) {
       const page = pages[at] ??= await open(link)
@@ -45,12 +45,12 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
         held = key
       }, 20)
     })
-    await eve.waitForFunction(() => window.__hostless!.seat !== null, null, { timeout: 300_000, polling: 500 })
+    await eve.waitForFunction(() => window.__hostless!.seat !== null, null, { timeout: 200_000, polling: 500 })
     await until(ada, ({ stance }) => stance === "watching")
     assert.deepEqual(await namesIn(eve), ["Bo", "Cleo", "Di", "Eve"])
     for (const page of [bo, cleo, di, eve]) await press(page, "Rematch")
     await until(ada, ({ view }) => view!.match!.round === 2 && view!.match!.players.length === 4)
-  }, 480_000)
+  }, 330_000)
 
   test.each(["gather", "raftian"])(
     "the founder of %s removes a player and moves the rest to a new link",

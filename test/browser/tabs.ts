@@ -194,7 +194,11 @@ export const startGame = async (page: Page): Promise<string> => {
 
 /** Waits until the shell no longer covers the page. */
 export const entered = async (page: Page): Promise<void> => {
-  await page.locator("#hostless-shell dialog[data-card]:not([open])").waitFor({ state: "attached" })
+  await page.locator("#hostless-shell dialog[data-card]:not([open])").waitFor({ state: "attached" }).catch(
+    async (cause) => {
+      throw new Error(`The shell still says: ${await page.locator("#hostless-shell dialog").innerText()}`, { cause })
+    }
+  )
 }
 
 /** Photographs a page on a phone and on a desktop, if `PICTURES` names a directory. */
@@ -202,10 +206,12 @@ export const picture = async (page: Page, name: string): Promise<void> => {
   const directory = process.env["PICTURES"]
   if (directory === undefined) return
   mkdirSync(directory, { recursive: true })
+  const before = page.viewportSize() ?? { width: 720, height: 700 }
   for (const [width, height, colorScheme] of [[390, 800, "dark"], [1280, 800, "light"]] as const) {
     await page.setViewportSize({ width, height })
     await page.emulateMedia({ colorScheme })
     await page.waitForTimeout(700)
     await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` })
   }
+  await page.setViewportSize(before)
 }

@@ -68,9 +68,7 @@ const copyScene = (scene: string, site: string): void => {
 const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.NodeFolder, site: string): void => {
   const web = builtFolder("web", "index.html")
   for (const name of ["index.html", "assets", "icon.png", "icon.svg", "licences.md"]) {
-    // The page takes the rules' libraries from the node's folder here.
-    const filter = (path: string): boolean => !basename(path).startsWith("rules-")
-    Fs.cpSync(join(web, name), join(site, name), { recursive: true, filter })
+    Fs.cpSync(join(web, name), join(site, name), { recursive: true })
   }
   Fs.writeFileSync(join(site, "index.html"), Preview.blank(Fs.readFileSync(join(web, "index.html"), "utf8")))
   if (scene !== undefined) copyScene(scene, site)

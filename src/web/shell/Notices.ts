@@ -36,6 +36,7 @@ export class Notices {
   }
 
   follow(node: NodeInTab, isApp: boolean): void {
+    this.list.classList.toggle("low", !isApp)
     node.onStatus((status) => {
       this.showHealth(status, isApp)
       this.showVersion(status)

@@ -68,7 +68,10 @@ const banner = (kind: Banner["kind"], title: string, detail: string | null): Ban
 })
 const wait = (title: string, detail: string | null = null): Banner => banner("wait", title, detail)
 
-const afterChange = ({ from, notice: { cause, nothingLost }, to }: Change): Banner | null => {
+const afterChange = ({ from, notice, to }: Change): Banner | null => {
+  const { cause, nothingLost } = notice
+  // A node that has restarted may succeed itself.
+  if (cause !== "heal" && notice.from?.peerId === notice.to.peerId) return null
   const good = (title: string, detail: string | null): Banner => banner("good", title, detail)
   const kept = nothingLost ? words.banner.nothingLost : null
   switch (cause) {

@@ -130,6 +130,9 @@ export class SceneHost {
   private show(error: unknown): void {
     if (this.registry.get(state.sceneError) !== null) return
     const message = error instanceof Error ? error.message : String(error)
-    this.registry.set(state.sceneError, words.scenes.failed(this.isImageBlocked ? words.scenes.imageBlocked : message))
+    this.registry.set(
+      state.sceneError,
+      words.scenes.failed(this.isImageBlocked ? `${message} (${words.scenes.imageBlocked})` : message)
+    )
   }
 }

@@ -20,7 +20,7 @@ export const english = {
     soundsOff: "Sound is off",
     soundsOn: "Sound is on",
     join: "Join the game",
-    playsNext: "You'll play in the next match",
+    playsNext: "You play next",
     leave: "Leave",
     noAnswer: "This node is not responding."
   },
@@ -380,7 +380,8 @@ export const english = {
   },
 
   scenes: {
-    imageBlocked: "this site's Content Security Policy blocks its images. It needs img-src 'self' data: blob:.",
+    imageBlocked:
+      "This site's Content Security Policy blocks images that the game may need: img-src 'self' data: blob:",
     none: (game: string) => `The scene for “${game}” is invalid: its default export must be { game, mount }.`,
     notLoaded: (game: string, why: string) => `Could not load the scene for “${game}”. ${why}`,
     nodeAway: "The connection was lost while the game was loading. It will load when the node is back.",

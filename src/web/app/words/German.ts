@@ -17,7 +17,7 @@ export const german: Words = {
     soundsOff: "Ton ist aus",
     soundsOn: "Ton ist an",
     join: "Mitspielen",
-    playsNext: "Du spielst im nächsten Match mit",
+    playsNext: "Gleich bist du dran",
     leave: "Verlassen",
     noAnswer: "Dieser Knoten antwortet nicht."
   },
@@ -387,7 +387,7 @@ export const german: Words = {
 
   scenes: {
     imageBlocked:
-      "Die Content Security Policy dieser Website blockiert seine Bilder. Nötig ist img-src 'self' data: blob:.",
+      "Die Content Security Policy dieser Website blockiert Bilder, die das Spiel vielleicht braucht: img-src 'self' data: blob:",
     none: (game) => `Die Szene für „${game}“ ist ungültig: Ihr Default-Export muss { game, mount } sein.`,
     notLoaded: (game, why) => `Die Szene für „${game}“ konnte nicht geladen werden. ${why}`,
     nodeAway: "Die Verbindung ist beim Laden des Spiels abgebrochen. Es wird geladen, sobald der Knoten wieder da ist.",

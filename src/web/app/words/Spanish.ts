@@ -17,7 +17,7 @@ export const spanish: Words = {
     soundsOff: "Sonido desactivado",
     soundsOn: "Sonido activado",
     join: "Unirse a la partida",
-    playsNext: "Jugarás en la próxima partida",
+    playsNext: "Juegas la próxima",
     leave: "Salir",
     noAnswer: "Este nodo no responde."
   },
@@ -383,7 +383,7 @@ export const spanish: Words = {
 
   scenes: {
     imageBlocked:
-      "la política de seguridad de contenido de este sitio bloquea sus imágenes. Necesita img-src 'self' data: blob:.",
+      "La política de seguridad de contenido de este sitio bloquea imágenes que el juego puede necesitar: img-src 'self' data: blob:",
     none: (game) => `La escena de «${game}» no es válida: su exportación por defecto debe ser { game, mount }.`,
     notLoaded: (game, why) => `No se pudo cargar la escena de «${game}». ${why}`,
     nodeAway: "Se perdió la conexión mientras se cargaba el juego. Se cargará cuando vuelva el nodo.",

@@ -59,7 +59,7 @@ export const english = {
 
   about: "Play with friends in your browsers. The game keeps going even if the host closes their tab.",
   aboutMajority:
-    "The game keeps going as long as more than half of the players are there, so it takes three to outlast one.",
+    "More than half of the players must be there. With three or more, the game keeps going when one leaves.",
   name: "Your name",
   others: (count: number) => count === 1 ? "another player" : `${count} other players`,
   invitedBy: (name: string) => `${name} has invited you`,

@@ -20,6 +20,7 @@ import type { SavedSeat } from "./RoomSession.ts"
 import { stateOf } from "./RoomState.ts"
 import { Seating } from "./Seating.ts"
 import { SeatQueue } from "./SeatQueue.ts"
+import { defaultName } from "./Seats.ts"
 import type { Restart } from "./tab/NodeInTab.ts"
 import type { Endpoint, NodeRequest } from "./Transport.ts"
 
@@ -305,7 +306,7 @@ export class ConnectedRoom implements Room {
     const { name } = this.seating.wanted.profile
     this.seating.seated(seat)
     this.queue.leave()
-    this.opening.tab?.node.introduce({ name })
+    if (name !== defaultName) this.opening.tab?.node.introduce({ name })
   }
 
   /** Takes a seat that has become free, or gives one up for a player who waits. Returns whether it has done either. */

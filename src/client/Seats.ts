@@ -16,6 +16,8 @@ import { guard } from "../protocol/Validation.ts"
 import { RoomView } from "../protocol/View.ts"
 import type { TabStore } from "./TabStore.ts"
 
+export const defaultName = "Player"
+
 const place = { room: RoomId, profile: Profile }
 
 const Wanted = Schema.Struct({
@@ -57,7 +59,9 @@ export class Seats {
     const [room, token, profile] = ["room", "token", "profile"].map((name) => this.store.read(name))
     const [color, ...name] = (profile ?? this.lasting?.read("profile") ?? "").split(" ")
     const old = { room, token, profile: { name: name.join(" "), color } }
-    return isWanted(old) ? old : { room: mainRoom, profile: { name: "Player", color: playerColors[0]! }, token: null }
+    return isWanted(old)
+      ? old
+      : { room: mainRoom, profile: { name: defaultName, color: playerColors[0]! }, token: null }
   }
 
   of(room: RoomId): Wanted | null {

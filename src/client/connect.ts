@@ -85,7 +85,9 @@ export const connectIn = async <G extends AnyGame>(
     ? clock.after(endMs - clock.nowMs(), () => room.end(new ClientError("unreachable", late)))
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   try {
-    const choice = { ...options, room: options.room ?? opening.invitedRoom ?? undefined }
+    // The start screen asks for a name if the app has not.
+    const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
+    const choice = { ...options, name: options.name ?? typed, room: options.room ?? opening.invitedRoom ?? undefined }
     room.start(found)
     await room.go(() => room.seating.choose(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume"))
     room.news.handedOver()

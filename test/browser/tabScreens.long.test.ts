@@ -65,7 +65,7 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await show(page, "start")
     assert.deepEqual(await barriers(page, "start"), [])
     await press(page, "Start a game")
-    await page.locator("#hostless-shell img[src]").waitFor()
+    await page.locator("#hostless-shell canvas:not([style])").waitFor()
     await show(page, "invitation")
     const link = await page.locator("#hostless-shell input").inputValue()
     assert.equal(page.url(), link)
@@ -103,6 +103,7 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await press(page, "Close")
     await notice.waitFor({ state: "detached" })
     await press(page, "Invite")
+    await page.getByText("Connection details").click()
     await page.locator("li[data-route=direct]", { hasText: /\d ms/ }).waitFor()
   })
 
@@ -120,7 +121,7 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     const deaf =
       "if (!sessionStorage.heard) BroadcastChannel.prototype.postMessage = BroadcastChannel.prototype.addEventListener = () => {}; sessionStorage.heard = 1"
     const { page: guest } = await open(link, { prepare: (one) => one.addInitScript(deaf) })
-    await guest.locator("li.current", { hasText: "Looking for players" }).or(guest.getByText("Nobody is here"))
+    await guest.locator("li.current", { hasText: "Looking for players" }).or(guest.getByText("Waiting for your friend"))
       .waitFor()
     await page.close()
     await guest.reload()
@@ -137,6 +138,7 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await sitDown(page)
     const { page: guest } = await open(link)
     await entered(guest)
+    await page.locator(".nodes summary").click()
     await press(page, english.members.open)
     await press(page, english.charge.remove)
     await press(page, english.members.removeForSure)

@@ -65,8 +65,8 @@ describe("joining by code", () => {
     ["unknown", (ada) => ada.join(ada.offer.code === "AAA-AAA" ? "BBB-BBB" : "AAA-AAA")],
     ["unknown", (ada) => ada.join(undefined, { game: "chess" })],
     ["offline", (ada) => ada.join("AAA-AAA", { relays: ["wss://down.example"] })],
-    ["declined", (ada) => (setTimeout(() => ada.offer.guests[0]!.decline(), 500), ada.join())],
-    ["expired", (ada) => (setTimeout(ada.close, 500), ada.join())],
+    ["declined", (ada) => setTimeout(() => ada.offer.guests[0]!.decline(), 500) && ada.join()],
+    ["expired", (ada) => setTimeout(ada.close, 500) && ada.join()],
     ["expired", (ada) => ada.join()]
   ] as Array<[string, (ada: ReturnType<typeof table>) => Promise<unknown>]>)(
     "ends as %s (%#)",

@@ -52,6 +52,7 @@ describe.skipIf(missing !== null)(`a diagnosis (needs ${missing ?? "nothing more
       await coturn.kill()
       await startCoturn(internet)
       await entered(guest)
+      await host.locator(".nodes summary").click()
       await host.locator(".nodes tr[data-route=turn]", { hasText: /via TURN.*ms/ }).waitFor()
       await host.locator("[data-diagnosis]").first().waitFor({ state: "detached" })
       await photograph(host, "routes")

@@ -9,7 +9,6 @@ import { meetingAt, serve } from "../../webrtc/PageBridge.ts"
 import { probeServers } from "../../webrtc/Probe.ts"
 import type { StorageLike } from "../TabStore.ts"
 import { acquire } from "./Locks.ts"
-import { siteFolder } from "./SiteFolder.ts"
 
 export interface Page {
   readonly clock: Clock
@@ -92,7 +91,7 @@ export const browserPage = (): Page => ({
   url: () => location.href,
   replaceUrl: (url) => history.replaceState(history.state, "", url),
   isEmbedded: window.top !== window,
-  site: new URL(siteFolder()?.concat("..") ?? location.href).pathname,
+  site: new URL(metaOf("hostless-site")?.concat("..") ?? "", location.href).pathname,
   fingerprint: metaOf("hostless-rules"),
   isPublished,
   browser: [["Firefox", "Firefox"], ["Edg", "Edge"], ["Chrome", "Chrome"], ["Safari", "Safari"]]

@@ -55,7 +55,10 @@ export class Following {
     if (stage === "stopped") return failure === null ? null : [stage, () => cards.stopped(failure)]
     if (stage === "refused") return [stage, () => cards.unusable(stage)]
     if (otherMatch != null && !this.declined.has(otherMatch.id) && card?.name !== "code") {
-      const stay = (): void => (this.declined.add(otherMatch.id), this.update())
+      const stay = (): void => {
+        this.declined.add(otherMatch.id)
+        this.update()
+      }
       return [otherMatch, () => cards.otherMatch(otherMatch, stay)]
     }
     if (card !== null) return [card.name, () => card]

@@ -4,7 +4,7 @@ import { joinByCode } from "../../client/tab/CodeJoin.ts"
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
 import { parseCode } from "../../core/tab/CodeCheck.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
-import { actions, button, element, text } from "./elements.ts"
+import { actions, button, element, form, text } from "./elements.ts"
 import type { Overlay } from "./Overlay.ts"
 import type { PlayerName } from "./PlayerName.ts"
 import { words } from "./words.ts"
@@ -34,16 +34,14 @@ export class StartScreen {
 
   private showStart(): void {
     const [picture, description] = [metaOf("name=hostless-picture"), metaOf("name=hostless-description")]
-    const form = element(
-      "form",
-      {},
+    const content = form(
+      () => this.choose(null),
       this.name.field(),
       actions(
         element("button", { className: "primary" }, words.start),
         button("secondary", words.join.open, () => this.showJoin())
       )
     )
-    form.addEventListener("submit", (event) => (event.preventDefault(), this.choose(null)))
     this.overlay.show({
       name: "start",
       title: metaOf("property='og:title'") ?? this.place.game,
@@ -52,7 +50,7 @@ export class StartScreen {
         description !== undefined && text(description),
         text(metaOf("name=hostless-majority") === undefined ? words.about : words.aboutMajority, "quiet"),
         this.place.relays.length === 0 && text(words.onlyHere, "note"),
-        form
+        content
       ]
     })
   }
@@ -60,9 +58,8 @@ export class StartScreen {
   private showJoin(typed = "", problem?: keyof typeof words.join.problems): void {
     const field = element("input", { value: typed, required: true, spellcheck: false, autofocus: true })
     for (const name of ["autocomplete", "autocorrect", "autocapitalize"]) field.setAttribute(name, "off")
-    const form = element(
-      "form",
-      {},
+    const content = form(
+      () => void this.join(field.value),
       element("label", { className: "entry" }, words.join.field, field),
       problem !== undefined && element("p", { className: "note", role: "alert" }, words.join.problems[problem]),
       this.name.field(),
@@ -71,8 +68,7 @@ export class StartScreen {
         element("button", { className: "primary" }, words.join.join)
       )
     )
-    form.addEventListener("submit", (event) => (event.preventDefault(), void this.join(field.value)))
-    this.overlay.show({ name: "join", title: words.join.title, content: [text(words.join.how), form] })
+    this.overlay.show({ name: "join", title: words.join.title, content: [text(words.join.how), content] })
   }
 
   private async join(typed: string): Promise<void> {

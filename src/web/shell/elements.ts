@@ -18,6 +18,15 @@ export const button = (className: string, label: string, act: (pressed: HTMLButt
   return made
 }
 
+export const form = (submit: () => void, ...children: ReadonlyArray<Child>): HTMLElement => {
+  const made = element("form", {}, ...children)
+  made.addEventListener("submit", (event) => {
+    event.preventDefault()
+    submit()
+  })
+  return made
+}
+
 export const text = (content: string, className = ""): HTMLElement => element("p", { className }, content)
 
 export const actions = (...buttons: ReadonlyArray<Child>): HTMLElement =>

@@ -124,6 +124,7 @@ export class Evening {
       const asked = this.apps.find(({ absence, status }) => absence !== null || status?.stage === "no-majority")
         ?? this.apps.find(({ status }) => status?.waiting != null)
       if (asked !== undefined) this.continueAlone(asked)
+      await world.sleep(10_000)
       await this.reunite()
     }
     const who = (is: (app: App) => boolean) => this.apps.filter(is).map(({ tab }) => tab.name).join(", ")

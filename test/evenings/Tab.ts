@@ -110,7 +110,11 @@ export class Tab {
       meeting: () => {
         this.homes.push(internet.homes++)
         const { meeting } = internet.driversOf(this.homes.at(-1)!)
-        return (topic, emit) => meeting(topic, (event) => this.main.post(() => emit(event)))
+        return (topic, emit) => {
+          const { port1, port2 } = this.channel()
+          listen(port1, emit)
+          return meeting(topic, (event) => port2.postMessage(event))
+        }
       },
       serve: (port, _servers, meeting) => {
         const home = this.homes.at(-1)!

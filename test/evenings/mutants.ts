@@ -28,6 +28,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^party:/
   },
   {
+    lacks: "a removed voter keeping its log",
+    edits: [edit("layers/group/GroupFollowing.ts", " && !state.isMatchInLog", "")],
+    scenario: "a voter of a committed game wakes to learn that it was removed",
+    caughtBy: /^no surprise:/
+  },
+  {
     lacks: "reopening a closed database",
     edits: [edit("layers/tab/SavedStore.ts", "database = yield* open", "")],
     scenario: "the browser closes the database of the tab that takes over",

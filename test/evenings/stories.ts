@@ -73,6 +73,20 @@ export const stories = {
     await evening.world.sleep(20_000)
     await evening.end(browsers, false)
   },
+  "a voter of a committed game wakes to learn that it was removed": async (evening, everybody) => {
+    const browsers = everybody.slice(0, 3)
+    const [ada, bo, cy] = await gather(evening, browsers)
+    await evening.freeze(cy!, 22_000, "laptop")
+    // The others remove it at once, so that they keep a majority when one of them leaves.
+    await evening.world.sleep(200)
+    bo!.remount()
+    for (const [app, afterMs] of [[bo!, 7_000], [ada!, 1_000]] as const) {
+      await evening.world.sleep(afterMs)
+      evening.close(app)
+    }
+    await evening.world.sleep(25_000)
+    await evening.end(browsers, false)
+  },
   "two tabs freeze briefly in turn": async (evening, everybody) => {
     const browsers = everybody.slice(0, 2)
     const [ada, bo] = await gather(evening, browsers)
@@ -101,6 +115,6 @@ export const play: Play<Scenario> = async (scenario, variation, trace) => {
   const seed = variation + 1
   const run = scenario === "random"
     ? playRandom(planOf(seed), trace)
-    : stage({ seed, ordering: "tick" }, stories[scenario], trace)
+    : stage({ seed, ordering: scenario.includes("committed") ? "committed" : "tick" }, stories[scenario], trace)
   return (await run).finding
 }

@@ -13,7 +13,7 @@ import type { GroupState } from "./GroupState.ts"
  *
  * It founds none while it can see a voter, which may hold newer data, but it joins one that has a leader, as any newcomer
  * would. It stays once it is a learner: it may have been promoted without knowing, and the group would then wait for its
- * vote forever.
+ * vote forever. A member that has been removed looks like a newcomer, but must not give up its log for an empty one.
  */
 const forgottenMs = 3_000
 
@@ -25,7 +25,7 @@ export const make = (
   const { peers, nowMs, options, self } = state
 
   const hasBetterChance = ({ group }: GroupMembership): boolean =>
-    (nowMs() - state.sinceMs >= forgottenMs && !peers.seesVoter(group))
+    (nowMs() - state.sinceMs >= forgottenMs && !peers.seesVoter(group) && !state.isMatchInLog)
     || [...state.situation.sights].some(([peer, sight]) =>
       sight?.leader === peer && sight.group !== group && !peers.dissolved.has(sight.group!)
     )

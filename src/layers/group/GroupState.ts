@@ -97,6 +97,11 @@ export class GroupState {
     return this.hasGiven ? undefined : this.guard.stake?.()
   }
 
+  /** Whether the group's own log holds a match, as a committed game's does. */
+  get isMatchInLog(): boolean {
+    return this.options.machine !== defaults.machine && this.guard.seq() > 0
+  }
+
   /** How up to date this node's data is: the epoch and number of its newest event, or the end of its Raft log. */
   private ageOf(stake: Stake | undefined): Presence["age"] {
     const raft = this.membership?.node.raft

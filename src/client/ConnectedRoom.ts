@@ -22,6 +22,7 @@ import { Seating } from "./Seating.ts"
 import { SeatQueue } from "./SeatQueue.ts"
 import { defaultName } from "./Seats.ts"
 import type { Restart } from "./tab/NodeInTab.ts"
+import type { TabStatus } from "./tab/TabStatus.ts"
 import type { Endpoint, NodeRequest } from "./Transport.ts"
 
 export interface Setup extends Motion<unknown>, Pick<Options, "game" | "relocate">, Pick<JoinOptions, "room"> {
@@ -82,7 +83,7 @@ export class ConnectedRoom implements Room {
     this.queue = new SeatQueue(this.client, tab?.node)
     this.unwatchTab = tab === null
       ? []
-      : [tab.node.onStatus(() => this.refresh()), tab.node.restarts.add(this.restarted)]
+      : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
   }
 
   get game() {
@@ -330,7 +331,12 @@ export class ConnectedRoom implements Room {
       this.seating.restore()
       this.isRequested = false
     }
-    this.client.connection.hangUp()
+    this.refresh()
+  }
+
+  private readonly tabChanged = ({ stage }: TabStatus): void => {
+    // A node that is about to restart must confirm nothing more.
+    if (stage === "starting") this.client.connection.hangUp()
     this.refresh()
   }
 

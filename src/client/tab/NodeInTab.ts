@@ -132,7 +132,7 @@ export class NodeInTab implements Owner {
 
   /** Call before an action is sent. The tab then never leaves this match without being asked. */
   willPlay(): void {
-    if (!this.run.slot.hasPlay()) this.run.slot.update({ hasPlay: true })
+    if (this.restarting === null && !this.run.slot.hasPlay()) this.run.slot.update({ hasPlay: true })
   }
 
   async order(order: Order): Promise<Answer> {
@@ -192,13 +192,14 @@ export class NodeInTab implements Owner {
       const { progress, run } = this
       const wasWaiting = progress.own.standing === "waiting"
       const back = how === "switch" && !wasWaiting ? this.place.match : null
+      const hadPlay = run.slot.hasPlay()
       run.stop()
       await Promise.resolve()
       this.report({ ...starting, isSaved: this.status.isSaved }, noParty)
       await run.ended
       if (how !== "move") run.slot.update({ isLeft: true })
       await this.begin(place, how === "move" ? { keep: run.slot.name } : how, back)
-      this.restarts.emit(how === "move" ? "moved" : run.slot.hasPlay() ? "abandoned" : "switched")
+      this.restarts.emit(how === "move" ? "moved" : hadPlay ? "abandoned" : "switched")
     })().catch(({ message }: Error) => this.end({ failure: message })).finally(() => this.restarting = null)
   }
 

@@ -22,6 +22,7 @@ export class Progress {
   own: Own = { standing: "waiting", hasHost: false, players: [] }
   private outdated: TabStatus["outdated"] = null
   private hasPlayed = false
+  private dialledAtMs: number | null = null
 
   constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {}
 
@@ -29,11 +30,17 @@ export class Progress {
   look(facts: Facts): { readonly status: TabStatus; readonly follow: string | null } {
     const { choices: { back, inviter, switchTo }, page: { clock, languages }, run } = this
     const waitedMs = clock.nowMs() - run.hostedAtMs
-    const stage = stageOf(facts, waitedMs)
+    this.dialledAtMs = facts.heard > facts.linked ? this.dialledAtMs ?? clock.nowMs() : null
+    const stage = stageOf(facts, waitedMs, Math.min(waitedMs, clock.nowMs() - (this.dialledAtMs ?? Infinity)))
     const { hasHost, isReconnecting, party: { people }, routes } = facts
     const online = people.filter(({ isOnline }) => isOnline)
     const standing = this.standingOf(facts, stage)
-    this.own = { standing, hasHost, players: online.flatMap(({ name }) => name ?? []) }
+    // A match that is advertised as played must never turn out to be fresh.
+    this.own = {
+      standing,
+      hasHost: hasHost && facts.standing !== "stored",
+      players: online.flatMap(({ name }) => name ?? [])
+    }
     this.hasPlayed ||= hasHost
 
     const isAlone = stage === "nobody" || (stage === "searching" && waitedMs >= ownMatchFirstMs)
@@ -47,8 +54,8 @@ export class Progress {
     const status: TabStatus = {
       stage,
       majority: stage === "no-majority" ? facts.majority : null,
-      // Players who have another version are not absent.
-      absent: outdated === null ? facts.absent : null,
+      // Players who have another version are not absent, and a tab without a match has nothing to continue.
+      absent: outdated === null && standing !== "waiting" ? facts.absent : null,
       waiting: isWaiting ? { inviter, others, startWithout: () => switchTo(null) } : null,
       // A match that has not been played comes over by itself.
       otherMatch: other !== undefined && (other.standing === "played" || !hasHost)

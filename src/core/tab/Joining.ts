@@ -76,8 +76,8 @@ export const connectMs = 20_000
 export const expectsPeers = ({ heard, linked, relays }: Facts): boolean =>
   heard > linked || (linked === 0 && relays.length > 0 && relays.every(({ state }) => state === "connecting"))
 
-/** `waitedMs` is how long the tab has been without a host. */
-export const stageOf = (facts: Facts, waitedMs: number): Stage => {
+/** `waitedMs` is how long the tab has been without a host, and `dialledMs` how long it has been connecting to somebody. */
+export const stageOf = (facts: Facts, waitedMs: number, dialledMs: number = waitedMs): Stage => {
   const { failed, heard, linked, majority, relays } = facts
   if (facts.hasHost) return "playing"
   const isLate = waitedMs >= searchMs
@@ -85,7 +85,11 @@ export const stageOf = (facts: Facts, waitedMs: number): Stage => {
   if (facts.diagnoses.some(({ code, peer }) => peer !== null || code.startsWith("other-"))) return "unreachable"
   // Other guests may be waiting too.
   if (linked > 0 && linked >= heard) return isLate ? "nobody" : "syncing"
-  if (heard > 0) return (isLate && failed > 0) || waitedMs >= connectMs ? "unreachable" : "connecting"
+  if (heard > 0) {
+    if (dialledMs >= (failed > 0 ? searchMs : connectMs)) return "unreachable"
+    // A tab that has been waiting goes on waiting while another guest arrives.
+    return dialledMs < searchMs && waitedMs - dialledMs >= searchMs ? "nobody" : "connecting"
+  }
   const isCutOff = relays.length > 0 && relays.every(({ state }) => state !== "connected")
   return isCutOff ? isLate ? "no-relay" : "contacting" : isLate ? "nobody" : "searching"
 }

@@ -13,17 +13,12 @@ import { SecureRandom } from "../../services/SecureRandom.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import type { Link } from "./Link.ts"
 import type { Refusal, Role } from "./LinkProtocol.ts"
+import { isNotAdmitted, notAdmitted } from "./NotAdmitted.ts"
 
 /** It names no protocol version, so that nodes of different versions can still explain the mismatch to each other. */
 const prologue = new TextEncoder().encode("hostless link")
 /** The number of ids whose first key is remembered. They fit in an identity file. */
 const pinsMax = 256
-/** Starts the detail of a refusal by a gate. */
-const notAdmitted = "not admitted: "
-
-/** Whether the cluster is locked against the refused node, or has removed it. */
-export const isNotAdmitted = ({ detail, reason }: Refusal): boolean =>
-  reason === "settings" && detail.startsWith(notAdmitted)
 
 /** The public key that the other end of a link has proved, in hex. */
 export const keyOf = (link: Link): string => Encoding.encodeHex(link.session!.remoteKey)
@@ -73,9 +68,8 @@ export class Privacy {
   }
 
   /** Takes a refusal that a peer has sent. */
-  refusedBy(link: Link, refusal: Refusal): void {
-    if (!isNotAdmitted(refusal)) return
-    const { detail } = refusal
+  refusedBy(link: Link, { detail, reason }: Refusal): void {
+    if (!isNotAdmitted({ detail, reason })) return
     this.turnedAway.publish({ key: keyOf(link), detail: detail.slice(notAdmitted.length) })
   }
 

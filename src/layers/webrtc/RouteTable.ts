@@ -26,7 +26,8 @@ export class RouteTable {
   hear(announcement: Announcement): void {
     const { kind, name, peerId } = announcement
     this.announced.delete(peerId)
-    if (kind !== "bye") this.announced.set(peerId, { name, endpoint: Endpoints.of(announcement) })
+    if (kind === "bye") this.endpoint.remotes.get(Endpoints.of(announcement)).hasLeft = true
+    else this.announced.set(peerId, { name, endpoint: Endpoints.of(announcement) })
     if (this.announced.size > 2 * membersMax) this.announced.delete(this.announced.keys().next().value!)
   }
 

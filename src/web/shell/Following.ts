@@ -1,7 +1,7 @@
 /** Keeps the overlay in step with the node. A game that is under way explains its own short interruptions. */
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
-import type { TabStatus } from "../../client/tab/TabStatus.ts"
+import type { Absence, TabStatus } from "../../client/tab/TabStatus.ts"
 import * as cards from "./cards.ts"
 import { Connections } from "./connections.ts"
 import { Live, text } from "./elements.ts"
@@ -20,6 +20,7 @@ export class Following {
   /** The other matches that the player has chosen not to join. */
   private readonly declined = new Set<string>()
   private hasPlayed = false
+  private absence: Absence | null = null
   private shown: { readonly key: string; readonly card: Card | null } | null = null
 
   constructor(
@@ -31,6 +32,7 @@ export class Following {
   ) {
     this.inviting = new Inviting(node, place, this.connections, this.update)
     node.restarts.add((restart) => this.hasPlayed &&= restart === "moved")
+    node.onAbsence((absence) => this.absence = absence)
   }
 
   readonly update = (): void => {
@@ -50,7 +52,7 @@ export class Following {
   }
 
   private choose({ diagnoses, failure, majority, otherMatch, outdated, stage, waiting }: TabStatus): Choice {
-    const { hasPlayed, inviting: { card }, node } = this
+    const { absence, hasPlayed, inviting: { card }, node } = this
     const hasRelay = this.place.relays.length > 0
     if (stage === "stopped") return failure === null ? null : [stage, () => cards.stopped(failure)]
     if (stage === "refused") return [stage, () => cards.unusable(stage)]
@@ -61,6 +63,7 @@ export class Following {
       }
       return [otherMatch, () => cards.otherMatch(otherMatch, stay)]
     }
+    if (absence !== null) return [absence, () => cards.absent(absence)]
     if (card !== null) return [card.name, () => card]
     if (outdated != null && stage !== "playing") return [outdated, () => cards.updated(outdated)]
     if (majority !== null && (this.isApp || !hasPlayed)) {

@@ -83,7 +83,6 @@ const start = async (isApp: boolean, name: PlayerName): Promise<NodeInTab> => {
     following = new Following(node, overlay, place, name, isApp)
     if (found === null) following.inviting.open()
     node.onStatus(following.update)
-    node.onAbsence(ask)
     notices.follow(node, isApp)
     if (isApp) {
       for (const part of [button("pinned", words.invite, invite), following.connections.notice]) overlay.pin(part)

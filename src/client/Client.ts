@@ -102,7 +102,8 @@ export class Client {
   reset(): void {
     this.put({ _tag: "close" })
     const { codec, counters, node, options } = this.session
-    this.session = { ...Session.initial(options), codec, counters, node }
+    // Actions are numbered afresh, and a match that the tab returns to would take them for repetitions.
+    this.session = { ...Session.initial({ ...options, sender: randomToken() }), codec, counters, node }
     this.cluster = null
     this.acts = Acts.initial
     this.play.enter()

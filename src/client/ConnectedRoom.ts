@@ -297,7 +297,10 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
-    } else if (output._tag === "viewed") this.takeTurns(this.client.isReady)
+    } else if (output._tag === "viewed") {
+      this.news.showing(this.opening.tab?.node.place.match ?? "")
+      this.takeTurns(this.client.isReady)
+    }
     this.refresh()
     this.seating.checkOptions()
     this.news.handle(output)
@@ -334,7 +337,8 @@ export class ConnectedRoom implements Room {
     this.refresh()
   }
 
-  private readonly tabChanged = ({ stage }: TabStatus): void => {
+  private readonly tabChanged = ({ failure, stage }: TabStatus): void => {
+    if (stage === "refused") return this.end(new ClientError("removed", failure!))
     // A node that is about to restart must confirm nothing more.
     if (stage === "starting") this.client.connection.hangUp()
     this.refresh()

@@ -28,6 +28,8 @@ export class News {
   private seen: { readonly room: string; readonly host: string } | null = null
   private reportedEpoch = 0
   private hasMoved = false
+  private match = ""
+  private leftTicks: number | null = null
   private isHandedOver = false
 
   /** `onTold` is called when a rollback has been reported. */
@@ -53,10 +55,17 @@ export class News {
     return this.rollbacks.add(listener)
   }
 
-  /** The tab has changed to another match. `ticks` is the length of the play that it has left behind, if any. */
+  /** The tab is changing to another match. `ticks` is the length of the play that it leaves behind, if any. */
   switched(ticks: number | null): void {
     this.seen = null
-    if (ticks !== null) this.undone("split", ticks, [])
+    this.leftTicks ??= ticks
+  }
+
+  /** Call before each view. Play is undone only once another match is shown, since the tab may come back. */
+  showing(match: string): void {
+    if (this.leftTicks !== null && match !== this.match) this.undone("split", this.leftTicks, [])
+    this.leftTicks = null
+    this.match = match
   }
 
   handle(output: Output): void {

@@ -29,6 +29,11 @@ describe("the stage of joining", () => {
   ])("with %j is, over time: %s", (facts, stages) => {
     assert.equal([0, searchMs, connectMs].map((ms) => stageOf({ ...none, ...facts }, ms)).join(" "), stages)
   })
+
+  it("gives a newcomer its time, however long the tab has waited", () => {
+    const stages = [0, searchMs, connectMs].map((ms) => stageOf({ ...none, heard: 1 }, 60_000 + ms, ms))
+    assert.deepEqual(stages, ["nobody", "connecting", "unreachable"])
+  })
 })
 
 describe("a hosting tab", () => {

@@ -28,7 +28,8 @@ export class Browser {
   constructor(readonly name: string) {}
 
   get slots() {
-    return [...this.local.items.keys()].filter((key) => /^hostless-node-\w+$/.test(key))
+    const all = [...this.local.items].filter(([key]) => /^hostless-node-\w+$/.test(key))
+    return all.filter(([, record]) => JSON.parse(record).isLeft !== true).map(([key]) => key)
   }
 
   /** As Safari does with a background tab. */

@@ -59,7 +59,33 @@ const startWithout = (hasPlayed: boolean): Story => async (evening, everybody) =
   }
 }
 
+/** Ada has played alone, and so has Bo after starting without her. Each is offered the other's match. */
+const apart = async (evening: Evening, browsers: ReadonlyArray<Browser>) => {
+  const [ada] = await gather(evening, browsers.slice(0, 1))
+  await evening.freeze(ada!, 18_000, "phone")
+  const bo = evening.open(browsers[1]!)
+  await evening.world.sleep(9_000)
+  evening.continueAlone(bo)
+  await evening.world.sleep(14_000)
+  evening.oracle.excuse = "a choice"
+  return [ada!, bo] as const
+}
+
 export const stories = {
+  "the players of two matches join each other at once": async (evening, everybody) => {
+    const both = await apart(evening, everybody)
+    for (const { status } of both) status!.otherMatch!.join()
+    await evening.world.sleep(20_000)
+    const isTogether = both.every(({ room, status }) => room!.players.length === 2 && status!.otherMatch === null)
+    if (!isTogether || evening.oracle.counts.rollbacks !== 1) evening.oracle.fail("party", "they have not met")
+    await evening.end(everybody.slice(0, 2), false)
+  },
+  "a match is no longer offered once its last player has left": async (evening, everybody) => {
+    const [ada, bo] = await apart(evening, everybody)
+    ada.status!.otherMatch!.join()
+    await evening.world.sleep(4_000)
+    if (bo.status!.otherMatch !== null) evening.oracle.fail("party", "Bo is offered an empty match")
+  },
   "friends start without a founder who has not played": startWithout(false),
   "friends start without a founder who has played": startWithout(true),
   "the first to leave returns first": returnFirst(false),

@@ -76,7 +76,7 @@ describe("a page's URL", () => {
     const replaceUrl = (next: string) => void (url = next)
     return { url: () => url, replaceUrl, session: () => session, site: "/", isEmbedded } as unknown as Page
   }
-  const root = { invitation, match: "" }
+  const root = { invitation, match: "", inviter: "Ada" }
   const own = `#join=${secret}`
 
   it.each([["?tv", `?tv${own}`], [`#/join%3D${secret}).`, own], ["#/lobby", "#/lobby"], [

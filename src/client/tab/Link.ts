@@ -1,6 +1,7 @@
 /** Keeps the page's URL and its game in step (see `protocol/InvitationLink`). */
 import { Either, Redacted } from "effect"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
+import { withParameter } from "../../protocol/LinkParameters.ts"
 import { ClientError } from "../ClientError.ts"
 import { TabStore } from "../TabStore.ts"
 import type { Page } from "./Page.ts"
@@ -40,7 +41,7 @@ export const forget = (page: Page): string => {
 }
 
 /** Makes a reload return to this match instead of the one `before`. Returns its link, without the sender's query. */
-export const show = (page: Page, place: InvitationLink.Place, before: InvitationLink.Place): string => {
+export const show = (page: Page, place: InvitationLink.Found, before: InvitationLink.Place): string => {
   const [url, fragment] = [page.url(), InvitationLink.fragmentOf(place)]
   const [base, hash = ""] = url.split(/#(.*)/) as [string, string?]
   const [old, current] = [Redacted.value(before.invitation), Redacted.value(place.invitation)]
@@ -48,6 +49,6 @@ export const show = (page: Page, place: InvitationLink.Place, before: Invitation
   const isShown = hash.replace(/&(?:from|hostless-room)=[\w%-]*/g, "") === fragment.slice(1)
   const next = isOurs && !isShown ? base.replaceAll(old, current) + fragment : url.replaceAll(old, current)
   if (next !== url) page.replaceUrl(next)
-  memoryOf(page).write("last", fragment)
+  memoryOf(page).write("last", place.inviter === null ? fragment : withParameter(fragment, "from", place.inviter))
   return base.split("?")[0] + fragment
 }

@@ -15,6 +15,7 @@ import { randomToken, type StorageLike } from "../TabStore.ts"
 import type { Transport } from "../Transport.ts"
 import * as Link from "./Link.ts"
 import type { Answer, Order } from "./Messages.ts"
+import * as Moves from "./Moves.ts"
 import { type Ending, NodeRun, type Owner } from "./NodeRun.ts"
 import type { Page } from "./Page.ts"
 import { portEndpoint } from "./PortEndpoint.ts"
@@ -83,7 +84,7 @@ export class NodeInTab implements Owner {
     isNew: boolean
   ): Promise<NodeInTab> {
     const node = new NodeInTab(page, settings, worker, found)
-    await node.begin(found, isNew ? "found" : "open", null)
+    await node.begin(Moves.latest(page, found), isNew ? "found" : "open", null)
     void node.ended.then(repeat(page.clock, refreshEveryMs, node.changed))
     return node
   }
@@ -192,13 +193,14 @@ export class NodeInTab implements Owner {
       const { progress, run } = this
       const wasWaiting = progress.own.standing === "waiting"
       const back = how === "switch" && !wasWaiting ? this.place.match : null
-      const hadPlay = run.slot.hasPlay()
+      const [hadPlay, old] = [run.slot.hasPlay(), this.place.invitation]
       run.stop()
       await Promise.resolve()
       this.report({ ...starting, isSaved: this.status.isSaved }, noParty)
       await run.ended
       if (how !== "move") run.slot.update({ isLeft: true })
       await this.begin(place, how === "move" ? { keep: run.slot.name } : how, back)
+      if (how === "move") Moves.remember(this.run.slot, old, place.invitation)
       this.restarts.emit(how === "move" ? "moved" : hadPlay ? "abandoned" : "switched")
     })().catch(({ message }: Error) => this.end({ failure: message })).finally(() => this.restarting = null)
   }
@@ -210,7 +212,7 @@ export class NodeInTab implements Owner {
     const slot = await Slots.take(page, { topic: Invitation.keysOf(invitation).topic, match }, how, lost)
     const before = this.place
     this.place = { invitation, match: slot.match }
-    this.link = Link.show(page, this.place, before)
+    this.link = Link.show(page, { ...this.place, inviter: this.inviter }, before)
     try {
       this.run = new NodeRun(this, this.worker(), this.place, slot)
     } catch (error) {
@@ -218,7 +220,7 @@ export class NodeInTab implements Owner {
       throw error
     }
     const { run } = this
-    this.progress = new Progress(page, run, { inviter: this.inviter, back, switchTo: this.switchTo })
+    this.progress = new Progress(page, run, { inviter: this.inviter, back, match: slot.match, switchTo: this.switchTo })
     void run.ended.then((ending) => this.restarting === null && this.end(ending))
   }
 

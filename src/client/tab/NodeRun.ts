@@ -39,6 +39,7 @@ export class NodeRun {
   /** Resolves once the node has stopped and has released its slot. */
   readonly ended: Promise<Ending>
   private readonly running = new AbortController()
+  private isStopping = false
   private readonly signposts: Topic.Topic<Signpost>
 
   constructor(private readonly owner: Owner, private readonly worker: Worker, place: Place, readonly slot: Slot) {
@@ -102,6 +103,9 @@ export class NodeRun {
 
   /** Hands over if this tab is the host, and stops the node. */
   stop(): void {
+    const nowMs = this.owner.page.clock.dateMs()
+    if (this.matches.others(nowMs).length > 0) this.tell(this.matches.farewell(nowMs))
+    this.isStopping = true
     this.post({ _tag: "stop" })
     this.owner.page.clock.after(stopMs, () => this.end(null))
   }
@@ -111,7 +115,7 @@ export class NodeRun {
   }
 
   private tell(signpost: Signpost | null): void {
-    if (signpost !== null) this.signposts.send(signpost, `${signpost.kind} ${signpost.echo?.tab}`)
+    if (signpost !== null && !this.isStopping) this.signposts.send(signpost, `${signpost.kind} ${signpost.echo?.tab}`)
   }
 
   private hear(message: FromWorker): void {

@@ -11,41 +11,44 @@ interface Choices {
   readonly inviter: string | null
   /** The match that this tab has just left, to which it returns if it finds no host here. */
   readonly back: string | null
+  readonly match: string
   /** Changes to this match, or with null starts a separate one. */
   readonly switchTo: (match: string | null) => void
 }
 
 /** A guest that hears another match looks this long for the one in its link. */
 const ownMatchFirstMs = 2_000
+/** A tab knows whether its match has been played once it has had a host for this long. */
+const settleMs = 1_000
+/** If the players of two matches change places, those of one wait this long for the others to come back. */
+const swappedMs = 25_000
 
 export class Progress {
   own: Own = { standing: "waiting", hasHost: false, players: [] }
   private outdated: TabStatus["outdated"] = null
   private hasPlayed = false
+  private hostedSinceMs: number | null = null
   private dialledAtMs: number | null = null
 
   constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {}
 
   /** `follow` is the match to change to, if any. */
   look(facts: Facts): { readonly status: TabStatus; readonly follow: string | null } {
-    const { choices: { back, inviter, switchTo }, page: { clock, languages }, run } = this
+    const { choices: { back, inviter, match, switchTo }, page: { clock, languages }, run } = this
     const waitedMs = clock.nowMs() - run.hostedAtMs
     this.dialledAtMs = facts.heard > facts.linked ? this.dialledAtMs ?? clock.nowMs() : null
     const stage = stageOf(facts, waitedMs, Math.min(waitedMs, clock.nowMs() - (this.dialledAtMs ?? Infinity)))
     const { hasHost, isReconnecting, party: { people }, routes } = facts
     const online = people.filter(({ isOnline }) => isOnline)
     const standing = this.standingOf(facts, stage)
-    // A match that is advertised as played must never turn out to be fresh.
-    this.own = {
-      standing,
-      hasHost: hasHost && facts.standing !== "stored",
-      players: online.flatMap(({ name }) => name ?? [])
-    }
+    this.hostedSinceMs = hasHost ? this.hostedSinceMs ?? clock.nowMs() : null
+    const isSettled = clock.nowMs() - (this.hostedSinceMs ?? Infinity) >= settleMs && facts.standing !== "stored"
+    this.own = { standing, hasHost: isSettled, players: online.flatMap(({ name }) => name ?? []) }
     this.hasPlayed ||= hasHost
 
     const isAlone = stage === "nobody" || (stage === "searching" && waitedMs >= ownMatchFirstMs)
-    const isWaiting = standing === "waiting" && stage === "nobody"
-    const follow = standing !== "waiting" || isAlone ? run.matches.toFollow(standing, clock.dateMs()) : null
+    const isWaiting = standing === "waiting" && stage === "nobody" && (back === null || this.hasPlayed)
+    const follow = (isAlone && back === null) || isSettled ? run.matches.toFollow(standing, clock.dateMs()) : null
     const [other] = standing === "played" || stage === "unreachable" ? run.matches.others(clock.dateMs()) : []
     const wording = wordingFor(languages)
     const playerAt = (node: string): string => people.find((one) => one.node === node)?.name ?? wording.somebody
@@ -71,7 +74,8 @@ export class Progress {
       })),
       routes
     }
-    return { status, follow: isWaiting && !this.hasPlayed && back !== null ? back : follow }
+    const isDeserted = back !== null && !this.hasPlayed && stage === "nobody" && (back > match || waitedMs >= swappedMs)
+    return { status, follow: isDeserted ? back : follow }
   }
 
   private standingOf({ hasHost, standing }: Facts, stage: Stage): Own["standing"] {

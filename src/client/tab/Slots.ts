@@ -96,6 +96,10 @@ const storageOf = (page: Page, name: string): StorageLike => {
   }
 }
 
+/** The value that some slot's `storage` has for this key, or null. */
+export const inAnySlot = (page: Page, key: string): string | null =>
+  storedSlots(page).map(({ name }) => storageOf(page, name).getItem(key)).find((value) => value !== null) ?? null
+
 /** `lost` is called if another tab takes the slot. */
 export const take = async (
   page: Page,

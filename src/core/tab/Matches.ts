@@ -23,7 +23,11 @@ const echoWithinMs = 5_000
 const recentMs = 10_000
 /** One tab of a separate match calls this often. The founder's match only answers, so a usual game sends nothing. */
 const callEveryMs = 30_000
-const keptMs = 2 * callEveryMs + recentMs
+/** While another match is known, the calls check that it is still there. */
+const checkEveryMs = 10_000
+const keptMs = 2.5 * checkEveryMs
+/** After one of its tabs has left, a match is forgotten unless another one answers within this time. */
+const doubtedMs = 2_500
 /** The pause between the calls of a waiting tab doubles. */
 const waitingPauseMs = { first: 4_000, most: 120_000 }
 /** After a pause this long between two calls of `due`, the tab was frozen and may have missed a call. */
@@ -39,7 +43,7 @@ export class Matches {
   private readonly answers: TokenBucket
   private calledAtMs = -Infinity
   private pauseMs = waitingPauseMs.first
-  private advertised: Standing | null = null
+  private advertised = ""
 
   /** `tab` is random. */
   constructor(private readonly match: string, private readonly tab: string, private lookedAtMs: number) {
@@ -55,14 +59,21 @@ export class Matches {
   due(own: Own, nowMs: number): Signpost | null {
     const call = this.signpost("call", null, own, nowMs)
     const isAwake = Math.abs(nowMs - this.lookedAtMs) >= frozenMs
-    const isNews = call.standing !== this.advertised && (this.match !== "" || this.others(nowMs).length > 0)
-    const pauseMs = own.standing === "waiting" ? this.pauseMs : this.match === "" ? Number.MAX_VALUE : callEveryMs
+    const [news, hasOthers] = [JSON.stringify([call.standing, call.players]), this.others(nowMs).length > 0]
+    const isNews = news !== this.advertised && (this.match !== "" || hasOthers)
+    const usualMs = own.standing === "waiting" ? this.pauseMs : this.match === "" ? Number.MAX_VALUE : callEveryMs
+    const pauseMs = hasOthers ? Math.min(usualMs, checkEveryMs) : usualMs
     this.lookedAtMs = nowMs
     if (!isAwake && !isNews && nowMs - this.calledAtMs < pauseMs) return null
     if (this.calledAtMs !== -Infinity) this.pauseMs = Math.min(2 * this.pauseMs, waitingPauseMs.most)
     this.calledAtMs = nowMs
-    this.advertised = call.standing
+    this.advertised = news
     return call
+  }
+
+  /** The last call of a tab that stops. */
+  farewell(nowMs: number): Signpost {
+    return this.signpost("call", null, { standing: "waiting", hasHost: false, players: [] }, nowMs)
   }
 
   /** Returns the answer to send, if any. */
@@ -75,8 +86,16 @@ export class Matches {
     const isEcho = echo?.tab === this.tab && Math.abs(nowMs - echo.atMs) <= echoWithinMs
     const before = this.others(nowMs).find((other) => other.match === match)
     if (standing !== "waiting" && (before !== undefined || (isEcho && this.known.size < othersMax))) {
-      const news = isEcho ? { match, standing, players, confirmedAtMs: nowMs } : before!
-      this.known.set(match, { ...news, heardAtMs: nowMs })
+      this.known.set(match, {
+        match,
+        standing: before?.standing === "played" ? "played" : standing,
+        players,
+        confirmedAtMs: isEcho ? nowMs : before!.confirmedAtMs,
+        heardAtMs: nowMs
+      })
+    } else if (before !== undefined && kind === "call") {
+      this.known.set(match, { ...before, heardAtMs: Math.min(before.heardAtMs, nowMs - keptMs + doubtedMs) })
+      this.callSoon()
     }
     // A reply from a tab that waits needs a confirmation, but not one that says the same.
     const isOwed = kind === "call" ? own.hasHost || standing !== "waiting" : kind === "reply" && isEcho && own.hasHost

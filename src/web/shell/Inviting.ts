@@ -31,6 +31,7 @@ export class Inviting {
   private readonly sharing = new Live()
   private readonly unsaved = new Live()
   private readonly party: PartyList
+  private codeButton: HTMLElement | null = null
   private readonly isShareable: boolean
 
   constructor(
@@ -50,6 +51,7 @@ export class Inviting {
       ? null
       : `${location.host}${location.pathname}`.replace(/\/(?:index\.html)?$/, "")
     const dismiss = (): void => this.set(null)
+    this.codeButton = button("secondary", words.offer.show, () => this.set(codeCard(place, link, address, dismiss)))
     this.set({
       name: "invitation",
       title: words.inviteTitle,
@@ -66,7 +68,7 @@ export class Inviting {
             ? "share" in navigator &&
               button("secondary", words.send, () => navigator.share({ url: link() }).catch(() => {}))
             : button("secondary", words.openWindow, () => open(link(), "_blank", "noopener,width=900,height=700")),
-          button("secondary", words.offer.show, () => this.set(codeCard(place, link, address, dismiss)))
+          this.codeButton
         ),
         this.party.live.element,
         connections.details,
@@ -80,6 +82,7 @@ export class Inviting {
     const { isSaved } = this.node.status
     this.sharing.show(this.link(), () => this.linkParts())
     this.unsaved.show(isSaved, () => [!isSaved && text(words.notSaved, "note")])
+    this.codeButton!.hidden = this.node.party.isLocked
     this.party.update()
   }
 

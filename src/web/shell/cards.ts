@@ -90,7 +90,7 @@ export const noMajority = ({ needed, of, open }: Majority, recover: () => void):
     choices.querySelector<HTMLElement>(".secondary")?.focus()
   }
   ask(false)
-  return { name: "no-majority", title, content: [text(words.majority(open, needed, of)), advice, choices] }
+  return { name: "no-majority", title, content: [open > 0 && text(words.majority(open, needed, of)), advice, choices] }
 }
 
 export const absent = ({ continueWithout, names }: Absence): Card => {
@@ -104,7 +104,14 @@ export const absent = ({ continueWithout, names }: Absence): Card => {
 
 export const unusable = (name: "invalid" | "refused" | "unsupported"): Card => {
   const [title, because] = words[name]
-  return { name, title, content: [text(because), name !== "unsupported" && actions(startNew("secondary"))] }
+  return {
+    name,
+    title,
+    content: [
+      text(because),
+      name !== "unsupported" && actions(startNew("secondary"), name === "refused" && reload("secondary"))
+    ]
+  }
 }
 
 export const stopped = (failure: string): Card => ({

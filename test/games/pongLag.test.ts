@@ -75,7 +75,10 @@ describe("Pong with lagMs", () => {
 
   it("can be set in any letter case, and is named when an option is refused", () => {
     assert.strictEqual(Effect.runSync(RoomSet.check(Pong, { lagms: 100 }))!["lagMs"], 100)
-    assert.include(Effect.runSync(Effect.flip(RoomSet.check(Pong, { lagMs: 999 }))).detail, "It also takes lagMs.")
+    assert.include(
+      Effect.runSync(Effect.flip(RoomSet.check(Pong, { lagMs: 999 }))).detail,
+      "It also takes seatsMax, lagMs."
+    )
     const match = { ...Pong.match!, internetDefaults: { lagMs: 999 } }
     assert.throws(() => define({ ...Pong, match }), /internetDefaults/)
   })

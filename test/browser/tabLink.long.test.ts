@@ -1,4 +1,4 @@
-// @duration 110 s
+// @duration 170 s
 /** From sending the link to playing: an absent founder, a mangled link, a code, a portal's frame, and no WebRTC. */
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"

@@ -1,4 +1,4 @@
-// @duration 110 s
+// @duration 200 s
 /** One link is one party: everybody gets a turn, and the founder can remove a player. */
 import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"

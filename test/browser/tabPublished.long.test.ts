@@ -1,4 +1,4 @@
-// @duration 100 s
+// @duration 45 s
 /** A site where it is published: after an update, under a strict policy, and opened as a file. */
 import { strict as assert } from "node:assert"
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"

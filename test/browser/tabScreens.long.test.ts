@@ -10,7 +10,7 @@ import { describe, test } from "vitest"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { english } from "../../src/web/app/words/English.ts"
 import { root } from "../process/commands.ts"
-import { temporaryDirectory } from "../process/nodes.ts"
+import { eventually, temporaryDirectory } from "../process/nodes.ts"
 import { barriers } from "./axe.ts"
 import { join as sitDown, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -65,7 +65,11 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await show(page, "start")
     assert.deepEqual(await barriers(page, "start"), [])
     await press(page, "Start a game")
-    await page.locator("#hostless-shell canvas:not([style])").waitFor()
+    const isPainted = (canvas: HTMLCanvasElement) => canvas.getContext("2d")!.getImageData(0, 0, 1, 1).data[3] === 255
+    await eventually(
+      "the QR code",
+      async () => await page.locator("#hostless-shell canvas").evaluate(isPainted) || null
+    )
     await show(page, "invitation")
     const link = await page.locator("#hostless-shell input").inputValue()
     assert.equal(page.url(), link)

@@ -37,6 +37,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "reopening a closed database",
     edits: [edit("layers/tab/SavedStore.ts", "database = yield* open", "")],
     scenario: "the browser closes the database of the tab that takes over",
-    caughtBy: /^no surprise:/
+    caughtBy: /^playable:/
   }
 ]

@@ -1,7 +1,8 @@
 /** Friends at a static site, each with a browser profile of their own. */
 import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"
-import { slowDisplay } from "./browsing.ts"
+import { eventually } from "../process/nodes.ts"
+import { slowDisplay, until } from "./browsing.ts"
 import { card, picture, startBrowser, startRelay } from "./tabs.ts"
 
 /** Serves a site with `hostless meet`. */
@@ -40,3 +41,15 @@ export const linkIn = (page: Page) => page.locator("#hostless-shell input").inpu
 
 export const namesIn = (page: Page) =>
   page.evaluate(() => Object.values(window.__hostless?.view?.seats ?? {}).map(({ profile }) => profile.name).sort())
+
+export const together = (pages: ReadonlyArray<Page>, names: ReadonlyArray<string>) =>
+  eventually(`${names} to be seated`, async () => {
+    const all = await Promise.all(pages.map((page) => namesIn(page)))
+    return all.every((one) => String(one) === String(names)) || null
+  })
+
+export const move = async (page: Page) => {
+  await page.keyboard.down("ArrowLeft")
+  await until(page, ({ inputs }) => inputs!.acknowledged[0] > 0)
+  await page.keyboard.up("ArrowLeft")
+}

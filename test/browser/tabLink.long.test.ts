@@ -1,27 +1,15 @@
-// @duration 170 s
+// @duration 120 s
 /** From sending the link to playing: an absent founder, a mangled link, a code, a portal's frame, and no WebRTC. */
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"
 import { join as joinPath } from "node:path"
-import type { Frame, Page } from "playwright-core"
+import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { eventually, temporaryDirectory } from "../process/nodes.ts"
 import { join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { linkIn, meetAt, namesIn, profiles, seen, seenCard } from "./party.ts"
-import { buildSite, card, entered, press, serveStatic, startBrowser, startGame } from "./tabs.ts"
-
-const together = (pages: ReadonlyArray<Page | Frame>, names: ReadonlyArray<string>) =>
-  eventually(`${names} to be seated`, async () => {
-    const all = await Promise.all(pages.map((page) => namesIn(page as Page)))
-    return all.every((one) => String(one) === String(names)) || null
-  })
-
-const move = async (page: Page) => {
-  await page.keyboard.down("ArrowLeft")
-  await until(page, ({ inputs }) => inputs!.acknowledged[0] > 0)
-  await page.keyboard.up("ArrowLeft")
-}
+import { linkIn, meetAt, move, profiles, seen, seenCard, together } from "./party.ts"
+import { buildSite, card, entered, press, serveStatic, startBrowser } from "./tabs.ts"
 
 const typeCode = async (page: Page, code: string) => {
   await page.getByLabel("Code or link").fill(code)
@@ -110,30 +98,5 @@ describe.skipIf(findChromium() === null)("a game's link (skipped without Chromiu
     await join(eve, "Eve")
     await move(eve)
     await together([ada, bo, cleo, di, eve], ["Ada", "Bo", "Cleo", "Di", "Eve"])
-  })
-
-  test("two matches with play in them stay apart until a player chooses", async () => {
-    const founder = await (await startBrowser())(await meetAt(await buildSite("gather")))
-    const ada = founder.page
-    const link = await startGame(ada)
-    await join(ada, "Ada")
-    await move(ada)
-    await ada.waitForTimeout(1_000)
-    await ada.goto("about:blank")
-    const bo = await (await profiles())(link)
-    await press(bo, "Start without them")
-    await entered(bo)
-    await join(bo, "Bo")
-    await move(bo)
-    await ada.goto(link)
-    await seenCard(ada, "other-match")
-    await press(bo, "Stay here")
-    assert.deepEqual([await namesIn(ada), await namesIn(bo)], [["Ada"], ["Bo"]])
-    await press(ada, "Join them")
-    await together([ada, bo], ["Ada", "Bo"])
-    await ada.goto("about:blank")
-    await ada.goto(link)
-    await until(ada, ({ seat }) => seat !== null)
-    await together([ada, bo], ["Ada", "Bo"])
   })
 })

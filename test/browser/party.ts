@@ -1,9 +1,28 @@
 /** Friends at a static site, each with a browser profile of their own. */
 import { strict as assert } from "node:assert"
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
 import type { Page } from "playwright-core"
-import { eventually } from "../process/nodes.ts"
+import { complete, root } from "../process/commands.ts"
+import { eventually, node, program, temporaryDirectory } from "../process/nodes.ts"
 import { slowDisplay, until } from "./browsing.ts"
 import { card, picture, startBrowser, startRelay } from "./tabs.ts"
+
+/** Creates the default template's project. Returns a function that edits its rules and returns their file. */
+export const newProject = async () => {
+  const parent = temporaryDirectory()
+  await complete(parent, node, program, "new", "coins")
+  mkdirSync(join(parent, "coins/node_modules"))
+  symlinkSync(root, join(parent, "coins/node_modules/hostless"))
+  symlinkSync(join(root, "node_modules/effect"), join(parent, "coins/node_modules/effect"))
+  const file = join(parent, "coins/game.js")
+  return (old = "", edited = "") => {
+    const rules = readFileSync(file, "utf8")
+    assert.ok(rules.includes(old))
+    writeFileSync(file, rules.replace(old, edited))
+    return file
+  }
+}
 
 /** Serves a site with `hostless meet`. */
 export const meetAt = async (site: string, ...flags: Array<string>) => (await startRelay(site, ...flags)).url

@@ -8,7 +8,7 @@ import { describe, test } from "vitest"
 import { eventually, temporaryDirectory } from "../process/nodes.ts"
 import { join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { linkIn, meetAt, move, profiles, seen, seenCard, together } from "./party.ts"
+import { linkIn, meetAt, move, newProject, profiles, seen, seenCard, together } from "./party.ts"
 import { buildSite, card, entered, press, serveStatic, startBrowser } from "./tabs.ts"
 
 const typeCode = async (page: Page, code: string) => {
@@ -18,7 +18,8 @@ const typeCode = async (page: Page, code: string) => {
 
 describe.skipIf(findChromium() === null)("a game's link (skipped without Chromium)", () => {
   test("friends start without a frozen founder, and more join by code in a frame and without WebRTC", async () => {
-    const url = await meetAt(await buildSite("gather"))
+    // The template ticks at 10 Hz. Five tabs at 60 Hz saturate two cores.
+    const url = await meetAt(await buildSite((await newProject())()))
     const [open, founder] = [await profiles(), await (await startBrowser())(`${url}?tv`)]
     const ada = founder.page
     await seenCard(ada, "start")

@@ -1,30 +1,21 @@
 // @duration 45 s
 /** A site where it is published: after an update, under a strict policy, and opened as a file. */
 import { strict as assert } from "node:assert"
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join as path } from "node:path"
 import { pathToFileURL } from "node:url"
 import { describe, test } from "vitest"
-import { complete, root } from "../process/commands.ts"
-import { eventually, node, program, temporaryDirectory } from "../process/nodes.ts"
+import { eventually, temporaryDirectory } from "../process/nodes.ts"
 import { join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { meetAt, namesIn, profiles, seen, seenCard } from "./party.ts"
+import { meetAt, namesIn, newProject, profiles, seen, seenCard } from "./party.ts"
 import { buildSite, card, entered, press, startGame } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("a published site (skipped without Chromium)", () => {
   test("says who must reload after an update, with or without a new version", async () => {
-    const [parent, site] = [temporaryDirectory(), temporaryDirectory()]
-    await complete(parent, node, program, "new", "coins")
-    mkdirSync(path(parent, "coins/node_modules"))
-    symlinkSync(root, path(parent, "coins/node_modules/hostless"))
-    symlinkSync(path(root, "node_modules/effect"), path(parent, "coins/node_modules/effect"))
-    const file = path(parent, "coins/game.js")
-    const publish = async (old = "", edited = "") => {
-      assert.ok(readFileSync(file, "utf8").includes(old))
-      writeFileSync(file, readFileSync(file, "utf8").replace(old, edited))
-      cpSync(await buildSite(file), site, { recursive: true })
-    }
+    const [edit, site] = [await newProject(), temporaryDirectory()]
+    const publish = async (old = "", edited = "") =>
+      cpSync(await buildSite(edit(old, edited)), site, { recursive: true })
     await publish()
     const open = await profiles()
     const ada = await open(await meetAt(site))

@@ -30,7 +30,7 @@ export interface Surroundings {
 const lingerMs = 200
 
 const noFacts: Facts = {
-  party: { people: [], isLocked: false, removals: 0 },
+  party: { people: [], isLocked: false },
   standing: "waiting",
   relays: [],
   heard: 0,

@@ -32,7 +32,7 @@ const refreshEveryMs = 500
 /** Lets the confirmation of a move reach the moderator. */
 const confirmMs = 1_500
 
-const noParty: Party = { people: [], isLocked: false, removals: 0 }
+const noParty: Party = { people: [], isLocked: false }
 
 export class NodeInTab implements Owner {
   status = starting

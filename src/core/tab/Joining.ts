@@ -43,8 +43,6 @@ export interface Party {
   /** The nodes that are linked, or were in the last ten minutes, oldest first. */
   readonly people: ReadonlyArray<Person>
   readonly isLocked: boolean
-  /** How many players have been removed. */
-  readonly removals: number
 }
 
 export interface Facts {

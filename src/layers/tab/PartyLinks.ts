@@ -80,7 +80,6 @@ const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) 
     const seats = rooms.flatMap(people)
     const party: Party = {
       isLocked: list.isLocked,
-      removals: list.removed.length,
       people: list.members.map(({ isModerator, isOnline, isSelf, name: node, peerId: id }) => {
         const told = isSelf ? own() : visitors.get(id)
         const name = seats.findLast((seat) => seat.node === id)?.profile.name ?? told?.name ?? null

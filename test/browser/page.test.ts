@@ -277,16 +277,12 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.strictEqual(await known(page, ({ seat: kept }) => kept), seat)
     const token = await tokenOf(page)
     const second = await page.context().newPage()
-    await second.goto(fixture.page)
-    // These are the keys of release 0.3.0.
-    await second.evaluate((kept) => {
-      for (const name of Object.keys(sessionStorage)) {
-        if (name.startsWith("hostless:seat")) sessionStorage.removeItem(name)
-      }
+    // These are the keys of release 0.3.0. They must be there before the page stores its own.
+    await second.addInitScript((kept) => {
       sessionStorage.setItem("hostless:token", kept)
       sessionStorage.setItem("hostless:room", "main")
     }, token)
-    await second.reload()
+    await second.goto(fixture.page)
     await until(second, ({ seat: kept }) => kept !== null)
     await page.getByRole("heading", { name: "Playing in another window" }).waitFor()
     await page.getByRole("button", { name: "Play here" }).click()

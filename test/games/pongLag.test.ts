@@ -77,7 +77,7 @@ describe("Pong with lagMs", () => {
     assert.strictEqual(Effect.runSync(RoomSet.check(Pong, { lagms: 100 }))!["lagMs"], 100)
     assert.include(
       Effect.runSync(Effect.flip(RoomSet.check(Pong, { lagMs: 999 }))).detail,
-      "It also takes seatsMax, lagMs."
+      "It also takes lagMs, seatsMax."
     )
     const match = { ...Pong.match!, internetDefaults: { lagMs: 999 } }
     assert.throws(() => define({ ...Pong, match }), /internetDefaults/)

@@ -1,5 +1,4 @@
 /** Applies batches of actions to a room, and keeps the receipts that make them exactly-once (see `protocol/Action`). */
-import type { Schema } from "effect"
 import {
   type Actor,
   type Batch,
@@ -12,6 +11,8 @@ import {
 import type { EventOf, RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import { encodeBody } from "../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../protocol/Ids.ts"
+import { RoomOptions } from "../protocol/Match.ts"
+import { type Applying, around, withResult } from "./Applying.ts"
 import { check, fitsExactly } from "./ClientValues.ts"
 import * as Match from "./Match.ts"
 import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
@@ -58,12 +59,18 @@ export const refusing = ({ actions, number, since }: Batch, reason: string): Res
   refusals: actions.map((_, index) => [index, reason.slice(0, reasonLengthMax)])
 })
 
+/** The parts of a game that decide which actions can be sent. */
+export interface ActionRules {
+  readonly Action?: AnyRules["Action"] | undefined
+  readonly actionBytesMax?: number | undefined
+}
+
 /** A copy of the action in normal form, with its size, or what is wrong with it. */
 export const sendable = (
   action: unknown,
-  schema: Schema.Schema.AnyNoContext | undefined
+  { Action, actionBytesMax }: ActionRules
 ): { readonly action: unknown; readonly bytes: number } | string => {
-  const checked = check("action", action, schema)
+  const checked = check("action", action, Action, actionBytesMax)
   return typeof checked === "string"
     ? checked
     : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
@@ -71,13 +78,17 @@ export const sendable = (
 
 const isAction = ({ Action }: AnyRules, action: unknown): boolean => Action !== undefined && fitsExactly(Action, action)
 
+const isInLobby = ({ onLobbyAction }: AnyRules, { match }: RoomState): boolean =>
+  onLobbyAction !== undefined && match !== null && !Match.isOn(match)
+
 /** The game's next state or a `Refusal`. The reasons become part of the room's state, so their text must not change. */
 const attempt = (
   rules: AnyRules,
-  { game, match, moderation, seats }: RoomState,
+  state: RoomState,
   by: Actor,
   action: unknown
 ): unknown => {
+  const { game, match, moderation, seats } = state
   if (!isAction(rules, action)) return refuse("The action does not match the game's Action schema.")
   const watching = (name: string): unknown =>
     rules.onSpectatorAction === undefined
@@ -89,13 +100,44 @@ const attempt = (
   const record = seats.find(({ seat }) => seat === by)
   if (record === undefined) return refuse("You have no seat in this room.")
   if (moderation?.muted.includes(by) === true) return refuse("The moderator has muted you.")
+  if (isInLobby(rules, state)) {
+    return rules.onLobbyAction!(game, action, by, { seats: seats.map(({ seat }) => seat), options: state.options! })
+  }
   const plays = match === null || (match.stage === "playing" && match.players.includes(by))
   return plays ? rules.onAction!(game, action, by) : watching(record.profile.name)
 }
 
-const withGame = (rules: AnyRules, state: RoomState, game: unknown): RoomState => {
-  const { match } = state
-  return { ...state, game, match: match?.stage === "playing" && rules.outcome(game).over ? Match.over(match) : match }
+/** Ends a match that the game's new state has decided. */
+export const unlessOver = (rules: AnyRules, state: Applying): Applying =>
+  state.match?.stage === "playing" && rules.outcome(state.game).over
+    ? { ...state, match: Match.over(state.match) }
+    : state
+
+/** Applies the options that an action in the lobby has set, or returns the reason for refusing that action. */
+const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
+  const { commands = [], match, seats } = state
+  const changes = commands.flatMap((command) => command._tag === "options" ? [command.options] : [])
+  if (changes.length === 0) return state
+  const checked = check("set of options", Object.assign({}, state.options, ...changes), rules.match!.Options)
+  if (typeof checked === "string" || !fitsExactly(RoomOptions, checked.value)) {
+    return "The game does not accept these options."
+  }
+  const options = checked.value as RoomOptions
+  const { max, min } = rules.match!.players(options)
+  if (seats.length > max) return "The room has too many players for these options."
+  if (match!.stage === "starting" && match!.players.length < min) return "The match is already starting."
+  const next = { ...state, options, commands: commands.filter(({ _tag }) => _tag !== "options") }
+  return { ...next, match: Match.considered(match!, around(rules, next)) }
+}
+
+/** The room after one action, or the reason for refusing it. */
+const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Applying | string => {
+  const result = attempt(rules, state, by, action)
+  if (result === undefined) throw new TypeError("onAction and onSpectatorAction must return a state or refuse(reason).")
+  const reason = reasonOf(result)
+  if (reason !== null) return reason
+  const next = withResult(state, result)
+  return typeof by === "number" && isInLobby(rules, state) ? withOptions(rules, next) : unlessOver(rules, next)
 }
 
 /** The room after a batch. Throws if the game's rules do. */
@@ -103,15 +145,13 @@ export const apply = (
   rules: AnyRules,
   before: RoomState,
   { actions, batch, by, seq }: EventOf<"actions">
-): RoomState => {
+): Applying => {
   const refusals: Array<readonly [number, string]> = []
-  const state = actions.reduce((now: RoomState, action, index) => {
-    const game = attempt(rules, now, by, action)
-    if (game === undefined) throw new TypeError("onAction and onSpectatorAction must return a state or refuse(reason).")
-    const reason = reasonOf(game)
-    if (reason === null) return withGame(rules, now, game)
+  const state = actions.reduce((now: Applying, action, index) => {
+    const next = after(rules, now, by, action)
+    if (typeof next !== "string") return next
     // Half a surrogate pair would not survive encoding, and the nodes' states would differ.
-    refusals.push([index, reason.slice(0, reasonLengthMax).replace(/\p{Surrogate}/gu, "")])
+    refusals.push([index, next.slice(0, reasonLengthMax).replace(/\p{Surrogate}/gu, "")])
     return now
   }, before)
   if (batch === undefined) return state

@@ -3,8 +3,10 @@
  * unchanged, so every node applies the same one and every journal reads it back.
  */
 import type { Schema } from "effect"
+import { accountBytesMax } from "../protocol/Account.ts"
 import { actionBytesMax } from "../protocol/Action.ts"
 import { encodeBody, strangerBodyBytesMax } from "../protocol/Frame.ts"
+import { effectBytesMax } from "../protocol/Outbox.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import { withoutExcess } from "../protocol/Stripping.ts"
 import { exactGuard } from "../protocol/Validation.ts"
@@ -16,12 +18,18 @@ export const valueDepthMax = 32
 /** The maximum size of one input as MessagePack: whatever fits into a client's message. */
 export const inputBytesMax = strangerBodyBytesMax
 
+/** The highest limit that a game can set for its actions. The rest of a client's message is left for the batch. */
+export const actionBytesCeiling = strangerBodyBytesMax - 1_024
+
 /** A copy of the value in normal form, or a sentence that says what is wrong with it. */
 export type Checked<A = unknown> = { readonly value: A } | string
 
 const kinds = {
   input: { schema: "Input", bytesMax: inputBytesMax },
   action: { schema: "Action", bytesMax: actionBytesMax },
+  effect: { schema: "Effect", bytesMax: effectBytesMax },
+  answer: { schema: "Answer", bytesMax: effectBytesMax },
+  "account's data": { schema: "AccountData", bytesMax: accountBytesMax },
   "set of options": { schema: "Options", bytesMax: Infinity }
 }
 
@@ -101,9 +109,10 @@ const describe = (thrown: unknown): string => {
 export const check = (
   kind: keyof typeof kinds,
   value: unknown,
-  schema: Schema.Schema.AnyNoContext | undefined
+  schema: Schema.Schema.AnyNoContext | undefined,
+  bytesMax: number = kinds[kind].bytesMax
 ): Checked => {
-  const { bytesMax, schema: name } = kinds[kind]
+  const { schema: name } = kinds[kind]
   const mismatch = (one: unknown): string | null =>
     schema === undefined || fitsExactly(schema, one)
       ? null

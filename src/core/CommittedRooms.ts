@@ -6,8 +6,10 @@ import type { Command, CommittedSnapshot, Outcome, Wish, WishOf } from "../proto
 import { roomsMax } from "../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
+import * as Outbox from "./Outbox.ts"
 import type { End } from "./replica/Folding.ts"
 import * as Room from "./Room.ts"
+import { digest } from "./SeatTokens.ts"
 import * as Inputs from "./sequencer/Inputs.ts"
 import { opening } from "./sequencer/Opening.ts"
 import { decide, type OrderedRules, type Request } from "./sequencer/Requests.ts"
@@ -22,6 +24,8 @@ export interface Observer {
   readonly folded: (state: Room.RoomState, event: Room.Event) => void
   readonly reigned: (reign: ReignRef, cause: WishOf<"reigns">["cause"]) => void
   readonly ended: (end: End) => void
+  /** A node has asked to open a room that exists. */
+  readonly wanted?: (room: RoomId) => void
 }
 
 export class CommittedRooms {
@@ -102,6 +106,8 @@ export class CommittedRooms {
         return this.close(state)
       case "moderate":
       case "actions":
+      case "settle":
+      case "match":
         return this.request(state, node, wish)
     }
   }
@@ -136,11 +142,15 @@ export class CommittedRooms {
 
   // -------------------------------------------------------------------- requests from the leader
 
-  private reigns({ cause, reign }: WishOf<"reigns">): Outcome {
+  private reigns({ cause, reign, salt }: WishOf<"reigns">): Outcome {
     if (this.present !== null && compare(reign, this.present) <= 0) return "nothing"
     this.present = reign
     this.observer.reigned(reign, cause)
-    for (const room of this.ids()) this.append(this.states.get(room)!, [{ _tag: "reigned", reign, cause }])
+    for (const room of this.ids()) {
+      // Each room numbers its own effects, so each needs its own salt.
+      const own = salt === undefined ? {} : { salt: digest(`${salt} ${room}`).slice(0, salt.length) }
+      this.append(this.states.get(room)!, [{ _tag: "reigned", reign, cause, ...own }])
+    }
     return "done"
   }
 
@@ -161,14 +171,17 @@ export class CommittedRooms {
   }
 
   private close(state: Room.RoomState): Outcome {
-    if (state.seats.length > 0) return "nothing"
+    if (state.seats.length > 0 || Outbox.pendingIn(state).length > 0) return "nothing"
     return this.append(state, [{ _tag: "ended" }])
   }
 
   // -------------------------------------------------------------------- requests from any node
 
   private open({ moderator: opener, room, ...seeds }: WishOf<"open">): Outcome {
-    if (this.states.has(room)) return "nothing"
+    if (this.states.has(room)) {
+      this.observer.wanted?.(room)
+      return "nothing"
+    }
     if (this.states.size >= roomsMax) return "too-many-rooms"
     const moderator = this.moderator ??= opener
     const before = this.ends.get(room)
@@ -182,6 +195,7 @@ export class CommittedRooms {
   }
 
   private tick(state: Room.RoomState, node: PeerId, wish: WishOf<"inputs">): Outcome {
+    if (Outbox.isPaused(state)) return "nothing"
     const inputs = Inputs.committable(state, node, wish.inputs, this.isInput)
     return inputs.length === 0 ? "nothing" : this.append(state, [{ _tag: "tick", inputs }])
   }

@@ -53,7 +53,7 @@ const including = (seats: ReadonlyArray<SeatId>, seat: SeatId): ReadonlyArray<Se
   seats.includes(seat) ? seats : [...seats, seat].sort((a, b) => a - b)
 
 /** Begins a start attempt if enough players are present and all of them are ready. */
-const considered = (match: Match, around: Around): Match => {
+export const considered = (match: Match, around: Around): Match => {
   const { playersMin, present } = around
   if (!isOpen(match) || present.length < playersMin || !present.every((seat) => match.ready.includes(seat))) {
     return match
@@ -139,6 +139,9 @@ export const back = (match: Match, seat: SeatId, around: Around): Match =>
     { ...match, awaited: without(match.awaited, seat), substituted: without(match.substituted, seat) },
     around
   )
+
+/** A player joins a match that is under way. */
+export const joined = (match: Match, seat: SeatId): Match => ({ ...match, players: including(match.players, seat) })
 
 /** A bot takes over a seat whose player stayed away. */
 export const substituted = (match: Match, seat: SeatId, around: Around): Match =>

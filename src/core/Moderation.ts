@@ -4,6 +4,9 @@ import type { SeatId, Seq, TokenHash } from "../protocol/Ids.ts"
 import type { SeatRefusal } from "../protocol/Input.ts"
 import { barredMax, type Measure, type Moderation, type ModerationView } from "../protocol/Moderation.ts"
 
+/** The moderator of a room that has none. No secret has this hash. */
+export const nobody = "0".repeat(64) as TokenHash
+
 /** The initial moderation state. */
 export const begun = (moderator: TokenHash): Moderation => ({
   moderator,
@@ -28,7 +31,7 @@ export const holds = (state: RoomState, measure: Measure): boolean => {
     case "remove":
       return seatOf(state, measure.seat) === undefined
     case "close":
-      return state.ended
+      return state.ended || state.closing === true
   }
 }
 

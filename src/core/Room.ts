@@ -1,25 +1,32 @@
 /** Applies a log's events to a room's state. Pure, so all nodes get the same state from the same events. */
 import {
   bySubstitute,
+  type EndReason,
   type Event,
   type EventOf,
   lineageMax,
   type RoomSnapshot,
   type SeatRecord
 } from "../protocol/Event.ts"
-import { type Clock, type SeatId, seatIdMax, type Seq } from "../protocol/Ids.ts"
-import type { Match as MatchRecord, MatchView } from "../protocol/Match.ts"
+import type { Clock, SeatId, Seq } from "../protocol/Ids.ts"
+import type { Match as MatchRecord } from "../protocol/Match.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
-import { lineageShownMax, type RoomView, type SeatView } from "../protocol/View.ts"
 import * as Actions from "./Actions.ts"
+import { type Applying, around, withResult } from "./Applying.ts"
+import { commandsOf, noCommands } from "./Commands.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
+import * as Outbox from "./Outbox.ts"
+import * as Players from "./Players.ts"
+import * as QuickMatch from "./QuickMatch.ts"
 import type { AnyRules, SeatInput } from "./Rules.ts"
-import { derive } from "./SecretRandom.ts"
+import type { SeatedRules } from "./Seats.ts"
 import * as Secrets from "./Secrets.ts"
 import * as StateHash from "./StateHash.ts"
 
+export { initialGame } from "./Players.ts"
+export { view } from "./RoomViews.ts"
 export type { AnyRules } from "./Rules.ts"
 
 /** An event that has no number yet. */
@@ -52,43 +59,52 @@ export const apply = (
   event: Event,
   reign: ReignRef
 ): RoomState | Refusal => {
-  if (state === null) return event._tag === "opened" ? opened(rules, event, reign) : "not-open"
+  if (state === null) {
+    return event._tag === "opened" ? Outbox.salted(opened(rules, event, reign), event.salt) : "not-open"
+  }
   if (event.seq <= state.seq) return "old"
   if (event.seq !== state.seq + 1) return "gap"
   if (state.ended) return "ended"
+  if (state.closing === true && !afterClosing.has(event._tag)) return { ...state, seq: event.seq }
+  const next = applied(rules, state, event)
+  const done = next.commands === undefined ? next : carriedOut(rules, next)
+  return done.outbox === undefined || done.closing === true ? done : Outbox.concluded(rules, state, done)
+}
+
+const afterClosing: ReadonlySet<Event["_tag"]> = new Set(["reigned", "settled", "ended"])
+
+const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
   if (event._tag === "tick") return tick(rules, state, event)
   const next = { ...state, seq: event.seq }
   switch (event._tag) {
     case "seated":
-      return seated(rules, next, event)
+      return Players.seated(rules, next, event)
     case "away":
-      return withMatch(
-        withSeat(next, event.seat, (record) => ({ ...record, awaySince: state.clock }), rules.away),
-        (match, after) => Match.away(match, event.seat, around(rules, after), rules.match?.pauseWhenAway)
-      )
+      return Players.away(rules, next, event.seat)
     case "back":
-      return withMatch(
-        withSeat(next, event.seat, (record) => returned(record, event), rules.back),
-        (match, after) => Match.back(match, event.seat, around(rules, after))
-      )
+      return Players.back(rules, next, event)
     case "left":
-      return left(rules, next, event.seat)
+      return Players.left(rules, next, event.seat)
     case "acted":
-      return act(rules, next, event)
+      return Players.acted(rules, next, event)
     case "actions":
       return Actions.apply(rules, next, event)
     case "substituted":
-      return withMatch(next, (match, after) => Match.substituted(match, event.seat, around(rules, after)))
+      return Players.substituted(rules, next, event.seat)
     case "moderated":
-      return moderated(rules, next, event)
+      return Players.moderated(rules, next, event.measure)
+    case "settled":
+      return settled(rules, next, event)
+    case "matched":
+      return { ...next, fillings: QuickMatch.after(rules as SeatedRules, next.fillings ?? [], event.request) }
     case "ended":
-      return { ...next, ended: true, ...(event.why !== undefined && { why: event.why }) }
+      return ending(next, event.why)
     case "reigned":
-      return {
+      return Outbox.salted({
         ...next,
         reign: event.reign,
         lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
-      }
+      }, event.salt)
     case "opened":
       return next
   }
@@ -109,8 +125,35 @@ export const fold = (
     return apply(rules, state, event, reign)
   } catch (thrown) {
     threw(thrown)
-    return state === null ? "not-open" : { ...state, seq: event.seq, ended: true, why: "rules" }
+    if (state === null) return "not-open"
+    // The handler has run, even if `onAnswer` throws.
+    return ending({ ...(event._tag === "settled" ? Outbox.without(state, event.key) : state), seq: event.seq }, "rules")
   }
+}
+
+/** A room with waiting effects stays without players until they have been handled, unless its counters have run out. */
+const ending = (state: RoomState, why: EndReason | undefined): RoomState => ({
+  ...state,
+  ...(why !== undefined && { why }),
+  ...(why !== "numbers" && Outbox.pendingIn(state).length > 0 ? { closing: true, seats: [] } : { ended: true })
+})
+
+const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"settled">): Applying => {
+  const pending = Outbox.pendingIn(before).find((one) => one.key === key)
+  const state = Outbox.without(before, key)
+  if (state.closing === true) return ending(state, undefined)
+  return pending?._tag !== "effect" || pending.round !== (state.match?.round ?? 0) || rules.onAnswer === undefined
+    ? state
+    : Actions.unlessOver(rules, withResult(state, rules.onAnswer(state.game, pending.effect, answer)))
+}
+
+/** Carries out the rules' commands in order. A removal calls `leave`, which may return more. */
+const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): RoomState => {
+  const next = commands.reduce<Applying>((state, command) => {
+    if (command._tag === "options") throw new TypeError("Only onLobbyAction can return setOptions.")
+    return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
+  }, before)
+  return next.commands === undefined ? next : carriedOut(rules, next)
 }
 
 const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): RoomState => ({
@@ -129,19 +172,8 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   match: rules.match === undefined ? null : Match.opened,
   ...(event.moderator !== undefined && { moderation: Moderation.begun(event.moderator) }),
   ...(rules.Action !== undefined && { receipts: Actions.noReceipts(event.seq) }),
-  game: initialGame(rules, event, event.options)
+  game: Players.initialGame(rules, event, event.options)
 })
-
-/** The game's state when a room opens, or before the players of match number `round` join. */
-export const initialGame = (
-  rules: AnyRules,
-  { secret, seed }: Pick<RoomState, "secret" | "seed">,
-  options: unknown,
-  round = 0
-): unknown => {
-  const ownSeed = round === 0 ? seed : seedOf(seed, round)
-  return secret === undefined ? rules.initial(ownSeed, options) : rules.initial(ownSeed, options, derive(secret, round))
-}
 
 /** Returns the error if the game's views or outcome cannot be computed for this state, otherwise null. */
 export const faultOf = (rules: AnyRules, state: RoomState): { readonly thrown: unknown } | null => {
@@ -170,110 +202,9 @@ export const standingsOf = <Standing>(rules: Scored<Standing>, { game }: RoomSta
   }
 }
 
-// -------------------------------------------------------------------- seats
-
-const withSeat = (
-  state: RoomState,
-  seat: SeatId,
-  change: (record: SeatRecord) => SeatRecord,
-  rule: AnyRules["away"]
-): RoomState => ({
-  ...state,
-  seats: state.seats.map((record) => record.seat === seat ? change(record) : record),
-  game: rule === undefined ? state.game : rule(state.game, seat)
-})
-
-/** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
-const returned = ({ current: before, ...record }: SeatRecord, { current, node }: EventOf<"back">): SeatRecord => {
-  const token = current ?? (node === record.node ? before : undefined)
-  return { ...record, awaySince: null, node, ...(token !== undefined && { current: token }) }
-}
-
-/** In a game of matches, a new seat joins the game only when the next match begins. */
-const seated = (rules: AnyRules, state: RoomState, event: EventOf<"seated">): RoomState => ({
-  ...state,
-  nextSeat: Math.min(Math.max(state.nextSeat, event.seat + 1), seatIdMax) as SeatId,
-  seats: [...state.seats, {
-    seat: event.seat,
-    tokenHash: event.tokenHash,
-    ...(event.current !== undefined && { current: event.current }),
-    profile: event.profile,
-    node: event.node,
-    awaySince: null,
-    lastInput: 0 as SeatRecord["lastInput"],
-    inputHash: 0
-  }],
-  game: state.match === null ? rules.join(state.game, event.seat, event.profile) : state.game
-})
-
-const left = (rules: AnyRules, state: RoomState, seat: SeatId): RoomState => {
-  const seats = state.seats.filter((record) => record.seat !== seat)
-  const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
-  const game = plays ? rules.leave(state.game, seat) : state.game
-  return withMatch(
-    { ...state, seats, game },
-    (match, after) => Match.left(match, seat, rules.outcome(game).over, around(rules, after))
-  )
-}
-
-const moderated = (rules: AnyRules, state: RoomState, { measure, seq }: EventOf<"moderated">): RoomState => {
-  const isNobody = "seat" in measure && !state.seats.some(({ seat }) => seat === measure.seat)
-  if (state.moderation === undefined || isNobody) return state
-  const next = { ...state, moderation: Moderation.after(state.moderation, state, measure, seq) }
-  switch (measure._tag) {
-    case "mute":
-      // The game treats a muted player as away. A player who really is away is left as is.
-      return state.seats.some(({ awaySince, seat }) => seat === measure.seat && awaySince === null)
-        ? withSeat(next, measure.seat, (record) => record, measure.on ? rules.away : rules.back)
-        : next
-    case "rename":
-      return withSeat(
-        next,
-        measure.seat,
-        (record) => ({ ...record, profile: { ...record.profile, name: measure.name } }),
-        undefined
-      )
-    case "remove":
-      return left(rules, next, measure.seat)
-    case "lock":
-    case "close":
-      return next
-  }
-}
-
-// -------------------------------------------------------------------- matches
-
-const around = (rules: AnyRules, state: RoomState): Match.Around => ({
-  clock: state.clock,
-  tickRate: rules.tickRate,
-  present: state.seats.filter((record) => record.awaySince === null).map((record) => record.seat).sort((a, b) => a - b),
-  playersMin: rules.match?.players(state.options).min ?? 1
-})
-
-const withMatch = (
-  state: RoomState,
-  change: (match: MatchRecord, state: RoomState) => MatchRecord
-): RoomState => state.match === null ? state : { ...state, match: change(state.match, state) }
-
-const act = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"acted">): RoomState => {
-  const next = withMatch(state, (match, before) => Match.acted(match, seat, act, ballot, around(rules, before)))
-  const begins = next.match !== null && next.match.round !== state.match?.round
-  return begins ? { ...next, game: begun(rules, next) } : next
-}
-
-/** The game's state at the start of a match. */
-const begun = (rules: AnyRules, state: RoomState): unknown =>
-  state.match!.players.reduce(
-    (game, seat) => rules.join(game, seat, state.seats.find((record) => record.seat === seat)!.profile),
-    initialGame(rules, state, state.options, state.match!.round)
-  )
-
-/** Derives a different seed for each match in a room. */
-const seedOf = (seed: number, round: number): number => (seed + Math.imul(round - 1, 0x9e3779b9)) >>> 0
-
 // -------------------------------------------------------------------- ticks
 
-const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): RoomState => {
+const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): Applying => {
   const seats = event.inputs.length === 0 ? (state.seats as Array<SeatRecord>) : [...state.seats]
   const inputs: Array<SeatInput<unknown>> = []
   for (const [seat, number, input] of event.inputs) {
@@ -286,7 +217,9 @@ const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): RoomSt
   }
   const game = state.match === null ? rules.step(state.game, inputs) : state.game
   const next = { ...state, seq: event.seq, clock: state.clock + 1 as RoomState["clock"], seats, game }
-  return next.match === null ? next : tickMatch(rules, next, next.match, inputs)
+  if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
+  // Nearly every tick has no commands, and is spared a second copy.
+  return commandsOf(game) === noCommands ? next : withResult(next, game)
 }
 
 /** The clock advances in every stage, but the game only steps while `playing`. */
@@ -295,14 +228,15 @@ const tickMatch = (
   state: RoomState,
   before: MatchRecord,
   inputs: ReadonlyArray<SeatInput<unknown>>
-): RoomState => {
+): Applying => {
   const match = before.until === null ? before : Match.ticked(before, around(rules, state))
   if (match.stage !== "playing") {
     return { ...state, match: inputs.reduce((now, { input, seat }) => Match.hold(now, seat, input), match) }
   }
-  const game = rules.step(state.game, played(match, inputs))
   const still = match.held.length === 0 ? match : { ...match, held: [] }
-  return { ...state, game, match: rules.outcome(game).over ? Match.over(still) : still }
+  const next = withResult(state, rules.step(state.game, played(match, inputs)))
+  const now = rules.outcome(next.game).over ? Match.over(still) : still
+  return now === next.match ? next : { ...next, match: now }
 }
 
 /** The inputs of the match's players. For each seat, an input held during a pause comes first. */
@@ -326,63 +260,6 @@ export const hash = (state: RoomState): number => {
   const { reign: _, ...rest } = state
   return StateHash.hash({ ...rest, seats: rest.seats.map(({ current: _, ...record }) => record) })
 }
-
-/**
- * Builds the view that clients receive. Unchanged parts are reused from `previous`, so that deltas can skip them by
- * identity.
- */
-export const view = (rules: AnyRules, state: RoomState, previous?: { state: RoomState; view: RoomView }): RoomView => {
-  return {
-    room: state.room,
-    seq: state.seq,
-    clock: state.clock,
-    lineage: previous !== undefined && previous.state.lineage === state.lineage
-      ? previous.view.lineage
-      : state.lineage.slice(-lineageShownMax) as unknown as RoomView["lineage"],
-    seats: previous !== undefined && sameSeats(previous.state.seats, state.seats)
-      ? previous.view.seats
-      : seatViews(state),
-    acks: previous?.state.seats === state.seats ? previous.view.acks : acksOf(state),
-    match: previous !== undefined && previous.state.match === state.match
-      ? previous.view.match
-      : state.match && matchView(state.match),
-    ended: state.ended,
-    game: Secrets.sharedView(rules, state.game),
-    ...moderationView(state, previous)
-  }
-}
-
-const acksOf = ({ seats }: RoomState): RoomView["acks"] => {
-  const acks: Record<string, readonly [SeatRecord["lastInput"], number]> = {}
-  for (const record of seats) acks[record.seat] = [record.lastInput, record.inputHash]
-  return acks
-}
-
-const sameSeats = (a: ReadonlyArray<SeatRecord>, b: ReadonlyArray<SeatRecord>): boolean =>
-  a === b || (a.length === b.length && a.every((record, i) => {
-    const other = b[i]!
-    return record.seat === other.seat && record.profile === other.profile && record.node === other.node
-      && (record.awaySince === null) === (other.awaySince === null)
-  }))
-
-const matchView = ({ held: _, ...rest }: MatchRecord): MatchView => rest
-
-const moderationView = (
-  { moderation }: RoomState,
-  previous: { state: RoomState; view: RoomView } | undefined
-): Pick<RoomView, "moderation"> =>
-  moderation === undefined || moderation.last === null
-    ? {}
-    : {
-      moderation: previous?.state.moderation === moderation && previous.view.moderation !== undefined
-        ? previous.view.moderation
-        : Moderation.view(moderation)
-    }
-
-const seatViews = ({ seats }: RoomState): Record<string, SeatView> =>
-  Object.fromEntries(
-    seats.map(({ awaySince, node, profile, seat }) => [seat, { profile, node, away: awaySince !== null }])
-  )
 
 /** Compares two log heads by reign, then by event number. Positive if `a` is further ahead. */
 export const compareHeads = (

@@ -1,6 +1,8 @@
 /** The part of a game that is needed to apply a room's events. */
 import type { Schema } from "effect"
+import type { Account } from "../protocol/Account.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
+import type { RoomOptions } from "../protocol/Match.ts"
 import type { SecretRandom } from "./SecretRandom.ts"
 
 /** One input from one seat. A tick may contain several from the same seat, in order. */
@@ -29,6 +31,18 @@ export const refuse = (reason: string): Refusal => ({ [refusalKey]: String(reaso
 /** The reason if a rule's result is a `Refusal`, otherwise null. */
 export const reasonOf = (result: unknown): string | null => (result as Partial<Refusal> | null)?.[refusalKey] ?? null
 
+/** How an effect ended: with the value that its handler returned, or with the reason for which it failed for good. */
+export type Answer<Value> = { readonly ok: true; readonly value: Value } | {
+  readonly ok: false
+  readonly reason: string
+}
+
+/** A room between matches. `seats` are ascending, so the first player has been there longest. */
+export interface Lobby<Options = RoomOptions> {
+  readonly seats: ReadonlyArray<SeatId>
+  readonly options: Options
+}
+
 // oxlint-disable-next-line typescript/no-explicit-any -- most games have no actions
 export interface Rules<State, Input, Action = any> {
   /** Ticks per second, 1 to 240. */
@@ -37,14 +51,17 @@ export interface Rules<State, Input, Action = any> {
     // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
     readonly players: (options: any) => { readonly min: number; readonly max: number }
     readonly pauseWhenAway?: boolean
+    readonly lateJoin?: boolean
+    readonly Options?: Schema.Schema.AnyNoContext
   }
   /**
    * The state at clock 0. `seed` is a 32-bit unsigned integer, which is not secret. A game with secrets also receives a
-   * `secret` generator, and a fresh one for each match.
+   * `secret` generator, and a fresh one for each match. If the game has `onLobbyAction`, each match also receives the
+   * state that the `lobby` has left.
    */
-  readonly initial: (seed: number, options?: unknown, secret?: SecretRandom) => State
-  /** Adds a player. */
-  readonly join: (state: State, seat: SeatId, profile: Profile) => State
+  readonly initial: (seed: number, options?: unknown, secret?: SecretRandom, lobby?: State) => State
+  /** Adds a player. `account` is set if the server file's `onAuth` has admitted the player. */
+  readonly join: (state: State, seat: SeatId, profile: Profile, account?: Account) => State
   /** Removes a player permanently. */
   readonly leave: (state: State, seat: SeatId) => State
   /**
@@ -64,13 +81,31 @@ export interface Rules<State, Input, Action = any> {
    * are refused. Spectators choose their own `name`, so it does not identify them.
    */
   readonly onSpectatorAction?: (state: State, action: Action, name: string) => NoInfer<State> | Refusal
+  /** Like `onAction`, for seated players between matches. Without it, they count as spectators then. */
+  readonly onLobbyAction?: (state: State, action: Action, seat: SeatId, lobby: Lobby) => NoInfer<State> | Refusal
+  /** The maximum size of one action as MessagePack, up to 15,360. @default 1024 */
+  readonly actionBytesMax?: number
+  /** The schema of the effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
+  readonly Effect?: Schema.Schema.AnyNoContext
+  /** The schema of what `onEffect` returns. Without it, `onAnswer` gets null. */
+  readonly Answer?: Schema.Schema.AnyNoContext
+  /** Applies the end of an effect, unless another match has begun since it was emitted. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own effects and answers
+  readonly onAnswer?: (state: State, effect: any, answer: Answer<any>) => NoInfer<State>
+  /** The schema of the `data` that `onAuth` returns. */
+  readonly AccountData?: Schema.Schema.AnyNoContext
+  readonly seats?: { readonly max: number }
   readonly view: (state: State) => unknown
   readonly View?: Schema.Schema.AnyNoContext
   /** Set it if the game hides something from all players, such as a deck. `privateView` implies it. */
   readonly hasSecrets?: true
   readonly privateView?: (state: State, seat: SeatId) => unknown
   readonly PrivateView?: Schema.Schema.AnyNoContext
-  readonly outcome: (state: State) => { readonly over: boolean }
+  readonly outcome: (state: State) => {
+    readonly over: boolean
+    readonly winner?: SeatId | null
+    readonly standings?: ReadonlyArray<{ readonly seat: SeatId; readonly score: number }>
+  }
 }
 
 /** The rules of a game whose state and input types do not matter. */

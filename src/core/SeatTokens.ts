@@ -1,11 +1,13 @@
 /** Checks seat tokens, and works out what a node must send to move a player's seat. See `protocol/SeatTokens`. */
 import { sha256 } from "@noble/hashes/sha2.js"
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js"
+import type { Account } from "../protocol/Account.ts"
 import type { SeatRecord } from "../protocol/Event.ts"
 import type { PeerId, SeatToken, TokenHash } from "../protocol/Ids.ts"
-import type { CurrentToken, Renewal } from "../protocol/SeatTokens.ts"
+import type { TakeSeat } from "../protocol/Input.ts"
+import type { Renewal } from "../protocol/SeatTokens.ts"
 
-const digest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)))
+export const digest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)))
 
 /** Hashes a seat token. Rooms store only the hash. */
 export const hashToken = (token: SeatToken): TokenHash => digest(token) as TokenHash
@@ -13,6 +15,9 @@ export const hashToken = (token: SeatToken): TokenHash => digest(token) as Token
 /** Revealing the result reveals neither the first token nor the result for another salt. */
 const derived = (first: SeatToken, salt: string): SeatToken =>
   digest(`hostless seat token ${first} ${salt}`).slice(0, 32) as SeatToken
+
+/** The token that names an account's seat in every room. It proves nothing, because only `account` moves that seat. */
+export const tokenOfAccount = ({ id }: Account): SeatToken => digest(`hostless account ${id}`).slice(0, 32) as SeatToken
 
 /** Whether `proof` is the seat's current token. A seat from an earlier release still has its first one. */
 export const proves = (proof: SeatToken | undefined, { current, tokenHash }: SeatRecord): boolean =>
@@ -25,7 +30,7 @@ export class Claim {
   private readonly nextHash: TokenHash | undefined
   private readonly byHash: ReadonlyMap<TokenHash, SeatToken>
 
-  constructor(private readonly first: SeatToken, renewal: Renewal | undefined) {
+  constructor(private readonly first: SeatToken, renewal: Renewal | undefined, private readonly account?: Account) {
     const tokens = renewal === undefined ? [] : [renewal.next, ...renewal.earlier]
     this.tokenHash = hashToken(first)
     this.nextHash = renewal && hashToken(renewal.next)
@@ -51,9 +56,12 @@ export class Claim {
     record: SeatRecord | undefined,
     node: PeerId,
     salt: string
-  ): { readonly tokenHash: TokenHash; readonly next: CurrentToken; readonly proof?: SeatToken } {
-    const { first, nextHash, tokenHash } = this
+  ): Pick<typeof TakeSeat.Type, "account" | "next" | "proof" | "replaces" | "tokenHash"> {
+    const { account, first, nextHash, tokenHash } = this
     const next = nextHash === undefined ? { hash: hashToken(derived(first, salt)), salt } : { hash: nextHash }
+    if (account !== undefined) {
+      return { tokenHash, next, account, ...(record?.current && { replaces: record.current.hash }) }
+    }
     const proof = record === undefined || this.hasArrived(record, node) ? undefined : this.proofFor(record)
     return { tokenHash, next, ...(proof !== undefined && { proof }) }
   }

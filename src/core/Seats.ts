@@ -1,11 +1,13 @@
 /** Seat assignment. Pure, so a host and a committed log reach the same decisions. */
-import type { EventOf, SeatRecord } from "../protocol/Event.ts"
+import type { Account } from "../protocol/Account.ts"
+import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
 import type { PeerId, Profile, SeatToken, TokenHash } from "../protocol/Ids.ts"
-import type { RoomOptions } from "../protocol/Match.ts"
+import type { MatchView, RoomOptions } from "../protocol/Match.ts"
 import type { CurrentToken } from "../protocol/SeatTokens.ts"
+import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
-import type { AnyRules, Draft, RoomState } from "./Room.ts"
+import type { AnyRules } from "./Rules.ts"
 import { proves } from "./SeatTokens.ts"
 
 /** The rules of a game together with its number of seats. */
@@ -22,6 +24,12 @@ export const limit = ({ match, seats }: SeatedRules, options: RoomOptions | null
   }
 }
 
+/** Whether the room's match allows a newcomer to take a seat. */
+export const admits = (rules: Pick<AnyRules, "match">, match: Pick<MatchView, "stage"> | null): boolean =>
+  match === null || Match.isOpen(match) || rules.match?.lateJoin === true
+
+type Draft = Omit<EventOf<"left">, "seq"> | Omit<EventOf<"seated">, "seq">
+
 /** A player who asks for a seat. */
 export interface Taker {
   readonly tokenHash: TokenHash
@@ -32,6 +40,9 @@ export interface Taker {
   readonly proof?: SeatToken
   /** The token that replaces it. */
   readonly next?: CurrentToken
+  /** The account that the node has verified, and the hash of the seat's current token as that node knows it. */
+  readonly account?: Account
+  readonly replaces?: TokenHash
 }
 
 /**
@@ -43,7 +54,7 @@ export interface Taker {
  */
 export const back = (
   state: RoomState,
-  { next, node, proof, tokenHash }: Taker,
+  { account, next, node, proof, replaces, tokenHash }: Taker,
   needsProof = true
 ): ReadonlyArray<Omit<EventOf<"back">, "seq">> | null => {
   const record = state.seats.find((one) => one.tokenHash === tokenHash)
@@ -51,22 +62,26 @@ export const back = (
   const event = { _tag: "back", seat: record.seat, node } as const
   const isThere = record.node === node
   const isNew = !isThere || next?.hash !== record.current?.hash
-  if (next !== undefined && isNew && proves(proof, record)) return [{ ...event, current: next }]
+  const isOwner = record.account === undefined
+    ? proves(proof, record)
+    : record.account.id === account?.id && replaces === record.current?.hash
+  if (next !== undefined && isNew && isOwner) return [{ ...event, current: next }]
   return (isThere ? record.awaySince === null : needsProof) ? [] : [event]
 }
 
 /**
  * The events that assign a new seat, or the reason for refusing one. In a full room, a newcomer displaces a player who
- * is away, and a person displaces a bot.
+ * is away, except during a match, and a person displaces a bot.
  */
 export const fresh = (
   state: RoomState,
-  { next, node, profile, tokenHash }: Taker,
+  { account, next, node, profile, tokenHash }: Taker,
   seatsMax: number
 ): ReadonlyArray<Draft> | "full" | "locked" | "removed" => {
   const refusal = Moderation.refusalOf(state, tokenHash)
   if (refusal !== null) return refusal
-  const isHere = ({ awaySince }: SeatRecord) => awaySince === null
+  const isOn = state.match !== null && Match.isOn(state.match)
+  const isHere = ({ awaySince }: SeatRecord) => isOn || awaySince === null
   const isFull = state.seats.filter(isHere).length >= seatsMax
   const bot = isFull && profile.bot !== true
     ? state.seats.find((one) => isHere(one) && one.profile.bot === true)
@@ -82,7 +97,8 @@ export const fresh = (
       tokenHash,
       profile: { ...profile, color: unlike(profile.color, colors) },
       node,
-      ...(next !== undefined && { current: next })
+      ...(next !== undefined && { current: next }),
+      ...(account !== undefined && { account })
     }
   ]
 }

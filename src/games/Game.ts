@@ -11,7 +11,9 @@
  *   and records, but no classes, Maps, Dates or `undefined`.
  */
 import { Either, ParseResult, type Schema } from "effect"
-import type { Refusal, Rules, SeatInput } from "../core/Rules.ts"
+import { actionBytesCeiling } from "../core/ClientValues.ts"
+import type { WithCommands } from "../core/Commands.ts"
+import type { Answer, Lobby, Refusal, Rules, SeatInput } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
@@ -67,6 +69,11 @@ export interface MatchRules<Options = any> {
    * @default true
    */
   readonly pauseWhenAway?: boolean
+  /**
+   * Whether players can join a match that is under way, while it has a free seat. `join` is then called at once.
+   * @default false
+   */
+  readonly lateJoin?: boolean
 }
 
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
@@ -129,35 +136,90 @@ type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readon
 /** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */
 type Result<A, Hint> = NoInfer<A> | NoInfer<Hint>
 
+/** What a rule returns if it may add commands to its state. */
+type Next<State, Hint, Effect> = Result<State, Hint> | WithCommands<NoInfer<State>, NoInfer<Effect>>
+
 /** The argument of `define`: a `Game` whose types follow from its schemas, so that a mistake is reported where it is. */
-export interface Definition<State, Input, View, Action, PrivateView, Options = any, Hint = never> extends
+export interface Definition<
+  State,
+  Input,
+  View,
+  Action,
+  PrivateView,
+  Options = any,
+  Hint = never,
+  Effect = never,
+  Value = null,
+  Data = unknown
+> extends
   Omit<
     Game<State, Input, View, Action, PrivateView>,
-    "initial" | "join" | "leave" | "away" | "back" | "step" | "onAction" | "onSpectatorAction" | "match" | "bot"
-  >
+    "initial" | "join" | "leave" | "step" | Exclude<Optional, "privateView" | "predict" | "ahead"> | keyof Backend
+  >,
+  Backend<Effect, Value, Data>
 {
-  /** The state at clock 0. `seed` is not secret. Only a game with secrets may rely on `secret`. */
-  readonly initial: (seed: number, options: NoInfer<Options>, secret: SecretRandom) => Result<State, Hint>
-  /** Adds a player. */
-  readonly join: (state: NoInfer<State>, seat: SeatId, profile: Profile) => Result<State, Hint>
+  /**
+   * The state at clock 0. `seed` is not secret. Only a game with secrets may rely on `secret`. If the game has
+   * `onLobbyAction`, each match also receives the state that the `lobby` has left.
+   */
+  readonly initial: (
+    seed: number,
+    options: NoInfer<Options>,
+    secret: SecretRandom,
+    lobby?: NoInfer<State>
+  ) => Result<State, Hint>
+  /** Adds a player. `account` is set if the server file's `onAuth` has admitted the player. */
+  readonly join: (
+    state: NoInfer<State>,
+    seat: SeatId,
+    profile: Profile,
+    account?: { readonly id: string; readonly data: NoInfer<Data> }
+  ) => Next<State, Hint, Effect>
   /** Removes a player permanently. */
-  readonly leave: (state: NoInfer<State>, seat: SeatId) => Result<State, Hint>
+  readonly leave: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Effect>
   /** Called when a player disconnects. It is followed by `back` or `leave`. */
-  readonly away?: (state: NoInfer<State>, seat: SeatId) => Result<State, Hint>
-  readonly back?: (state: NoInfer<State>, seat: SeatId) => Result<State, Hint>
+  readonly away?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Effect>
+  readonly back?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Effect>
   /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
-  readonly step: (state: NoInfer<State>, inputs: ReadonlyArray<SeatInput<NoInfer<Input>>>) => Result<State, Hint>
+  readonly step: (state: NoInfer<State>, inputs: ReadonlyArray<SeatInput<NoInfer<Input>>>) => Next<State, Hint, Effect>
   /** Applies a player's action between two ticks. Returns the next state or `refuse(reason)`. */
-  readonly onAction?: (state: NoInfer<State>, action: NoInfer<Action>, seat: SeatId) => Result<State, Hint> | Refusal
+  readonly onAction?: (
+    state: NoInfer<State>,
+    action: NoInfer<Action>,
+    seat: SeatId
+  ) => Next<State, Hint, Effect> | Refusal
   /** Like `onAction`, for spectators. They choose their own `name`, so it does not identify them. */
   readonly onSpectatorAction?: (
     state: NoInfer<State>,
     action: NoInfer<Action>,
     name: string
-  ) => Result<State, Hint> | Refusal
+  ) => Next<State, Hint, Effect> | Refusal
+  /** Like `onAction`, for seated players between matches. It may return `setOptions`. */
+  readonly onLobbyAction?: (
+    state: NoInfer<State>,
+    action: NoInfer<Action>,
+    seat: SeatId,
+    lobby: Lobby<NoInfer<Options>>
+  ) => Next<State, Hint, Effect> | Refusal
+  /** Applies the end of an effect, unless another match has begun since it was emitted. */
+  readonly onAnswer?: (
+    state: NoInfer<State>,
+    effect: NoInfer<Effect>,
+    answer: Answer<NoInfer<Value>>
+  ) => Next<State, Hint, Effect>
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
   readonly match?: MatchRules<Options>
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
+}
+
+/** The schemas of the values that pass between a game and its server file. */
+export interface Backend<Effect = any, Value = any, Data = any> {
+  /** The effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
+  readonly Effect?: Schema.Schema<Effect>
+  /** What `onEffect` returns. Without it, `onAnswer` gets null. */
+  readonly Answer?: Schema.Schema<Value>
+  /** The `data` that `onAuth` returns. */
+  readonly AccountData?: Schema.Schema<Data>
 }
 
 /** The members of a game that it may lack. */
@@ -166,6 +228,8 @@ type Optional =
   | "back"
   | "onAction"
   | "onSpectatorAction"
+  | "onLobbyAction"
+  | "onAnswer"
   | "privateView"
   | "predict"
   | "ahead"
@@ -174,6 +238,10 @@ type Optional =
 
 /** The result of `define`: a `Game` that is known to have the members that were `Given`. */
 export type Defined<G extends AnyGame, Given> = G & { readonly [Name in Given & Optional]: NonNullable<G[Name]> }
+
+/** A game that knows the types of its backend, if it was `Given` any. */
+export type WithBackend<G extends AnyGame, Given, Types> = [Given & keyof Backend] extends [never] ? G
+  : Omit<G, keyof Backend> & Types
 
 /** A game whose state, input and view types do not matter. */
 export type AnyGame = Game<any, any, any>
@@ -232,6 +300,18 @@ const checkSecrets = (game: AnyGame): string | null => {
     : null
 }
 
+const checkFeatures = (game: AnyGame): string | null => {
+  const { Action, actionBytesMax = 1, Answer, Effect, match, onAnswer, onLobbyAction } = game
+  if (onLobbyAction !== undefined && (Action === undefined || match === undefined)) {
+    return "onLobbyAction requires Action and match"
+  }
+  if (onAnswer !== undefined && Effect === undefined) return "onAnswer requires Effect"
+  if (Answer !== undefined && onAnswer === undefined) return "Answer requires onAnswer"
+  return isCountUpTo(actionBytesMax, actionBytesCeiling)
+    ? null
+    : `actionBytesMax is ${actionBytesMax}, but must be an integer from 1 to ${actionBytesCeiling}`
+}
+
 /** Checks the parts of the contract that types cannot express. Returns the first problem, or null. */
 const problemOf = (game: AnyGame): string | null => {
   const { match, name, ordering, seats: { max, min }, tickRate, version } = game
@@ -243,6 +323,8 @@ const problemOf = (game: AnyGame): string | null => {
   }
   if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
   if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
+  const feature = checkFeatures(game)
+  if (feature !== null) return feature
   // The rules cannot be called before `prepare` has finished, so the initial state is checked then.
   const first = checkSecrets(game) ?? (game.prepare === undefined ? checkInitial(game) : null)
   if (first !== null) return first
@@ -297,14 +379,17 @@ export const define = <
   PrivateView = any,
   Options = any,
   Given extends keyof Game = never,
-  Hint extends Literals = never
+  Hint extends Literals = never,
+  Effect = never,
+  Value = null,
+  Data = unknown
 >(
   definition:
-    & Definition<State, Input, View, Action, PrivateView, Options, Hint>
+    & Definition<State, Input, View, Action, PrivateView, Options, Hint, Effect, Value, Data>
     & { readonly [Name in Given]?: unknown }
-): Defined<Game<State, Input, View, Action, PrivateView>, Given> => {
-  const game = definition as Defined<Game<State, Input, View, Action, PrivateView>, Given>
-  const wrong = problemOf(game as AnyGame)
+): Defined<WithBackend<Game<State, Input, View, Action, PrivateView>, Given, Backend<Effect, Value, Data>>, Given> => {
+  const game = definition as AnyGame
+  const wrong = problemOf(game)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)
-  return game
+  return game as never
 }

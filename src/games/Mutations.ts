@@ -17,7 +17,9 @@ export const transitions: ReadonlyArray<string> = [
   "back",
   "step",
   "onAction",
-  "onSpectatorAction"
+  "onSpectatorAction",
+  "onLobbyAction",
+  "onAnswer"
 ]
 
 /** Replaces each of the game's rules that take a state. */

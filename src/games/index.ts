@@ -8,11 +8,13 @@
  * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
  * ```
  */
+export { emit, lockRoom, removePlayer, setOptions, type WithCommands } from "../core/Commands.ts"
 export * as Maths from "../core/Maths.ts"
-export { reasonOf } from "../core/Rules.ts"
+export { type Answer, type Lobby, reasonOf } from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
 export {
   type AnyGame,
+  type Backend,
   type Bot,
   define,
   type Defined,
@@ -23,7 +25,8 @@ export {
   type Refusal,
   refuse,
   type SeatInput,
-  seatsMax
+  seatsMax,
+  type WithBackend
 } from "./Game.ts"
 export { Gather } from "./Gather.ts"
 export { gatherRules } from "./gather/Field.ts"

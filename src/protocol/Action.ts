@@ -8,7 +8,7 @@
 import { Schema } from "effect"
 import { Count, Profile, SeatId, Seq, TokenHash } from "./Ids.ts"
 
-/** The maximum size of one action as MessagePack. */
+/** The maximum size of one action as MessagePack, unless the game sets its own. */
 export const actionBytesMax = 1_024
 export const actionsPerBatchMax = 16
 /** The number of senders whose receipts a room keeps. */

@@ -10,6 +10,8 @@ import { AppliedInput, inputsPerTickMax, Predecessor, RoomSecret, roomsMax, Room
 import { PeerId, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { TakeSeat } from "./Input.ts"
 import { Measure } from "./Moderation.ts"
+import { salt, Settlement } from "./Outbox.ts"
+import { MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { formats, formatUpTo } from "./StoredFormat.ts"
 
@@ -25,7 +27,10 @@ export const Wish = Schema.Union(
   /** A batch of game actions from a client of the node. */
   Schema.TaggedStruct("actions", { room: RoomId, ...Action.Request.fields }),
   /** A client of the node wants a new seat, or the seat that its token already holds. */
-  Schema.TaggedStruct("take", TakeSeat.pick("room", "tokenHash", "profile", "proof", "next").fields),
+  Schema.TaggedStruct(
+    "take",
+    TakeSeat.pick("room", "tokenHash", "profile", "proof", "next", "account", "replaces").fields
+  ),
   /** A seat's client has disconnected (`away`) or left for good (`leave`). */
   Schema.TaggedStruct("quit", { room: RoomId, seat: SeatId, for: Schema.Literal("away", "leave") }),
   /** Opens the room unless it already exists. */
@@ -35,15 +40,20 @@ export const Wish = Schema.Union(
     /** Set if the game has secrets. */
     secret: Schema.optionalWith(RoomSecret, { exact: true }),
     /** If this is the first room, the holder of this secret moderates all rooms. */
-    moderator: Schema.optionalWith(TokenHash, { exact: true })
+    moderator: Schema.optionalWith(TokenHash, { exact: true }),
+    salt
   }),
+  /** Reports how an effect ended. */
+  Schema.TaggedStruct("settle", { room: RoomId, ...Settlement.fields }),
+  /** A request for quick match. */
+  Schema.TaggedStruct("match", { room: RoomId, request: MatchRequest }),
   /** An action by the moderator. */
   Schema.TaggedStruct("moderate", { room: RoomId, moderator: TokenHash, measure: Measure }),
   /**
    * The leader is the host from here on. Ignored if the reign is older than the current one, as is any request from an
    * older reign.
    */
-  Schema.TaggedStruct("reigns", { reign: ReignRef, cause: ReignCause }),
+  Schema.TaggedStruct("reigns", { reign: ReignRef, cause: ReignCause, salt }),
   /** From the leader: the node is not responding, so its players are marked as away. */
   Schema.TaggedStruct("absent", { reign: ReignRef, node: PeerId }),
   /** From the leader: frees a seat whose player has been away for too long. */

@@ -5,11 +5,14 @@
  * applied.
  */
 import { Schema } from "effect"
+import { Account } from "./Account.ts"
 import { Actions, Actor, Receipts } from "./Action.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
+import { Outbox, salt, Settlement } from "./Outbox.ts"
+import { Fillings, MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { CurrentToken } from "./SeatTokens.ts"
 
@@ -18,6 +21,7 @@ export const inputsPerTickMax = 512
 
 const numbered = { seq: Seq }
 const current = Schema.optionalWith(CurrentToken, { exact: true })
+const account = Schema.optionalWith(Account, { exact: true })
 
 /**
  * Why a room ended while it still had players.
@@ -50,11 +54,13 @@ export const Opened = Schema.TaggedStruct("opened", {
   options: Schema.optionalWith(RoomOptions, { exact: true }),
   /** The hash of the moderator's secret. Without it the room has no moderator. */
   moderator: Schema.optionalWith(TokenHash, { exact: true }),
-  predecessor: Schema.optionalWith(Predecessor, { exact: true })
+  predecessor: Schema.optionalWith(Predecessor, { exact: true }),
+  /** Set if the room's effects are delivered. */
+  salt
 })
 
 /** A new host orders the log from here on. It is the first event of every reign except the one that opened the room. */
-export const Reigned = Schema.TaggedStruct("reigned", { ...numbered, reign: ReignRef, cause: ReignCause })
+export const Reigned = Schema.TaggedStruct("reigned", { ...numbered, reign: ReignRef, cause: ReignCause, salt })
 
 /** A player took a new seat. */
 export const Seated = Schema.TaggedStruct("seated", {
@@ -63,7 +69,8 @@ export const Seated = Schema.TaggedStruct("seated", {
   tokenHash: TokenHash,
   profile: Profile,
   node: PeerId,
-  current
+  current,
+  account
 })
 
 /** The seat's node or client disconnected. The seat is kept for a while. */
@@ -97,6 +104,12 @@ export const ActionsTaken = Schema.TaggedStruct("actions", {
 /** An action by the moderator. */
 export const Moderated = Schema.TaggedStruct("moderated", { ...numbered, measure: Measure })
 
+/** An effect has been handled. */
+const Settled = Schema.TaggedStruct("settled", { ...numbered, ...Settlement.fields })
+
+/** A step of quick match. Only the main room has these. */
+const Matched = Schema.TaggedStruct("matched", { ...numbered, request: MatchRequest })
+
 /** `[seat, number, input]`: one applied input. */
 export const AppliedInput = Schema.Tuple(SeatId, InputNumber, Schema.Unknown)
 export type AppliedInput = typeof AppliedInput.Type
@@ -128,7 +141,9 @@ export const Event = Schema.Union(
   Substituted,
   Moderated,
   Ended,
-  ActionsTaken
+  ActionsTaken,
+  Settled,
+  Matched
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -140,6 +155,8 @@ export const SeatRecord = Schema.Struct({
   tokenHash: TokenHash,
   /** The token that moves the seat. Missing if that is still the first one. */
   current,
+  /** Set if the seat belongs to an account. */
+  account,
   profile: Profile,
   node: PeerId,
   /** The tick at which the player went away, or null while the player is present. */
@@ -171,9 +188,11 @@ export const RoomSnapshot = Schema.Struct({
   seed: Schema.Int,
   /** Set if the game has secrets. */
   secret: Schema.optionalWith(RoomSecret, { exact: true }),
-  /** The options that the room was opened with. */
+  /** The options that the room was opened with, or that its lobby has chosen since. */
   options: Schema.NullOr(RoomOptions),
   ended: Schema.Boolean,
+  /** Set if the room is over for its players, and ends once its effects have been handled. */
+  closing: Schema.optionalWith(Schema.Literal(true), { exact: true }),
   /** Set if the room ended while it had players. */
   why: Schema.optionalWith(EndReason, { exact: true }),
   predecessor: Schema.optionalWith(Predecessor, { exact: true }),
@@ -181,10 +200,14 @@ export const RoomSnapshot = Schema.Struct({
   seats: Schema.Array(SeatRecord).pipe(Schema.maxItems(seatsMax)),
   /** Null for drop-in games, which have no matches. */
   match: Schema.NullOr(Match),
-  /** Set if the room has a moderator. */
+  /** Set if the room has a moderator, or its rules have locked it or removed a player. */
   moderation: Schema.optionalWith(Moderation, { exact: true }),
   /** Set if the game has actions. */
   receipts: Schema.optionalWith(Receipts, { exact: true }),
+  /** Set if the room's effects are delivered. */
+  outbox: Schema.optionalWith(Outbox, { exact: true }),
+  /** The rooms that quick match is filling. */
+  fillings: Schema.optionalWith(Fillings, { exact: true }),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type

@@ -29,6 +29,8 @@ export const Introduction = Schema.Struct({
   /** How the cluster elects its host. */
   election: Schema.Literal("bully", "raft"),
   quorum: Schema.Boolean,
+  /** Set if the node admits only clients that have signed in. */
+  accounts: Schema.optionalWith(Schema.Literal(true), { exact: true }),
   peerId: PeerId,
   /** Increases with each restart of a node that keeps its id. */
   incarnation: Count,

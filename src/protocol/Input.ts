@@ -1,9 +1,12 @@
 /** The messages that a node forwards to the host for its clients. They are rate-limited per seat and tick. */
 import { Schema } from "effect"
+import { Account } from "./Account.ts"
 import * as Action from "./Action.ts"
 import { Count, InputNumber, PeerId, Profile, RoomId, SeatId, SeatToken, TokenHash } from "./Ids.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { Measure } from "./Moderation.ts"
+import { Settlement } from "./Outbox.ts"
+import { MatchRequest } from "./QuickMatch.ts"
 import { ReignRef } from "./Reign.ts"
 import { CurrentToken } from "./SeatTokens.ts"
 
@@ -33,7 +36,11 @@ export const TakeSeat = Schema.TaggedStruct("take-seat", {
   /** The seat's current token, without which an existing seat does not move. */
   proof: Schema.optionalWith(SeatToken, { exact: true }),
   /** The token that the seat has afterwards. */
-  next: Schema.optionalWith(CurrentToken, { exact: true })
+  next: Schema.optionalWith(CurrentToken, { exact: true }),
+  /** The account that the node has verified. It takes the place of `proof`. */
+  account: Schema.optionalWith(Account, { exact: true }),
+  /** With `account`, the hash of the seat's current token, so that a delayed request cannot take the seat back. */
+  replaces: Schema.optionalWith(TokenHash, { exact: true })
 })
 
 /** Opens a room with the given game options unless it exists. Repeated until the log shows it. */
@@ -48,10 +55,13 @@ export const TakeActions = Schema.TaggedStruct("actions", { ...ofRoom, ...Action
 /** A moderation action, authorised by the hash of the moderator's secret. Repeated until the log shows it. */
 export const Moderate = Schema.TaggedStruct("moderate", { ...ofRoom, moderator: TokenHash, measure: Measure })
 
-/**
- * Why a seat was refused. `locked`: the moderator has locked the room. `removed`: the moderator has removed this
- * player.
- */
+/** Reports how an effect ended. Repeated until the log shows it. */
+const Settle = Schema.TaggedStruct("settle", { ...ofRoom, ...Settlement.fields })
+
+/** A request for quick match, to the main room. Repeated until the log shows it. */
+const FindMatch = Schema.TaggedStruct("match", { ...ofRoom, request: MatchRequest })
+
+/** Why a seat was refused. The moderator and the rules can lock a room (`locked`) and remove a player (`removed`). */
 export const SeatRefusal = Schema.Literal("full", "no-room", "too-many-rooms", "started", "locked", "removed")
 export type SeatRefusal = typeof SeatRefusal.Type
 
@@ -69,6 +79,8 @@ export const InputMessage = Schema.Union(
   SeatAct,
   OpenRoom,
   Moderate,
-  TakeActions
+  TakeActions,
+  Settle,
+  FindMatch
 )
 export type InputMessage = typeof InputMessage.Type

@@ -10,6 +10,7 @@
  * view of A names 1 and is not mistaken for a view of B.
  */
 import { Schema } from "effect"
+import { tokenLengthMax } from "./Account.ts"
 import * as Action from "./Action.ts"
 import { NodeState, Trouble } from "./Condition.ts"
 import { Diagnosis, Label } from "./Diagnosis.ts"
@@ -99,7 +100,38 @@ export type BotLevel = typeof BotLevel.Type
 /** A player asks for a bot, which plays until another person joins. */
 export const AddBot = Schema.TaggedStruct("add-bot", { level: BotLevel })
 
-export const ScreenMessage = Schema.Union(Inputs, Ping, Resync, Join, Leave, SayAct, Open, AddBot, SendActions)
+/**
+ * Asks to be admitted to a room, or with null only to the room list and to `find`. It is sent again to renew the token.
+ * The node holds back the requests that follow it until it has answered.
+ */
+const SignIn = Schema.TaggedStruct("sign-in", {
+  token: Schema.NullOr(Schema.String.pipe(Schema.maxLength(tokenLengthMax))),
+  room: Schema.NullOr(RoomId)
+})
+
+/** Asks for a room to join: an existing one by its name, a new one with a code, or one that quick match chooses. */
+const Find = Schema.TaggedStruct("find", {
+  id: Count,
+  wanted: Schema.Union(
+    Schema.TaggedStruct("existing", { room: RoomId }),
+    Schema.TaggedStruct("unlisted", { options: RoomOptions }),
+    Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) })
+  )
+})
+
+export const ScreenMessage = Schema.Union(
+  Inputs,
+  Ping,
+  Resync,
+  Join,
+  Leave,
+  SayAct,
+  Open,
+  AddBot,
+  SendActions,
+  SignIn,
+  Find
+)
 export type ScreenMessage = typeof ScreenMessage.Type
 
 // ---------------------------------------------------------------- node → client
@@ -175,7 +207,11 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   /** Whether a node needs an invitation to join the cluster. */
   isPrivate: Schema.optionalWith(Schema.Boolean, { exact: true }),
   /** Whether the node has a data directory. */
-  saves: Schema.optionalWith(Schema.Boolean, { exact: true })
+  saves: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  /** Whether clients must send `sign-in` first. */
+  accounts: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  /** Whether the node answers `find`. */
+  finds: Schema.optionalWith(Schema.Boolean, { exact: true })
 })
 
 /** The cluster as this node sees it. Sent on every change, except to round-trip times and clocks. */
@@ -226,11 +262,38 @@ export type Cluster = typeof Cluster.Type
 export const RoundTrips = Schema.TaggedStruct("round-trips", { host: Cluster.fields.host, nodes: Cluster.fields.nodes })
 
 /** The client has been seated. Its next input's number follows the seat's `acks` entry in the view. */
-export const Seated = Schema.TaggedStruct("seated", { subscription: Subscription, room: RoomId, seat: SeatId })
+export const Seated = Schema.TaggedStruct("seated", {
+  subscription: Subscription,
+  room: RoomId,
+  seat: SeatId,
+  /** The name of an account's seat, which the client may not have chosen. */
+  name: Schema.optionalWith(Profile.fields.name, { exact: true })
+})
+
+/** The node has admitted the client. The token should be renewed after `renewInMs`, unless that is null. */
+const SignedIn = Schema.TaggedStruct("signed-in", { renewInMs: Schema.NullOr(Count) })
+
+/** `refused` is final. After `expired` or `failed`, the client should sign in again. */
+const SignedOut = Schema.TaggedStruct("signed-out", {
+  reason: Schema.Literal("refused", "expired", "failed"),
+  detail: Schema.String
+})
+
+/** The answer to `find`. */
+const Found = Schema.TaggedStruct("found", {
+  id: Count,
+  result: Schema.Union(
+    RoomId,
+    Schema.Struct({
+      reason: Schema.Literal("no-room", "too-many-rooms", "address", "busy", "invalid", "auth", "unreachable"),
+      detail: Schema.String
+    })
+  )
+})
 
 export const Refused = Schema.TaggedStruct("refused", {
   subscription: Subscription,
-  reason: Schema.Union(SeatRefusal, Schema.Literal("ended", "closed", "version", "token", "address")),
+  reason: Schema.Union(SeatRefusal, Schema.Literal("ended", "closed", "version", "token", "address", "auth")),
   detail: Schema.String
 })
 
@@ -321,6 +384,9 @@ export const NodeMessage = Schema.Union(
   HostChanged,
   LostHere,
   ActionResult,
-  InputRefused
+  InputRefused,
+  SignedIn,
+  SignedOut,
+  Found
 )
 export type NodeMessage = typeof NodeMessage.Type

@@ -43,7 +43,9 @@ export const RoomStatus = Schema.Struct({
   clock: Clock,
   seats: Count,
   /** On the host, how many events each follower (by id) has not yet acknowledged. Empty on other nodes. */
-  lag: Schema.Record({ key: Schema.String, value: Count })
+  lag: Schema.Record({ key: Schema.String, value: Count }),
+  /** If the room's effects are delivered: how many are waiting, and whether the room is paused until there are fewer. */
+  effects: Schema.optionalWith(Schema.Struct({ pending: Count, isFull: Schema.Boolean }), { exact: true })
 })
 
 export const PlayerStatus = Schema.Struct({

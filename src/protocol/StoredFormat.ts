@@ -4,8 +4,11 @@ import { bodyReader } from "./Reading.ts"
 
 /** Raise one of these with every change that an older release would misread. */
 export const formats = {
-  /** The entries and snapshots of a committed game's log. From format 2, moving a seat needs its token. */
-  committed: 2,
+  /**
+   * The entries and snapshots of a committed game's log. From format 2, moving a seat needs its token. Format 3 is
+   * written only for accounts, effects and quick match.
+   */
+  committed: 3,
   /** The registry of a cluster of runners, and the Raft entries and snapshots that hold it. */
   registry: 1,
   /** A voter's identity, and the list of voters in the Raft log. */

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
-import { MatchView } from "./Match.ts"
+import { MatchView, RoomOptions } from "./Match.ts"
 import { ModerationView } from "./Moderation.ts"
 import { rare } from "./Wire.ts"
 
@@ -34,8 +34,10 @@ export const RoomView = Schema.Struct({
   acks: Schema.Record({ key: Schema.String, value: Ack }),
   /** The state of the room's match. Null for drop-in games, which have no matches. */
   match: Schema.NullOr(MatchView).annotations(rare),
-  /** The moderation state, once the moderator has taken an action. */
+  /** The moderation state, once the moderator or the rules have taken an action. */
   moderation: Schema.optionalWith(ModerationView, { exact: true }).annotations(rare),
+  /** Set if the game's lobby can change the options. */
+  options: Schema.optionalWith(RoomOptions, { exact: true }).annotations(rare),
   ended: Schema.Boolean.annotations(rare),
   /** The game's own view. */
   game: Schema.Unknown
@@ -63,6 +65,7 @@ interface Shaped {
   readonly PrivateView?: Schema.Schema.AnyNoContext
   readonly hasSecrets?: true
   readonly ordering?: "tick" | "committed"
+  readonly onLobbyAction?: unknown
 }
 
 /** Whether the game hides part of its state from players. */
@@ -81,6 +84,7 @@ export const ownViewOf = ({ PrivateView }: Shaped): Schema.Schema<OwnView | null
 export const gameViewOf = ({ View = Schema.Unknown }: Shaped): Schema.Schema.AnyNoContext => View
 
 export const sharedViewOf = (game: Shaped): Schema.Schema<SharedView> => {
-  const { acks, ...shared } = { ...RoomView.fields, game: gameViewOf(game) }
+  const { acks, options, ...always } = { ...RoomView.fields, game: gameViewOf(game) }
+  const shared = game.onLobbyAction === undefined ? always : { ...always, options }
   return Schema.Struct(game.ordering === "committed" ? { ...shared, acks } : shared) as Schema.Schema.AnyNoContext
 }

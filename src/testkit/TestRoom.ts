@@ -1,9 +1,10 @@
 /** Calls a game's rules as a node would, and throws at the mistakes that would end a room. */
 import type { Schema } from "effect"
 import { check } from "../core/ClientValues.ts"
+import { type Command, commandsOf, stateOf } from "../core/Commands.ts"
 import { playerColors } from "../core/PlayerColors.ts"
 import * as Random from "../core/Random.ts"
-import { reasonOf, type SeatInput } from "../core/Rules.ts"
+import { type Answer, reasonOf, type SeatInput } from "../core/Rules.ts"
 import * as SecretRandom from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
 import type { AnyGame, Outcome } from "../games/Game.ts"
@@ -21,19 +22,28 @@ export interface TestRoomOptions {
   readonly seed?: number
   /** Laid over the match's default options. */
   readonly options?: RoomOptions
+  /** The actions that seats send in the lobby, before the match begins. One that is refused throws. */
+  readonly lobby?: ReadonlyArray<readonly [seat: number, action: unknown]>
 }
 
-/** A match that is under way. It has no lobby, and time passes only in `tick`. */
+/** A match that is under way. Time passes only in `tick`. */
 export interface TestRoom<G extends AnyGame> {
   /** Assign to it to set up a position. */
   state: StateOf<G>
   /** What every client sees. */
   readonly view: ReturnType<G["view"]>
   readonly outcome: Outcome
+  /** The effects that the rules have emitted and that have no answer yet, oldest first. */
+  readonly effects: ReadonlyArray<NonNullable<G["Effect"]>["Type"]>
+  /** The seats that are taken. */
+  readonly seats: ReadonlyArray<number>
+  readonly isLocked: boolean
+  /** Ends the oldest effect, as the server file would. */
+  answer(answer: Answer<NonNullable<G["Answer"]>["Type"]>): void
   /** What only this seat sees. */
   privateView(seat: number): NonNullable<G["PrivateView"]>["Type"]
   /** Returns the player's seat. */
-  join(name: string): number
+  join(name: string, account?: { readonly id: string; readonly data?: unknown }): number
   leave(seat: number): void
   away(seat: number): void
   back(seat: number): void
@@ -47,8 +57,11 @@ export interface TestRoom<G extends AnyGame> {
   tick(count?: number): void
 }
 
-const valid = (what: "input" | "action", value: unknown, schema: Schema.Schema.AnyNoContext | undefined): unknown => {
-  const checked = schema === undefined ? "This game defines no Action." : check(what, value, schema)
+const valid = (...given: Parameters<typeof check>): unknown => {
+  const [what, , schema] = given
+  const checked = schema === undefined && (what === "action" || what === "effect")
+    ? `This game defines no ${what === "action" ? "Action" : "Effect"}.`
+    : check(...given)
   if (typeof checked === "string") throw new TypeError(checked)
   return checked.value
 }
@@ -60,6 +73,9 @@ const matching = <A>(what: string, value: A, schema: Schema.Schema.AnyNoContext 
 }
 
 class Room implements TestRoom<AnyGame> {
+  readonly effects: Array<unknown> = []
+  isLocked = false
+  private options: RoomOptions | undefined
   private now: unknown
   private lastSeat = 0
   private readonly names = new Map<number, string>()
@@ -67,12 +83,31 @@ class Room implements TestRoom<AnyGame> {
   private readonly inputs: Array<SeatInput<unknown>> = []
   private readonly random: () => number
 
-  constructor(private readonly game: AnyGame, { options, players = [], seed = 1 }: TestRoomOptions) {
-    const chosen = game.match &&
-      matching("The choice of options", { ...game.match.defaults, ...options }, game.match.Options)
+  constructor(private readonly game: AnyGame, { lobby = [], options, players = [], seed = 1 }: TestRoomOptions) {
+    this.choose({ ...game.match?.defaults, ...options })
     this.random = Random.source(seed)
-    this.state = game.initial(seed, chosen, hasSecrets(game) ? SecretRandom.forTest(seed) : undefined)
+    const secret = hasSecrets(game) ? SecretRandom.forTest(seed) : undefined
+    this.state = game.initial(seed, this.options, secret)
+    if (game.onLobbyAction === undefined && lobby.length > 0) throw new TypeError("This game defines no onLobbyAction.")
+    for (const [seat, action] of lobby) {
+      const reason = this.inLobby(this.action(action), seat, players.map((_, at) => at + 1))
+      if (reason !== null) throw new Error(`The lobby has refused an action of seat ${seat}: ${reason}`)
+    }
+    if (game.onLobbyAction !== undefined) this.state = game.initial(seed, this.options, secret, this.now)
     for (const name of players) this.join(name)
+  }
+
+  get seats(): ReadonlyArray<number> {
+    return [...this.names.keys()]
+  }
+
+  answer(answer: Answer<unknown>): void {
+    if (this.effects.length === 0) throw new RangeError("No effect is waiting for an answer.")
+    const { Answer } = this.game
+    const checked = answer.ok
+      ? { ok: true, value: Answer === undefined ? null : valid("answer", answer.value, Answer) }
+      : answer
+    this.apply("onAnswer", this.effects.shift(), checked)
   }
 
   get state(): unknown {
@@ -97,18 +132,26 @@ class Room implements TestRoom<AnyGame> {
     return matching("The private view", privateView(this.now, this.taken(seat)), PrivateView)
   }
 
-  join(name: string): number {
+  join(name: string, account?: Parameters<TestRoom<AnyGame>["join"]>[1]): number {
+    if (this.isLocked) throw new RangeError("The room is locked.")
     if (this.names.size >= this.game.seats.max) throw new RangeError(`All ${this.names.size} seats are taken.`)
     const seat = ++this.lastSeat
     this.names.set(seat, name)
-    this.apply("join", seat, { name, color: playerColors[(seat - 1) % playerColors.length] })
+    const signedIn = account &&
+      { id: account.id, data: valid("account's data", account.data ?? null, this.game.AccountData) }
+    this.apply(
+      "join",
+      seat,
+      { name, color: playerColors[(seat - 1) % playerColors.length] },
+      ...signedIn ? [signedIn] : []
+    )
     return seat
   }
 
   leave(seat: number): void {
-    this.apply("leave", this.taken(seat))
-    this.names.delete(seat)
+    this.names.delete(this.taken(seat))
     this.memories.delete(seat)
+    this.apply("leave", seat)
   }
 
   away(seat: number): void {
@@ -125,11 +168,12 @@ class Room implements TestRoom<AnyGame> {
   }
 
   send(from: number | string, given: unknown): string | null {
-    const action = valid("action", given, this.game.Action)
+    const action = this.action(given)
     if (typeof from === "number") {
       const seat = this.taken(from)
-      // After a match, a node treats its players as spectators.
+      // After a match, its players are in the lobby, or else count as spectators.
       const isPlaying = this.game.match === undefined || !this.outcome.over
+      if (!isPlaying && this.game.onLobbyAction !== undefined) return this.inLobby(action, seat, this.seats)
       return isPlaying ? this.apply("onAction", action, seat) : this.send(this.names.get(seat)!, action)
     }
     return this.game.onSpectatorAction
@@ -157,6 +201,26 @@ class Room implements TestRoom<AnyGame> {
     }
   }
 
+  private action(given: unknown): unknown {
+    return valid("action", given, this.game.Action, this.game.actionBytesMax)
+  }
+
+  private choose(options: RoomOptions): void {
+    this.options = this.game.match && matching("The choice of options", options, this.game.match.Options)
+  }
+
+  private inLobby(action: unknown, seat: number, seats: ReadonlyArray<number>): string | null {
+    return this.apply("onLobbyAction", action, seat, { seats, options: this.options })
+  }
+
+  private carryOut(rule: string, command: Command): void {
+    if (command._tag === "emit") this.effects.push(valid("effect", command.effect, this.game.Effect))
+    else if (command._tag === "lock") this.isLocked = command.on
+    else if (command._tag === "remove") void (this.names.has(command.seat) && this.leave(command.seat))
+    else if (rule === "onLobbyAction") this.choose({ ...this.options, ...command.options })
+    else throw new TypeError("Only onLobbyAction can return setOptions.")
+  }
+
   private step(): void {
     this.apply("step", this.inputs.splice(0).filter(({ seat }) => this.names.has(seat)).sort((a, b) => a.seat - b.seat))
   }
@@ -177,7 +241,8 @@ class Room implements TestRoom<AnyGame> {
     const changed = differenceOf(copy, this.now)
     if (changed !== null) throw new TypeError(`${name} has changed ${changed} in place. Return a new state instead.`)
     const reason = reasonOf(next)
-    if (reason === null) this.now = matching(`The state after ${name}`, next, this.game.State)
+    if (reason === null) this.now = matching(`The state after ${name}`, stateOf(next), this.game.State)
+    for (const command of commandsOf(next)) this.carryOut(name, command)
     return reason
   }
 }

@@ -115,7 +115,7 @@ describe("the action queue", () => {
     id: number,
     action: unknown = id,
     schema?: Schema.Schema.AnyNoContext
-  ) => ActionQueue.push(queue, { id, action, spectator: null }, schema)
+  ) => ActionQueue.push(queue, { id, action, spectator: null }, { Action: schema })
 
   it.each([
     ["x".repeat(2_000), undefined, /the limit is 1024/],

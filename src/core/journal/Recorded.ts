@@ -1,8 +1,8 @@
 /** The parts of a game and of a room's state that journals and replays depend on. */
 import type { Schema } from "effect"
 import type { Event } from "../../protocol/Event.ts"
-import type { TokenHash } from "../../protocol/Ids.ts"
 import type { Trailer } from "../../protocol/Journal.ts"
+import { nobody } from "../Moderation.ts"
 import * as Room from "../Room.ts"
 import { hash } from "../StateHash.ts"
 
@@ -34,8 +34,6 @@ export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event):
   const next = Room.fold(game, state, event, state.reign, () => {})
   return typeof next === "string" ? { ...state, seq: event.seq } : next
 }
-
-const nobody = "0".repeat(64) as TokenHash
 
 /** Replays get shared, and the moderator's hash is enough to moderate. */
 export const withoutSecrets = ({ moderation, seats, ...state }: Room.RoomState): Room.RoomState => ({

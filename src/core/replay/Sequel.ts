@@ -22,6 +22,9 @@ export class Sequel {
   private readonly chance: () => number
 
   constructor(private readonly game: PlayableGame, public state: Room.RoomState, readonly seat: SeatId) {
+    // Nothing handles the effects of this play, so they must not pile up.
+    const { outbox: _, ...rest } = state
+    this.state = rest
     this.chance = source(state.clock + 1)
     for (const { awaySince, node, seat } of state.seats) if (awaySince !== null) this.fold({ _tag: "back", seat, node })
   }

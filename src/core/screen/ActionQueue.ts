@@ -2,16 +2,15 @@
  * The sender's side of exactly-once actions (see `protocol/Action`). Actions wait in order, and one batch at a time is
  * repeated until its result arrives. Pure.
  */
-import type { Schema } from "effect"
 import { actionBytesMax, actionsPerBatchMax, type Batch, type Result } from "../../protocol/Action.ts"
 import { Profile, type Seq } from "../../protocol/Ids.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
-import { sendable } from "../Actions.ts"
+import { type ActionRules, sendable } from "../Actions.ts"
 import { sendAgainAfterMs } from "../InputLedger.ts"
 
 /** The most actions that may wait to be sent. */
 export const waitingMax = 4_096
-/** Keeps a batch well below the size limit of a client's messages. */
+/** Keeps a batch well below the size limit of a client's messages. A larger action is sent alone. */
 const batchBytesMax = 8 * actionBytesMax
 
 /**
@@ -60,9 +59,9 @@ type Changed = readonly [queue: ActionQueue, settled: ReadonlyArray<Settled>]
 export const empty: ActionQueue = { waiting: [], flight: null, number: 0 }
 
 /** Queues an action, or settles it at once if it is invalid or the queue is full. */
-export const push = (queue: ActionQueue, entry: Entry, schema: Schema.Schema.AnyNoContext | undefined): Changed => {
+export const push = (queue: ActionQueue, entry: Entry, rules: ActionRules): Changed => {
   const badName = entry.spectator === null ? null : schemaProblem(Profile.fields.name, entry.spectator)
-  const ready = badName === null ? sendable(entry.action, schema) : `The spectator's name is invalid: ${badName}`
+  const ready = badName === null ? sendable(entry.action, rules) : `The spectator's name is invalid: ${badName}`
   if (typeof ready === "string") return [queue, [{ id: entry.id, error: { reason: "invalid", detail: ready } }]]
   if (queue.waiting.length < waitingMax) return [{ ...queue, waiting: [...queue.waiting, { ...entry, ...ready }] }, []]
   const detail = `${waitingMax} actions are already waiting. Wait for their results before sending more.`
@@ -104,7 +103,7 @@ const launch = (queue: ActionQueue, since: Seq): ActionQueue => {
   let bytes = 0
   for (const entry of queue.waiting.slice(0, actionsPerBatchMax)) {
     bytes += entry.bytes
-    if (entry.spectator !== spectator || bytes > batchBytesMax) break
+    if (entry.spectator !== spectator || (bytes > batchBytesMax && taken.length > 0)) break
     taken.push(entry)
   }
   const number = queue.number + 1

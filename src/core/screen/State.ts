@@ -3,6 +3,7 @@
  * independent of the transport and continues from one node to the next.
  */
 import type { Schema } from "effect"
+import type { Account } from "../../protocol/Account.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
@@ -44,6 +45,8 @@ export interface Player {
   readonly tokens?: TokenStore | undefined
   /** For a gateway: the tokens that its client has presented. */
   readonly renewal?: Renewal
+  /** For a gateway: the account that it has verified. The newest request for an account's seat takes it over. */
+  readonly account?: Account
 }
 
 /** The seat that the client holds or has requested. */
@@ -117,6 +120,8 @@ export type Input =
     readonly id: number
     readonly action: unknown
     readonly schema?: Schema.Schema.AnyNoContext | undefined
+    /** The game's `actionBytesMax`. */
+    readonly bytesMax?: number | undefined
     readonly spectator?: string | undefined
   }
   /** The client is shutting down, so settle all its actions. */

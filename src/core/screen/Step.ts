@@ -2,7 +2,7 @@
  * The step function of a client's session: it takes an input and returns the next state and actions. It has no clock or
  * I/O.
  */
-import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
 import type { FromNode, ViewBits } from "../../protocol/ViewBits.ts"
 import * as ActionQueue from "./ActionQueue.ts"
@@ -142,7 +142,7 @@ const receive = (draft: Draft, message: FromNode): void => {
       draft.set({ losses: Losses.told(draft.state.losses, draft.nowMs) })
       return draft.out({ _tag: "lost", lost: message })
     case "seated":
-      if (message.subscription === subscription) seated(draft, message.seat)
+      if (message.subscription === subscription) seated(draft, message)
       return
     case "refused":
       if (message.subscription === subscription) refused(draft, message)
@@ -227,11 +227,11 @@ const lookForSeat = (draft: Draft, { view }: Views.ReceivedView): void => {
   if (wanted === "ask") draft.join()
 }
 
-const seated = (draft: Draft, number: SeatId): void => {
+const seated = (draft: Draft, { name, seat: number }: Message<"seated">): void => {
   const { seat } = draft.state
   if (seat === null) return
   const isRetold = seat.held.seat === number && seat.looks.color === null
-  const looks = { ...seat.looks, color: null }
+  const looks = { name: name ?? seat.looks.name, color: null }
   draft.set({ seat: { ...seat, held: HeldSeat.told(seat.held, number), looks, isRetold } })
   draft.out({ _tag: "seated", seat: number })
   draft.resendActions()
@@ -257,8 +257,8 @@ const tellSetBack = (draft: Draft): void => {
 
 const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "action" }>): void => {
   const { actions, options, room, seat, spectatorName } = draft.state
-  const { action, id, schema, spectator = seat === null ? spectatorName : null } = input
-  draft.settle(ActionQueue.push(actions, { id, action, spectator }, schema))
+  const { action, bytesMax, id, schema, spectator = seat === null ? spectatorName : null } = input
+  draft.settle(ActionQueue.push(actions, { id, action, spectator }, { Action: schema, actionBytesMax: bytesMax }))
   if (room === null) draft.abandon("all", "the client has not entered a room")
   else if (options.sender === undefined) draft.abandon("all", "this client was set up for a game without actions")
 }

@@ -55,10 +55,10 @@ export const unchangedInput = (Input: AnySchema, given: unknown): Checked => {
 }
 
 /** A batch's actions in normal form. Applying them checks the game's schema, so that each gets its own result. */
-export const actions = (given: ReadonlyArray<unknown>): Checked<ReadonlyArray<unknown>> => {
+export const actions = (given: ReadonlyArray<unknown>, bytesMax?: number): Checked<ReadonlyArray<unknown>> => {
   const value: Array<unknown> = []
   for (const action of given) {
-    const checked = check("action", action, undefined)
+    const checked = check("action", action, undefined, bytesMax)
     if (typeof checked === "string") return checked
     value.push(checked.value)
   }
@@ -86,10 +86,10 @@ interface Chosen {
 }
 
 /** A request with its profile, actions and spectator's name in normal form. Null if an action has none. */
-export const request = <R extends Chosen>(given: R): R | null => {
+export const request = <R extends Chosen>(given: R, actionBytesMax?: number): R | null => {
   if (given.profile !== undefined) return { ...given, profile: profile(given.profile) }
   if (given.actions === undefined) return given
-  const checked = actions(given.actions)
+  const checked = actions(given.actions, actionBytesMax)
   if (typeof checked === "string") return null
   return { ...given, actions: checked.value, by: typeof given.by === "string" ? playerName(given.by) : given.by }
 }

@@ -7,13 +7,13 @@ import type { Draft } from "../Room.ts"
 /** A room without seats is closed after this time. The main room is never closed. */
 export const emptyRoomMs = 60_000
 
-/** A room's public seed and, if its game has secrets, its secret. */
-export type Seeds = Pick<EventOf<"opened">, "secret" | "seed">
+/** A room's public seed, its secret if the game has secrets, and its salt if its effects are delivered. */
+export type Seeds = Pick<EventOf<"opened">, "salt" | "secret" | "seed">
 
 /** The event that opens a room. `before` is the end of the previous room of that name. */
 export const opening = (
   room: RoomId,
-  { secret, seed }: Seeds,
+  { salt, secret, seed }: Seeds,
   options: RoomOptions | undefined,
   moderator: TokenHash | null,
   before: Pick<Head, "seed" | "why"> | undefined
@@ -22,6 +22,7 @@ export const opening = (
   room,
   seed,
   ...(secret !== undefined && { secret }),
+  ...(salt !== undefined && { salt }),
   ...(options !== undefined && { options }),
   ...(moderator !== null && { moderator }),
   ...(before?.seed !== undefined && {

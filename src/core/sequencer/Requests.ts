@@ -10,12 +10,14 @@ import type { InputMessage } from "../../protocol/Input.ts"
 import * as Actions from "../Actions.ts"
 import * as Match from "../Match.ts"
 import * as Moderation from "../Moderation.ts"
+import * as Outbox from "../Outbox.ts"
+import * as QuickMatch from "../QuickMatch.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import * as Seats from "../Seats.ts"
 
 /** A message about an existing room, other than inputs, without its address. */
 export type Request = InputMessage extends infer Message
-  ? Message extends { readonly _tag: "take-seat" | "quit-seat" | "act" | "moderate" | "actions" }
+  ? Message extends { readonly _tag: "take-seat" | "quit-seat" | "act" | "moderate" | "actions" | "settle" | "match" }
     ? Omit<Message, "reign" | "room">
   : never
   : never
@@ -34,7 +36,7 @@ export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRe
 const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, needsProof: boolean): Decision => {
   const back = Seats.back(state, taker, needsProof)
   if (back !== null) return back
-  if (state.match !== null && !Match.isOpen(state.match)) return "started"
+  if (!Seats.admits(rules, state.match)) return "started"
   return Seats.fresh(state, taker, Seats.limit(rules, state.options))
 }
 
@@ -66,7 +68,18 @@ export const decide = (
   request: Request,
   needsProof = true
 ): Decision => {
+  if (request._tag === "settle") {
+    const { answer, key } = request
+    return Outbox.pendingIn(state).some((one) => one.key === key) ? [{ _tag: "settled", key, answer }] : []
+  }
+  if (state.closing === true) return []
+  // Seats may still come and go, so that nobody is locked out of a paused room.
+  if (Outbox.isFull(state) && (request._tag === "actions" || request._tag === "act")) return []
   switch (request._tag) {
+    case "match":
+      return QuickMatch.matters(rules, state.fillings ?? [], request.request)
+        ? [{ _tag: "matched", request: request.request }]
+        : []
     case "take-seat":
       return request.node === from ? take(rules, state, request, needsProof) : []
     case "quit-seat": {

@@ -7,6 +7,7 @@ import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { SeatInputs } from "../../protocol/Input.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { InputBuffer } from "../InputBuffer.ts"
+import * as Outbox from "../Outbox.ts"
 import * as Room from "../Room.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
@@ -62,7 +63,7 @@ export class Sequencer {
 
   /** Decides on a request. The driver must append the events immediately. */
   request(state: Room.RoomState, from: PeerId, request: Request): Decision {
-    const normal = Boundary.request(request)
+    const normal = Boundary.request(request, this.game.actionBytesMax)
     const decision = normal === null ? [] : decide(this.game, state, from, normal)
     for (const draft of typeof decision === "string" ? [] : decision) {
       if (draft._tag === "back") this.absences.heardFrom(from)
@@ -85,6 +86,7 @@ export class Sequencer {
     keepsSeats = false,
     takesInputs = true
   ): ReadonlyArray<Room.Draft> {
+    if (Outbox.isPaused(state)) return []
     try {
       const fault = state.seq % this.settings.digestEvery === 0 ? Room.faultOf(this.game, state) : null
       if (fault !== null) throw fault.thrown

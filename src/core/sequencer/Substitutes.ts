@@ -11,7 +11,9 @@ import type * as Room from "../Room.ts"
 import { privateView } from "../Secrets.ts"
 import * as Boundary from "./Boundary.ts"
 
-export interface PlayedByBots extends Pick<Room.AnyRules, "Action" | "PrivateView" | "privateView" | "view"> {
+export interface PlayedByBots
+  extends Pick<Room.AnyRules, "Action" | "actionBytesMax" | "PrivateView" | "privateView" | "view">
+{
   readonly Input: Schema.Schema.AnyNoContext
   readonly bot?: {
     readonly start: unknown
@@ -57,7 +59,7 @@ export class Substitutes {
       const input = thought.input === null ? null : Boundary.input(this.game.Input, thought.input)
       if (input !== null && typeof input !== "string") wanted.push([seat, bySubstitute, input.value])
       if (thought.action === undefined || this.game.Action === undefined) continue
-      const checked = sendable(thought.action, this.game.Action)
+      const checked = sendable(thought.action, this.game)
       if (typeof checked !== "string") drafts.push({ _tag: "actions", by: seat, actions: [checked.action] })
     }
     const inputs = wanted.length === 0 ? given : [...given, ...wanted].sort(([a], [b]) => a - b)

@@ -10,26 +10,11 @@ import { joined } from "../../protocol/Bytes.ts"
 import { deriveKey } from "../../protocol/Invitation.ts"
 import type { KeyPair } from "../noise/KeyPair.ts"
 
-/** Crockford's base 32, which avoids letters that look like digits. */
-const digits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
-const codeLength = 6
-
 /** 64 emoji that differ in shape, and that all supported browsers have. */
 const pictures = Array.from(
   "🐶🐱🦁🐴🦄🐷🐘🐰🐼🐓🐧🐢🐟🐙🦋🌷🌳🌵🍄🌍🌙🔥🍌🍎🍓🌽🍕🎂🤖🎩👓🔧"
     + "🎅👍🌂⌛⏰🎁💡📕📎🔒🔑🔨🏁🚂🚲🚀🏆⚽🎸🎺🔔⚓🎧📌🐝🐍🦀🌈🍦🎈👑🏠"
 )
-
-const written = (text: string): string => `${text.slice(0, 3)}-${text.slice(3)}`
-
-export const createCode = (randomBytes: (length: number) => Uint8Array): string =>
-  written(Array.from(randomBytes(codeLength), (byte) => digits[byte % digits.length]).join(""))
-
-/** The code in its usual spelling, or null if the text cannot be one. */
-export const parseCode = (text: string): string | null => {
-  const typed = text.normalize("NFKC").toUpperCase().replace(/[\s\p{P}]/gu, "").replace(/O/g, "0").replace(/[IL]/g, "1")
-  return typed.length === codeLength && Array.from(typed).every((one) => digits.includes(one)) ? written(typed) : null
-}
 
 /** Where a code's players meet. `game` keeps the games at one meeting server apart. */
 export const meetingOf = (game: string, code: string): { readonly topic: string; readonly key: Uint8Array } => {

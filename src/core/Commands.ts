@@ -1,0 +1,58 @@
+/** What a rule can ask of its room. It stays pure: it returns the commands together with its next state. */
+import type { SeatId } from "../protocol/Ids.ts"
+import type { RoomOptions } from "../protocol/Match.ts"
+
+export type Command<Effect = unknown> =
+  | { readonly _tag: "emit"; readonly effect: Effect }
+  | { readonly _tag: "remove"; readonly seat: SeatId }
+  | { readonly _tag: "lock"; readonly on: boolean }
+  | { readonly _tag: "options"; readonly options: RoomOptions }
+
+/** A registered symbol, because a game's bundle may contain its own copy of this module. */
+const commandsKey: unique symbol = Symbol.for("hostless/Commands")
+
+/** The result of `emit`, `removePlayer`, `lockRoom` and `setOptions`. Return it from the rule, or pass it to another. */
+export interface WithCommands<State, Effect = never> {
+  readonly [commandsKey]: readonly [state: State, commands: ReadonlyArray<Command<Effect>>]
+}
+
+export const noCommands: ReadonlyArray<never> = []
+
+/** The commands in a rule's result. */
+export const commandsOf = (result: unknown): ReadonlyArray<Command> =>
+  (result as Partial<WithCommands<unknown>> | null)?.[commandsKey]?.[1] ?? noCommands
+
+/** The state in a rule's result. */
+export const stateOf = (result: unknown): unknown =>
+  commandsOf(result) === noCommands ? result : (result as WithCommands<unknown>)[commandsKey][0]
+
+type Commanded<Given, Effect = never> = Given extends WithCommands<infer State, infer Earlier>
+  ? WithCommands<State, Earlier | Effect>
+  : WithCommands<Given, Effect>
+
+const including = (given: unknown, more: ReadonlyArray<Command>): never =>
+  ({ [commandsKey]: [stateOf(given), [...commandsOf(given), ...more]] }) as never
+
+/**
+ * Sends effects to the server file's `onEffect`. They must match the game's `Effect` schema.
+ * @example
+ * ```ts
+ * onAction: (state, { item }, seat) => emit({ ...state, waiting: seat }, { type: "charge", seat, item })
+ * ```
+ */
+export const emit = <const Given, const Effect>(
+  state: Given,
+  ...effects: ReadonlyArray<Effect>
+): Commanded<Given, Effect> => including(state, effects.map((effect) => ({ _tag: "emit", effect })))
+
+/** Removes a player, who cannot return to this room. The rules' `leave` follows. */
+export const removePlayer = <const Given>(state: Given, seat: SeatId): Commanded<Given> =>
+  including(state, [{ _tag: "remove", seat }])
+
+/** Refuses new players, or admits them again. */
+export const lockRoom = <const Given>(state: Given, isLocked = true): Commanded<Given> =>
+  including(state, [{ _tag: "lock", on: isLocked }])
+
+/** Changes some of the options of the next match. Only `onLobbyAction` may return it. */
+export const setOptions = <const Given>(state: Given, options: RoomOptions): Commanded<Given> =>
+  including(state, [{ _tag: "options", options }])

@@ -1,0 +1,158 @@
+/** Applies the events that concern a room's players: taking and leaving seats, starting a match, and moderation. */
+import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
+import { type SeatId, seatIdMax } from "../protocol/Ids.ts"
+import type { Match as MatchRecord } from "../protocol/Match.ts"
+import type { Measure, MeasureOf } from "../protocol/Moderation.ts"
+import { type Applying, around, withResult } from "./Applying.ts"
+import * as Match from "./Match.ts"
+import * as Moderation from "./Moderation.ts"
+import * as Outbox from "./Outbox.ts"
+import type { AnyRules } from "./Rules.ts"
+import { derive } from "./SecretRandom.ts"
+
+/** The game's state when a room opens, or before the players of match number `round` join. */
+export const initialGame = (
+  rules: AnyRules,
+  { game, secret, seed }: Pick<RoomState, "secret" | "seed"> & Partial<Pick<RoomState, "game">>,
+  options: unknown,
+  round = 0
+): unknown => {
+  const ownSeed = round === 0 ? seed : seedOf(seed, round)
+  const generator = secret === undefined ? undefined : derive(secret, round)
+  if (round > 0 && rules.onLobbyAction !== undefined) return rules.initial(ownSeed, options, generator, game)
+  return generator === undefined ? rules.initial(ownSeed, options) : rules.initial(ownSeed, options, generator)
+}
+
+/** Derives a different seed for each match in a room. */
+const seedOf = (seed: number, round: number): number => (seed + Math.imul(round - 1, 0x9e3779b9)) >>> 0
+
+const withSeat = (
+  state: Applying,
+  seat: SeatId,
+  change: (record: SeatRecord) => SeatRecord,
+  rule: AnyRules["away"]
+): Applying => {
+  const next = { ...state, seats: state.seats.map((record) => record.seat === seat ? change(record) : record) }
+  return rule === undefined ? next : withResult(next, rule(state.game, seat))
+}
+
+const withMatch = (
+  rules: AnyRules,
+  state: Applying,
+  change: (match: MatchRecord, context: Match.Around) => MatchRecord
+): Applying => state.match === null ? state : { ...state, match: change(state.match, around(rules, state)) }
+
+const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
+  const { account, profile } = state.seats.findLast((record) => record.seat === seat)!
+  return withResult(
+    state,
+    account === undefined ? rules.join(state.game, seat, profile) : rules.join(state.game, seat, profile, account)
+  )
+}
+
+const isLate = (rules: AnyRules, { match }: RoomState, seat: SeatId): boolean =>
+  rules.match?.lateJoin === true && match !== null && Match.isOn(match) && !match.players.includes(seat)
+
+const joiningLate = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
+  joining(rules, withMatch(rules, state, (match) => Match.joined(match, seat)), seat)
+
+/** In a game of matches, a new seat joins the game when the next match begins, unless it may join late. */
+export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
+  const { account, current, node, profile, seat, tokenHash } = event
+  const state = {
+    ...before,
+    nextSeat: Math.min(Math.max(before.nextSeat, seat + 1), seatIdMax) as SeatId,
+    seats: [...before.seats, {
+      seat,
+      tokenHash,
+      ...(current !== undefined && { current }),
+      ...(account !== undefined && { account }),
+      profile,
+      node,
+      awaySince: null,
+      lastInput: 0 as SeatRecord["lastInput"],
+      inputHash: 0
+    }]
+  }
+  if (state.match === null) return joining(rules, state, seat)
+  return isLate(rules, state, seat) ? joiningLate(rules, state, seat) : state
+}
+
+export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
+  withMatch(
+    rules,
+    withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock }), rules.away),
+    (match, context) => Match.away(match, seat, context, rules.match?.pauseWhenAway)
+  )
+
+/** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
+const returned = ({ current: before, ...record }: SeatRecord, { current, node }: EventOf<"back">): SeatRecord => {
+  const token = current ?? (node === record.node ? before : undefined)
+  return { ...record, awaySince: null, node, ...(token !== undefined && { current: token }) }
+}
+
+/** A player who was away when the match began joins it now, if the game allows that. */
+export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">): Applying => {
+  const { seat } = event
+  const joins = isLate(rules, state, seat) && state.seats.some((record) => record.seat === seat)
+  const next = withSeat(state, seat, (record) => returned(record, event), joins ? undefined : rules.back)
+  return joins
+    ? joiningLate(rules, next, seat)
+    : withMatch(rules, next, (match, context) => Match.back(match, seat, context))
+}
+
+export const left = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
+  const seats = state.seats.filter((record) => record.seat !== seat)
+  const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
+  const next = plays
+    ? withResult({ ...Outbox.leaving(state, seat), seats }, rules.leave(state.game, seat))
+    : { ...state, seats }
+  return withMatch(rules, next, (match, context) => Match.left(match, seat, rules.outcome(next.game).over, context))
+}
+
+export const substituted = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
+  withMatch(rules, state, (match, context) => Match.substituted(match, seat, context))
+
+export const acted = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"acted">): Applying => {
+  const next = withMatch(rules, state, (match, context) => Match.acted(match, seat, act, ballot, context))
+  if (next.match === null || next.match.round === state.match?.round) return next
+  const begun = { ...next, game: initialGame(rules, next, next.options, next.match.round) }
+  const players = next.match.players.reduce((now: Applying, one) => joining(rules, now, one), begun)
+  // Whoever has taken a seat during the vote is late already.
+  const late = next.seats.filter((one) => one.awaySince === null && isLate(rules, next, one.seat))
+  return late.reduce((now, one) => joiningLate(rules, now, one.seat), players)
+}
+
+export const moderated = (rules: AnyRules, state: Applying, measure: Measure): Applying => {
+  const isNobody = "seat" in measure && !state.seats.some(({ seat }) => seat === measure.seat)
+  if (state.moderation === undefined || isNobody) return state
+  const next = { ...state, moderation: Moderation.after(state.moderation, state, measure, state.seq) }
+  switch (measure._tag) {
+    case "mute":
+      // The game treats a muted player as away. A player who really is away is left as is.
+      return state.seats.some(({ awaySince, seat }) => seat === measure.seat && awaySince === null)
+        ? withSeat(next, measure.seat, (record) => record, measure.on ? rules.away : rules.back)
+        : next
+    case "rename":
+      return withSeat(
+        next,
+        measure.seat,
+        (record) => ({ ...record, profile: { ...record.profile, name: measure.name } }),
+        undefined
+      )
+    case "remove":
+      return left(rules, next, measure.seat)
+    case "lock":
+    case "close":
+      return next
+  }
+}
+
+/** Applies a measure that the rules have taken. They may repeat it on every tick. */
+export const ruled = (rules: AnyRules, before: Applying, measure: MeasureOf<"lock" | "remove">): Applying => {
+  if (measure._tag === "lock" ? typeof measure.on !== "boolean" : typeof measure.seat !== "number") {
+    throw new TypeError("lockRoom takes true or false, and removePlayer takes the number of a seat.")
+  }
+  const state = { ...before, moderation: before.moderation ?? Moderation.begun(Moderation.nobody) }
+  return Moderation.holds(state, measure) ? before : moderated(rules, state, measure)
+}

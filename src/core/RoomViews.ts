@@ -1,0 +1,65 @@
+/** Builds what clients see of a room. */
+import type { RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
+import type { Match as MatchRecord, MatchView } from "../protocol/Match.ts"
+import { lineageShownMax, type RoomView, type SeatView } from "../protocol/View.ts"
+import * as Moderation from "./Moderation.ts"
+import type { AnyRules } from "./Rules.ts"
+import * as Secrets from "./Secrets.ts"
+
+/**
+ * Builds the view that clients receive. Unchanged parts are reused from `previous`, so that deltas can skip them by
+ * identity.
+ */
+export const view = (rules: AnyRules, state: RoomState, previous?: { state: RoomState; view: RoomView }): RoomView => {
+  return {
+    room: state.room,
+    seq: state.seq,
+    clock: state.clock,
+    lineage: previous !== undefined && previous.state.lineage === state.lineage
+      ? previous.view.lineage
+      : state.lineage.slice(-lineageShownMax) as unknown as RoomView["lineage"],
+    seats: previous !== undefined && sameSeats(previous.state.seats, state.seats)
+      ? previous.view.seats
+      : seatViews(state),
+    acks: previous?.state.seats === state.seats ? previous.view.acks : acksOf(state),
+    match: previous !== undefined && previous.state.match === state.match
+      ? previous.view.match
+      : state.match && matchView(state.match),
+    ended: state.ended || state.closing === true,
+    game: Secrets.sharedView(rules, state.game),
+    ...moderationView(state, previous),
+    ...(rules.onLobbyAction !== undefined && state.options !== null && { options: state.options })
+  }
+}
+
+const acksOf = ({ seats }: RoomState): RoomView["acks"] => {
+  const acks: Record<string, readonly [SeatRecord["lastInput"], number]> = {}
+  for (const record of seats) acks[record.seat] = [record.lastInput, record.inputHash]
+  return acks
+}
+
+const sameSeats = (a: ReadonlyArray<SeatRecord>, b: ReadonlyArray<SeatRecord>): boolean =>
+  a === b || (a.length === b.length && a.every((record, i) => {
+    const other = b[i]!
+    return record.seat === other.seat && record.profile === other.profile && record.node === other.node
+      && (record.awaySince === null) === (other.awaySince === null)
+  }))
+
+const matchView = ({ held: _, ...rest }: MatchRecord): MatchView => rest
+
+const moderationView = (
+  { moderation }: RoomState,
+  previous: { state: RoomState; view: RoomView } | undefined
+): Pick<RoomView, "moderation"> =>
+  moderation === undefined || moderation.last === null
+    ? {}
+    : {
+      moderation: previous?.state.moderation === moderation && previous.view.moderation !== undefined
+        ? previous.view.moderation
+        : Moderation.view(moderation)
+    }
+
+const seatViews = ({ seats }: RoomState): Record<string, SeatView> =>
+  Object.fromEntries(
+    seats.map(({ awaySince, node, profile, seat }) => [seat, { profile, node, away: awaySince !== null }])
+  )

@@ -1,0 +1,50 @@
+/** Checks what the developer's `onAuth` has returned, before any of it reaches a room. */
+import type { Schema } from "effect"
+import { type Account, accountIdLengthMax } from "../protocol/Account.ts"
+import { nameOf } from "../protocol/Ids.ts"
+import { check } from "./ClientValues.ts"
+
+export interface Verified {
+  readonly account: Account
+  readonly name: string | null
+  /** Milliseconds since 1970, or null. */
+  readonly expiresAtMs: number | null
+}
+
+/** A shorter token is no secret. During development it is often just the player's name. */
+const secretLengthMin = 24
+
+/** Removes the token from a text that is about to be logged. */
+export const withoutToken = (text: string, token: string | null): string =>
+  token === null || token.length < 8 ? text : text.replaceAll(token, "[token]")
+
+/** The account in normal form, or a sentence that says what is wrong with the result. */
+export const verified = (
+  result: unknown,
+  token: string | null,
+  AccountData: Schema.Schema.AnyNoContext | undefined
+): Verified | string => {
+  const { data = null, expiresAt, id, name }: Readonly<Record<string, unknown>> = Object(result)
+  if (typeof id !== "string" || id === "" || id.length > accountIdLengthMax || /^\ufeff|\p{Surrogate}/u.test(id)) {
+    return `onAuth must return refuse(reason), or an object whose id is a text of 1 to ${accountIdLengthMax} characters.`
+  }
+  if (name != null && typeof name !== "string") return "The name that onAuth has returned is not a text."
+  if (expiresAt != null && !(expiresAt instanceof Date && Number.isFinite(expiresAt.getTime()))) {
+    return "The expiresAt that onAuth has returned is not a valid Date."
+  }
+  const checked = check("account's data", data, AccountData)
+  if (typeof checked === "string") return checked
+  const isSecret = token !== null && token.length >= secretLengthMin
+  if (isSecret && JSON.stringify([id, name, checked.value]).includes(JSON.stringify(token).slice(1, -1))) {
+    return "onAuth has returned the token itself, which would put it into the room's log."
+  }
+  return {
+    account: { id, data: checked.value },
+    name: nameOf(name ?? "", 24) || null,
+    expiresAtMs: expiresAt?.getTime() ?? null
+  }
+}
+
+/** When a client should renew a token that has `leftMs` to live: half a minute early, or after three quarters of that. */
+export const renewInMs = (leftMs: number): number =>
+  Math.round(Math.min(2 ** 30, Math.max(1_000, leftMs - Math.min(30_000, leftMs / 4))))

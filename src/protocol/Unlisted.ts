@@ -1,0 +1,31 @@
+/** Rooms that no list shows. The name says so, and only a node opens such a room, under a random name. */
+import type { RoomId } from "./Ids.ts"
+
+/** Crockford's base 32, which avoids letters that look like digits. */
+const digits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+const codeLength = 6
+
+type RandomBytes = (length: number) => Uint8Array
+
+const drawn = (bytes: Uint8Array): string => Array.from(bytes, (byte) => digits[byte % digits.length]).join("")
+const written = (text: string): string => `${text.slice(0, 3)}-${text.slice(3)}`
+
+export const createCode = (randomBytes: RandomBytes): string => written(drawn(randomBytes(codeLength)))
+
+/** The code in its usual spelling, or null if the text cannot be one. */
+export const parseCode = (text: string): string | null => {
+  const typed = text.normalize("NFKC").toUpperCase().replace(/[\s\p{P}]/gu, "").replace(/O/g, "0").replace(/[IL]/g, "1")
+  return typed.length === codeLength && Array.from(typed).every((one) => digits.includes(one)) ? written(typed) : null
+}
+
+export const roomOfCode = (code: string): RoomId => `code--${code.toLowerCase()}` as RoomId
+
+export const codeOfRoom = (room: string): string | null =>
+  /^code--(\w{3}-\w{3})$/.exec(room)?.[1]!.toUpperCase() ?? null
+
+export const createQuickRoom = (randomBytes: RandomBytes): RoomId =>
+  `quick--${drawn(randomBytes(20)).toLowerCase()}` as RoomId
+
+export const isQuickRoom = (room: string): boolean => /^quick--\w{20}$/.test(room)
+
+export const isUnlisted = (room: string): boolean => isQuickRoom(room) || codeOfRoom(room) !== null

@@ -16,6 +16,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
               client may import protocol, core and games, react only games and client, and vite only layers;
               testkit may import protocol, core and games;
+              server may import core, games and services, and is open to layers and programs;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
               the built-in page (src/web/app) uses the client only through src/client/index.ts;
               worker may import client and all that layers may;
@@ -55,10 +56,23 @@ const mayImport = {
   games: ["protocol", "core"],
   webrtc: [],
   services: ["protocol", "core", "games", "webrtc"],
-  layers: ["protocol", "core", "games", "webrtc", "services"],
+  server: ["core", "games", "services"],
+  layers: ["protocol", "core", "games", "webrtc", "services", "server"],
   simulation: ["protocol", "core", "games", "webrtc", "services", "layers"],
   testing: ["protocol", "core", "games", "webrtc", "services", "layers"],
-  programs: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web", "client", "vite"],
+  programs: [
+    "protocol",
+    "core",
+    "games",
+    "webrtc",
+    "services",
+    "layers",
+    "simulation",
+    "web",
+    "client",
+    "vite",
+    "server"
+  ],
   lab: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web"],
   client: ["protocol", "core", "games", "webrtc"],
   worker: ["protocol", "core", "games", "webrtc", "services", "layers", "client"],
@@ -75,7 +89,7 @@ const floors = [
   ["identity", "discovery", "health", "links"],
   ["raft", "broker", "journal", "webrtc"],
   ["group"],
-  ["election", "ticking"],
+  ["election", "ticking", "backend"],
   ["committed"],
   ["clients"],
   ["screens"],

@@ -20,6 +20,7 @@ import { type Clock, repeat } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { Connection, type ConnectionEvents } from "./Connection.ts"
 import { Play, type Played } from "./Play.ts"
+import { SignIn, type SignInEvents, type Token } from "./SignIn.ts"
 import { randomToken } from "./TabStore.ts"
 import type { Endpoint } from "./Transport.ts"
 
@@ -35,9 +36,10 @@ const isView = guard(RoomView)
 export interface Schemas {
   readonly Input?: Schema.Schema.AnyNoContext | undefined
   readonly Action?: Schema.Schema.AnyNoContext | undefined
+  readonly actionBytesMax?: number | undefined
 }
 
-export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek"> {
+export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek">, Omit<SignInEvents, "send"> {
   /** Called after the client itself has handled the output. */
   readonly output: (output: Exclude<Session.Output, { readonly _tag: "send" | "action-settled" }>) => void
   /** The node has refused an input. */
@@ -47,6 +49,7 @@ export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek"> {
 export class Client {
   readonly connection: Connection
   readonly play: Play
+  readonly signIn: SignIn
   session = Session.initial({ version: protocolVersion, isView, foresees: true, sender: randomToken() })
   /** The latest cluster report, with the host of this client's room. */
   cluster: Cluster | null = null
@@ -65,13 +68,19 @@ export class Client {
   private readonly outputs: Array<Session.Output> = []
   private isHandling = false
 
-  constructor(private readonly events: ClientEvents, private readonly tokens: TokenStore, readonly clock: Clock) {
+  constructor(
+    private readonly events: ClientEvents,
+    private readonly tokens: TokenStore,
+    readonly clock: Clock,
+    token: Token = null
+  ) {
     this.connection = new Connection({
       link: events.link,
       seek: events.seek,
       connected: () => this.put({ _tag: "connected" }),
       message: (message) => this.put({ _tag: "received", message })
     }, clock)
+    this.signIn = new SignIn(token, clock, { ...events, send: this.connection.send })
     this.play = new Play(60, (inputs) => this.connection.send(this.pinging.withInputs(inputs, this.clock.nowMs())))
   }
 
@@ -94,6 +103,7 @@ export class Client {
 
   close(): void {
     for (const stop of this.timers) stop()
+    this.signIn.reset(false)
     this.connection.close()
     this.put({ _tag: "close" })
   }
@@ -150,7 +160,8 @@ export class Client {
     return new Promise((resolve, reject) => {
       const id = ++this.lastAction
       this.actions.set(id, (error) => error === null ? resolve() : reject(error))
-      this.put({ _tag: "action", id, action, schema: this.schemas.Action })
+      const bytesMax = this.schemas.actionBytesMax ?? this.rules.actionBytesMax
+      this.put({ _tag: "action", id, action, schema: this.schemas.Action, bytesMax })
     })
   }
 
@@ -182,7 +193,7 @@ export class Client {
   private handle(output: Session.Output): void {
     switch (output._tag) {
       case "send":
-        return void this.connection.send(renewing(this.tokens, output.message, this.session.node, randomToken))
+        return this.signIn.send(renewing(this.tokens, output.message, this.session.node, randomToken))
       case "action-settled":
         this.actions.get(output.id)?.(output.error && new ClientError(output.error.reason, output.error.detail))
         return void this.actions.delete(output.id)
@@ -190,7 +201,9 @@ export class Client {
         this.pings = []
         this.pinging.inInputs = output.node.pingsInInputs === true
         this.play.reconnected()
-        break
+        this.signIn.reset(output.node.accounts === true)
+        this.events.output(output)
+        return this.signIn.enter(this.session.room)
       case "viewed":
         this.play.viewed(output.shown, Session.seatIn(this.session, output.shown.view), this.clock.nowMs())
         this.attendMatch()
@@ -212,6 +225,7 @@ export class Client {
   private passed(message: Session.Passed): void {
     const nowMs = this.clock.nowMs()
     if (message._tag === "cluster") this.cluster = message
+    else if (message._tag === "signed-in" || message._tag === "signed-out") this.signIn.answered(message)
     else if (message._tag === "pong") {
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)

@@ -5,10 +5,12 @@ import type { AnyGame } from "../games/Game.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
+import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
 import { sleep } from "../webrtc/Clock.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import { backoffMs } from "./Connection.ts"
+import { Finder, replaced } from "./Finder.ts"
 import { Listeners } from "./Listeners.ts"
 import { News } from "./News.ts"
 import type { Opening, Options } from "./Opening.ts"
@@ -18,14 +20,16 @@ import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "
 import { withRoom } from "./RoomLink.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import { stateOf } from "./RoomState.ts"
-import { Seating } from "./Seating.ts"
+import { invalid, Seating } from "./Seating.ts"
 import { SeatQueue } from "./SeatQueue.ts"
 import { defaultName } from "./Seats.ts"
 import type { Restart } from "./tab/NodeInTab.ts"
 import type { TabStatus } from "./tab/TabStatus.ts"
 import type { Endpoint, NodeRequest } from "./Transport.ts"
 
-export interface Setup extends Motion<unknown>, Pick<Options, "game" | "relocate">, Pick<JoinOptions, "room"> {
+export interface Setup
+  extends Motion<unknown>, Pick<Options, "game" | "relocate" | "token">, Pick<JoinOptions, "room">
+{
   readonly spectate?: boolean | "if-full" | undefined
 }
 
@@ -50,6 +54,7 @@ const nextFrame = (draw: () => void): unknown => globalThis.requestAnimationFram
 export class ConnectedRoom implements Room {
   readonly seating: Seating
   readonly client: Client
+  readonly finder: Finder
   readonly news: News
   readonly queue: SeatQueue
   readonly updates = new Listeners<void>()
@@ -73,14 +78,26 @@ export class ConnectedRoom implements Room {
     const { game } = setup
     const tokens = () => seats.tokensOf(this.client.session.room!)
     this.client = new Client(
-      { link: () => this.refresh(), seek: this.seek, output: this.handle, error: this.report },
+      {
+        link: () => this.refresh(),
+        seek: this.seek,
+        output: this.handle,
+        error: this.report,
+        resumed: () => {
+          this.enter()
+          this.finder.ask()
+        },
+        refused: (error) => this.end(error)
+      },
       { read: () => tokens().read(), write: (chain) => tokens().write(chain) },
-      clock
+      clock,
+      setup.token
     )
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined)
+    this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose))
     this.news = new News(this.client, () => tab && seats.setPlayed(this.seating.wanted.room, null), tab?.announce)
-    this.queue = new SeatQueue(this.client, tab?.node)
+    this.queue = new SeatQueue(this.client, tab?.node, game)
     this.unwatchTab = tab === null
       ? []
       : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
@@ -200,13 +217,25 @@ export class ConnectedRoom implements Room {
   readonly remove = this.orders.remove
   readonly recover = this.orders.recover
 
-  readonly join = (options: JoinOptions = {}): Promise<void> => this.go(() => this.seating.choose(options, "play"))
+  readonly offerCode: Room["offerCode"] = (listener) => {
+    const { tab } = this.opening
+    if (tab !== null) return tab.offerCode(listener, () => this.link)
+    const code = codeOfRoom(this.id) ?? invalid("Only an unlisted room has a code. Connect with unlisted: true.")
+    listener({ code, end: null, guests: [] })
+    return () => {}
+  }
+
+  readonly join = async (options: JoinOptions = {}): Promise<void> => {
+    this.checkOpen()
+    await this.finder.enter(options, "play", false)
+  }
   readonly watch = (room?: string): Promise<void> => this.go(() => this.seating.choose({ room }, "watch"))
   readonly resume = (seat: SavedSeat): Promise<void> => this.go(() => this.seating.adopt(seat))
 
   readonly leave = (): void => {
     if (this.isClosed) return
     this.seating.leave()
+    this.opening.seats.created = null
     this.close()
   }
 
@@ -222,8 +251,10 @@ export class ConnectedRoom implements Room {
     this.client.close()
     this.news.tell()
     this.refresh()
-    if (this.arrival !== null) this.arrival(error ?? new ClientError("cancelled", "The room was closed."))
-    else if (error !== null) this.report(error)
+    const failure = error ?? new ClientError("cancelled", "The room was closed.")
+    const wasFinding = this.finder.cancel(failure)
+    if (this.arrival !== null) this.arrival(failure)
+    else if (error !== null && !wasFinding) this.report(error)
   }
 
   checkOpen(): void {
@@ -234,6 +265,7 @@ export class ConnectedRoom implements Room {
   async go(choose: () => void): Promise<void> {
     this.checkOpen()
     choose()
+    this.finder.cancel(replaced())
     this.queue.leave()
     this.opening.tab?.enter?.(this.seating.wanted.room)
     const arrived = this.arrive()
@@ -249,7 +281,7 @@ export class ConnectedRoom implements Room {
   }
 
   private arrive(): Promise<void> {
-    this.arrival?.(new ClientError("cancelled", "A later call to join() or watch() has replaced this one."))
+    this.arrival?.(replaced())
     return new Promise((resolve, reject) => {
       this.arrival = (error) => {
         this.arrival = null
@@ -297,7 +329,8 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
-    } else if (output._tag === "viewed") {
+    } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
+    else if (output._tag === "viewed") {
       this.news.showing(this.opening.tab?.node.place.match ?? "")
       this.takeTurns(this.client.isReady)
     }
@@ -353,12 +386,14 @@ export class ConnectedRoom implements Room {
       this.client.use({ ...this.setup, game }, node.tickRate)
     }
     if (!this.isRequested) this.enter()
+    this.finder.ask()
   }
 
   private refused(error: ClientError): void {
     const { reason } = error
     if (reason === "version") return this.end(error)
     this.seating.refused(reason === "token")
+    if (reason === "no-room" && isUnlisted(this.seating.wanted.room)) this.seating.forget()
     if (this.setup.spectate === "if-full" && (reason === "full" || reason === "started")) return this.queue.enter(false)
     this.queue.leave()
     if (this.arrival === null) this.report(error)

@@ -2,19 +2,22 @@
 import type { AnyGame } from "../games/Game.ts"
 import type { Elsewhere } from "../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
+import { ClientError } from "./ClientError.ts"
 import type { Announce } from "./News.ts"
 import { Nodes } from "./Nodes.ts"
 import { roomIn, unlessUsed } from "./RoomLink.ts"
 import { Seats } from "./Seats.ts"
+import type { Token } from "./SignIn.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
-import { loadShell, siteFolder } from "./tab/SiteFolder.ts"
+import { type Entry, loadShell, type Shell, siteFolder } from "./tab/SiteFolder.ts"
 import { type StorageLike, TabStore } from "./TabStore.ts"
 import type { Transport } from "./Transport.ts"
 import { meta, type WebOptions, webTransport } from "./WebTransport.ts"
 
-export interface Options extends WebOptions {
+export interface Options extends WebOptions, Entry {
   readonly game?: AnyGame | undefined
   readonly name?: string | undefined
+  readonly token?: Token | undefined
   readonly storage?: StorageLike | undefined
   readonly transport?: Transport | undefined
   readonly timeoutMs?: number | undefined
@@ -28,6 +31,7 @@ export interface Tab {
   readonly node: NodeInTab
   readonly invitedRoom: string | null
   readonly announce?: Announce | undefined
+  readonly offerCode: Shell["offerCode"]
   readonly invite?: () => void
   readonly enter?: (room: string) => void
 }
@@ -43,11 +47,16 @@ export interface Opening {
 }
 
 /** In a built site, shows the start screen or joins the game in the link. Null in any other page. */
-export const tabOfSite = async ({ game, name, transport, url }: Options): Promise<Tab | null> => {
+export const tabOfSite = async (options: Options): Promise<Tab | null> => {
+  const { game, name, transport, url } = options
   const site = url === undefined && transport === undefined ? siteFolder() : null
   if (site === null) return null
-  const { announce, enter, invite, invitedRoom, open } = await loadShell(site)
-  return { node: await open(game !== undefined, name), invitedRoom: invitedRoom(), announce, enter, invite }
+  const shell = await loadShell(site)
+  const node = await shell.open(game !== undefined, name, options).catch((error: ClientError) => {
+    // The shell has its own copy of the class.
+    throw error.name === "ClientError" ? new ClientError(error.reason, error.message) : error
+  })
+  return { ...shell, node, invitedRoom: shell.invitedRoom() }
 }
 
 const localStorageOrNone = (): StorageLike | undefined => {

@@ -4,6 +4,7 @@ import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions, Stage } from "../protocol/Match.ts"
 import type { BotLevel } from "../protocol/Session.ts"
 import type { ClientError } from "./ClientError.ts"
+import type { CodeOffer } from "./tab/CodeOffer.ts"
 
 /** The type of a game's shared view. */
 export type ViewOf<G extends AnyGame> = ReturnType<G["view"]>
@@ -42,6 +43,8 @@ export interface Match {
   readonly secondsLeft: number | null
   /** The last value given to `setReady`. It is reset when a match begins. */
   readonly ready: boolean
+  /** The options of the current or next match. Unless the game has `onLobbyAction`, they may arrive after the first view. */
+  readonly options?: RoomOptions | undefined
 }
 
 /** An entry in the cluster's list of rooms. */
@@ -137,6 +140,14 @@ export interface JoinOptions {
    * @default the room that this tab was in, or "main"
    */
   readonly room?: string | undefined
+  /** With false, a `room` that does not exist is an error. @default true */
+  readonly create?: boolean | undefined
+  /** Opens a new room that no list shows. Others join it with the code from `offerCode`, or with `link`. */
+  readonly unlisted?: boolean | undefined
+  /** Joins the room with this short code, such as `K7M-4QX`. A wrong code is an error. */
+  readonly code?: string | undefined
+  /** Takes a seat with other players who have asked for the same `options`. It needs a server. */
+  readonly quickMatch?: boolean | undefined
   /** The match options, if this client opens the room. */
   readonly options?: RoomOptions | undefined
   /**
@@ -219,6 +230,13 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   remove(seat: number): Promise<void>
   /** Continues without the nodes in `connection.majority`. Play that only they have is lost. */
   recover(): Promise<void>
+
+  /**
+   * Gives the listener a short code with which others can join. Between tabs the code is short-lived, and the listener is
+   * called again whenever a guest asks to be admitted. On a server it lasts as long as the room, which must be `unlisted`.
+   * Returns a function that ends a tab's code.
+   */
+  offerCode(listener: (offer: CodeOffer) => void): () => void
 
   /** Takes a seat. If that is refused, the promise rejects and the client spectates. */
   join(options?: JoinOptions): Promise<void>

@@ -23,11 +23,15 @@ const playersOf = ({ view: { match, seats } }: ReceivedView, own: number | null)
     }
   })
 
-const matchOf = ({ view: { clock, match } }: ReceivedView, { isReady, session }: Client): Match | null => {
+const matchOf = (
+  { view: { clock, match, options, room } }: ReceivedView,
+  { cluster, isReady, session }: Client
+): Match | null => {
   if (match === null) return null
   const { awaited, players, round, stage, until } = match
   const secondsLeft = until === null ? null : Math.max(0, Math.ceil((until - clock) / session.node!.tickRate))
-  return { stage, round, players, awaited, secondsLeft, ready: isReady }
+  const chosen = options ?? cluster?.rooms.find((one) => one.room === room)?.options ?? undefined
+  return { stage, round, players, awaited, secondsLeft, ready: isReady, options: chosen }
 }
 
 /** What the room knows beyond its client. `tab` is set if the node runs in this tab. */
@@ -38,9 +42,10 @@ export interface Around {
   readonly tab: Pick<NodeInTab, "party" | "status"> | undefined
 }
 
-const statusOf = ({ cluster, link, session }: Client, { isClosed, tab }: Around): ConnectionState["status"] => {
+const statusOf = ({ cluster, link, session, signIn }: Client, { isClosed, tab }: Around): ConnectionState["status"] => {
   if (isClosed) return "closed"
   if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
+  if (signIn.failures > 0) return "reconnecting"
   if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"
   return cluster?.host == null ? "waiting" : "connected"
 }

@@ -1,6 +1,7 @@
 /** A client's wait for a free seat. Between tabs, the players also take turns (see `core/tab/Turns`). */
 import { isOpen } from "../core/Match.ts"
 import { mayTake, mustGiveWay, type Table } from "../core/tab/Turns.ts"
+import type { AnyGame } from "../games/Game.ts"
 import type { Client } from "./Client.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
 
@@ -12,7 +13,11 @@ export class SeatQueue {
   private round: number | null = null
   private dueSinceMs: number | null = null
 
-  constructor(private readonly client: Client, private readonly node: NodeInTab | undefined) {}
+  constructor(
+    private readonly client: Client,
+    private readonly node: NodeInTab | undefined,
+    private readonly game?: AnyGame
+  ) {}
 
   get isWaiting(): boolean {
     return this.round !== null
@@ -20,8 +25,12 @@ export class SeatQueue {
 
   get isSeatFree(): boolean {
     const { round, table } = this
-    if (round === null || table === null || (table.view.match !== null && !isOpen(table.view.match))) return false
-    return this.node === undefined ? Object.keys(table.view.seats).length < table.seatsMax : mayTake(table, round)
+    if (round === null || table === null) return false
+    const { match, seats } = table.view
+    if (match !== null && !isOpen(match)) {
+      return this.game?.match?.lateJoin === true && Object.keys(seats).length < table.seatsMax
+    }
+    return this.node === undefined ? Object.keys(seats).length < table.seatsMax : mayTake(table, round)
   }
 
   /** `hasPlayed`: the player has just given way. A refusal that follows a lost race for a seat keeps the place. */

@@ -12,11 +12,13 @@ import type { SavedSeat } from "./RoomSession.ts"
 import type { Seats, Wanted } from "./Seats.ts"
 import { randomToken } from "./TabStore.ts"
 
-const invalid = (message: string): never => {
+export type Role = "play" | "watch" | "resume"
+
+export const invalid = (message: string): never => {
   throw new ClientError("invalid", message)
 }
 
-const roomOf = (name: string): RoomId =>
+export const roomOf = (name: string): RoomId =>
   isShowing(name)
     ? name as RoomId
     : roomIdOf(name) ?? invalid(`${JSON.stringify(name)} is not a room name. Use 1 to 32 characters.`)
@@ -51,25 +53,30 @@ export class Seating {
   }
 
   /**
-   * With `resume`, plays only if this tab already has a seat in the room.
+   * With `resume`, plays only if this tab already has a seat in the room. `fresh` is the token for a new seat.
    * @throws ClientError if an option is invalid.
    */
-  choose(given: JoinOptions, role: "play" | "watch" | "resume"): void {
+  choose(given: JoinOptions, role: Role, fresh = randomToken()): void {
     const room = given.room === undefined ? this.wanted.room : roomOf(given.room)
     const stored = this.isChosen && room === this.wanted.room ? this.wanted : this.seats.of(room)
     const { profile } = this.isChosen ? this.wanted : stored ?? this.wanted
     const name = nameOf(given.name ?? "", 24) || profile.name
     const color = given.color?.toLowerCase() ?? profile.color
     if (!/^#[0-9a-f]{6}$/.test(color)) invalid(`${JSON.stringify(color)} is not a colour of the form #rrggbb.`)
+    const options = this.optionsOf(given)
+    const { refused, token: kept = null } = stored ?? {}
+    const token = role === "play" ? kept ?? refused ?? fresh : role === "resume" ? kept : null
+    this.change({ room, profile: { name, color }, token, refused })
+    this.options = options
+  }
+
+  /** @throws ClientError if the game does not accept the options. */
+  optionsOf(given: JoinOptions): RoomOptions | undefined {
     const { game } = this
     const options = given.options && { ...game?.match?.defaults, ...given.options }
     const problem = options && game
       && (game.match ? schemaProblem(game.match.Options, options, true) : "the game has no matches")
-    if (problem) invalid(`Invalid room options: ${problem}`)
-    const { refused, token: kept = null } = stored ?? {}
-    const token = role === "play" ? kept ?? refused ?? randomToken() : role === "resume" ? kept : null
-    this.change({ room, profile: { name, color }, token, refused })
-    this.options = options
+    return problem ? invalid(`Invalid room options: ${problem}`) : options
   }
 
   /** Continues with a seat from another tab or page. */
@@ -92,7 +99,7 @@ export class Seating {
     const exists = room === mainRoom || isShowing(room) || client.cluster?.rooms.some((one) => one.room === room)
     // A player's request opens a room with the default options. A spectator's does not.
     const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
-    if (opening !== undefined) client.connection.send({ _tag: "open", room, options: opening })
+    if (opening !== undefined) client.signIn.send({ _tag: "open", room, options: opening })
     client.enter(room, token === null ? null : { token, profile }, profile.name, this.seats.playedIn(room))
   }
 
@@ -120,6 +127,11 @@ export class Seating {
     // Another client of this page has taken the seat over, and the stored seat is now its own.
     if (isTaken && this.seats.of(this.wanted.room)?.by !== this.id) this.wanted = { ...this.wanted, token: null }
     else this.store({ ...this.wanted, token: null, refused: isTaken ? undefined : token ?? refused })
+  }
+
+  /** The room is gone, so a reload must not return to it. */
+  forget(): void {
+    this.seats.write({ ...this.wanted, room: mainRoom, token: null, refused: undefined, ...this.seats.of(mainRoom) })
   }
 
   /** Gives up the seat, if there is one. */

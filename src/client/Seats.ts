@@ -3,6 +3,7 @@
  * - `seat:ROOM`, the player's profile and first token, and `tokens:ROOM`, the tokens that have replaced that one.
  * - `played:ROOM`, how far the room's log went when the player's last action was confirmed.
  * - `seat`, a copy for the room that a client enters if it names none.
+ * - `created`, the unlisted room that this tab has opened.
  * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume.
  */
 import { Schema } from "effect"
@@ -73,6 +74,14 @@ export class Seats {
     this.store.write(`seat:${wanted.room}`, text)
     // A second client in a named room must not draw the first one there after a reload.
     if (wanted.isDefault || !this.store.readJson("seat", isWanted)?.isDefault) this.store.write("seat", text)
+  }
+
+  get created(): RoomId | null {
+    return this.store.read("created") as RoomId || null
+  }
+
+  set created(room: RoomId | null) {
+    this.store.write("created", room ?? "")
   }
 
   tokensOf(room: RoomId): TokenStore {

@@ -7,6 +7,7 @@ import { ConnectedRoom } from "./ConnectedRoom.ts"
 import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
 import type { JoinOptions, Room, ViewOf } from "./Room.ts"
+import type { Token } from "./SignIn.ts"
 import type { StorageLike } from "./TabStore.ts"
 import type { Transport } from "./Transport.ts"
 import type { WebOptions } from "./WebTransport.ts"
@@ -36,6 +37,16 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
    * @default 15000
    */
   readonly timeoutMs?: number | undefined
+  /**
+   * What the server file's `onAuth` receives. A function is called for each connection and each room, and again before
+   * the token expires. Between tabs, and without `onAuth`, it is not used.
+   */
+  readonly token?: Token | undefined
+  /**
+   * For a `code` between tabs: called with three emoji. Show them, because the other player admits this one only if both
+   * see the same. A server never calls it.
+   */
+  readonly onCheck?: ((check: string) => void) | undefined
   /** Cancels the connection attempt, or closes the room. */
   readonly signal?: AbortSignal | undefined
   /** Replaces WebSockets, along with `url` and `key`. */
@@ -70,6 +81,9 @@ export const connectIn = async <G extends AnyGame>(
   clock: Clock
 ): Promise<Room<G>> => {
   const { autoJoin = true, signal, spectate, timeoutMs = Opening.usualTimeoutMs } = options
+  if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
+    throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")
+  }
   const endMs = clock.nowMs() + timeoutMs
   const opening = await Opening.open(options, tab, clock)
   const found = await opening.nodes.find(timeoutMs)
@@ -87,9 +101,12 @@ export const connectIn = async <G extends AnyGame>(
   try {
     // The start screen asks for a name if the app has not.
     const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
-    const choice = { ...options, name: options.name ?? typed, room: options.room ?? opening.invitedRoom ?? undefined }
+    // A game between tabs is unlisted as a whole, and its code has been used by now.
+    const asked = tab === null ? options : { ...options, code: undefined, unlisted: false }
+    const invited = asked.code !== undefined || asked.unlisted || asked.quickMatch ? null : opening.invitedRoom
+    const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
     room.start(found)
-    await room.go(() => room.seating.choose(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume"))
+    await room.finder.enter(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume", true)
     room.news.handedOver()
     return room as Room as Room<G>
   } catch (error) {

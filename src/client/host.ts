@@ -3,23 +3,18 @@ import type { AnyGame } from "../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
 import type { ConnectOptions } from "./connect.ts"
 import type { Room } from "./Room.ts"
-import type { CodeOffer } from "./tab/CodeOffer.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
 import type { Absence, TabStatus } from "./tab/TabStatus.ts"
 
 /** The options of `host`. Only `game` is required in a page that `hostless build` has written. */
 export interface HostOptions<G extends AnyGame = AnyGame>
-  extends Omit<ConnectOptions<G>, "url" | "key" | "WebSocket" | "transport" | "storage">
+  extends Omit<ConnectOptions<G>, "url" | "key" | "WebSocket" | "transport" | "storage" | "token">
 {
   /**
    * The link or invitation of the game to join, or null to start a new game.
    * @default the invitation in the page's URL, or a new game if there is none
    */
   readonly link?: string | null | undefined
-  /** Joins with the short code that a player shows (see `offerCode`), in place of a link. It needs `onCheck`. */
-  readonly code?: string | undefined
-  /** Called with three emoji. Show them, because the other player admits this one only if both see the same. */
-  readonly onCheck?: ((check: string) => void) | undefined
   /**
    * The URLs of the Nostr relays through which tabs find each other. Without any, only tabs of this browser can join.
    * @default those in the site's hostless.json, or none
@@ -61,11 +56,6 @@ export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
   readonly link: string
   /** Continues a committed game without its closed tabs, whose unshared moves are lost. Use it in `no-majority`. */
   recover(): Promise<void>
-  /**
-   * Creates a short code with which others can ask to join. Calls the listener now, and whenever a guest arrives or the code
-   * ends. Returns a function that ends it.
-   */
-  offerCode(listener: (offer: CodeOffer) => void): () => void
 }
 
 /**

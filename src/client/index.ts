@@ -43,6 +43,7 @@ export type {
   ViewOf
 } from "./Room.ts"
 export type { RoomSession, SavedSeat, SessionDetails } from "./RoomSession.ts"
+export type { Token } from "./SignIn.ts"
 export type { CodeGuest, CodeOffer } from "./tab/CodeOffer.ts"
 export type { Absence, OtherMatch, TabStatus, Waiting } from "./tab/TabStatus.ts"
 export type { StorageLike } from "./TabStore.ts"

@@ -11,7 +11,9 @@ import { internals } from "./NetworkSimulator.ts"
 import * as Opening from "./Opening.ts"
 import type { RoomSession, SessionDetails } from "./RoomSession.ts"
 
-export interface SessionOptions extends Pick<ConnectOptions, "url" | "key" | "WebSocket" | "transport" | "storage"> {
+export interface SessionOptions
+  extends Pick<ConnectOptions, "url" | "key" | "WebSocket" | "transport" | "storage" | "token">
+{
   /** As for `connect`: a player who gets no seat spectates, and takes one as soon as it is free. */
   readonly spectate?: "if-full" | undefined
   /**
@@ -60,7 +62,18 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
   const { client, news, seating, updates } = room
   const session: RoomSession = {
     ...Struct.pick(room, "join", "watch", "resume", "leave", "close", "send", "setInput", "setReady", "addBot"),
-    ...Struct.pick(room, "request", "lock", "remove", "recover", "subscribe", "onError", "onHostChange", "onRollback"),
+    ...Struct.pick(
+      room,
+      "request",
+      "lock",
+      "remove",
+      "recover",
+      "offerCode",
+      "subscribe",
+      "onError",
+      "onHostChange",
+      "onRollback"
+    ),
     invitedRoom,
     tab: tab && {
       storage: tab.node.storage,

@@ -15,6 +15,7 @@
  * )
  * ```
  */
+export * as ServerFile from "./backend/ServerFile.ts"
 export * as BrokerAmqp from "./broker/BrokerAmqp.ts"
 export * as BrokerNats from "./broker/BrokerNats.ts"
 export * as BrokerSession from "./broker/BrokerSession.ts"

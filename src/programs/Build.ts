@@ -117,6 +117,12 @@ const build = (given: Given) =>
     if (file === undefined && Option.isSome(scene)) {
       return yield* new NodeProgram.StartError({ detail: `${game.name} has its own scene. Remove --scene.` })
     }
+    if (game.Effect !== undefined) {
+      return yield* new NodeProgram.StartError({
+        detail: `${game.name} has effects, which need a server file, so it cannot be played between tabs. `
+          + "Build its app with Vite, and run \"hostless serve\" with --server and --app."
+      })
+    }
     yield* NodeProgram.checkScene(scene)
     yield* NodeProgram.checkApp(app)
     const flags = yield* IceOptions.serversOf(given)

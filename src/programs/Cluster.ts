@@ -15,6 +15,7 @@ import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import { gameOf } from "./replay/Files.ts"
 import * as RunningNodes from "./RunningNodes.ts"
+import * as ServerOption from "./ServerOption.ts"
 
 const running = Effect.promise(() => import("./cluster/Running.ts"))
 
@@ -27,7 +28,8 @@ const both = {
     Options.withDefault("gather")
   ),
   ...Struct.pick(NodeOptions.all, "name", "cluster", "join", "ip", "httpPort", "perAddress", "roomsMax", "logFile"),
-  operatorToken: OperatorToken.ofNode
+  operatorToken: OperatorToken.ofNode,
+  server: ServerOption.server
 }
 
 const shared = Effect.fnUntraced(
@@ -83,6 +85,7 @@ const runnerOptions = {
 export const runner = Command.make("runner", runnerOptions, (given) =>
   Effect.gen(function*() {
     const options = yield* shared(given)
+    const hooks = yield* ServerOption.layerOf(given.server, options.game)
     const where = yield* ClusterOptions.placement(given, options.game.name)
     const privacy = yield* Invitations.choose(given)
     const { guest, invitation } = privacy
@@ -93,7 +96,7 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
       guest,
       journalSync: Option.getOrUndefined(given.journalSync)
     }, privacy)
-    yield* Effect.provide(run, yield* LogFile.layerOf(given.logFile))
+    yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")
   )
@@ -124,15 +127,17 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
   Effect.gen(function*() {
     yield* NodeProgram.checkScene(given.scene)
     yield* NodeProgram.checkApp(given.app)
+    const options = yield* shared(given)
+    const hooks = yield* ServerOption.layerOf(given.server, options.game, "gateway")
     const run = (yield* running).gateway({
-      ...yield* shared(given),
+      ...options,
       ...NodeOptions.pageOptions(given),
       invitation: given.join?.invitation,
       guest: given.join !== undefined,
       address: yield* NodeProgram.ownAddress(given),
       peers: given.peer.length > 0 ? given.peer : [Option.getOrElse(given.ip, () => "127.0.0.1")]
     })
-    yield* Effect.provide(run, yield* LogFile.layerOf(given.logFile))
+    yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Serves the page for the rooms of all runners. Players stay connected when a runner fails.")
   )

@@ -61,6 +61,18 @@ const loadFailure = (file: string, error: unknown): string => {
     : `Cannot load ${file}. ${describe(resolve(file), error)}`
 }
 
+/** Imports another module of the user's, compiled like the rules. Rejects with a message for the user. */
+export const importOwn = async (file: string): Promise<Readonly<Record<string, unknown>>> => {
+  try {
+    const { module } = await Compiled.of(resolve(file))
+    if (module !== resolve(file)) process.setSourceMapsEnabled(true)
+    return await import(pathToFileURL(module).href)
+  } catch (error) {
+    const failure = loadFailure(file, error)
+    throw new Error(failure.includes(basename(file)) ? failure : `Cannot load ${file}. ${failure}`, { cause: error })
+  }
+}
+
 const megabytesMax = 64
 
 const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reloading.Loaded> => {

@@ -29,6 +29,7 @@ import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import type { Chosen } from "./OwnGame.ts"
 import * as RunningNodes from "./RunningNodes.ts"
+import * as ServerOption from "./ServerOption.ts"
 import * as Timeouts from "./Timeouts.ts"
 import * as WebRtcOptions from "./WebRtcOptions.ts"
 
@@ -37,6 +38,7 @@ const botsMax = 16
 const options = {
   ...NodeOptions.all,
   ...WebRtcOptions.all,
+  server: ServerOption.server,
   linkPort: OptionChecks.optional(
     OptionChecks.integer("link-port", 0, NodeOptions.portMax),
     "PORT",
@@ -77,6 +79,7 @@ const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly ga
       return yield* new NodeProgram.StartError({ detail: `${given.game.name} has no bots. Remove --bots.` })
     }
     yield* NodeProgram.check(given, given.game)
+    const hooks = yield* ServerOption.layerOf(given.server, given.game, site === null ? "host" : "tabs")
     const address = yield* NodeProgram.ownAddress(given)
     const privacy = yield* NodeOptions.invitationOf(given, given.game)
     const node = LanNode.layer(
@@ -96,6 +99,7 @@ const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly ga
       // The bots leave and their log is closed before the node ends.
       Effect.scoped,
       Effect.provide(Layer.merge(node, ProcessMetrics.layer)),
+      Effect.provide(hooks),
       Effect.provideService(JoinCommand, Introduction.joinCommand({ ...setup, gameArgument })),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),

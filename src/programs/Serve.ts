@@ -27,12 +27,14 @@ import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import type { Chosen } from "./OwnGame.ts"
 import * as RunningNodes from "./RunningNodes.ts"
+import * as ServerOption from "./ServerOption.ts"
 import * as Timeouts from "./Timeouts.ts"
 import * as WebRtcOptions from "./WebRtcOptions.ts"
 
 const options = {
   ...NodeOptions.all,
   ...WebRtcOptions.all,
+  server: ServerOption.server,
   quiet: Commentary.quiet,
   game: Options.choice("game", Object.keys(games)).pipe(
     Options.withDescription(
@@ -124,13 +126,14 @@ const serve = (asked: Asked) =>
     }
     const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
     yield* NodeProgram.check(given, game)
+    const hooks = yield* ServerOption.layerOf(given.server, game, site === null ? "host" : "tabs")
     const address = yield* NodeProgram.ownAddress(given)
     const privacy = yield* NodeOptions.invitationOf(given, game)
     const [node, setup] = [
       NodeOptions.layerOptions(given, { address, game, privacy }),
       setupOf(given, address, privacy)
     ]
-    if (Option.isSome(given.storage)) return yield* sharded(given, node, setup)
+    if (Option.isSome(given.storage)) return yield* Effect.provide(sharded(given, node, setup), hooks)
     const server = LanNode.serverLayer(
       yield* WebRtcOptions.applied(site, {
         rehearse: yield* Timeouts.warmsUp,
@@ -143,6 +146,7 @@ const serve = (asked: Asked) =>
     )
     yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(privacy), Commentary.start(setup))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
+      Effect.provide(hooks),
       Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),

@@ -179,7 +179,7 @@ const simulate = (given: Given) =>
       transport: Option.getOrElse(given.transport, () => isMesh ? "tcp" : "udp"),
       durationMs: Duration.toMillis(given.duration),
       game: game.name,
-      ...(file !== undefined && { file, checkRules: true }),
+      ...(file !== undefined && { file, checkRules: true, results: true }),
       room: yield* RoomSet.check(game, given.set),
       kinds: given.faults.kinds.filter((kind) => !(given.private && kind === "lies")),
       every: given.faults.every,

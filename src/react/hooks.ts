@@ -28,13 +28,21 @@ export interface RoomResult<G extends AnyGame> {
 const connecting = { room: null, error: null }
 
 /**
- * Connects while the component is mounted. It connects again if `game`, `room`, `spectate`, `key` or a `url` that is not
+ * Connects while the component is mounted. It connects again if `game`, `room`, `code`, `unlisted`, `quickMatch`, `spectate`, `key` or a `url` that is not
  * a function changes. The other options are read when it connects.
  */
 export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> => {
   const [result, setResult] = useState<RoomResult<G>>(connecting)
   const latest = useLatest(options)
-  const target = JSON.stringify([options.url, options.key, options.room, options.spectate])
+  const target = JSON.stringify([
+    options.url,
+    options.key,
+    options.room,
+    options.spectate,
+    options.code,
+    options.unlisted,
+    options.quickMatch
+  ])
   useEffect(() => {
     const ending = new AbortController()
     const { signal } = ending
@@ -52,7 +60,8 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
 
 /** What most hooks need of a room, so that a test's stand-in need not have the rest. */
 export interface BasicRoom<G extends AnyGame>
-  extends Omit<Room<G>, "connection" | "link" | "lock" | "moderation" | "onRollback" | "recover" | "remove">
+  extends
+    Omit<Room<G>, "connection" | "link" | "lock" | "moderation" | "offerCode" | "onRollback" | "recover" | "remove">
 {
   readonly connection: Omit<ConnectionState, "isSaved" | "majority">
 }

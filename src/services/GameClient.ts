@@ -23,9 +23,10 @@ import { Told } from "./Told.ts"
  * - `version`: the server uses a different protocol version.
  * - `token`: another client is now playing with this token, or has replaced it.
  * - `address`: the client's address has reached its quota.
+ * - `auth`: the server admits only clients that have signed in.
  */
 export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
-  reason: Schema.Literal(...SeatRefusal.literals, "ended", "closed", "version", "token", "address")
+  reason: Schema.Literal(...SeatRefusal.literals, "ended", "closed", "version", "token", "address", "auth")
 }) {
   /** A message for the player. */
   get detail(): string {
@@ -66,11 +67,12 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "ended":
     "The room has ended because of an error in the game's rules. See the node's log for details, or play in a new room.",
   "closed": "The moderator has closed this room.",
-  "locked": "The moderator has locked this room.",
-  "removed": "The moderator has removed you from this room.",
+  "locked": "This room is locked.",
+  "removed": "You have been removed from this room.",
   "no-room": "This room no longer exists.",
   "too-many-rooms": "This cluster has reached its room limit. Join an existing room.",
   "version": "The client and the server use different protocol versions.",
+  "auth": "This game needs you to sign in, which this client cannot do.",
   "token": "This seat is now being played in another window.",
   "address":
     "Your address has reached its limit of seats or rooms. Try again when another player on your network has left."
@@ -103,6 +105,8 @@ export interface HeldSeat {
    * Finds this player's seat in a view, which is also the key of its `acks` entry. Null if the token has no seat there.
    */
   readonly within: (shown: ShownView) => SeatId | null
+  /** For gateways: the name that the seat has now. */
+  readonly name?: () => string | undefined
   /**
    * This seat's private view at the same event as a view from `watch` or `follow`. Null if the game has no
    * `privateView`, or if the token's seat is not in the game there.

@@ -9,6 +9,7 @@
  * const logRole = Effect.flatMap(Election, ({ changes }) => Stream.runForEach(changes, ({ role }) => Console.log(role)))
  * ```
  */
+export { Accounts, type AccountsService, AuthError, type AuthRequest, type SignedIn } from "./Accounts.ts"
 export { AddressLimits, type PerAddress } from "./AddressLimits.ts"
 export { Application, type ApplicationService } from "./Application.ts"
 export { BeatChannel, BeatError, type Beats, type BeatSeals } from "./BeatChannel.ts"
@@ -29,6 +30,13 @@ export { CurrentGame } from "./CurrentGame.ts"
 export { DesyncReports, type DesyncReportsService } from "./DesyncReports.ts"
 export { Discovery, DiscoveryError, type DiscoveryService, type OtherGame, type Place, unbound } from "./Discovery.ts"
 export { Drain, type DrainService } from "./Drain.ts"
+export {
+  type Attempt,
+  EffectError,
+  EffectHandler,
+  type EffectHandlerService,
+  type MatchResult
+} from "./EffectHandler.ts"
 export { type Cut, Election, type ElectionService, type HandOverWish, type Role, type Standing } from "./Election.ts"
 export { EventRelay, EventRelayError, type EventRelayStanding, type Relay } from "./EventRelay.ts"
 export {
@@ -98,6 +106,7 @@ export {
   type Shown,
   shownAs
 } from "./Replica.ts"
+export { RoomFinder, type RoomFinderService } from "./RoomFinder.ts"
 export { RoomOrdering, type RoomOrderingService } from "./RoomOrdering.ts"
 export { Placement, PlacementError, RoomPlacement, type RoomPlacementService } from "./RoomPlacement.ts"
 export { type AttachedScreen, type ScreenEnd, Screens, type ScreenSocket, type ScreensService } from "./Screens.ts"

@@ -1,5 +1,5 @@
 /** Keeps a dev server's nodes running the current rules, and shows their mistakes in the terminal and on the page. */
-import { mkdirSync, rmSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { build, type ViteDevServer } from "vite"
 import { DevCluster, type DevNode } from "./DevCluster.ts"
@@ -10,11 +10,19 @@ const needsRestart = /Restart to apply that/
 const hasReloaded = /Reloaded \S+ Play continues/
 const isMistake = /Cannot reload|\brules\b|\bschema\b/
 
+interface DevSessionOptions {
+  readonly nodes: number
+  readonly bots: number
+  readonly origins: ReadonlyArray<string>
+  /** The server file, if there is one. */
+  readonly hooks: string | null
+}
+
 let sessions = 0
 
 export class DevSession {
   readonly cluster: DevCluster
-  /** The source files of the rules. */
+  /** The source files of the rules and of the server file. */
   readonly sources: Set<string>
   /** Shown to pages that open later, until the rules change. */
   private mistake: string | null = null
@@ -23,16 +31,18 @@ export class DevSession {
   private isRestarting = false
   private readonly directory: string
   private readonly rules: string
+  private readonly hooks: string
 
   constructor(
     private readonly server: ViteDevServer,
     private readonly game: string,
-    private readonly options: { readonly nodes: number; readonly bots: number; readonly origins: ReadonlyArray<string> }
+    private readonly options: DevSessionOptions
   ) {
     // Inside the project, so that the rules find its packages.
     this.directory = join(server.config.root, "node_modules", ".hostless", `${process.pid}-${++sessions}`)
     this.rules = join(this.directory, "game.mjs")
-    this.sources = new Set([game])
+    this.hooks = join(this.directory, "server.mjs")
+    this.sources = new Set([game, options.hooks ?? game])
     const launcher = join(this.directory, "node.mjs")
     mkdirSync(this.directory, { recursive: true })
     // Standard input closes however the dev server ends, even by SIGKILL, so no node outlives it.
@@ -43,6 +53,7 @@ export class DevSession {
     )
     const origins = options.origins.flatMap((origin) => ["--allow-origin", origin])
     const args = ["play", this.rules, "--headless", "--quiet", "--ip", "127.0.0.1", ...origins]
+    if (options.hooks !== null) args.push("--server", this.hooks)
     this.cluster = new DevCluster({ launcher, args, bots: options.bots, log: this.log, warn: this.warn })
     server.ws.on("connection", () => this.showMistake())
   }
@@ -59,7 +70,9 @@ export class DevSession {
       this.mistake = null
       const sources = await writeForNode({ build }, this.server.config, this.game, this.rules, "local")
       for (const source of sources) this.sources.add(source)
+      const hasNewHooks = await this.compileHooks()
       if (this.cluster.nodes.length === 0) await this.startAll(this.options.nodes)
+      else if (hasNewHooks) this.restart()
     }).catch(this.fail)
   }
 
@@ -72,6 +85,15 @@ export class DevSession {
     await this.cluster.close()
     await this.work
     rmSync(this.directory, { recursive: true, force: true })
+  }
+
+  /** Returns whether the server file has changed. It may hold connections, so nodes never reload it. */
+  private async compileHooks(): Promise<boolean> {
+    if (this.options.hooks === null) return false
+    const before = existsSync(this.hooks) ? readFileSync(this.hooks, "utf8") : null
+    const sources = await writeForNode({ build }, this.server.config, this.options.hooks, this.hooks, "local")
+    for (const source of sources) this.sources.add(source)
+    return readFileSync(this.hooks, "utf8") !== before
   }
 
   private inTurn<A>(task: () => Promise<A>): Promise<A> {

@@ -12,6 +12,8 @@ import { writeForNode } from "./Rules.ts"
 export interface HostlessOptions {
   /** The module that exports the game, relative to Vite's root. It may be TypeScript. */
   readonly game: string
+  /** The server file, relative to Vite's root (see `hostless/server`). The nodes restart when it changes. */
+  readonly server?: string | undefined
   /**
    * The number of nodes to start, up to 16. The environment variable `HOSTLESS_NODES` overrides it.
    * @default 1
@@ -27,6 +29,11 @@ export interface HostlessOptions {
    * @example "dist-node/game.js"
    */
   readonly rulesOutput?: string | undefined
+  /**
+   * The same for the server file.
+   * @example "dist-node/server.js"
+   */
+  readonly serverOutput?: string | undefined
 }
 
 /** Controls the dev server's nodes, for example from tests. */
@@ -57,6 +64,7 @@ const originsAt = (isHttps: boolean, socket: unknown): ReadonlyArray<string> => 
 export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { readonly api: HostlessApi } => {
   let config: ResolvedConfig
   let game = ""
+  let hooks: string | null = null
   let session: DevSession | null = null
   const running = (): DevSession => {
     if (session === null) throw new Error("hostless: the dev server is not listening.")
@@ -88,6 +96,12 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       }
       game = normalizePath(resolve(config.root, options.game))
       if (!existsSync(game)) throw new Error(`hostless: there is no file ${game}. Check the plugin's game option.`)
+      hooks = options.server === undefined ? null : normalizePath(resolve(config.root, options.server))
+      if (hooks === null ? options.serverOutput !== undefined : !existsSync(hooks)) {
+        throw new Error(
+          `hostless: there is no server file${hooks === null ? "" : ` ${hooks}`}. Check the plugin's server option.`
+        )
+      }
     },
     configureServer: (server) => {
       const nodes = countOf(
@@ -97,7 +111,7 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       )
       const bots = countOf("bots", options.bots ?? 0, 0)
       const begin = (origins: ReadonlyArray<string>): void => {
-        const own = session = new DevSession(server, game, { nodes, bots, origins })
+        const own = session = new DevSession(server, game, { nodes, bots, origins, hooks })
         const { close } = server
         server.close = async () => void await Promise.all([own.close(), close()])
         server.httpServer?.once("close", () => void own.close())
@@ -130,8 +144,9 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       return []
     },
     writeBundle: async () => {
-      if (options.rulesOutput === undefined) return
-      await writeForNode({ build }, config, game, resolve(config.root, options.rulesOutput), "portable")
+      for (const [source, output] of [[game, options.rulesOutput], [hooks, options.serverOutput]]) {
+        if (source && output) await writeForNode({ build }, config, source, resolve(config.root, output), "portable")
+      }
     }
   }
 }

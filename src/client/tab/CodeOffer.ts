@@ -1,8 +1,9 @@
 /** Shows a short code, and admits the guests who give it (see `core/tab/CodeCheck`). */
 import { randomBytes } from "@noble/hashes/utils.js"
-import { createCode, meetingOf } from "../../core/tab/CodeCheck.ts"
+import { meetingOf } from "../../core/tab/CodeCheck.ts"
 import { codeLifeMs, Doorkeeper } from "../../core/tab/Doorkeeper.ts"
 import { CodeMessage } from "../../protocol/Party.ts"
+import { createCode } from "../../protocol/Unlisted.ts"
 import { repeat } from "../../webrtc/Clock.ts"
 import type { Page } from "./Page.ts"
 import * as Topic from "./Topic.ts"
@@ -70,3 +71,12 @@ export const offerCode = (
   send(null)
   return close
 }
+
+/** Like `offerCode`, for codes that end with their node. */
+export const offerWhile =
+  (place: CodePlace, ended: Promise<unknown>) =>
+  (listener: (offer: CodeOffer) => void, link: () => string): () => void => {
+    const close = offerCode(place, link, listener)
+    void ended.then(close)
+    return close
+  }

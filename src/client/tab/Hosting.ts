@@ -8,7 +8,7 @@ import type { HostOptions, TabRoom } from "../host.ts"
 import type { Announce } from "../News.ts"
 import { roomIn } from "../RoomLink.ts"
 import { errorOf, joinByCode } from "./CodeJoin.ts"
-import { type CodePlace, offerCode } from "./CodeOffer.ts"
+import { type CodePlace, offerWhile } from "./CodeOffer.ts"
 import * as Link from "./Link.ts"
 import { browserPage, type Page } from "./Page.ts"
 import * as PlainPrompt from "./PlainPrompt.ts"
@@ -75,15 +75,10 @@ export const hostIn = async <G extends AnyGame>(
     if (signal?.aborted) throw cancelled()
     signal?.addEventListener("abort", () => ending.abort())
     void node.ended.then(() => ending.abort())
-    const tab = { node, invitedRoom, announce: site.announce }
+    const tab = { node, invitedRoom, announce: site.announce, offerCode: offerWhile(place, node.ended) }
     const room = await connectIn({ ...options, signal: ending.signal }, tab, page.clock)
     room.subscribe(() => room.connection.status === "closed" && end())
-    const offer: TabRoom["offerCode"] = (listener) => {
-      const close = offerCode(place, () => room.link, listener)
-      void node.ended.then(close)
-      return close
-    }
-    return Object.assign(room, { offerCode: offer })
+    return room
   } catch (error) {
     end()
     throw error

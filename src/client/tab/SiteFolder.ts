@@ -1,5 +1,6 @@
 /** Finds the files that `hostless build` adds to a page. */
 import type { Announce } from "../News.ts"
+import type { CodeOffer } from "./CodeOffer.ts"
 import type { NodeInTab } from "./NodeInTab.ts"
 import type { Absence } from "./TabStatus.ts"
 
@@ -9,13 +10,23 @@ export const siteFolder = (): string | null => {
   return folder === undefined ? null : new URL(folder, location.href).href
 }
 
+/** The options of `connect` with which an app takes the place of the start screen. */
+export interface Entry {
+  readonly unlisted?: boolean | undefined
+  readonly code?: string | undefined
+  readonly onCheck?: ((check: string) => void) | undefined
+  readonly signal?: AbortSignal | undefined
+}
+
 /** The module that shows the start screen, the invitation and the progress of joining (src/web/shell). */
 export interface Shell {
   /**
    * Starts the tab's node, once. With `isApp`, the shell adds an Invite button and explains waits for a majority. Without
    * the player's `name`, it asks for one.
    */
-  readonly open: (isApp: boolean, name?: string) => Promise<NodeInTab>
+  readonly open: (isApp: boolean, name?: string, entry?: Entry) => Promise<NodeInTab>
+  /** See `Room.offerCode`. */
+  readonly offerCode: (listener: (offer: CodeOffer) => void, link: () => string) => () => void
   /** Shows the link, its QR code and the players. */
   readonly invite: () => void
   /** Makes the invitation lead to this room. */

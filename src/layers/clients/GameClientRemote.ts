@@ -13,7 +13,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
-import type { Cluster, Lost, ScreenMessage } from "../../protocol/Session.ts"
+import type { Cluster, Lost, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -79,8 +79,8 @@ interface Holder {
 
 interface RemoteScreenDeps {
   readonly endpoint: UdpEndpoint.UdpEndpoint
-  /** Called with the game's name each time a server welcomes this client. */
-  readonly told: (game: string) => void
+  /** Called each time a server welcomes this client. */
+  readonly told: (welcome: typeof Welcome.Type) => void
   readonly learn: (places: ReadonlyArray<Place>) => void
   readonly games: Options["games"]
   readonly inputRefused: (detail: string) => void
@@ -110,10 +110,10 @@ class RemoteScreen {
 
   /** Queues an action of the player, or of a spectator with this name. */
   act(action: unknown, spectator?: string): Effect.Effect<void, ActionError> {
-    const schema = this.deps.games[this.session.node!.game]!.Action
+    const { Action: schema, actionBytesMax: bytesMax } = this.deps.games[this.session.node!.game]!
     return schema === undefined
       ? Effect.fail(new ActionError({ reason: "refused", detail: "This game has no actions." }))
-      : this.pending.await((id) => this.put({ _tag: "action", id, action, schema, spectator }))
+      : this.pending.await((id) => this.put({ _tag: "action", id, action, schema, bytesMax, spectator }))
   }
 
   opened(server: ServerSession.ServerSession, at: Place): void {
@@ -139,7 +139,7 @@ class RemoteScreen {
       case "send":
         return this.say(tokens ? renewing(tokens, output.message, this.session.node, randomToken) : output.message)
       case "welcomed":
-        return this.deps.told(output.node.game)
+        return this.deps.told(output.node)
       case "stranger":
         return this.server?.close(`the server runs another game: ${output.game}`)
       case "viewed":
@@ -342,10 +342,14 @@ const make = Effect.fnUntraced(function*(
     games,
     inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),
     endpoint,
-    told: (game) =>
+    told: ({ accounts, game }) =>
       Deferred.unsafeDone(
         playing,
-        Object.hasOwn(games, game)
+        accounts === true
+          ? new ServerListError({
+            detail: `The servers admit only players who have signed in. Use the app of ${game}.`
+          })
+          : Object.hasOwn(games, game)
           ? Effect.succeed(games[game]!)
           : new ServerListError({ detail: `The servers play ${game}, which this program does not know.` })
       ),

@@ -56,7 +56,7 @@ export class LocalActions {
     const detail = Actions.refusalOf(game, spectator !== null)
     if (detail !== null) return Effect.fail(new ActionError({ reason: "refused", detail }))
     return this.pending.await((id) => {
-      this.update(ActionQueue.push(this.queue, { id, action, spectator }, game.Action))
+      this.update(ActionQueue.push(this.queue, { id, action, spectator }, game))
       if (this.closed !== null) this.close(this.closed)
       if (this.isSending || this.isIdle) return
       this.isSending = true

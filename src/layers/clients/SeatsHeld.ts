@@ -172,7 +172,7 @@ const inputSender = (
 const take = (deps: SeatDeps): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     const { config, looks, peerId, replica, server, stateOf } = deps
-    const claim = new Claim(player.token, player.renewal)
+    const claim = new Claim(player.token, player.renewal, player.account)
     const { tokenHash } = claim
     const record = () => recordIn(replica, room, tokenHash)
     const standing = () => standingAt(peerId, claim, record())
@@ -212,9 +212,11 @@ const take = (deps: SeatDeps): Client["take"] =>
       actions.close(`the seat was lost (${error.reason})`)
       return Deferred.fail(gone, error)
     }
+    // An account takes its seat from whoever has it, and then loses it in the same way.
+    const mayBeOutdated = () => held.end === null && (player.account === undefined || held.seat !== null)
     // A node that was cut off finds its seats marked away or removed, and takes them again at once.
     const look = () =>
-      held.end === null && isOutdated(replica, room, claim)
+      mayBeOutdated() && isOutdated(replica, room, claim)
         ? lose(new SeatError({ reason: "token" }))
         : heed(HeldSeats.look(held, standing(), 0, 0))
 
@@ -262,6 +264,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         Stream.fromEffect(Deferred.await(gone)),
         { haltStrategy: "either" }
       ),
+      name: () => record()?.profile.name,
       within: (shown) => stateOf(shown)?.seats.find((one) => claim.owns(one))?.seat ?? null,
       input: inputSender(server, room, standing, submit),
       act: (act, ballot) => submit((mine) => (reign) => ({ _tag: "act", reign, room, seat: mine, act, ballot })),
@@ -327,7 +330,8 @@ export const make = Effect.fnUntraced(
 
     return {
       giveUpOrphans,
-      isOutdated: (room: RoomId, { renewal, token }: Player) => isOutdated(replica, room, new Claim(token, renewal)),
+      isOutdated: (room: RoomId, { account, renewal, token }: Player) =>
+        account === undefined && isOutdated(replica, room, new Claim(token, renewal)),
       take: take({ acting, config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
     }
   }

@@ -7,8 +7,10 @@ import type { TokenChain } from "../../protocol/SeatTokens.ts"
 
 export { hashToken } from "../../core/SeatTokens.ts"
 
-/** 128 bits from the system's secure generator, which the simulator replaces with a seeded one. */
-export const randomToken = (): SeatToken => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken
+/** From the system's secure generator, which the simulator replaces with a seeded one. */
+export const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
+
+export const randomToken = (): SeatToken => Encoding.encodeHex(randomBytes(16)) as SeatToken
 
 /** Generates a seat token: 128 bits from the system's secure generator. */
 export const freshToken: Effect.Effect<SeatToken> = Effect.sync(randomToken)

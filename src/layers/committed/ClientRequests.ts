@@ -1,9 +1,9 @@
 /** Turns the requests of this node's clients into operations for the log of a committed game. Synchronous. */
-import type { Schema } from "effect"
 import * as Actions from "../../core/Actions.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import * as Inputs from "../../core/sequencer/Inputs.ts"
 import { seatOf } from "../../core/sequencer/Requests.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import type { Outcome } from "../../protocol/Committed.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
@@ -23,13 +23,13 @@ export class ClientRequests {
     private readonly self: PeerId,
     private readonly rooms: RoomsService,
     private readonly queue: ProposalQueue,
-    private readonly Input: Schema.Schema.AnyNoContext,
+    private readonly game: AnyGame,
     private readonly refused: (refusal: SeatRefused) => void
   ) {}
 
   /** `opening` is used if the message opens a room. */
   take(given: InputMessage, opening: Opening): void {
-    const message = Boundary.request(given)
+    const message = Boundary.request(given, this.game.actionBytesMax)
     if (message === null) return
     switch (message._tag) {
       case "inputs":
@@ -49,6 +49,11 @@ export class ClientRequests {
         })
       case "actions":
         return this.actions(message)
+      case "settle":
+      case "match": {
+        const { reign: _, ...wish } = message
+        return void this.queue.add(wish)
+      }
       case "act":
       case "seat-refused":
         return
@@ -57,9 +62,11 @@ export class ClientRequests {
 
   private seat({ node: _, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {
     const { room, tokenHash } = request
-    if (!this.rooms.present().has(room)) this.queue.add({ _tag: "open", room, ...opening })
+    const wasThere = this.rooms.present().has(room)
+    if (!wasThere) this.queue.add({ _tag: "open", room, ...opening })
     this.queue.add({ ...request, _tag: "take" }, (outcome) => {
-      const reason = refusalOf(outcome)
+      // If the room has ended meanwhile, the repeated request opens the next one.
+      const reason = wasThere && outcome === "no-room" ? null : refusalOf(outcome)
       if (reason !== null) this.refused({ _tag: "seat-refused", reign, room, tokenHash, reason })
     })
   }
@@ -73,7 +80,7 @@ export class ClientRequests {
       state,
       seat,
       record.lastInput,
-      Inputs.valid(inputs, this.Input, counters)
+      Inputs.valid(inputs, this.game.Input, counters)
     )
   }
 

@@ -55,7 +55,7 @@ export const layer = Layer.scoped(
       self,
       rooms,
       queue,
-      game.Input,
+      game,
       (refusal) => void refusals.unsafeOffer(refusal)
     )
     /** Open while there may be something to propose. */
@@ -87,7 +87,7 @@ export const layer = Layer.scoped(
         yield* propose
       }))
     )
-    rooms.watch({ begun: () => queue.forgetInputs() })
+    rooms.watch({ begun: () => queue.forgetInputs(), wanted: (room) => housekeeping.keepOpen(room) })
 
     // ---------------------------------------------------------------- client requests
 

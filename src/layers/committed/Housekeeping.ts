@@ -2,6 +2,8 @@
  * Works out the housekeeping that a leader must propose: record its epoch, open the main room, mark absent players and
  * expire old seats and rooms. Synchronous.
  */
+import { Struct } from "effect"
+import { pendingIn } from "../../core/Outbox.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
 import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
@@ -11,7 +13,7 @@ import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 
 /** Parameters of a new room: its seeds and, optionally, its moderator. */
-export type Opening = Pick<WishOf<"open">, "seed" | "secret" | "moderator">
+export type Opening = Pick<WishOf<"open">, "seed" | "secret" | "moderator" | "salt">
 
 /** The leader's view of the cluster. Times are monotonic milliseconds. */
 export interface LeaderView {
@@ -47,7 +49,7 @@ export class Housekeeping {
   due(view: LeaderView): ReadonlyArray<Operation> {
     const { cause, committed, opening, reign, rooms } = view
     const wishes: Array<Operation> = []
-    if (!equals(committed, reign)) wishes.push({ _tag: "reigns", reign, cause })
+    if (!equals(committed, reign)) wishes.push({ _tag: "reigns", reign, cause, ...Struct.pick(opening, "salt") })
     if (!rooms.has(mainRoom)) wishes.push({ _tag: "open", room: mainRoom, ...opening })
     const since = new Map<string, number>()
     /** Milliseconds for which the condition has held without interruption. */
@@ -59,6 +61,11 @@ export class Housekeeping {
     wishes.push(...this.absent(view, age), ...this.over(view, age))
     this.since = since
     return wishes
+  }
+
+  /** Restarts the time after which an empty room ends. */
+  keepOpen(room: RoomId): void {
+    this.since.delete(`empty ${room}`)
   }
 
   /** Resets all timers. Call it while this node is not the leader. */
@@ -79,12 +86,15 @@ export class Housekeeping {
 
   private over({ nowMs, reign, rooms }: LeaderView, age: (what: string) => number): ReadonlyArray<Operation> {
     const wishes: Array<Operation> = []
-    for (const { room, seats } of rooms.values()) {
+    for (const state of rooms.values()) {
+      const { room, seats } = state
       for (const { awaySince, seat } of seats) {
         if (awaySince === null || age(`away ${room} ${seat}`) < this.config.seatKeptMs) continue
         if (nowMs >= this.seatsKeptUntilMs) wishes.push({ _tag: "release", reign, room, seat })
       }
-      if (room === mainRoom || seats.length > 0 || age(`empty ${room}`) < emptyRoomMs) continue
+      if (room === mainRoom || seats.length + pendingIn(state).length > 0 || age(`empty ${room}`) < emptyRoomMs) {
+        continue
+      }
       wishes.push({ _tag: "close", reign, room })
     }
     return wishes

@@ -39,6 +39,10 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
     case "open":
     case "close":
       return `${wish.room} ${wish._tag}`
+    case "settle":
+      return `${wish.room} ${wish.key} settle`
+    case "match":
+      return `${wish.request._tag === "reserve" ? wish.request.id : wish.request.room} match`
     case "absent":
       return wish.node
     case "reigns":

@@ -17,11 +17,15 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { encodeSnapshot, readSnapshot } from "./Snapshots.ts"
 
-const format = formats.committed
-const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", format)
+const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", formats.committed)
 const readOutcomes = bodyReader(Outcomes)
 
-export const encodeCommand = (command: Command): Uint8Array => encodeBody({ format, ...command }, "msgpack")
+/** A command has the oldest format that can hold it, so that nodes of 0.3.0 play along until it needs more. */
+const formatOf = ({ wishes }: Command): number =>
+  wishes.some((wish) => wish._tag === "settle" || wish._tag === "match" || "salt" in wish || "account" in wish) ? 3 : 2
+
+export const encodeCommand = (command: Command): Uint8Array =>
+  encodeBody({ format: formatOf(command), ...command }, "msgpack")
 /** Returns an empty list if the command was invalid. */
 export const decodeOutcomes = (bytes: Uint8Array): ReadonlyArray<Outcome> => readOutcomes(bytes) ?? []
 
@@ -62,7 +66,8 @@ export const layer = Layer.effect(
       const rooms = new CommittedRooms(game, isInput, {
         folded: (state, event) => notify((watcher) => watcher.folded?.(state, event)),
         reigned: (reign, cause) => notify((watcher) => watcher.reigned?.(reign, cause)),
-        ended: (end) => notify((watcher) => watcher.ended?.(end))
+        ended: (end) => notify((watcher) => watcher.ended?.(end)),
+        wanted: (room) => notify((watcher) => watcher.wanted?.(room))
       })
       present = rooms
       notify((watcher) => watcher.begun?.())

@@ -9,15 +9,18 @@ import { labelled } from "../../services/NodeLabels.ts"
 import * as ElectionBully from "../election/ElectionBully.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
+import { backend } from "./EngineBackend.ts"
 import * as EngineBully from "./EngineBully.ts"
 import { aroundPlaced, health } from "./EngineParts.ts"
 
 export { around, health } from "./EngineParts.ts"
 
+const game = Layer.provideMerge(backend, EngineBully.game)
+
 /** The same engines without the handover on release, so that they stop like a crashed process. */
 export const abrupt = {
-  bully: EngineBully.game.pipe(Layer.provideMerge(ElectionBully.layer), Layer.provideMerge(health)),
-  raft: EngineBully.game.pipe(
+  bully: game.pipe(Layer.provideMerge(ElectionBully.layer), Layer.provideMerge(health)),
+  raft: game.pipe(
     Layer.provideMerge(ElectionRaft.layer),
     Layer.provideMerge(RaftGroupLinks.layer()),
     Layer.provideMerge(health)

@@ -2,42 +2,18 @@
  * The engine for games with `ordering: "committed"`, whose rooms are the state machine of a Raft log. It provides the
  * same services as `Engine` does for games that tick.
  */
-import { Effect, Layer } from "effect"
+import { Layer } from "effect"
 import { labelled } from "../../services/NodeLabels.ts"
-import * as GameClientLocal from "../clients/GameClientLocal.ts"
-import * as GameServerCommitting from "../committed/GameServerCommitting.ts"
-import * as ReplicaCommitted from "../committed/ReplicaCommitted.ts"
-import * as Rooms from "../committed/Rooms.ts"
-import * as ElectionRaft from "../election/ElectionRaft.ts"
-import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
-import * as EngineParts from "./EngineParts.ts"
-import * as HostPlacement from "./HostPlacement.ts"
-import * as NodeStatusLive from "./NodeStatusLive.ts"
+import { backend } from "./EngineBackend.ts"
+import { aroundPlaced } from "./EngineParts.ts"
+import * as EngineRaftLog from "./EngineRaftLog.ts"
 
-/** Options for the Raft group. The engine supplies the state machine. */
-export type Options = Partial<Omit<RaftGroupLinks.Options, "machine">>
-
-/**
- * The Raft settings of players' nodes. The links detect a dead leader process at once, so a long timeout for a silent
- * leader costs little. Such a leader may only be slowed by a browser on the same machine.
- */
-export const forPlayers: Options = { raft: { tickMs: 30, snapshotEvery: 1_024 }, followsPaths: true }
-
-const group = (options: Options) =>
-  Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine })))
+export { forPlayers, type Options } from "./EngineRaftLog.ts"
 
 /** The engine. It requires a `RaftGroupStorage` in addition to what `Engine.layer` requires. */
-export const layer = (options: Options = {}) =>
-  labelled(HostPlacement.layer.pipe(Layer.provideMerge(EngineParts.around), Layer.provideMerge(abrupt(options))))
+export const layer = (options: EngineRaftLog.Options = {}) =>
+  labelled(Layer.provideMerge(aroundPlaced, abrupt(options)))
 
 /** The same engine without the handover on release, so that it stops like a crashed process. */
-export const abrupt = (options: Options = {}) =>
-  NodeStatusLive.layer.pipe(
-    Layer.provideMerge(GameClientLocal.layer),
-    Layer.provideMerge(GameServerCommitting.layer),
-    Layer.provideMerge(ReplicaCommitted.layer),
-    Layer.provideMerge(ElectionRaft.layer),
-    Layer.provideMerge(group(options)),
-    Layer.provideMerge(Rooms.layer),
-    Layer.provideMerge(EngineParts.health)
-  )
+export const abrupt = (options: EngineRaftLog.Options = {}) =>
+  Layer.provideMerge(backend, EngineRaftLog.abrupt(options))

@@ -1,6 +1,7 @@
 /** Implements `NodeStatus` by collecting the state of the other services. */
 import { Clock, Effect, Layer, Stream, Struct } from "effect"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
+import { isFull } from "../../core/Outbox.ts"
 import { type RoomState, standingsOf } from "../../core/Room.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -56,7 +57,8 @@ export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId,
   seq: state.seq,
   clock: state.clock,
   seats: state.seats.length,
-  lag: Object.fromEntries(lag)
+  lag: Object.fromEntries(lag),
+  ...(state.outbox && { effects: { pending: state.outbox.pending.length, isFull: isFull(state) } })
 })
 
 /** The new host itself reports no failover time. */

@@ -10,6 +10,7 @@ import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { every, organ, repeatedly } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
+import { RoomFinder } from "../../services/RoomFinder.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
 import { summaryOf } from "../clients/ClusterPicture.ts"
 import * as OverReplica from "../clients/OverReplica.ts"
@@ -21,6 +22,7 @@ import * as Ring from "../cluster/Ring.ts"
 import * as RoomEntity from "../cluster/RoomEntity.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import * as Attaching from "./Attaching.ts"
+import * as GatewayFinder from "./GatewayFinder.ts"
 import * as GatewayView from "./GatewayView.ts"
 
 const lookEveryMs = 250
@@ -108,6 +110,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   }))
   return Context.make(NodeStatus, status).pipe(
     Context.add(RoomPlacement, placement),
+    Context.add(RoomFinder, yield* GatewayFinder.make(replica, wishes, placement)),
     Context.add(GameClient, {
       ...client,
       cluster: cluster.changes,

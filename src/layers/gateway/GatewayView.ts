@@ -11,6 +11,7 @@ import type { Member } from "../../protocol/Registry.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { NodeView, RoomSummary } from "../../protocol/Session.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
+import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
@@ -20,7 +21,7 @@ import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
 import * as Ring from "../cluster/Ring.ts"
 
-/** Maximum rooms listed in addition to those in use here. Unlisted rooms can still be joined by URL. */
+/** Maximum rooms listed in addition to those in use here. The others can still be joined by name. */
 const listedMax = 256
 /** A runner that has been unable to host for this long is shown as down. A takeover is faster. */
 const downAfterMs = 1_900
@@ -77,7 +78,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
     const members = Ring.membersOf(known.now, group)
     for (const from of lobbies.keys()) if (!members.some(({ peerId }) => peerId === from)) lobbies.delete(from)
     const told = [...lobbies.values()]
-    const listed = told.flatMap(({ rooms }) => rooms).sort((a, b) =>
+    const listed = told.flatMap(({ rooms }) => rooms).filter(({ room }) => !isUnlisted(room)).sort((a, b) =>
       Number(a.players >= a.seatsMax) - Number(b.players >= b.seatsMax)
     )
     const rooms = new Map(

@@ -116,6 +116,9 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
   if (me.fingerprint !== undefined && (other.fingerprint ?? me.fingerprint) !== me.fingerprint) {
     return { reason: "game", detail: `both pages run ${me.game} version ${me.gameVersion}, but their rules differ` }
   }
+  if (other.accounts !== me.accounts) {
+    return differ("settings", "onAuth of --server", onOff(me.accounts === true), onOff(other.accounts === true))
+  }
   if (other.quorum !== me.quorum) return differ("settings", "quorum", onOff(me.quorum), onOff(other.quorum))
   if (other.election !== me.election) {
     return other.quorum && other.election === "bully"

@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import { processOf } from "../../core/Twins.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
+import { Accounts } from "../../services/Accounts.ts"
 import { Application } from "../../services/Application.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
@@ -27,6 +28,8 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     // A quorum runs on Raft. Earlier releases had another protocol for it, and must not link with this one.
     election: config.quorum ? "raft" : config.election,
     quorum: config.quorum,
+    // Runners serve no clients and gateways never link with each other, so neither has to agree with its peers.
+    ...(application.version > 0 && (yield* Accounts) !== null && { accounts: true }),
     peerId: identity.peerId,
     incarnation: identity.incarnation,
     process: identity.incarnation > 0 ? processOf(clock.unsafeCurrentTimeMillis(), nonce()) : nonce(),

@@ -10,6 +10,7 @@ import { runInNewContext } from "node:vm"
 import { mainRoom, SeatToken } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { EffectHandler } from "../../services/EffectHandler.ts"
 import { Election } from "../../services/Election.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { Journal } from "../../services/Journal.ts"
@@ -102,6 +103,8 @@ export const layer = Layer.scopedDiscard(
       Effect.zipRight(rehearse),
       // Keep the simulated nodes out of the trace and the log.
       Effect.provideService(MessageTap, null),
+      // Their matches are not real.
+      Effect.provideService(EffectHandler, null),
       Logger.withMinimumLogLevel(LogLevel.None),
       Effect.catchAllCause((cause) => Effect.logDebug("failover warm-up failed", cause)),
       Effect.zipRight(tidy),

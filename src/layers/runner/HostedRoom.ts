@@ -1,4 +1,5 @@
 /** A room on its owner, for one epoch. Drives the sequencer and appends its events to the shard. Synchronous. */
+import { pendingIn } from "../../core/Outbox.ts"
 import * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
 import type { InputCounters } from "../../core/sequencer/Inputs.ts"
@@ -29,6 +30,8 @@ export class HostedRoom {
   readonly journal: RoomJournal
   /** When the room last had a player or spectator. */
   usedAtMs: number
+  /** The last event after which effects were waiting, or 0. */
+  pendingAtSeq = 0
   private readonly sequencer: Sequencer
 
   constructor(
@@ -55,6 +58,7 @@ export class HostedRoom {
       events.push(event)
       this.journal.push(event)
     }
+    if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
     this.shard.push(events, this.state, nowMs)
   }
 

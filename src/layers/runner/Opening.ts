@@ -85,10 +85,7 @@ export const layer = (
           ? refuse("no-room")
           : begin(shard, seeds, options, state)
       }
-      // A room that was unloaded in this same epoch continues without a host change.
-      const reign = shards.reignOf(shard)
-      shards.host(shard, state, state.reign.epoch === reign.epoch ? [] : [{ _tag: "reigned", reign, cause: "start" }])
-      measure("placements", 1, "woken")
+      shards.resume(shard, state)
       return yield* status
     })
 

@@ -10,6 +10,7 @@ import { Pace } from "../ticking/Pace.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { ticksBehindMax } from "../ticking/TickLoop.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
+import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
@@ -41,18 +42,23 @@ export const ticking = Effect.fnUntraced(
 export const journaling = (
   { group }: RunnerContext,
   shards: Shards,
-  { append, mayAppend }: Storing
+  { append, mayAppend }: Storing,
+  index: OutboxIndex | null
 ): Effect.Effect<void> =>
   Effect.suspend(() => {
     const taken = new Map<HostedRoom, JournalRow>()
     let bytes = 0
-    for (const room of mayAppend() ? shards.rooms.values() : []) {
-      if (room.journal.kept === room.state.seq) continue
+    if (!mayAppend()) return Effect.void
+    for (const room of shards.rooms.values()) {
+      if (room.journal.kept === room.state.seq || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
       taken.set(room, row)
       if ((bytes += row.bytes.length) > writeBytesMax) break
     }
-    return taken.size === 0 ? Effect.void : Effect.map(append(group, [...taken.values()]), (isKept) => {
+    const lists = index?.rows()
+    const rows = [...taken.values(), ...lists?.rows ?? []]
+    return rows.length === 0 ? Effect.void : Effect.map(append(group, rows), (isKept) => {
+      if (isKept === true) lists?.stored()
       for (const [room, row] of taken) {
         room.journal.written(row, isKept === true)
         if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)

@@ -1,6 +1,7 @@
 /** The core of a runner: it hosts the rooms of its own shards and is the standby for those of other runners. */
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Cause, Context, Effect, Layer } from "effect"
+import { pendingIn } from "../../core/Outbox.ts"
 import { Membership } from "../../core/standby/Membership.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
@@ -9,6 +10,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { ClusterStorage } from "../../services/ClusterStorage.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Drain } from "../../services/Drain.ts"
+import { EffectHandler } from "../../services/EffectHandler.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
@@ -21,11 +23,13 @@ import * as Post from "../cluster/Post.ts"
 import { groupOf } from "../cluster/Ring.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { nonce } from "../links/LinkPlace.ts"
+import { saltOf } from "../ticking/Seeds.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import * as Enrolment from "./Enrolment.ts"
 import * as Opening from "./Opening.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
+import * as RunnerEffects from "./RunnerEffects.ts"
 import { type RunnerContext, Shards } from "./Shards.ts"
 import * as Storing from "./Storing.ts"
 
@@ -54,7 +58,7 @@ const resigned =
 
 const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => {} }: Options) {
   const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
-  const group = groupOf(game)
+  const [group, handler] = [groupOf(game), yield* EffectHandler]
   const { address, port } = links.place
   return {
     game,
@@ -69,6 +73,7 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
       post.health
     ),
     gateways: new Set<PeerId>(),
+    reigned: (state, reign, cause) => ({ _tag: "reigned", reign, cause, ...saltOf(game, handler, state) }),
     waitsForJournal: journalSync === "ack" || game.ordering === "committed",
     counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
     nowMs: post.nowMs,
@@ -194,8 +199,9 @@ export const layer = (options: Options = {}) =>
     const placing = yield* Placing.make(ground, shards, storing)
     yield* listen(ground, shards, placing, storing)
     yield* organ("room ticker", PeriodicTasks.ticking(ground, shards, placing.look))
+    const index = yield* RunnerEffects.start(ground, shards, storing)
     const writeEveryMs = waitsForJournal ? 250 / game.tickRate : Number(options.journalSync ?? 100)
-    yield* organ("journal writer", every(writeEveryMs, PeriodicTasks.journaling(ground, shards, storing)))
+    yield* organ("journal writer", every(writeEveryMs, PeriodicTasks.journaling(ground, shards, storing, index)))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
         Layer.provide(Opening.layer(ground, shards, storing)),
@@ -225,7 +231,8 @@ export const layer = (options: Options = {}) =>
           : placing.isReady()
           ? null
           : "shards are still moving or being copied to their standbys",
-        isDrained: membership.wantsToDrain && placing.isRelieved() && rooms.every(({ seats }) => seats.length === 0)
+        isDrained: membership.wantsToDrain && placing.isRelieved() &&
+          rooms.every((state) => state.seats.length + pendingIn(state).length === 0)
       }
     }))
     return Context.make(NodeStatus, status).pipe(

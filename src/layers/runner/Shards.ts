@@ -8,6 +8,7 @@
  */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
+import { pendingIn } from "../../core/Outbox.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
 import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
 import { Copies } from "../../core/standby/Copies.ts"
@@ -20,6 +21,7 @@ import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { Lock, Registry } from "../../protocol/Registry.ts"
+import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import type { Post } from "../cluster/Post.ts"
@@ -38,6 +40,8 @@ export interface RunnerContext extends RoomContext {
   readonly gateways: Set<PeerId>
   readonly measure: Measure
   readonly isState: (state: unknown) => boolean
+  /** The event with which this runner continues a room. */
+  readonly reigned: (state: RoomState, reign: ReignRef, cause: ReignCause) => Draft
   /** Whether an event must be in the journal before clients see it. */
   readonly waitsForJournal: boolean
   /** Called with each state when it becomes visible to clients, and the time since it was ordered. */
@@ -115,12 +119,25 @@ export class Shards {
     return room
   }
 
+  /** Hosts a room from the journal. One that was unloaded in this same epoch continues without a host change. */
+  resume(shard: OwnedShard, state: RoomState): void {
+    const reign = this.reignOf(shard)
+    this.host(shard, state, state.reign.epoch === reign.epoch ? [] : [this.ground.reigned(state, reign, "start")])
+    this.ground.measure("placements", 1, "woken")
+  }
+
+  /** The current owner of a room's shard, which may be this runner. */
+  reignOver(room: RoomId): ReignRef | null {
+    const lock = locksOf(this.registry, this.ground.group)[shardOf(this.ground.group, room)]
+    return lock == null ? null : this.reignOf({ lock })
+  }
+
   order(room: HostedRoom, drafts: ReadonlyArray<Draft>): void {
     room.order(drafts)
     this.changed.add(room.shard)
   }
 
-  reignOf({ lock }: OwnedShard) {
+  reignOf({ lock }: Pick<OwnedShard, "lock">): ReignRef {
     return { epoch: lock.epoch, host: this.peerOf(lock.owner) }
   }
 
@@ -129,7 +146,9 @@ export class Shards {
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
       this.changed.add(shard)
-      if (!state.ended && state.seats.length + audience.watchers.size > 0) room.usedAtMs = nowMs
+      if (!state.ended && state.seats.length + audience.watchers.size + pendingIn(state).length > 0) {
+        room.usedAtMs = nowMs
+      }
       if (!state.ended && nowMs - room.usedAtMs < emptyRoomMs) {
         if (this.mayOrder(shard, nowMs)) room.tick(nowMs)
       } else if (journal.kept === state.seq && audience.shown === state) {
@@ -264,7 +283,7 @@ export class Shards {
     this.owned.set(number, shard)
     // Tick immediately: the old owner's last tick and this runner's next one may each be a whole period away.
     this.tick(states.map((state) => {
-      const room = this.host(shard, state, [{ _tag: "reigned", reign: this.reignOf(shard), cause }])
+      const room = this.host(shard, state, [this.ground.reigned(state, this.reignOf(shard), cause)])
       room.audience.recall(this.copies.byShard.get(number)!.recent?.get(state.room) ?? [])
       return room
     }))

@@ -21,7 +21,8 @@ import type { Holdings } from "./Holdings.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
 import { ScreenActions } from "./ScreenActions.ts"
-import type * as ScreenSeats from "./ScreenSeats.ts"
+import * as ScreenSeats from "./ScreenSeats.ts"
+import type { Gate } from "./Serving.ts"
 
 /** How long to keep trying to open a room. */
 const openWithinMs = 5_000
@@ -35,6 +36,8 @@ const inputsWaitingMax = 8_192
  */
 const costs: { readonly [tag: string]: number } = {
   join: 24,
+  find: 24,
+  "sign-in": 24,
   leave: 24,
   open: 24,
   "add-bot": 24,
@@ -72,6 +75,7 @@ export const make = Effect.fnUntraced(function*(
   feeds: Effect.Effect.Success<ReturnType<typeof RoomFeeds.make>>,
   seats: Effect.Effect.Success<ReturnType<typeof ScreenSeats.make>>,
   holdings: Holdings,
+  gate: Gate,
   metrics: GatewayMetrics,
   now: () => number
 ) {
@@ -112,7 +116,8 @@ export const make = Effect.fnUntraced(function*(
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
-    const { room, seat, subscription, version, views } = join
+    const { room, subscription, version, views } = join
+    const seat = join.seat && ScreenSeats.playerOf(screen, join.seat)
     if (version !== protocolVersion) {
       const detail =
         `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
@@ -127,6 +132,7 @@ export const make = Effect.fnUntraced(function*(
     // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.
     screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token, seat.renewal) ?? null
     feeds.watch(screen, room)
+    gate.entered(screen)
     if (seat === null) seats.release(screen)
     else seats.take(screen, { ...join, seat })
   }
@@ -155,6 +161,9 @@ export const make = Effect.fnUntraced(function*(
         return open(screen, message.room, message.options)
       case "add-bot":
         return addBot(screen, message.level)
+      case "sign-in":
+      case "find":
+        return
     }
   }
 
@@ -183,6 +192,6 @@ export const make = Effect.fnUntraced(function*(
     screen.hasSpoken = true
     const cost = (costs[message._tag] ?? 1) - 1
     if (cost > 0 && !screen.allowance.take(cost, now())) return metrics.limited(1)
-    handle(screen, message)
+    gate.pass(screen, message, handle)
   }
 })

@@ -34,6 +34,15 @@ export const mayDecide = (socket: PageSocket, request: Request): boolean =>
 
 const mayLook = (socket: PageSocket, request: Request): boolean => mayPlay(socket, request) || isHere(socket, request)
 
+const isOperator = ({ operatorToken, ownKey }: PageSocket, { headers }: Request): boolean =>
+  hasKey(headers, ownKey) || (operatorToken !== undefined && hasOperatorToken(headers, operatorToken))
+
+const onlyOperators = HttpServerResponse.text(
+  "Players sign in to this game, so this needs the operator token, or the key after the # in the address that the node "
+    + "printed, in the header hostless-key.\n",
+  { status: 401, headers: { "cache-control": "no-store" } }
+)
+
 export const wrongKey = HttpServerResponse.text(
   "The key is wrong or missing. It follows the # in the address that the node printed. Send it in the header "
     + "hostless-key.\n",
@@ -83,6 +92,8 @@ export const make = (socket: PageSocket) => {
     toInspect: socket.operatorToken === undefined
       ? toLook
       : closed((request) => mayDecide(socket, request), wrongToken),
+    /** Like `toInspect`, for a node with `Accounts`, where the players' key proves too little. */
+    toOperate: closed((request) => isOperator(socket, request), onlyOperators),
     /** Guards the scene's files and the rules. */
     toLoad: closed((request) =>
       mayLook(socket, request) || (request.headers["cookie"] ?? "").split("; ").some((one) => isSecret(one, secret))

@@ -8,7 +8,9 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Status } from "../../protocol/Status.ts"
 import { traceKeptMs, traceNewestMs } from "../../protocol/Trace.ts"
+import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { VoterChange } from "../../protocol/Voters.ts"
+import { Accounts } from "../../services/Accounts.ts"
 import { Drain } from "../../services/Drain.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
@@ -87,6 +89,12 @@ const readiness = ({ role, sharding }: Status): HttpServerResponse.HttpServerRes
 
 const noRoomList = HttpServerResponse.text("Only runners and gateways list rooms here.\n", { status: 404 })
 
+const noTrace = HttpServerResponse.text("The trace names unlisted rooms, so only the node's owner can read it.\n", {
+  status: 403
+})
+
+type Answer<E, R> = Effect.Effect<HttpServerResponse.HttpServerResponse, E, R>
+
 const encodeStatus = Schema.encode(Status)
 const namedRoom = Effect.orElseFail(
   HttpRouter.schemaPathParams(Schema.Struct({ room: RoomId })),
@@ -125,16 +133,32 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
       : inTurn(Effect.zipLeft(traces.value.collect(lastMs), Effect.sleep(lastMs / 100))).pipe(
         Effect.map((records) => HttpServerResponse.uint8Array(encodeBody(records, "msgpack"), fresh))
       )
-  const { toInspect } = PageAccess.make(socket)
+  const access = PageAccess.make(socket)
+  const toInspect = (yield* Accounts) === null ? access.toInspect : access.toOperate
+  /** Players may inspect a node, but must not learn the names of unlisted rooms. */
+  const byCaller = <E, R>(answer: (isShown: (one: { readonly room: string }) => boolean) => Answer<E, R>) => {
+    const [forOperators, forPlayers] = [answer(() => true), answer(({ room }) => !isUnlisted(room))]
+    return toInspect(Effect.flatMap(
+      HttpServerRequest.HttpServerRequest,
+      (request) => PageAccess.mayDecide(socket, request) ? forOperators : forPlayers
+    ))
+  }
+  const statusFor = byCaller((isShown) =>
+    shared(status.pipe(
+      Effect.flatMap((all) =>
+        encodeStatus({ ...all, rooms: all.rooms.filter(isShown), players: all.players.filter(isShown) })
+      ),
+      Effect.map((body) => HttpServerResponse.unsafeJson(body, fresh))
+    ))
+  )
+  const traceFor = (lastMs: number) =>
+    byCaller((isShown) =>
+      Effect.flatMap(status, (all) => all.rooms.every(isShown) ? trace(lastMs) : Effect.succeed(noTrace))
+    )
   const decided = decidedHere(socket)
   return HttpRouter.empty.pipe(
     HttpRouter.get("/alive", Effect.succeed(alive)),
-    HttpRouter.get(
-      "/api/status",
-      toInspect(
-        shared(Effect.map(Effect.flatMap(status, encodeStatus), (body) => HttpServerResponse.unsafeJson(body, fresh)))
-      )
-    ),
+    HttpRouter.get("/api/status", statusFor),
     HttpRouter.get(
       "/metrics",
       toInspect(shared(Effect.map(
@@ -142,14 +166,15 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
         (pairs) => HttpServerResponse.text(Prometheus.format(pairs), { ...fresh, contentType: Prometheus.contentType })
       )))
     ),
-    HttpRouter.get("/api/trace", toInspect(trace(traceKeptMs))),
-    HttpRouter.get("/api/trace/newest", toInspect(trace(traceNewestMs))),
+    HttpRouter.get("/api/trace", traceFor(traceKeptMs)),
+    HttpRouter.get("/api/trace/newest", traceFor(traceNewestMs)),
     HttpRouter.get(
       "/api/rooms",
-      toInspect(
+      byCaller((isShown) =>
         rooms === undefined
           ? Effect.succeed(noRoomList)
-          : inTurn(Effect.map(rooms, (list) => HttpServerResponse.unsafeJson(list, fresh)))
+          : inTurn(Effect.map(rooms, (list) =>
+            HttpServerResponse.unsafeJson({ ...list, rooms: list.rooms.filter(isShown) }, fresh)))
       )
     ),
     HttpRouter.get("/ready", shared(Effect.map(status, readiness))),

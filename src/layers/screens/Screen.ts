@@ -7,8 +7,9 @@ import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import * as Path from "../../core/health/Path.ts"
 import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
 import { ViewSender } from "../../core/screen/ViewSender.ts"
+import type { Account } from "../../protocol/Account.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import type { SeatId } from "../../protocol/Ids.ts"
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { heartbeatMs } from "../../protocol/ViewBits.ts"
@@ -47,10 +48,19 @@ export interface Seating {
   readonly audit: SeatAudit
 }
 
+/** What `Accounts` has granted a client. A null `room` gives access only to the room list and to finding rooms. */
+export interface Access {
+  readonly account: Account
+  readonly name: string | null
+  readonly room: RoomId | null
+}
+
 export class Screen implements Watcher {
   readonly allowance: TokenBucket
   /** Counts the messages that exceed `allowance`. */
   readonly patience: TokenBucket
+  /** Set while the client is signed in. */
+  access: Access | null = null
   room: string | null = null
   feed: RoomFeed | null = null
   /** The client's id for its latest subscription; 0 before the first. */

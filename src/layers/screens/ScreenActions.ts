@@ -28,10 +28,11 @@ export class ScreenActions implements Watcher {
    */
   receive(sent: SendActions): boolean {
     if (sent.sender !== (this.batch ?? sent).sender) return false
-    const checked = Boundary.actions(sent.actions)
+    const checked = Boundary.actions(sent.actions, this.game.actionBytesMax)
     const batch = typeof checked === "string" ? sent : { ...sent, actions: checked.value }
     const { client, game, screen } = this
-    const { room, spectator } = batch
+    const { room } = batch
+    const spectator = batch.spectator && (screen.access?.name ?? batch.spectator)
     if (room !== screen.room) return true
     this.batch = batch
     this.isAnswered = false

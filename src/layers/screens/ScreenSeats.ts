@@ -3,7 +3,10 @@
  * time.
  */
 import { Effect, Fiber, Stream } from "effect"
+import type { Player } from "../../core/screen/State.ts"
+import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
+import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
@@ -12,7 +15,17 @@ import { encode, type Screen } from "./Screen.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
 export type Join = Extract<ScreenMessage, { readonly _tag: "join" }>
-export type SeatJoin = Join & { readonly seat: NonNullable<Join["seat"]> }
+export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player }
+
+/** The player that a client's request stands for. Only the named fields are copied, so a client cannot add an account. */
+export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNullable<Join["seat"]>): Player =>
+  access === null ? { token, profile, ...(renewal && { renewal }) } : {
+    token: tokenOfAccount(access.account),
+    profile: { name: access.name ?? profile.name, color: profile.color },
+    // The client's own token tells its connection from the account's others.
+    renewal: renewal ?? { next: token, earlier: [] },
+    account: access.account
+  }
 
 export const make = Effect.fnUntraced(function*(holdings: Holdings) {
   const client = yield* GameClient
@@ -51,7 +64,8 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
           Stream.runForEach(held.seats, (number) =>
             Effect.sync(() => {
               screen.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
-              screen.send(encode({ _tag: "seated", subscription, room, seat: number }))
+              const name = seat.account && held.name?.()
+              screen.send(encode({ _tag: "seated", subscription, room, seat: number, ...(name && { name }) }))
             })),
           Effect.never
         )
@@ -80,7 +94,8 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
       refuse(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))
     }
-    const shut = holdings.enter(room, screen.source)
+    // An unlisted room was charged to whoever asked for it.
+    const shut = isUnlisted(room) ? null : holdings.enter(room, screen.source)
     if (shut !== null || !holdings.sit(room, seat.token, screen.source)) {
       run(released)
       return refuse(screen, subscription, shut ?? "address")

@@ -3,13 +3,13 @@ import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import * as EngineBully from "../engine/EngineBully.ts"
-import * as EngineCommitted from "../engine/EngineCommitted.ts"
+import * as EngineRaftLog from "../engine/EngineRaftLog.ts"
 import type { Store } from "./Store.ts"
 import * as StoredGroup from "./StoredGroup.ts"
 
 type Services = Extract<
   Layer.Layer.Success<typeof EngineBully.layer>,
-  Layer.Layer.Success<ReturnType<typeof EngineCommitted.layer>>
+  Layer.Layer.Success<ReturnType<typeof EngineRaftLog.layer>>
 >
 
 export type TabEngine = (
@@ -20,6 +20,6 @@ export type TabEngine = (
 const tick: TabEngine = () => EngineBully.layer
 
 export const committed: TabEngine = (game, store) =>
-  Layer.provide(EngineCommitted.layer(EngineCommitted.forPlayers), StoredGroup.layer(store, game))
+  Layer.provide(EngineRaftLog.layer(EngineRaftLog.forPlayers), StoredGroup.layer(store, game))
 
 export const either: TabEngine = (game, store) => (game.ordering === "committed" ? committed : tick)(game, store)

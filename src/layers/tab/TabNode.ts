@@ -13,10 +13,11 @@ import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Organs } from "../../services/Organs.ts"
 import type { PeerLinks } from "../../services/PeerLinks.ts"
+import { Screens } from "../../services/Screens.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
 import { Affiliation } from "../links/Affiliation.ts"
-import * as ScreensServed from "../screens/ScreensServed.ts"
+import * as Serving from "../screens/Serving.ts"
 import * as HostPreference from "./HostPreference.ts"
 import * as PartyLinks from "./PartyLinks.ts"
 import * as Returning from "./Returning.ts"
@@ -80,7 +81,8 @@ export const layer = <E>(
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
       : Layer.provide(JournalOver.layer(yield* StoredDisk.make(store), journal), asFounder)
-    return Layer.mergeAll(ScreensServed.layer, HostPreference.layer, PartyLinks.layer(hooks), returning.after).pipe(
+    const screens = Layer.scoped(Screens, Serving.make(Serving.noGate))
+    return Layer.mergeAll(screens, HostPreference.layer, PartyLinks.layer(hooks), returning.after).pipe(
       Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(transport),
       Layer.provideMerge(stored),

@@ -5,6 +5,7 @@
 import { Cause, Effect } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import { longestOf } from "../../core/health/Path.ts"
+import { pendingIn } from "../../core/Outbox.ts"
 import { Compared } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
@@ -123,7 +124,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): LogEvents | null => {
     const state = store.get(room)?.state
     if (state === undefined || state.ended) return null
-    if (state.seats.length > 0 || room === mainRoom) emptySince.delete(room)
+    if (state.seats.length + pendingIn(state).length > 0 || room === mainRoom) emptySince.delete(room)
     else if (!emptySince.has(room)) emptySince.set(room, now)
     else if (now - emptySince.get(room)! >= emptyRoomMs) {
       emptySince.delete(room)
@@ -158,5 +159,8 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     yield* keepMainRoom(mine, now)
   })
 
-  return { compared, open, order, showWhatIsHeld, tick }
+  /** Restarts the time after which an empty room ends. */
+  const keepOpen = (room: RoomId): void => void emptySince.delete(room)
+
+  return { compared, keepOpen, open, order, showWhatIsHeld, tick }
 }

@@ -68,7 +68,8 @@ export const make = (
 
   /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
-    if (store.get(room) !== undefined || store.ids().length >= context.roomsMax) return
+    if (store.get(room) !== undefined) return ordering.keepOpen(room)
+    if (store.ids().length >= context.roomsMax) return
     const options = Boundary.options(game, given)
     if (options === null) counters.inputsInvalid++
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)

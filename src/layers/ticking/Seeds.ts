@@ -1,16 +1,27 @@
-/** The randomness with which a room is opened. */
+/** The randomness with which a room is opened, or continued in a new epoch. */
 import { Effect, Encoding, Random } from "effect"
+import type { RoomState } from "../../core/Room.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import type { Seeds } from "../../core/sequencer/Opening.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { EffectHandler, type EffectHandlerService } from "../../services/EffectHandler.ts"
 
 /**
- * The secret comes from the system's generator, because Effect's has only a 32-bit seed. The simulator replaces the
- * system's generator with a seeded one.
+ * Effect's generator has only a 32-bit seed, so this uses the system's. The simulator replaces that with a seeded one.
  */
+const random128 = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
+
+/** A new salt for the keys of a room's effects. Rooms that have no effects to deliver get none, and so no outbox. */
+export const saltOf = (game: AnyGame, handler: EffectHandlerService | null, state?: RoomState): Pick<Seeds, "salt"> =>
+  game.Effect !== undefined || (game.match && handler?.onMatchEnd) !== undefined || state?.outbox !== undefined
+    ? { salt: random128() }
+    : {}
+
+/** For a node without a handler that hosts a room with an outbox. */
+export const unhandled = "This node has no server file that handles effects, so they wait in their rooms. "
+  + "A room pauses when 256 are waiting. Start the node with --server."
+
 export const freshSeeds = (game: AnyGame): Effect.Effect<Seeds> =>
-  Effect.map(
-    Random.nextIntBetween(0, 0xffffffff),
-    (seed) =>
-      hasSecrets(game) ? { seed, secret: Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) } : { seed }
-  )
+  Effect.zipWith(Random.nextIntBetween(0, 0xffffffff), EffectHandler, (seed, handler) => (
+    { seed, ...(hasSecrets(game) && { secret: random128() }), ...saltOf(game, handler) }
+  ))

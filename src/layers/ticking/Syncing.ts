@@ -9,12 +9,14 @@ import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
 import { guard } from "../../protocol/Validation.ts"
+import { EffectHandler } from "../../services/EffectHandler.ts"
 import * as CatchingUp from "./CatchingUp.ts"
 import * as Holding from "./Holding.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
+import { saltOf, unhandled } from "./Seeds.ts"
 import * as StateAudit from "./StateAudit.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
@@ -22,12 +24,19 @@ type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 export type Syncing = ReturnType<typeof make>
 
 /** Continues the room's log in this reign. */
-const continuing = ({ store }: HostContext, { order }: Ordering) =>
+const continuing = ({ game, store }: HostContext, { order }: Ordering) =>
   Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
-    const { ended, reign } = store.get(room)!.state
-    if (!ended && !equals(reign, mine.reign)) {
-      yield* order(mine, room, [{ _tag: "reigned", reign: mine.reign, cause: mine.cause }])
+    const handler = yield* EffectHandler
+    const { state } = store.get(room)!
+    if (!state.ended && !equals(state.reign, mine.reign)) {
+      yield* order(mine, room, [{
+        _tag: "reigned",
+        reign: mine.reign,
+        cause: mine.cause,
+        ...saltOf(game, handler, state)
+      }])
     }
+    if (handler === null && room === mainRoom && state.outbox !== undefined) yield* Effect.logWarning(unhandled)
     mine.followers.began(room, store.get(room)!.state.seq)
   })
 

@@ -5,6 +5,7 @@
 import { Predicate, Schema } from "effect"
 import { watch } from "node:fs"
 import { basename } from "node:path"
+import { stateOf } from "../../core/Commands.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
@@ -16,7 +17,9 @@ const settledMs = 100
 const fixedParts = (game: AnyGame): string => {
   const { Action, Input, match, name, ordering, PrivateView, seats, tickRate, version, View } = game
   const schemas = [Input, Action, ...hasSecrets(game) ? [View, PrivateView] : []].map((schema) => String(schema?.ast))
-  return JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, schemas])
+  const features = [game.Effect, game.Answer, game.AccountData].map((schema) => String(schema?.ast))
+    .concat(`${game.actionBytesMax} ${match?.lateJoin} ${!game.onLobbyAction} ${!game.onAnswer}`)
+  return JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, schemas, features])
 }
 
 /** A game that always delegates to the rules that `now` returns. */
@@ -36,7 +39,8 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
     return state
   }
   const remember = <A>(state: A): A => {
-    if (Predicate.isObject(state)) known.add(state)
+    const plain = stateOf(state)
+    if (Predicate.isObject(plain)) known.add(plain)
     return state
   }
   const delegate = (name: string): Rule => (state, ...rest) => {
@@ -81,7 +85,7 @@ export const follow = (
     if (fixedParts(next) !== fixedParts(first)) {
       const schemas = hasSecrets(first) || hasSecrets(next) ? "Input, Action, View or PrivateView" : "Input or Action"
       return report(
-        `${name} has changed its name, version, seats, tickRate, ordering, ${schemas}. Restart to apply that.`
+        `${name} has changed its name, version, seats, tickRate, ordering, lobby, effects, ${schemas}. Restart to apply that.`
       )
     }
     now = next

@@ -4,6 +4,7 @@
  */
 import { Either, Redacted } from "effect"
 import { roomIn } from "../../client/RoomLink.ts"
+import { offerWhile } from "../../client/tab/CodeOffer.ts"
 import * as Link from "../../client/tab/Link.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
 import { browserPage, hasWebRtc } from "../../client/tab/Page.ts"
@@ -11,6 +12,7 @@ import { type Shell, siteFolder } from "../../client/tab/SiteFolder.ts"
 import { readSite, siteWorker } from "../../client/tab/SiteSettings.ts"
 import * as Tabs from "../../client/tab/Tabs.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
+import { linkOfCode } from "./AppCode.ts"
 import * as cards from "./cards.ts"
 import { button } from "./elements.ts"
 import { Following } from "./Following.ts"
@@ -22,6 +24,7 @@ import { words } from "./words.ts"
 
 let opened: Promise<NodeInTab> | null = null
 let following: Following | null = null
+let offering: Shell["offerCode"] | null = null
 /** The text through which this tab has joined. */
 let joinedBy = location.href
 let created: Promise<{ readonly overlay: Overlay; readonly notices: Notices }> | null = null
@@ -58,7 +61,17 @@ const workers = (folder: string) => {
   return { take, discard: (): void => early.pop()?.terminate() }
 }
 
-const start = async (isApp: boolean, name: PlayerName): Promise<NodeInTab> => {
+const placeOf = ({ game = document.title, relays }: Awaited<ReturnType<typeof readSite>>) => (
+  { page: browserPage(), relays, game }
+)
+
+/** `link` is the one that a code has led to. With `isUnlisted`, the app shows its own start screen and invitation. */
+const start = async (
+  isApp: boolean,
+  name: PlayerName,
+  link: string | null,
+  isUnlisted: boolean
+): Promise<NodeInTab> => {
   const [folder, page] = [siteFolder()!, browserPage()]
   let [node, worker] = [null as NodeInTab | null, null as ReturnType<typeof workers> | null]
   reloadForOtherLinks(() => node)
@@ -66,14 +79,14 @@ const start = async (isApp: boolean, name: PlayerName): Promise<NodeInTab> => {
   try {
     worker = workers(folder)
     const [site, { notices, overlay }] = await Promise.all([readSite(folder), parts()])
-    const place = { page, relays: site.relays, game: site.game ?? document.title }
+    const place = placeOf(site)
     failure = cards.unusable("unsupported")
     // A meeting server may be able to carry the game.
     if (!hasWebRtc() && site.relays.length === 0) throw new Error(words.unsupported[1])
     failure = cards.unusable("invalid")
-    let found = Link.ofPage(page)
+    let found = link === null ? Link.ofPage(page) : Link.parse(joinedBy = link)
     failure = null
-    if (found === null) {
+    if (found === null && !isUnlisted) {
       const leave = (): void => overlay.show(cards.progress("starting", site.relays.length > 0, null))
       joinedBy = await new StartScreen(overlay, place, name).run(leave) ?? ""
       found = joinedBy === "" ? null : Link.parse(joinedBy)
@@ -81,7 +94,8 @@ const start = async (isApp: boolean, name: PlayerName): Promise<NodeInTab> => {
     const started = node = (await Tabs.open(page, { ...site, worker: worker.take, found })).node
     ;(name.onChange = () => started.introduce({ name: name.value }))()
     following = new Following(node, overlay, place, name, isApp)
-    if (found === null) following.inviting.open()
+    offering = offerWhile(place, node.ended)
+    if (found === null && !isUnlisted) following.inviting.open()
     node.onStatus(following.update)
     notices.follow(node, isApp)
     if (isApp) {
@@ -95,12 +109,18 @@ const start = async (isApp: boolean, name: PlayerName): Promise<NodeInTab> => {
   }
 }
 
-export const open: Shell["open"] = (isApp, name) =>
-  opened ??= start(isApp, new PlayerName(name)).then(async (node) => {
+export const open: Shell["open"] = async (isApp, name, entry = {}) => {
+  const player = new PlayerName(name)
+  const link = entry.code === undefined
+    ? null
+    : await linkOfCode(placeOf(await readSite(siteFolder()!)), entry, player.value, opened !== null)
+  return opened ??= start(isApp, player, link, entry.unlisted === true).then(async (node) => {
     // The built-in page loads its scene while the node is still joining.
     await node.until((stage) => isApp ? stage === "playing" : stage !== "starting")
     return node
   })
+}
+export const offerCode: Shell["offerCode"] = (listener, link) => offering!(listener, link)
 export const invite: Shell["invite"] = () => following?.inviting.open()
 export const enter: Shell["enter"] = (room) => void (following && (following.inviting.room = room))
 export const invitedRoom: Shell["invitedRoom"] = () => roomIn(joinedBy)

@@ -1,0 +1,61 @@
+/** Provides `Accounts` and `EffectHandler` from the hooks of a server file (see `hostless/server`). */
+import { Context, Effect, Layer } from "effect"
+import { reasonOf } from "../../core/Rules.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { defineServer, type EffectContext, type ServerHooks } from "../../server/ServerHooks.ts"
+import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
+import { type Attempt, EffectError, EffectHandler } from "../../services/EffectHandler.ts"
+
+type Failure = { readonly reason: "refused" | "failed"; readonly detail: string }
+
+/** Errors such as those of `fetch` have the true cause inside. */
+const describe = (thrown: unknown, depthLeft = 3): string => {
+  if (!(thrown instanceof Error)) return String(thrown)
+  const inner = thrown.cause ?? (thrown instanceof AggregateError ? thrown.errors[0] : undefined)
+  return inner === undefined || depthLeft === 0 ? String(thrown) : `${thrown} (${describe(inner, depthLeft - 1)})`
+}
+
+const call = <E>(hook: (signal: AbortSignal) => unknown, errorOf: (failure: Failure) => E): Effect.Effect<unknown, E> =>
+  Effect.flatMap(
+    Effect.tryPromise({
+      try: async (signal) => hook(signal),
+      catch: (thrown) => errorOf({ reason: "failed", detail: describe(thrown) })
+    }),
+    (result) => {
+      const detail = reasonOf(result)
+      return detail === null ? Effect.succeed(result) : Effect.fail(errorOf({ reason: "refused", detail }))
+    }
+  )
+
+const handlerOf = <A>(hook: ((given: A, context: EffectContext) => unknown) | undefined) =>
+  hook &&
+  ((given: A, attempt: Attempt) =>
+    call((signal) => hook(given, { ...attempt, signal }), (failure) => new EffectError(failure)))
+
+/**
+ * Provide it to a node, a runner or a gateway.
+ *
+ * @example
+ * ```ts
+ * const node = LanNode.serverLayer({ game: MyGame, address: "0.0.0.0" }).pipe(
+ *   Layer.provide(ServerFile.layer({ onMatchEnd: (result) => console.log(result) }))
+ * )
+ * ```
+ */
+export const layer = <G extends AnyGame>(hooks: ServerHooks<G>): Layer.Layer<Accounts | EffectHandler> =>
+  Layer.syncContext(() => {
+    const { onAuth, onEffect, onMatchEnd } = defineServer(hooks)
+    const handler = { onEffect: handlerOf(onEffect), onMatchEnd: handlerOf(onMatchEnd) }
+    return Context.make(EffectHandler, onEffect === undefined && onMatchEnd === undefined ? null : handler).pipe(
+      Context.add(
+        Accounts,
+        onAuth === undefined ? null : {
+          authenticate: (request) =>
+            call((signal) => onAuth({ ...request, signal }), (failure) => new AuthError(failure)) as Effect.Effect<
+              SignedIn,
+              AuthError
+            >
+        }
+      )
+    )
+  })

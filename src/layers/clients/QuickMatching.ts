@@ -1,0 +1,80 @@
+/** A node's or gateway's side of quick match: it asks the main room's host for reservations, and reports on rooms. */
+import { Clock, Duration, Effect } from "effect"
+import * as QuickMatch from "../../core/QuickMatch.ts"
+import type { RoomState } from "../../core/Room.ts"
+import * as Seats from "../../core/Seats.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { mainRoom, type TokenHash } from "../../protocol/Ids.ts"
+import type { MatchRequest } from "../../protocol/QuickMatch.ts"
+import { createQuickRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { runner } from "../../services/Organs.ts"
+import type { RoomFinderService } from "../../services/RoomFinder.ts"
+import type { Rooms, Wishes } from "./SeatsHeld.ts"
+import { hashToken, randomBytes } from "./Tokens.ts"
+
+const [askAgainMs, lookEveryMs, reportEveryMs] = [200, 20, 100]
+
+const idOf = (tokenHash: TokenHash): string => tokenHash.slice(0, 16)
+
+const reportOf = (game: AnyGame, state: RoomState, atMs: number): MatchRequest => ({
+  _tag: "report",
+  room: state.room,
+  options: state.options ?? {},
+  seq: state.seq,
+  // Absent players and bots make way for a newcomer, except that a running match keeps the seats of the absent.
+  seated: state.seats
+    .filter(({ awaySince, profile, seat }) =>
+      !profile.bot && (awaySince === null || state.match?.awaited.includes(seat))
+    )
+    .map(({ tokenHash }) => idOf(tokenHash)),
+  isOpen: Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended && !state.closing,
+  atMs
+})
+
+export const make = Effect.fnUntraced(function*(replica: Rooms, server: Pick<Wishes, "submit">) {
+  const game = yield* CurrentGame
+  const run = yield* runner("quick match")
+  const submit = (request: MatchRequest) =>
+    server.submit((reign) => ({ _tag: "match", reign, room: mainRoom, request }))
+  /** The main room as clients may see it, so that an answer survives a failover. */
+  let shown: RoomState | null = null
+  let isReporting = false
+  let askedAtMs = -Infinity
+
+  const report = Effect.gen(function*() {
+    const [atMs, main] = [yield* Clock.currentTimeMillis, replica.now(mainRoom)]
+    const rooms = (yield* replica.rooms).filter(({ room }) => isQuickRoom(room))
+    for (const request of main === null ? [] : rooms.map((state) => reportOf(game, state, atMs))) {
+      if (QuickMatch.matters(game, main!.fillings ?? [], request)) yield* submit(request)
+    }
+    return rooms.length > 0 || atMs - askedAtMs < QuickMatch.reservedForMs
+  })
+
+  /** Follows the main room and reports, for as long as this node has anything to do with quick match. */
+  const wake = Effect.map(Clock.currentTimeMillis, (nowMs) => {
+    askedAtMs = nowMs
+    if (isReporting) return
+    isReporting = true
+    run(Effect.scoped(Effect.gen(function*() {
+      yield* replica.follow(mainRoom, ({ state }) => shown = state)
+      while (yield* report) yield* Effect.sleep(Duration.millis(reportEveryMs))
+      ;[isReporting, shown] = [false, null]
+    })))
+  })
+
+  const reserve: RoomFinderService["quickMatch"] = Effect.fnUntraced(function*(token, options, except) {
+    const id = idOf(hashToken(token))
+    for (let sentAtMs = -Infinity;; yield* Effect.sleep(Duration.millis(lookEveryMs))) {
+      yield* wake
+      const atMs = yield* Clock.currentTimeMillis
+      const request = { _tag: "reserve", id, options, except, fresh: createQuickRoom(randomBytes), atMs } as const
+      const room = QuickMatch.roomOf(shown?.fillings ?? [], request)
+      if (room !== null) return room
+      if (shown === null || Math.abs(atMs - sentAtMs) < askAgainMs) continue
+      sentAtMs = atMs
+      yield* submit(request)
+    }
+  })
+  return { reserve, wake }
+})

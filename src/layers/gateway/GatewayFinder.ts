@@ -1,0 +1,26 @@
+/** `RoomFinder` on a gateway, which asks a room's runner because it holds only the rooms of its own clients. */
+import { Effect, Schedule } from "effect"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { PlacementError, RoomPlacementService } from "../../services/RoomPlacement.ts"
+import * as RoomFinders from "../clients/RoomFinders.ts"
+import type { Rooms, Wishes } from "../clients/SeatsHeld.ts"
+
+const patiently = <A>(call: Effect.Effect<A, PlacementError>): Effect.Effect<A, PlacementError> =>
+  Effect.retry(call, { schedule: Schedule.spaced(100), while: ({ reason }) => reason === "away" })
+
+export const make = (replica: Rooms, wishes: Wishes, placement: RoomPlacementService) => {
+  const exists = (room: RoomId): Effect.Effect<boolean, PlacementError> =>
+    Effect.suspend(() =>
+      replica.now(room)?.ended === false ? Effect.succeed(true) : patiently(placement.attach(room)).pipe(
+        Effect.as(true),
+        Effect.catchIf(({ reason }) => reason === "no-room", () => Effect.succeed(false))
+      )
+    )
+  return RoomFinders.make(replica, wishes, {
+    exists,
+    isTaken: exists,
+    open: (room, options) => Effect.asVoid(patiently(placement.open(room, options))),
+    // A runner keeps every room that is being watched.
+    keepOpen: () => Effect.void
+  })
+}

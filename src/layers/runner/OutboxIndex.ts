@@ -1,0 +1,112 @@
+/**
+ * Lists, for each shard, the rooms whose stored state may have waiting effects. A stored room is only loaded when a client
+ * asks for it, so without the list a match's result would wait for ever once its owner and standby had both stopped.
+ *
+ * The list is a row of the journal. It is fenced like a room's rows, and written with the first row that needs it.
+ */
+import { Effect, Schema } from "effect"
+import { pendingIn } from "../../core/Outbox.ts"
+import type { RoomState } from "../../core/Room.ts"
+import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
+import { RoomId, type Seq } from "../../protocol/Ids.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import type { JournalRow } from "../../protocol/Registry.ts"
+import { restore } from "./RoomJournal.ts"
+import type { RunnerContext, Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+
+const readRooms = bodyReader(Schema.Array(RoomId))
+const readsAtOnce = 4
+
+/** Typed names are lower-cased, which turns this letter into another, so no room has this name. */
+const nameOf = ({ shard }: OwnedShard): RoomId => `\u00d8utbox-${shard}` as RoomId
+
+interface List {
+  readonly rooms: Set<RoomId>
+  /** Counts the changes. `stored` is the last count that is known to be in the journal. */
+  changes: number
+  stored: number
+}
+
+export class OutboxIndex {
+  /** Each epoch of a shard is another object, so it begins without a list. */
+  private readonly lists = new WeakMap<OwnedShard, List>()
+
+  constructor(
+    private readonly ground: RunnerContext,
+    private readonly shards: Shards,
+    private readonly storing: Storing
+  ) {}
+
+  /** Call before a room's row is written. Returns false if the row has to wait until the shard's list has been read. */
+  admits(shard: OwnedShard, state: RoomState): boolean {
+    if (pendingIn(state).length === 0) return true
+    const list = this.lists.get(shard)
+    if (list?.rooms.has(state.room) === false) {
+      list.rooms.add(state.room)
+      list.changes++
+    }
+    return list !== undefined
+  }
+
+  /** The lists that have changed, and a function to call if they have been stored. */
+  rows(): { readonly rows: ReadonlyArray<JournalRow>; readonly stored: () => void } {
+    const changed = [...this.shards.owned.values()].flatMap((shard) => {
+      const list = this.lists.get(shard)
+      return list === undefined || list.stored === list.changes ? [] : [{ shard, list, seq: list.changes as Seq }]
+    })
+    return {
+      rows: changed.map(({ list, seq, shard }) => ({
+        room: nameOf(shard),
+        shard: shard.shard,
+        epoch: shard.lock.epoch,
+        seq,
+        isSnapshot: true,
+        bytes: encodeBody([...list.rooms], "msgpack")
+      })),
+      stored: () => changed.forEach(({ list, seq }) => list.stored = seq)
+    }
+  }
+
+  /** Reads the lists of newly owned shards, loads their rooms, and strikes off those that have nothing left to deliver. */
+  readonly look: Effect.Effect<void> = Effect.suspend(() => {
+    const busy = [...this.shards.owned.values()].filter((shard) => this.lists.get(shard)?.rooms.size !== 0)
+    const each = (shard: OwnedShard) =>
+      Effect.gen(this, function*() {
+        const list = this.lists.get(shard) ?? (yield* this.read(shard))
+        for (const room of Array.from(list?.rooms ?? [])) yield* this.attend(shard, list!, room)
+      })
+    return Effect.forEach(busy, each, { concurrency: readsAtOnce, discard: true })
+  })
+
+  private read(shard: OwnedShard): Effect.Effect<List | undefined> {
+    return Effect.map(this.storing.journal(this.ground.group, nameOf(shard)), (rows) => {
+      if (rows === null) return undefined
+      const last = rows.at(-1)
+      const list = { rooms: new Set(last && readRooms(last.bytes)), changes: 0, stored: 0 }
+      this.lists.set(shard, list)
+      return list
+    })
+  }
+
+  private attend(shard: OwnedShard, list: List, room: RoomId): Effect.Effect<void> {
+    const { ground: { game, group, nowMs }, shards, storing } = this
+    const strike = (): void => {
+      list.rooms.delete(room)
+      list.changes++
+    }
+    const hosted = shards.rooms.get(room)
+    if (hosted !== undefined) {
+      if (hosted.journal.kept > hosted.pendingAtSeq) strike()
+      return Effect.void
+    }
+    return Effect.map(storing.journal(group, room), (rows) => {
+      const isOwn = shards.owned.get(shard.shard) === shard && shards.mayOrder(shard, nowMs())
+      if (rows === null || !isOwn || shards.rooms.has(room)) return
+      const state = restore(game, rows)
+      if (state === null || state.ended || pendingIn(state).length === 0) strike()
+      else shards.resume(shard, state)
+    })
+  }
+}

@@ -1,0 +1,48 @@
+/** Delivers the effects of a runner's rooms. */
+import { Effect } from "effect"
+import { pendingIn } from "../../core/Outbox.ts"
+import { EffectHandler } from "../../services/EffectHandler.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { every, organ } from "../../services/Organs.ts"
+import * as Delivery from "../backend/Delivery.ts"
+import { unhandled } from "../ticking/Seeds.ts"
+import { OutboxIndex } from "./OutboxIndex.ts"
+import type { RunnerContext, Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+
+const indexEveryMs = 100
+
+/** Returns the index that journal writes must keep, or null if the runner has no effects to deliver. */
+export const start = Effect.fnUntraced(function*(ground: RunnerContext, shards: Shards, storing: Storing) {
+  if ((yield* EffectHandler) === null) {
+    if (ground.game.Effect === undefined) return null
+    yield* Effect.logWarning(unhandled)
+  }
+  const { peerId } = yield* NodeIdentity
+  const index = new OutboxIndex(ground, shards, storing)
+  yield* organ("outbox index", every(indexEveryMs, index.look))
+  yield* Delivery.start({
+    hosted: Effect.sync(() => Array.from(shards.rooms.values(), ({ state }) => state)),
+    // The standby holds what has been shown, and the journal outlives them both.
+    safeSeq: ({ room }) => {
+      const hosted = shards.rooms.get(room)
+      return Math.min(hosted?.audience.shown?.seq ?? 0, hosted?.journal.kept ?? 0)
+    },
+    settle: (room, settlement) =>
+      Effect.sync(() => {
+        const [hosted, reign] = [shards.rooms.get(room), shards.reignOver(room)]
+        if (reign === null) return false
+        const message = { _tag: "settle", reign, room, ...settlement } as const
+        if (hosted === undefined) {
+          if (reign.host !== peerId) ground.post.sendInput(reign.host, message)
+          return false
+        }
+        if (hosted.state.ended || !pendingIn(hosted.state).some(({ key }) => key === settlement.key)) return false
+        shards.wish(peerId, message)
+        shards.flush()
+        return true
+      }),
+    isOnlyHolder: Effect.sync(() => [...shards.rooms.values()].some((room) => room.journal.kept < room.pendingAtSeq))
+  })
+  return index
+})

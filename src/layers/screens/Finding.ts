@@ -1,0 +1,85 @@
+/** Answers clients that look for a room, and limits how fast an address can guess the codes of unlisted ones. */
+import { Clock, Duration, Effect } from "effect"
+import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
+import { tokenOfAccount } from "../../core/SeatTokens.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
+import { codeOfRoom } from "../../protocol/Unlisted.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { SeatError } from "../../services/GameClient.ts"
+import type { RoomFinderService } from "../../services/RoomFinder.ts"
+import type { PlacementError } from "../../services/RoomPlacement.ts"
+import type { Holdings } from "./Holdings.ts"
+import { encode, type Screen } from "./Screen.ts"
+
+type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
+type Problem = Exclude<Extract<NodeMessage, { readonly _tag: "found" }>["result"], string>
+
+/** Wrong codes per address. The burst lets all of its clients reconnect at once, since a right code is refunded. */
+const guesses = { perSecond: 0.2, atOnce: 20 }
+const waitForGuessMs = 1_000
+
+const tooMany: Problem = {
+  reason: "busy",
+  detail: "Too many wrong codes have been tried from your network. Wait a moment."
+}
+const badOptions: Problem = { reason: "invalid", detail: "The game on the server does not accept these options." }
+
+const missing = (room: RoomId): Problem => ({
+  reason: "no-room",
+  detail: codeOfRoom(room) === null
+    ? `There is no room "${room}".`
+    : "No room has this code. It has a typing error, or its room has closed."
+})
+
+const problemOf = ({ detail, reason }: PlacementError): Problem => (
+  { reason: reason === "away" || reason === "version" ? "unreachable" : reason, detail }
+)
+
+export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdings: Holdings) {
+  const game = yield* CurrentGame
+  const buckets = new SourceBuckets(guesses.perSecond, guesses.atOnce)
+
+  /** A guess is paid for in advance, because a client need not wait for its answer. */
+  const existing = Effect.fnUntraced(function*({ source }: Screen, room: RoomId) {
+    const cost = codeOfRoom(room) === null ? 0 : 1
+    if (!buckets.take(source.name, cost, yield* Clock.currentTimeMillis)) return yield* Effect.fail(tooMany)
+    if (!(yield* Effect.mapError(finder.exists(room), problemOf))) return yield* Effect.fail(missing(room))
+    buckets.take(source.name, -cost, yield* Clock.currentTimeMillis)
+    return room
+  })
+
+  const opened = ({ source }: Screen, room: RoomId, options: RoomOptions): Effect.Effect<RoomId, Problem> => {
+    const reason = holdings.enter(room, source)
+    return reason === null
+      ? Effect.mapBoth(finder.open(room, options), { onSuccess: () => room, onFailure: problemOf })
+      : Effect.fail({ reason, detail: new SeatError({ reason }).detail })
+  }
+
+  const roomFor = (screen: Screen, wanted: Find["wanted"]): Effect.Effect<RoomId, Problem> => {
+    if (wanted._tag === "existing") return existing(screen, wanted.room)
+    const options = Boundary.options(game, { ...game.match?.defaults, ...wanted.options })
+    if (options === null) return Effect.fail(badOptions)
+    const chosen = wanted._tag === "unlisted"
+      ? Effect.mapError(finder.unusedCode, problemOf)
+      : finder.quickMatch(
+        screen.access === null ? wanted.token : tokenOfAccount(screen.access.account),
+        options,
+        wanted.except
+      )
+    return Effect.flatMap(chosen, (room) => opened(screen, room, options))
+  }
+
+  return {
+    find: (screen: Screen, { id, wanted }: Find): Effect.Effect<void> =>
+      Effect.map(Effect.merge(roomFor(screen, wanted)), (result) => screen.send(encode({ _tag: "found", id, result }))),
+    /** Whether a client may enter an unlisted room. It may be a player who reconnects, so it waits rather than fail. */
+    mayEnter: (screen: Screen, room: RoomId): Effect.Effect<boolean> =>
+      Effect.isSuccess(Effect.retry(existing(screen, room), {
+        while: (problem) =>
+          problem === tooMany ? Effect.as(Effect.sleep(Duration.millis(waitForGuessMs)), true) : Effect.succeed(false)
+      }))
+  }
+})

@@ -1,0 +1,121 @@
+/**
+ * The gate for clients that sign in, look for rooms or enter unlisted ones. Those steps take time, so each client's
+ * requests wait in its own queue and keep their order. No other client waits for them.
+ */
+import { Effect, type Fiber, FiberId, Option } from "effect"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { ScreenMessage } from "../../protocol/Session.ts"
+import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
+import { Accounts } from "../../services/Accounts.ts"
+import { SeatError } from "../../services/GameClient.ts"
+import { runner } from "../../services/Organs.ts"
+import { RoomFinder } from "../../services/RoomFinder.ts"
+import * as Finding from "./Finding.ts"
+import { encode, type Screen } from "./Screen.ts"
+import type { Gate, GateMaker } from "./Serving.ts"
+import * as SignIns from "./SignIns.ts"
+
+type Handle = Parameters<Gate["pass"]>[2]
+type Task = "step" | "find" | "keep"
+
+/** A correct client has at most a few requests waiting. */
+const waitingMax = 32
+
+/** Other messages have no effect without a room or a seat. */
+const requests: ReadonlySet<ScreenMessage["_tag"]> = new Set(["sign-in", "find", "open", "join", "leave"])
+
+interface Visitor {
+  readonly waiting: Array<ScreenMessage>
+  /** `step` holds up the waiting requests. `find` and `keep` run beside them. */
+  readonly tasks: Map<Task, Fiber.RuntimeFiber<void>>
+  hasSignedIn: boolean
+}
+
+const refuse = (screen: Screen, subscription: number, why: SeatError["reason"]): void => {
+  const { detail, reason } = new SeatError({ reason: why })
+  screen.send(encode({ _tag: "refused", subscription, reason, detail }))
+}
+
+export const make: GateMaker = Effect.fnUntraced(function*(desk) {
+  const accounts = yield* Accounts
+  const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
+  const signIns = accounts && (yield* SignIns.make(accounts, desk))
+  const finding = finder && (yield* Finding.make(finder, desk.holdings))
+  const run = yield* runner("client requests")
+  const visitors = new WeakMap<Screen, Visitor>()
+
+  const visitorOf = (screen: Screen): Visitor =>
+    visitors.get(screen) ?? visitors.set(screen, { waiting: [], tasks: new Map(), hasSignedIn: false }).get(screen)!
+
+  /** Replaces the client's task of this kind. */
+  const begin = (screen: Screen, task: Task, effect: Effect.Effect<void> | null): void => {
+    const { tasks } = visitorOf(screen)
+    tasks.get(task)?.unsafeInterruptAsFork(FiberId.none)
+    if (effect === null) tasks.delete(task)
+    else tasks.set(task, run(effect, { immediate: false }))
+  }
+
+  /** A client that was refused has been told so already. */
+  const isAdmitted = (screen: Screen, message: ScreenMessage): boolean => {
+    const { access } = screen
+    if (signIns === null || (access !== null && (!("room" in message) || message.room === access.room))) return true
+    if (access === null && visitorOf(screen).hasSignedIn) return false
+    if (message._tag === "join") refuse(screen, message.subscription, "auth")
+    if (message._tag === "find") {
+      screen.send(encode({ _tag: "found", id: message.id, result: { reason: "auth", detail: "Sign in first." } }))
+    }
+    return false
+  }
+
+  /** Handles a request, or returns the step that does. */
+  const stepOf = (screen: Screen, message: ScreenMessage, handle: Handle): Effect.Effect<void> | void => {
+    if (message._tag === "sign-in") {
+      visitorOf(screen).hasSignedIn = true
+      return signIns?.signIn(screen, message)
+    }
+    if (!isAdmitted(screen, message)) return
+    if (message._tag === "find") return begin(screen, "find", finding?.find(screen, message) ?? null)
+    if (!("room" in message) || !isUnlisted(message.room) || finding === null) return handle(screen, message)
+    // Only `find` opens an unlisted room.
+    if (message._tag !== "join") return
+    if (message.room === screen.room) return handle(screen, message)
+    return Effect.map(finding.mayEnter(screen, message.room), (exists) => {
+      if (!exists) refuse(screen, message.subscription, "no-room")
+      else if (isAdmitted(screen, message)) handle(screen, message)
+    })
+  }
+
+  const advance = (screen: Screen, handle: Handle): void => {
+    const { tasks, waiting } = visitorOf(screen)
+    while (!tasks.has("step") && waiting.length > 0) {
+      const step = stepOf(screen, waiting.shift()!, handle)
+      if (step === undefined) continue
+      const next = (): void => {
+        tasks.delete("step")
+        advance(screen, handle)
+      }
+      begin(screen, "step", Effect.map(step, next))
+    }
+  }
+
+  return {
+    offers: { ...(signIns && { accounts: true }), ...(finding && { finds: true }) },
+    pass: (screen, message, handle) => {
+      if (!requests.has(message._tag)) return handle(screen, message)
+      // The connection may close right after a `leave`, while a token is still being checked.
+      if (message._tag === "leave" && visitorOf(screen).tasks.has("step")) handle(screen, message)
+      if (visitorOf(screen).waiting.push(message) > waitingMax) screen.end("invalid")
+      else advance(screen, handle)
+    },
+    entered: (screen) => {
+      const room = screen.room as RoomId
+      const kept = finder === null || codeOfRoom(room) === null ? null : finder.keepOpen(room)
+      begin(screen, "keep", kept && Effect.scoped(Effect.zipRight(kept, Effect.never)))
+    },
+    gone: (screen) => {
+      signIns?.gone(screen)
+      visitorOf(screen).waiting.length = 0
+      for (const task of visitorOf(screen).tasks.keys()) begin(screen, task, null)
+    }
+  }
+})

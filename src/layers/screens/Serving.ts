@@ -1,0 +1,244 @@
+/**
+ * Implements `Screens`, the service that serves clients (browser pages and thin clients), on top of `GameClient`. All
+ * clients of a room share one subscription, and each view is encoded once. Invalid messages are counted, and a client
+ * that keeps sending them is disconnected.
+ */
+import { Effect, Schedule, type Scope, Stream } from "effect"
+import { Quota } from "../../core/admission/Quota.ts"
+import type { Source } from "../../core/admission/Source.ts"
+import * as Timeouts from "../../core/health/Timeouts.ts"
+import { protocolVersion } from "../../protocol/Discovery.ts"
+import type { EndReason } from "../../protocol/Event.ts"
+import { encodeBody, withNumber } from "../../protocol/Frame.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { ScreenMessage, Welcome } from "../../protocol/Session.ts"
+import { AddressLimits } from "../../services/AddressLimits.ts"
+import { Capacity } from "../../services/Capacity.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { endOf, GameClient, type Notice } from "../../services/GameClient.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { errand, every, organ, runner } from "../../services/Organs.ts"
+import { Rejections } from "../../services/Rejections.ts"
+import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
+import * as ClientMessages from "./ClientMessages.ts"
+import * as ClusterNews from "./ClusterNews.ts"
+import * as GatewayMetrics from "./GatewayMetrics.ts"
+import * as Holdings from "./Holdings.ts"
+import { PageStore } from "./PageStore.ts"
+import * as RoomFeeds from "./RoomFeeds.ts"
+import { encode, Screen } from "./Screen.ts"
+import * as ScreenSeats from "./ScreenSeats.ts"
+import { StoredLosses } from "./StoredLosses.ts"
+
+/** The minimum capacity for clients on this machine, however low the limit for remote ones. */
+const ownLeast = 2_048
+
+/** How often clients are pinged. */
+const pingEveryMs = 5_000
+
+/** How often to check for silent players. */
+const silenceEveryMs = 50
+
+type Run = (effect: Effect.Effect<void>) => void
+
+const hear = (screen: Screen, nowMs: number, run: Run): void => {
+  screen.heardAtMs = nowMs
+  if (screen.seating === null || screen.isPresent) return
+  screen.isPresent = true
+  run(screen.seating.held.present(true))
+}
+
+/** Marks a player as absent after `freezeAfterMs` of silence, which pauses the match. */
+const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run: Run): void => {
+  const match = screen.feed?.newest?.view.match ?? null
+  if (match === null || screen.seating === null || !screen.isPresent) return
+  if (nowMs - screen.heardAtMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
+  screen.isPresent = false
+  run(screen.seating.held.present(false))
+}
+
+/** Sends a notice to the clients that it concerns. */
+const notify = (screens: ReadonlySet<Screen>, notice: Notice): void => {
+  if ("_tag" in notice) {
+    const body = encode(notice)
+    for (const screen of screens) if ((notice.room ?? screen.room) === screen.room) screen.send(body)
+    return
+  }
+  if ("ended" in notice) return notifyEnd(screens, notice)
+  const body = encodeBody({ ...notice.lost, ...(notice.wasStored && { wasStored: true }) }, "msgpack")
+  for (const screen of screens) {
+    if (screen.room !== notice.room) continue
+    screen.send(withNumber(body, "subscription", screen.subscription))
+  }
+}
+
+const notifyEnd = (
+  screens: ReadonlySet<Screen>,
+  { ended, room }: Extract<Notice, { readonly ended: EndReason }>
+): void => {
+  const { detail, reason } = endOf(ended)
+  const body = encodeBody({ _tag: "refused", reason, detail }, "msgpack")
+  for (const screen of screens) {
+    if (screen.room === room) screen.send(withNumber(body, "subscription", screen.subscription))
+  }
+}
+
+/** Stands between clients' messages and their handler. */
+export interface Gate {
+  readonly offers: Pick<typeof Welcome.Type, "accounts" | "finds">
+  /** Calls `handle` now, later or never. */
+  readonly pass: (
+    screen: Screen,
+    message: ScreenMessage,
+    handle: (screen: Screen, message: ScreenMessage) => void
+  ) => void
+  /** The client has begun to watch a room. */
+  readonly entered: (screen: Screen) => void
+  readonly gone: (screen: Screen) => void
+}
+
+/** What a gate can do with a client. */
+export interface Desk {
+  readonly holdings: Holdings.Holdings
+  /** Starts sending it the cluster's rooms and notices. */
+  readonly admit: (screen: Screen) => void
+  /** Stops sending it anything, and releases its seat. */
+  readonly expel: (screen: Screen) => void
+}
+
+export type GateMaker = (desk: Desk) => Effect.Effect<Gate, never, CurrentGame | Scope.Scope>
+
+/** Lets everything through, as a tab does for its own page. */
+export const noGate: GateMaker = () =>
+  Effect.succeed({ offers: {}, pass: (screen, message, handle) => handle(screen, message), entered() {}, gone() {} })
+
+export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
+  const client = yield* GameClient
+  const game = yield* CurrentGame
+  const { cluster: clusterName, dropAfterMs, freezeAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
+  const { name, peerId } = yield* NodeIdentity
+  const rejections = yield* Rejections
+  const clock = yield* Effect.clock
+  const run = yield* runner("clients")
+  const now = () => clock.unsafeCurrentTimeMillis()
+
+  const screens = new Set<Screen>()
+  const admitted = new Set<Screen>()
+  const storedLosses = new StoredLosses<Screen>()
+  const { screens: strangers } = yield* Capacity
+  const places = new Quota({ each: (yield* AddressLimits).screens, strangers, here: Math.max(strangers, ownLeast) })
+  const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
+  const holdings = yield* Holdings.make(keptMs, now)
+  const metrics = yield* GatewayMetrics.make
+  const feeds = yield* RoomFeeds.make(metrics)
+  const seats = yield* ScreenSeats.make(holdings)
+  const cluster = yield* ClusterNews.make(admitted, now)
+  const admit = (screen: Screen): void => {
+    if (!admitted.has(screen)) cluster.greet(screen)
+    admitted.add(screen)
+  }
+  const expel = (screen: Screen): void => {
+    admitted.delete(screen)
+    feeds.unwatch(screen)
+    seats.release(screen)
+  }
+  const gate = yield* makeGate({ holdings, admit, expel })
+  const entered = (screen: Screen): void => {
+    gate.entered(screen)
+    cluster.entered(screen)
+  }
+  const receive = yield* ClientMessages.make(feeds, seats, holdings, { ...gate, entered }, metrics, now)
+
+  const welcome = encode({
+    _tag: "welcome",
+    version: protocolVersion,
+    cluster: clusterName,
+    game: game.name,
+    gameVersion: game.version,
+    tickRate: game.tickRate,
+    peerId,
+    name,
+    seatKeptMs: keptMs,
+    pingsInInputs: true,
+    hasBots: game.bot !== undefined,
+    isPrivate: invitation !== undefined,
+    saves: (yield* PageStore) !== null,
+    ...gate.offers
+  })
+
+  let unnamed = 0
+  const unnamedSource = (): Source => ({ name: `client ${++unnamed}`, isHere: false })
+
+  const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
+    places.take(source)
+    const screen = new Screen(socket, source, metrics, now, (_, { seat }) => {
+      if (screen.room === null) return
+      run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
+    })
+    screens.add(screen)
+    metrics.screens(screens.size)
+    screen.send(welcome)
+    if (gate.offers.accounts !== true) admit(screen)
+    return {
+      receive: (body) => {
+        // Ignore messages from a client that is closed or closing: a seat that it took now would never be released.
+        if (!screens.has(screen) || !screen.isOpen) return
+        hear(screen, now(), run)
+        receive(screen, body)
+      },
+      heard: () => {
+        screen.answered()
+        hear(screen, now(), run)
+      },
+      drained: () => screen.drained(),
+      broke: () => {
+        rejections.add()
+        metrics.rejected(1)
+      },
+      gone: () => {
+        if (!screens.delete(screen)) return
+        places.giveBack(source)
+        metrics.screens(screens.size)
+        gate.gone(screen)
+        expel(screen)
+      }
+    }
+  }
+
+  yield* errand(
+    "cluster view sender",
+    Stream.runForEach(client.cluster, (view) => {
+      holdings.look(view.rooms.map(({ room }) => room))
+      return cluster.tell(view)
+    })
+  )
+  yield* errand(
+    "notice sender",
+    Stream.runForEach(client.notices, (notice) =>
+      Effect.sync(() =>
+        "wasStored" in notice
+          ? storedLosses.hold(notice.room, now(), (screen) => notify(new Set([screen]), notice))
+          : notify(admitted, notice)
+      ))
+  )
+  const each = (act: (screen: Screen) => void) => Effect.sync(() => screens.forEach((screen) => act(screen)))
+  const lookAround = Effect.sync(() => {
+    const nowMs = now()
+    for (const screen of screens) {
+      screen.pongIfLate(nowMs)
+      lookForSilent(screen, nowMs, freezeAfterMs, run)
+    }
+    storedLosses.deliver(screens, nowMs)
+  })
+  yield* organ("client pings", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))
+  yield* organ("silent player check", every(silenceEveryMs, lookAround))
+  yield* Effect.addFinalizer(() => each((screen) => screen.end("leaving")))
+
+  return Screens.of({
+    invitation,
+    isFull: (source = unnamedSource()) => places.refusal(source) !== null,
+    attach,
+    count: Effect.sync(() => screens.size)
+  })
+})

@@ -1,0 +1,56 @@
+/** `--server FILE`: loads the developer's hooks, and checks that they fit the game. */
+import { Options } from "@effect/cli"
+import { Effect, Layer, Option } from "effect"
+import { existsSync } from "node:fs"
+import type { AnyGame } from "../games/Game.ts"
+import * as ServerFile from "../layers/backend/ServerFile.ts"
+import { defineServer, type ServerHooks } from "../server/ServerHooks.ts"
+import { StartError } from "./NodeProgram.ts"
+import * as OptionChecks from "./OptionChecks.ts"
+
+export const server = OptionChecks.optional(
+  Options.text("server"),
+  "FILE",
+  "your own server code, with the hooks onAuth, onEffect and onMatchEnd; must be the same on all nodes"
+)
+
+const read = async (file: string): Promise<ServerHooks> => {
+  if (!existsSync(file)) throw new Error(`There is no file ${file}. Check the path given with --server.`)
+  // `play` runs from cached code, which cannot import a user's module itself.
+  const exported = await (await import("./OwnGame.ts")).importOwn(file)
+  if (exported["default"] !== undefined) return defineServer(exported["default"] as ServerHooks)
+  throw new Error(`${file} has no default export. Add "export default defineServer({ … })" to it.`)
+}
+
+const problemOf = ({ Effect, match, name }: AnyGame, { onEffect, onMatchEnd }: ServerHooks): string | null => {
+  if (Effect !== undefined && onEffect === undefined) {
+    return `${name} has effects, but nothing would handle them. Add --server with a file that has onEffect.`
+  }
+  if (Effect === undefined && onEffect !== undefined) {
+    return `The server file has onEffect, but ${name} has no Effect schema. For the results of matches, use onMatchEnd.`
+  }
+  return match === undefined && onMatchEnd !== undefined
+    ? `The server file has onMatchEnd, but ${name} has no matches. Let its rules emit an effect instead.`
+    : null
+}
+
+/**
+ * The services of the server file. A `gateway` handles no effects, so it needs no file for them. `tabs` is a node that
+ * links to browser tabs.
+ */
+export const layerOf = Effect.fnUntraced(
+  function*(file: Option.Option<string>, game: AnyGame, role: "host" | "gateway" | "tabs" = "host") {
+    if (role === "tabs" && (Option.isSome(file) || game.Effect !== undefined)) {
+      const detail =
+        "A game with a server file or with effects cannot link to browser tabs, because any tab can host it."
+      return yield* new StartError({ detail })
+    }
+    const hooks = Option.isNone(file) ? null : yield* Effect.tryPromise({
+      try: () => read(file.value),
+      catch: (error) => new StartError({ detail: (error as Error).message })
+    })
+    const detail = hooks === null && role === "gateway" ? null : problemOf(game, hooks ?? {})
+    if (detail !== null) return yield* new StartError({ detail })
+    return hooks === null ? Layer.empty : ServerFile.layer(hooks) as Layer.Layer<never>
+  }
+)

@@ -1,0 +1,44 @@
+/** The hooks of a server file. They use promises; `layers/backend/ServerFile` turns them into services. */
+import type { Refusal } from "../core/Rules.ts"
+import type { AnyGame } from "../games/Game.ts"
+import type { AuthRequest, SignedIn } from "../services/Accounts.ts"
+import type { Attempt, MatchResult } from "../services/EffectHandler.ts"
+
+type Awaitable<A> = A | PromiseLike<A>
+type TypeOf<G extends AnyGame, Name extends "Effect" | "Answer" | "AccountData"> = NonNullable<G[Name]>["Type"]
+
+export interface EffectContext extends Attempt {
+  /** Aborts when the attempt times out, or the node stops. */
+  readonly signal: AbortSignal
+}
+
+/** A hook that throws, or takes too long, has failed and is tried again. One that returns `refuse(reason)` is not. */
+export interface ServerHooks<G extends AnyGame = AnyGame> {
+  /** Admits a client or refuses it, before it gets a view or a seat. It has 10 s. */
+  readonly onAuth?: (
+    request: AuthRequest & { readonly signal: AbortSignal }
+  ) => Awaitable<SignedIn<TypeOf<G, "AccountData">> | Refusal>
+  /** Handles what the rules `emit`, at least once. The result goes to their `onAnswer`. It has 30 s. */
+  readonly onEffect?: (
+    effect: TypeOf<G, "Effect">,
+    context: EffectContext
+  ) => Awaitable<([TypeOf<G, "Answer">] extends [null] ? unknown : TypeOf<G, "Answer">) | Refusal>
+  /** Handles the result of each match, at least once. It has 30 s. */
+  readonly onMatchEnd?: (result: MatchResult, context: EffectContext) => Awaitable<unknown>
+}
+
+const names: ReadonlyArray<string> = ["onAuth", "onEffect", "onMatchEnd"]
+
+/**
+ * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
+ * @throws TypeError if a hook is unknown or is not a function, or if there is none.
+ */
+export const defineServer = <G extends AnyGame = AnyGame>(hooks: ServerHooks<G>): ServerHooks<G> => {
+  const given = Object.entries(Object(hooks)).filter(([, hook]) => hook !== undefined)
+  const [wrong] = given.find(([name, hook]) => !names.includes(name) || typeof hook !== "function") ?? []
+  if (given.length > 0 && wrong === undefined) return hooks
+  const problem = wrong === undefined
+    ? "it has no hooks"
+    : `${wrong} is not a ${names.includes(wrong) ? "function" : "hook"}`
+  throw new TypeError(`Invalid server file: ${problem}. The hooks are onAuth, onEffect and onMatchEnd.`)
+}

@@ -1,0 +1,15 @@
+/**
+ * Your own code on a game's servers: who may play, and what becomes of results. Pass its file to `--server`.
+ * @example
+ * ```ts
+ * import { defineServer } from "hostless/server"
+ *
+ * export default defineServer({
+ *   onMatchEnd: (result, { key }) => console.log(key, result.winner)
+ * })
+ * ```
+ */
+export { type Refusal, refuse } from "../core/Rules.ts"
+export type { AuthRequest, SignedIn } from "../services/Accounts.ts"
+export type { MatchResult } from "../services/EffectHandler.ts"
+export { defineServer, type EffectContext, type ServerHooks } from "./ServerHooks.ts"

@@ -185,7 +185,9 @@ export class Liveness {
     }
     // A thin client may still be looking for another server.
     const [waiting] = this.oracles.unheard(this.time.elapsedMs - settledForMs - this.lateMs)
-    return waiting === undefined ? null : `the inputs of ${waiting} are not acknowledged`
+    return waiting === undefined
+      ? this.oracles.effects.overdue(this.lateMs)
+      : `the inputs of ${waiting} are not acknowledged`
   }
 
   /** Whether a new player would get a seat. */

@@ -47,6 +47,7 @@ export interface Options {
   readonly idOf?: (slot: number) => PeerId
   /** Whether random ids increase with the slot. */
   readonly ranked?: boolean
+  readonly handler?: ConstructorParameters<typeof SimulatedNode>[0]["handler"]
   /** Adds to or replaces parts of a node. */
   readonly extras?: (slot: number) => Pick<ConstructorParameters<typeof SimulatedNode>[0], "beside" | "journal" | "log">
 }
@@ -191,6 +192,7 @@ export class SimulatedCluster {
       disk: slot.disk,
       journal: slot.disk?.journal(),
       groups: slot.disk?.groups() ?? RaftGroupStorageMemory.layer,
+      handler: this.options.handler,
       ...this.options.extras?.(slot.index)
     })
   }
@@ -222,7 +224,8 @@ export class SimulatedCluster {
       identity: Layer.merge(disk.identity(name), Layer.succeed(MachineId, machine)),
       disk,
       journal: disk.journal(),
-      groups: disk.groups()
+      groups: disk.groups(),
+      handler: this.options.handler
     })
     this.cables.reconcile()
     this.twin.start()

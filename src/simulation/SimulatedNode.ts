@@ -8,6 +8,7 @@ import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
 import { equals } from "../protocol/Reign.ts"
 import { ClusterConfig } from "../services/ClusterConfig.ts"
+import { EffectHandler, type EffectHandlerService } from "../services/EffectHandler.ts"
 import { Election, type Standing } from "../services/Election.ts"
 import { FailureDetector } from "../services/FailureDetector.ts"
 import { type Client, GameClient } from "../services/GameClient.ts"
@@ -51,6 +52,8 @@ export interface Options extends ProcessOptions, Layers {
   readonly isFar?: boolean
   /** For a committed game: options for its Raft group. */
   readonly log?: VirtualNode.Options["log"]
+  /** Returns the node's handler of effects. */
+  readonly handler?: ((node: () => SimulatedNode) => EffectHandlerService) | undefined
   /** Runs with the node's services before the bots start. */
   readonly beside?: Effect.Effect<unknown, never, VirtualNode.Services | Scope.Scope>
 }
@@ -111,7 +114,9 @@ export class SimulatedNode extends SimulatedProcess {
       (context) => this.follow(Context.get(context, Replica))
     )
     return Effect.gen(this, function*() {
-      const context = yield* game.ordering === "committed" ? committed : ticking
+      const built = game.ordering === "committed" ? committed : ticking
+      const handler = this.options.handler?.(() => this)
+      const context = yield* handler === undefined ? built : Effect.provideService(built, EffectHandler, handler)
       this.organs = Context.get(context, Organs)
       this.recover = () => Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)

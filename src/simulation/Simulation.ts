@@ -24,6 +24,7 @@ import * as RulesOracle from "./oracles/Rules.ts"
 import { UndoneOracle } from "./oracles/Undone.ts"
 import type { World } from "./oracles/World.ts"
 import * as Paths from "./Paths.ts"
+import { handlerOf } from "./SimulatedBackend.ts"
 import { type Options as ClusterOptions, SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
 import { bytesOf, type SimulatedProcess } from "./SimulatedProcess.ts"
@@ -86,6 +87,11 @@ export interface Settings {
    * @default false
    */
   readonly checkRules?: boolean
+  /**
+   * Delivers the results of matches to a simulated backend, and checks that. A game's own effects always are.
+   * @default false
+   */
+  readonly results?: boolean
 }
 
 /** Five nodes play for a minute, with every kind of fault enabled. */
@@ -121,6 +127,8 @@ export interface Outcome {
   readonly fingerprint: string
   /** Whether a node mistook a copy for its original, after which most promises were no longer checked. */
   readonly hadImpersonation?: boolean
+  /** The number of effects and results that the simulated backend has handled. */
+  readonly effects?: number
   readonly trace: Trace
 }
 
@@ -156,6 +164,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
   /** Whether nodes are, or ever were, without a relay between them, which is a partition. */
   let [isSplit, wasSplit] = [false, false]
   let look = (): void => {}
+  let effects = (): number => 0
 
   const body = Effect.gen(function*() {
     const time = yield* VirtualTime.clock
@@ -198,7 +207,14 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       injector: () => injector,
       twins: () => twins!
     })
-    const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, options)
+    const backend = game.Effect !== undefined || (settings.results === true && game.match !== undefined)
+      ? chance.stream("backend")
+      : null
+    const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, {
+      ...options,
+      ...(backend && { handler: (node) => handlerOf(game, backend, oracles.effects.observerOf(node)) })
+    })
+    effects = () => oracles.effects.count
     lan.network.onDelivery = (delivery) =>
       trace.delivered(time.elapsedMs, named(delivery.from), named(delivery.to), delivery)
     cables = cluster.cables
@@ -256,6 +272,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     simulatedMs: nowMs,
     fingerprint: trace.fingerprint,
     hadImpersonation: (twins as Twins | null)?.hasImpersonated === true,
+    effects: effects(),
     trace
   }
 }

@@ -1,5 +1,6 @@
 /** The mutants of all suites. This imports none of the code under test. */
 import { mutants as actions } from "../actions/mutants.ts"
+import { mutants as effects } from "../backend/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
@@ -13,7 +14,21 @@ import { mutants as voters } from "../sharded/voters/mutants.ts"
 import { mutants as cluster } from "../simulation/mutants/mutants.ts"
 import type { Mutant } from "./Mutant.ts"
 
-const suites = { cluster, internet, privacy, members, runners, voters, signals, lab, raft, actions, webrtc, evenings }
+const suites = {
+  cluster,
+  internet,
+  privacy,
+  members,
+  runners,
+  voters,
+  signals,
+  lab,
+  raft,
+  actions,
+  effects,
+  webrtc,
+  evenings
+}
 
 export type Suite = keyof typeof suites
 

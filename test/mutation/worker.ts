@@ -35,6 +35,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   lab,
   raft,
   actions,
+  effects: cluster,
   webrtc,
   evenings
 }

@@ -11,6 +11,7 @@ import type { SimulatedNode } from "../SimulatedNode.ts"
 import { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
 import { ActionOracle } from "./Actions.ts"
+import { EffectOracle } from "./Effects.ts"
 import { InputOracle } from "./Inputs.ts"
 import { keyOf, type Known, shownOf, stateOf } from "./Known.ts"
 import { LogOracle } from "./Logs.ts"
@@ -27,6 +28,7 @@ const clocksEveryMs = 15
 
 export class Oracles {
   readonly known = new Map<PeerId, Known>()
+  readonly effects: EffectOracle
   private readonly reigns: ReignOracle
   private readonly logs: LogOracle
   private readonly screens: ScreenOracle
@@ -55,6 +57,7 @@ export class Oracles {
     this.screens = new ScreenOracle(all)
     this.inputs = new InputOracle(all)
     this.actions = new ActionOracle(all)
+    this.effects = new EffectOracle(all)
     this.thinScreens = new ThinScreenOracle(all)
     this.ways = new WayOracle(all)
     this.order = new OrderOracle(all)
@@ -178,12 +181,15 @@ export class Oracles {
       this.inputs.folded(known, state)
       this.actions.folded(known, state)
       this.order.folded(known, state)
+      this.effects.folded(known, state)
+      if (this.world.isCommitted) this.effects.shown(state)
       known.state = state
     }
     // A node that is shutting down no longer reports its reign.
     const shown = known.node.isUp ? shownOf(known.node) : null
     if (shown !== null && shown !== known.shown) {
       this.screens.shown(known, shown)
+      this.effects.shown(shown)
       known.shown = shown
       known.shownLine = known.standing?.reign?.root ?? null
       known.shownAtMs = this.world.nowMs()

@@ -1,4 +1,5 @@
 /** Checks a game's own rules at every call: they must be pure and deterministic, and return valid states. */
+import { commandsOf, stateOf } from "../../core/Commands.ts"
 import { reasonOf } from "../../core/Rules.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as Mutations from "../../games/Mutations.ts"
@@ -41,8 +42,10 @@ export const checked = (game: AnyGame, fail: (detail: string) => void): AnyGame 
       const { before, mutation, result } = Mutations.watch(name, (given) => rule(given, ...rest), state)
       if (mutation !== null) fail(mutation)
       if (["view", "privateView", "outcome"].includes(name) || reasonOf(result) !== null) return result
-      checkState(name, result)
-      const path = Mutations.differenceOf(result, later(() => rule(before, ...rest)))
+      checkState(name, stateOf(result))
+      const again = later(() => rule(before, ...rest))
+      const path = Mutations.differenceOf(stateOf(result), stateOf(again))
+        ?? (Mutations.differenceOf(commandsOf(result), commandsOf(again)) && "its effects")
       if (path !== null) {
         fail(
           `${name} gave two different values of ${path} for the same arguments. `

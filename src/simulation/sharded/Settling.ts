@@ -39,9 +39,14 @@ const within = Effect.fnUntraced(function*(world: World, promise: string, ms: nu
   return left.length === 0 ? null : `${promise}: ${left.join("; ")}`
 })
 
-/** Every runner is in the registry, every process is ready, and every room is played. */
+/** Every runner is in the registry, every process is ready, every room is played, and effects are handled. */
 export const settles = (world: World, withinMs: number): Effect.Effect<string | null> =>
-  within(world, "settles", withinMs, unready(world, []))
+  within(
+    world,
+    "settles",
+    withinMs,
+    Effect.map(unready(world, []), (found) => [...found, ...world.deliveries.overdue()])
+  )
 
 /** Divides a settled cluster until it has settled again, and then heals it. */
 export const servesThrough = Effect.fnUntraced(function*(world: World, partition: Partition, withinMs: number) {

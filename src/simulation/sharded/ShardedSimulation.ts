@@ -75,28 +75,29 @@ const simulate = (seed: number, plan: Plan, trace: ((line: string) => void) | un
         () => Effect.succeed("settles: a runner did not shut down, or a voter was not replaced")
       )
     )
-    const { owners, runners, setup, time } = world
+    const { deliveries, owners, runners, setup, time } = world
     return {
       seed,
       storage: setup.isRaft ? "raft" : "database",
       runners: runners.length,
       finding,
       simulatedMs: Math.round(time.elapsedMs),
-      counts: { ...counts, ...owners.counts }
+      counts: { ...counts, ...owners.counts, ...(setup.hasEffects === true && { effects: deliveries.count }) }
     } as const
   })
   return VirtualTime.runSync(body, { seed, timeLimit: limitMs + 60_000 })
 }
 
 /**
- * Runs one simulation. Faults start during the first `durationMs`. `trace` receives a line for each event.
+ * Runs one simulation. Faults start during the first `durationMs`. `trace` receives a line for each event. With
+ * `hasEffects`, the game emits effects to a simulated backend.
  *
  * @example
  * ```ts
  * const { finding } = ShardedSimulation.run(1, 60_000, console.log)
  * ```
  */
-export const run = (seed: number, durationMs: number, trace?: (line: string) => void): Outcome => {
+export const run = (seed: number, durationMs: number, trace?: (line: string) => void, hasEffects = false): Outcome => {
   const disturb: Plan["disturb"] = Effect.fnUntraced(function*(world, count) {
     const { chance, gateways, runners, time } = world
     for (const machine of [...runners, ...gateways]) machine.start()
@@ -115,7 +116,8 @@ export const run = (seed: number, durationMs: number, trace?: (line: string) => 
     count(`lasting ${shape}`)
     return chosen
   }
-  const plan = { setup: randomSetup, disturb, partition, durationMs, settlesWithinMs: usualSettlesWithinMs }
+  const setup = (chance: Chance): Setup => ({ ...randomSetup(chance), hasEffects })
+  const plan = { setup, disturb, partition, durationMs, settlesWithinMs: usualSettlesWithinMs }
   return simulate(seed, plan, trace)
 }
 

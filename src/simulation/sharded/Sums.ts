@@ -3,7 +3,8 @@
  * cluster.
  */
 import { Schema } from "effect"
-import { define } from "../../games/Game.ts"
+import { emit } from "../../core/Commands.ts"
+import { type AnyGame, define } from "../../games/Game.ts"
 
 export const sumsOf = (ordering: "tick" | "committed") =>
   define<number, number, number>({
@@ -25,3 +26,10 @@ export const sumsOf = (ordering: "tick" | "committed") =>
       think: (_view, _seat, memory, random) => ({ input: random() < 0.3 ? Math.floor(random() * 100) : null, memory })
     }
   })
+
+/** The same game, in which every third input is also an effect. */
+export const withEffects = (game: ReturnType<typeof sumsOf>): AnyGame => ({
+  ...game,
+  Effect: Schema.Int,
+  step: (sum, inputs) => emit(game.step(sum, inputs), ...inputs.filter(({ input }) => input % 3 === 0).map(() => sum))
+})

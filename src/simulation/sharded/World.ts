@@ -10,18 +10,21 @@ import * as VirtualCluster from "../../layers/virtual/VirtualCluster.ts"
 import * as VirtualLan from "../../layers/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../layers/virtual/VirtualNode.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import { EffectHandler } from "../../services/EffectHandler.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import { handlerOf } from "../SimulatedBackend.ts"
 import type { Chance } from "../time/Chance.ts"
 import { MachineClock } from "../time/VirtualClock.ts"
 import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.ts"
 import * as VirtualTime from "../time/VirtualTime.ts"
+import { Deliveries } from "./Deliveries.ts"
 import type * as Faults from "./Faults.ts"
 import { Leaders } from "./Leaders.ts"
 import { Machine, type Program } from "./Machine.ts"
 import { Owners } from "./Owners.ts"
 import { Registries } from "./Registries.ts"
-import { sumsOf } from "./Sums.ts"
+import { sumsOf, withEffects } from "./Sums.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"
 import { founderCount } from "./Voters.ts"
 
@@ -55,6 +58,7 @@ export interface Setup {
   readonly gatewayCount: number
   readonly rooms: ReadonlyArray<RoomId>
   readonly closesRooms: boolean
+  readonly hasEffects?: boolean
 }
 
 export const worldOf = Effect.fnUntraced(
@@ -69,7 +73,9 @@ export const worldOf = Effect.fnUntraced(
     const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
     const { isRaft, journalSync, ordering, size } = setup
     const founders = Array.from({ length: founderCount }, (_, slot) => peerIdOf(slot))
-    const game = sumsOf(ordering)
+    const game = setup.hasEffects === true ? withEffects(sumsOf(ordering)) : sumsOf(ordering)
+    const deliveries = new Deliveries(() => time.elapsedMs, fail)
+    const handler = setup.hasEffects === true ? handlerOf(game, chance.stream("backend"), deliveries) : null
     const owners = new Owners(groupOf(game), journalSync === "ack" || game.ordering === "committed", fail)
     const storage = { slowMs: 0 }
     const latencyMs = () => 1 + storage.slowMs * chance.float()
@@ -92,20 +98,26 @@ export const worldOf = Effect.fnUntraced(
       Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
         ...identityOf(machine),
         journalSync,
-        released: (state, ageMs) => owners.released(state, ageMs, time.elapsedMs)
-      })).pipe(Effect.tap((services) => {
-        const [voters, { disk }] = [Context.unsafeGet(services, KnownVoters), machine]
-        voters.watch(() => voters.own && leaders.reported(voters.own, disk))
-        Context.get(services, KnownRegistry).watch((registry) => {
-          owners.learned(registry)
-          if (!registries.learned(registry, time.elapsedMs)) return
-          log(
-            `version ${registry.version}: ${
-              registry.members.map(({ challenged, name, number }) => `${name}#${number}${challenged ? "?" : ""}`)
-            }`
-          )
+        released: (state, ageMs) => {
+          owners.released(state, ageMs, time.elapsedMs)
+          deliveries.shown(state)
+        }
+      })).pipe(
+        Effect.provideService(EffectHandler, handler),
+        Effect.tap((services) => {
+          const [voters, { disk }] = [Context.unsafeGet(services, KnownVoters), machine]
+          voters.watch(() => voters.own && leaders.reported(voters.own, disk))
+          Context.get(services, KnownRegistry).watch((registry) => {
+            owners.learned(registry)
+            if (!registries.learned(registry, time.elapsedMs)) return
+            log(
+              `version ${registry.version}: ${
+                registry.members.map(({ challenged, name, number }) => `${name}#${number}${challenged ? "?" : ""}`)
+              }`
+            )
+          })
         })
-      }))
+      )
     /** For each gateway, the rooms in which an input was acknowledged. */
     const played = Array.from({ length: setup.gatewayCount }, () => new Set<RoomId>())
     const gateway = (own: Set<RoomId>): Program => (machine) =>
@@ -160,7 +172,7 @@ export const worldOf = Effect.fnUntraced(
       nextId,
       log
     }
-    return { ...faulty, setup, owners, registries, played, time }
+    return { ...faulty, setup, deliveries, owners, registries, played, time }
   }
 )
 

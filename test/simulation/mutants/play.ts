@@ -2,6 +2,7 @@
 import { games } from "../../../src/games/index.ts"
 import * as Simulation from "../../../src/simulation/Simulation.ts"
 import { scribbling } from "../../actions/notebook.ts"
+import { market } from "../../backend/shop.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { showdown } from "../../secrets/showdown.ts"
 import { playCatchUp } from "./catchUp.ts"
@@ -10,6 +11,8 @@ import type { CatchUp, Rule, Scenario } from "./scenario.ts"
 
 /** Each variation delays the faults by this much more, so that they hit another phase of the ticks and heartbeats. */
 const shiftMs = 3.7
+
+const testGames = { notebook: scribbling, showdown, market } as Record<string, typeof market>
 
 export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace) => {
   if ("rule" in scenario) return rules[scenario.rule]()
@@ -23,7 +26,7 @@ export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace
     mode: "safety",
     ...scenario,
     seed: BigInt(variation + 1),
-    game: game === "notebook" ? scribbling("tick") : game === "showdown" ? showdown("tick") : games[game]!,
+    game: testGames[game]?.("tick") ?? games[game]!,
     durationMs: durationMs + shift,
     script: { ...scenario, faults: shifted }
   }, { kept: 0, write: trace ?? null })

@@ -1,0 +1,135 @@
+/** `onAuth`, as the public client and a hand-written one meet it. */
+import { assert, describe, it } from "vitest"
+import { protocolVersion } from "../../src/protocol/Discovery.ts"
+import { type AuthRequest, refuse } from "../../src/server/index.ts"
+import { failureOf, story } from "./clusters.ts"
+import { market } from "./shop.ts"
+
+const game = market("tick")
+const onEffect = () => 0
+const onAuth = ({ room, token }: AuthRequest) =>
+  token === null || token === "bad" || room === "vip"
+    ? refuse("Members only.")
+    : { id: token, name: `${token}!`, data: { rank: 3 } }
+
+describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"]] as const)(
+  "%s, %s",
+  (shape, ordering) => {
+    it("gives an account its seat on another device and after a failover, and bans it on all", () =>
+      story(shape, market(ordering), () => ({ onAuth, onEffect }), async (cluster, world) => {
+        const bo = await cluster.join({ token: "bo", door: 1 })
+        let device = await cluster.join({ token: "ada", door: 0, name: "Forged" })
+        assert.deepEqual([device.view.ids, device.players[1]!.name], [{ 1: "bo/3", 2: "ada/3" }, "ada!"])
+        for (const door of [0, 1, 0]) {
+          const lost = new Promise((resolve) => device.onError(({ reason }) => resolve(reason)))
+          const before = device
+          device = await cluster.join({ token: "ada", door })
+          assert.deepEqual([await lost, before.seat, device.seat], ["token", null, 2])
+          await device.send({ _tag: "team", team: `${door}` })
+        }
+        cluster.doors[0]!.kill()
+        await device.send({ _tag: "team", team: "after" })
+        assert.deepEqual([device.seat, device.view.teams], [2, { 2: "after" }])
+        const removed = new Promise((resolve) => device.onError(({ reason }) => resolve(reason)))
+        await bo.send({ _tag: "kick", seat: 2 })
+        assert.equal(await removed, "removed")
+        assert.match(await failureOf(cluster.join({ token: "ada", door: 1 })), /^removed/)
+        await world.sleep(100)
+      }))
+  }
+)
+
+it("shows a client nothing without a valid token for that room", () =>
+  story("servers", game, () => ({ onAuth, onEffect }), async (cluster, world) => {
+    assert.equal(await failureOf(cluster.join()), "auth: Members only.")
+    assert.equal(await failureOf(cluster.join({ token: "ada", room: "vip" })), "auth: Members only.")
+    assert.match(
+      await failureOf(cluster.join({ token: () => Promise.reject(new Error("offline")) })),
+      /^auth: .*offline/
+    )
+    const seat = {
+      token: "a".repeat(32),
+      profile: { name: "Eve", color: "#000000" },
+      account: { id: "ada", data: null }
+    }
+    const join = (room: string) => ({ _tag: "join", version: protocolVersion, subscription: 1, room, seat })
+    const heard = async (...messages: ReadonlyArray<object>) => {
+      const client = cluster.raw()
+      for (const message of messages) client.send(message)
+      await world.sleep(1_500)
+      return [...new Set(client.heard.map(({ _tag }) => _tag))]
+    }
+    const find = { _tag: "find", id: 1, wanted: { _tag: "existing", room: "main" } }
+    assert.deepEqual(await heard(join("main"), { _tag: "open", room: "b", options: {} }), ["welcome", "refused"])
+    assert.deepEqual(await heard({ _tag: "sign-in", token: "bad", room: "main" }, join("main"), find), [
+      "welcome",
+      "signed-out"
+    ])
+    assert.notInclude(await heard({ _tag: "sign-in", token: "eve", room: "main" }, join("vip")), "snapshot")
+    await heard({ _tag: "sign-in", token: "eve", room: "main" }, join("main"))
+    const ada = await cluster.join({ token: "ada" })
+    assert.deepEqual([ada.view.ids, ada.rooms.map(({ id }) => id)], [{ 1: "eve/3", 2: "ada/3" }, ["main"]])
+  }))
+
+it("ignores an account that a client names at a node without onAuth", () =>
+  story("servers", game, () => ({ onEffect }), async (cluster, world) => {
+    const seat = {
+      token: "a".repeat(32),
+      profile: { name: "Eve", color: "#000000" },
+      account: { id: "ada", data: null }
+    }
+    cluster.raw().send({ _tag: "join", version: protocolVersion, subscription: 1, room: "main", seat })
+    await world.sleep(500)
+    assert.notInclude(JSON.stringify((await cluster.join()).view.ids), "ada")
+  }))
+
+it("renews a token, rides out a failing hook, and ends a session whose token has expired", () => {
+  let isDown = false
+  const hook = ({ token }: AuthRequest) => {
+    if (isDown) throw new Error(`cannot check ${token}`)
+    const [id, atMs] = token!.split("@")
+    return { id: id!, expiresAt: new Date(Number(atMs)) }
+  }
+  return story("servers", game, () => ({ onAuth: hook, onEffect }), async (cluster, world, logs) => {
+    const fresh = (id: string) => `${id}@${Date.now() + 4_000}`
+    const [ada, bo] = [await cluster.join({ token: () => fresh("ada") }), await cluster.join({ token: fresh("bo") })]
+    const [statuses, errors] = [new Set<string>(), [] as Array<string>]
+    ada.subscribe(() => statuses.add(`${ada.connection.status} ${ada.seat}`))
+    bo.onError(({ message }) => errors.push(message))
+    await world.sleep(12_000)
+    assert.deepEqual([[...statuses], errors, bo.connection.status], [
+      ["connected 1"],
+      ["Your sign-in has expired."],
+      "closed"
+    ])
+    isDown = true
+    assert.match(await failureOf(cluster.join({ token: fresh("cy") })), /^busy/)
+    await world.sleep(5_000)
+    assert.equal(ada.connection.status, "reconnecting")
+    isDown = false
+    await ada.send({ _tag: "team", team: "back" })
+    assert.deepEqual(ada.view.teams, { 1: "back" })
+    assert.match(logs.join("\n"), /onAuth failed.*cannot check \[token\]/)
+    assert.notInclude(logs.join("\n"), "ada@")
+  })
+})
+
+it("lets a slow hook delay only its own client, and names a wrong result", () => {
+  const results: Record<string, unknown> = {
+    slow: new Promise(() => {}),
+    number: { id: 7 },
+    data: { id: "x", data: { rank: "high" } },
+    ["t".repeat(40)]: { id: "t".repeat(40) }
+  }
+  const hook = ({ token }: AuthRequest) => (results[token!] ?? { id: token }) as never
+  return story("servers", game, () => ({ onAuth: hook, onEffect }), async (cluster, world, logs) => {
+    const failures = Object.keys(results).map((token) => failureOf(cluster.join({ token, door: 0 })))
+    const startMs = world.nowMs
+    await cluster.join({ token: "ada", door: 0 })
+    assert.isBelow(world.nowMs - startMs, 500)
+    for (const failure of await Promise.all(failures)) assert.match(failure, /^busy/)
+    for (const cause of [/within 10 s/, /whose id is a text/, /AccountData schema.*rank/, /the token itself/]) {
+      assert.match(logs.join("\n"), cause)
+    }
+  })
+})

@@ -1,0 +1,23 @@
+// @duration 100 s
+/** Results reach PostgreSQL once. TEST_KILLS=20 plays 200 matches. */
+import { assert, test } from "vitest"
+import { hasPostgres } from "../process/postgres.ts"
+import { play } from "./results.ts"
+
+const kills = Number(process.env["TEST_KILLS"] ?? 6)
+
+test.skipIf(!hasPostgres)(
+  "servers store every result once, despite kills and failures (skipped without PostgreSQL)",
+  async () => {
+    const { calls, results } = await play("servers", kills)
+    assert.equal(results, 10 * kills)
+    assert.isAbove(calls, results)
+  }
+)
+
+test.skipIf(!hasPostgres)(
+  "without faults, servers call the handler once per match (skipped without PostgreSQL)",
+  async () => {
+    assert.deepEqual(await play("servers", 0), { results: 200, calls: 200 })
+  }
+)

@@ -1,0 +1,118 @@
+// @duration 50 s
+/** Quick match, codes and the lobby, through the public client. */
+import { assert, describe, it } from "vitest"
+import type { Room } from "../../src/client/index.ts"
+import { protocolVersion } from "../../src/protocol/Discovery.ts"
+import { WebStorage } from "../evenings/Browser.ts"
+import { failureOf, story } from "./clusters.ts"
+import { market, shop } from "./shop.ts"
+
+const hooks = () => ({ onEffect: () => 0 })
+const sizesOf = (rooms: ReadonlyArray<Room>) =>
+  [...new Set(rooms.map(({ id }) => id))].map((id) =>
+    rooms.filter((room) => room.id === id && room.seat !== null).length
+  )
+const codeOf = (room: Room) => {
+  let code = ""
+  room.offerCode((offer) => code = offer.code)
+  return code
+}
+
+describe.each(["servers", "runners"] as const)("%s", (shape) => {
+  it("quick match fills rooms by their options, refills a seat and survives its owner", () =>
+    story(shape, shop, hooks, async (cluster, world) => {
+      const ask = (size: number, more = {}) => cluster.join({ quickMatch: true, options: { size }, ...more })
+      const rooms = await Promise.all([2, 3, 2, 3, 2, 3, 2].map((size) => ask(size)))
+      assert.sameMembers(sizesOf(rooms), [2, 2, 3])
+      rooms[1]!.leave()
+      await world.sleep(12_000)
+      assert.equal((await ask(3)).id, rooms[3]!.id)
+
+      const storage = new WebStorage()
+      const waiting = await ask(4, { storage })
+      waiting.close()
+      const reloaded = await ask(4, { storage })
+      assert.deepEqual([reloaded.id, reloaded.seat], [waiting.id, 1])
+      const later = Promise.all([4, 4, 4].map((size) => ask(size)))
+      ;(await cluster.hostOf("main")).kill()
+      assert.deepEqual(sizesOf([reloaded, ...await later]), [4])
+      await world.sleep(2_000)
+      assert.deepEqual(reloaded.rooms.map(({ id }) => id).filter((id) => id !== "main"), [reloaded.id])
+    }))
+
+  it("an unlisted room is found only by its code, which lasts while a spectator shows it", () =>
+    story(shape, shop, hooks, async (cluster, world) => {
+      const storage = new WebStorage()
+      const create = () => cluster.join({ unlisted: true, spectate: true, storage, options: { size: 3 } })
+      const first = await create()
+      const code = codeOf(first)
+      first.close()
+      const tv = await create()
+      tv.onRollback(() => assert.fail("the room was reopened"))
+      const stranger = await cluster.join()
+      await world.sleep(62_000)
+      const guest = await cluster.join({ code: code.toLowerCase().replace("-", " ") })
+      await world.sleep(1_500)
+      assert.deepEqual([codeOf(tv), tv.players.length, guest.match!.options], [code, 1, { size: 3 }])
+      assert.deepEqual(stranger.rooms.map(({ id }) => id), ["main"])
+      assert.throws(() => codeOf(stranger), /unlisted/)
+      assert.match(await failureOf(stranger.join({ code: "AAA-AAA" })), /^no-room: No room has this code/)
+      assert.match(await failureOf(stranger.join({ code: "AA" })), /^invalid/)
+      assert.match(await failureOf(stranger.join({ room: "typo", create: false })), /^no-room/)
+      assert.match(await failureOf(cluster.join({ room: "code--aaa-aaa" })), /^no-room/)
+      assert.deepEqual([stranger.id, stranger.seat], ["main", 1])
+
+      const guess = (one: string) => failureOf(cluster.join({ code: one, address: "192.0.2.1", door: 0 }))
+      const answers = []
+      for (let at = 0; at < 26; at++) answers.push((await guess(`AAA-A${at + 10}`)).split(":")[0])
+      assert.deepEqual([answers[19], answers[25]], ["no-room", "busy"])
+      assert.match(await guess(code), /^busy/)
+      assert.equal(await failureOf(cluster.join({ code, address: "192.0.2.2", door: 0 })), "no failure")
+    }))
+})
+
+it("a hand-written client can neither open an unlisted room nor guess without paying", () =>
+  story("servers", shop, hooks, async (cluster, world) => {
+    const client = cluster.raw()
+    client.send({ _tag: "open", room: "code--aaa-aaa", options: { size: 2 } })
+    client.send({ _tag: "join", version: protocolVersion, subscription: 1, room: "code--aaa-aaa", seat: null })
+    await world.sleep(1_000)
+    assert.equal(client.heard.find(({ _tag }) => _tag === "refused").reason, "no-room")
+    for (let id = 0; id < 25; id++) {
+      client.send({ _tag: "find", id, wanted: { _tag: "existing", room: `code--aaa-a${id + 10}` } })
+      await world.sleep(110)
+    }
+    assert.equal(client.heard.findLast(({ _tag }) => _tag === "found").result.reason, "busy")
+  }))
+
+it("quick match and codes work in a committed game", () =>
+  story("servers", { ...market("committed"), seats: { min: 1, max: 2 } }, hooks, async (cluster, world) => {
+    assert.deepEqual(sizesOf(await Promise.all([1, 2, 3, 4].map(() => cluster.join({ quickMatch: true })))), [2, 2])
+    const own = await cluster.join({ unlisted: true, spectate: true })
+    await world.sleep(62_000)
+    assert.equal((await cluster.join({ code: codeOf(own) })).id, own.id)
+  }))
+
+it("players pick teams and options in the lobby, join late, lock the room and send large actions", () =>
+  story("servers", shop, hooks, async (cluster, world) => {
+    const [ada, bo] = [await cluster.join(), await cluster.join()]
+    await bo.send({ _tag: "team", team: "red" })
+    assert.equal(await failureOf(bo.send({ _tag: "size", size: 4 })), "refused: Not now.")
+    assert.match(await failureOf(ada.send({ _tag: "size", size: 1 })), /too many players/)
+    assert.match(await failureOf(ada.send({ _tag: "size", size: 9 })), /does not accept these options/)
+    await ada.send({ _tag: "size", size: 4 })
+    assert.deepEqual(ada.match!.options, { size: 4 })
+    for (const room of [ada, bo]) room.setReady()
+    await world.until(() => ada.match!.stage === "playing", 10_000)
+    assert.deepEqual(ada.view.teams, { 2: "red" })
+
+    const late = await cluster.join()
+    assert.deepEqual([late.match!.players, Object.keys(late.view.ids)], [[1, 2, 3], ["1", "2", "3"]])
+    await Promise.all(["a", "b"].map((one) => late.send({ _tag: "team", team: one.repeat(15_300) })))
+    assert.match(await failureOf(late.send({ _tag: "team", team: "c".repeat(15_400) })), /the limit is 15360/)
+    await ada.send({ _tag: "lock", on: true })
+    assert.deepEqual([await failureOf(cluster.join()), ada.moderation.isLocked], ["locked: This room is locked.", true])
+    await ada.send({ _tag: "lock", on: false })
+    await cluster.join()
+    assert.match(await failureOf(cluster.join()), /^full/)
+  }))

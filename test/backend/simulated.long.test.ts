@@ -1,0 +1,39 @@
+// @duration 60 s
+/** Effects under random faults. With TEST_MINUTES, each setup runs for that many simulated minutes, from TEST_FIRST_SEED. */
+import { assert, test } from "vitest"
+import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
+import * as Simulation from "../../src/simulation/Simulation.ts"
+import { mall, market } from "./shop.ts"
+
+const first = Number(process.env["TEST_FIRST_SEED"] ?? 1)
+const seeds = Array.from({ length: Number(process.env["TEST_MINUTES"] ?? 2) }, (_, at) => first + at)
+const breathe = () => new Promise((resolve) => setImmediate(resolve))
+
+test.each(
+  [
+    ["bully", { game: market("tick") }],
+    ["Raft, with matches", { game: mall, election: "raft", results: true }],
+    ["a quorum and thin clients", { game: market("tick"), quorum: true, players: 2 }],
+    ["a committed game", { game: market("committed") }]
+  ] as const
+)("%s", async (_name, settings) => {
+  let handled = 0
+  for (const seed of seeds) {
+    const { effects, violation } = Simulation.run({ ...Simulation.defaults, nodes: 3, ...settings, seed: BigInt(seed) })
+    assert.isNull(violation && `seed ${seed}: ${violation.message}`)
+    handled += effects!
+    await breathe()
+  }
+  assert.isAbove(handled, 20 * seeds.length)
+})
+
+test("runners", async () => {
+  let handled = 0
+  for (const seed of seeds) {
+    const { counts, finding } = ShardedSimulation.run(seed, 60_000, undefined, true)
+    assert.isNull(finding && `seed ${seed}: ${finding}`)
+    handled += counts["effects"]!
+    await breathe()
+  }
+  assert.isAbove(handled, 20 * seeds.length)
+})

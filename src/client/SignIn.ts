@@ -1,6 +1,6 @@
 /** Presents the app's token to a node that has accounts: on each connection, for each room, and before it expires. */
-import { tokenLengthMax } from "../protocol/Account.ts"
 import type { RoomId } from "../protocol/Ids.ts"
+import { tokenLengthMax } from "../protocol/Limits.ts"
 import type { NodeMessage, ScreenMessage } from "../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
@@ -80,10 +80,10 @@ export class SignIn {
   }
 
   /** After a failure, the requests that follow are dropped. They are repeated once the client has signed in. */
-  private inTurn(next: () => ScreenMessage | Promise<ScreenMessage>): void {
+  private inTurn(produce: () => ScreenMessage | Promise<ScreenMessage>): void {
     const { line } = this
     if (line === null) return
-    line.last = line.last.then(next).then(
+    line.last = line.last.then(produce).then(
       (message) => {
         if (message._tag === "sign-in") line.hasToken = true
         if (line === this.line && line.hasToken) this.events.send(message)

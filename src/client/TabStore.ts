@@ -1,5 +1,4 @@
 /** What a tab remembers across reloads. It falls back on memory if storage is missing, disabled or full. */
-import { Encoding } from "effect"
 import type { SeatToken } from "../protocol/Ids.ts"
 
 /** The part of the Web Storage API that the client uses. */
@@ -47,4 +46,7 @@ export class TabStore {
 }
 
 /** 128 random bits. (`randomUUID` is only available over HTTPS.) */
-export const randomToken = (): SeatToken => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken
+export const randomToken = (): SeatToken =>
+  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join(
+    ""
+  ) as SeatToken

@@ -3,10 +3,9 @@
  * unchanged, so every node applies the same one and every journal reads it back.
  */
 import type { Schema } from "effect"
-import { accountBytesMax } from "../protocol/Account.ts"
 import { actionBytesMax } from "../protocol/Action.ts"
 import { encodeBody, strangerBodyBytesMax } from "../protocol/Frame.ts"
-import { effectBytesMax } from "../protocol/Outbox.ts"
+import { accountBytesMax, effectBytesMax } from "../protocol/Limits.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import { withoutExcess } from "../protocol/Stripping.ts"
 import { exactGuard } from "../protocol/Validation.ts"

@@ -29,7 +29,8 @@ export const verified = (
     return `onAuth must return refuse(reason), or an object whose id is a text of 1 to ${accountIdLengthMax} characters.`
   }
   if (name != null && typeof name !== "string") return "The name that onAuth has returned is not a text."
-  if (expiresAt != null && !(expiresAt instanceof Date && Number.isFinite(expiresAt.getTime()))) {
+  const expiresAtMs = expiresAt == null ? null : (expiresAt as { getTime?: () => number }).getTime?.() ?? NaN
+  if (Number.isNaN(expiresAtMs)) {
     return "The expiresAt that onAuth has returned is not a valid Date."
   }
   const checked = check("account's data", data, AccountData)
@@ -41,7 +42,7 @@ export const verified = (
   return {
     account: { id, data: checked.value },
     name: nameOf(name ?? "", 24) || null,
-    expiresAtMs: expiresAt?.getTime() ?? null
+    expiresAtMs
   }
 }
 

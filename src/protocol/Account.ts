@@ -1,10 +1,7 @@
 /** A player whom the developer's `onAuth` has admitted. The token that proved it stays on the node that checked it. */
 import { Schema } from "effect"
 
-export const tokenLengthMax = 8_192
 export const accountIdLengthMax = 128
-/** The maximum size of an account's `data` as MessagePack. */
-export const accountBytesMax = 1_024
 
 export const Account = Schema.Struct({
   id: Schema.String.pipe(Schema.minLength(1), Schema.maxLength(accountIdLengthMax)),

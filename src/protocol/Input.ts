@@ -3,15 +3,16 @@ import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import * as Action from "./Action.ts"
 import { Count, InputNumber, PeerId, Profile, RoomId, SeatId, SeatToken, TokenHash } from "./Ids.ts"
+import { inputsPerMessageMax } from "./Limits.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { Measure } from "./Moderation.ts"
 import { Settlement } from "./Outbox.ts"
 import { MatchRequest } from "./QuickMatch.ts"
 import { ReignRef } from "./Reign.ts"
 import { CurrentToken } from "./SeatTokens.ts"
+import { SeatRefusal } from "./Subscription.ts"
 
-/** The maximum number of inputs in one message, and of unacknowledged inputs that a client keeps. */
-export const inputsPerMessageMax = 64
+export { inputsPerMessageMax }
 
 export const NumberedInput = Schema.Tuple(InputNumber, Schema.Unknown)
 export type NumberedInput = typeof NumberedInput.Type
@@ -61,9 +62,7 @@ const Settle = Schema.TaggedStruct("settle", { ...ofRoom, ...Settlement.fields }
 /** A request for quick match, to the main room. Repeated until the log shows it. */
 const FindMatch = Schema.TaggedStruct("match", { ...ofRoom, request: MatchRequest })
 
-/** Why a seat was refused. The moderator and the rules can lock a room (`locked`) and remove a player (`removed`). */
-export const SeatRefusal = Schema.Literal("full", "no-room", "too-many-rooms", "started", "locked", "removed")
-export type SeatRefusal = typeof SeatRefusal.Type
+export { SeatRefusal }
 
 export const SeatRefused = Schema.TaggedStruct("seat-refused", { ...ofRoom, tokenHash: TokenHash, reason: SeatRefusal })
 export type SeatRefused = typeof SeatRefused.Type

@@ -7,8 +7,6 @@ import { Account } from "./Account.ts"
 import { Count, Profile, RoomSecret, SeatId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
 
-/** The maximum size of one effect, or of one answer, as MessagePack. */
-export const effectBytesMax = 16_384
 /** The hard limit. A room pauses well before it. */
 export const pendingMax = 1_024
 export const failureLengthMax = 256

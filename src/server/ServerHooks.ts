@@ -27,7 +27,7 @@ export interface ServerHooks<G extends AnyGame = AnyGame> {
   readonly onMatchEnd?: (result: MatchResult, context: EffectContext) => Awaitable<unknown>
 }
 
-const names: ReadonlyArray<string> = ["onAuth", "onEffect", "onMatchEnd"]
+const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd"])
 
 /**
  * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
@@ -35,10 +35,10 @@ const names: ReadonlyArray<string> = ["onAuth", "onEffect", "onMatchEnd"]
  */
 export const defineServer = <G extends AnyGame = AnyGame>(hooks: ServerHooks<G>): ServerHooks<G> => {
   const given = Object.entries(Object(hooks)).filter(([, hook]) => hook !== undefined)
-  const [wrong] = given.find(([name, hook]) => !names.includes(name) || typeof hook !== "function") ?? []
+  const [wrong] = given.find(([name, hook]) => !names.has(name) || typeof hook !== "function") ?? []
   if (given.length > 0 && wrong === undefined) return hooks
   const problem = wrong === undefined
     ? "it has no hooks"
-    : `${wrong} is not a ${names.includes(wrong) ? "function" : "hook"}`
+    : `${wrong} is not a ${names.has(wrong) ? "function" : "hook"}`
   throw new TypeError(`Invalid server file: ${problem}. The hooks are onAuth, onEffect and onMatchEnd.`)
 }

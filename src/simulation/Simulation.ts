@@ -207,27 +207,16 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       injector: () => injector,
       twins: () => twins!
     })
-    const backend = game.Effect !== undefined || (settings.results === true && game.match !== undefined)
-      ? chance.stream("backend")
-      : null
-    const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, {
-      ...options,
-      ...(backend && { handler: (node) => handlerOf(game, backend, oracles.effects.observerOf(node)) })
-    })
+    const withBackend = { ...options, handler: backendOf(settings, chance, oracles) }
+    const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, withBackend)
     effects = () => oracles.effects.count
     lan.network.onDelivery = (delivery) =>
       trace.delivered(time.elapsedMs, named(delivery.from), named(delivery.to), delivery)
     cables = cluster.cables
     const { broke, died, said } = observer
     twins = new Twins(cluster, chance, { broke, died, said }, world)
-    injector = new FaultInjector(
-      cluster,
-      time,
-      disturbances,
-      (words) => note(null, words),
-      twins,
-      chance.stream("delays")
-    )
+    const noteFault = (words: string): void => note(null, words)
+    injector = new FaultInjector(cluster, time, disturbances, noteFault, twins, chance.stream("delays"))
     look = () => {
       nowMs = time.elapsedMs
       if (nowMs > startWithinMs && cluster.isSplit !== isSplit) {
@@ -275,6 +264,12 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     effects: effects(),
     trace
   }
+}
+
+const backendOf = ({ game, results }: Settings, chance: Chance, { effects }: Oracles): ClusterOptions["handler"] => {
+  if (game.Effect === undefined && (results !== true || game.match === undefined)) return undefined
+  const own = chance.stream("backend")
+  return (node) => handlerOf(game, own, effects.observerOf(node))
 }
 
 interface Run {

@@ -106,8 +106,12 @@ const start = async (world: World, shape: Shape, game: AnyGame, hooks: ServerHoo
     },
     /** A hand-written client. */
     raw: () => {
-      const heard: Array<any> = []
-      const events = { opened() {}, closed() {}, message: (body: Uint8Array) => void heard.push(decodeBody(body)) }
+      const heard: Array<{ _tag: string; reason?: string; result?: { reason: string } }> = []
+      const events = {
+        opened() {},
+        closed() {},
+        message: (body: Uint8Array) => void heard.push(decodeBody(body) as never)
+      }
       const socket = endpointOf(doors[0]!, "127.0.0.1").open(events)
       return { heard, send: (message: object) => socket.send(encodeBody(message, "msgpack")) }
     },

@@ -21,7 +21,7 @@ const isStored = (directory: string, text: string): boolean => {
     const out = new BitWriter()
     out.bits(0, shift)
     for (const byte of Buffer.from(text)) out.bits(byte, 8)
-    return bytes.includes(Buffer.from(out.taken().slice(1, -1)))
+    return bytes.indexOf(Buffer.from(out.taken().slice(1, -1))) !== -1
   })
 }
 
@@ -97,7 +97,8 @@ test("sixty clients at two gateways get 30 full rooms, and one room each if a ru
   assert.deepEqual(await present(), seatsOf(first))
 
   const statuses = await cluster.ready()
-  const owner = cluster.hosts[statuses.findIndex(({ rooms }) => rooms.some(({ room }: any) => room === "main"))]!
+  const owner = cluster
+    .hosts[statuses.findIndex(({ rooms }) => rooms.some(({ room }: { room: string }) => room === "main"))]!
   const asking = ask("b")
   await eventually("the first new room", async () => (await present()).length > 60 || null, { everyMs: 10 })
   await owner.kill()

@@ -3,6 +3,7 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { WebSocket } from "ws"
 import { connect, type ConnectOptions } from "../../src/client/index.ts"
+import type { Status } from "../../src/protocol/Status.ts"
 import { projectWith } from "../process/gameFile.ts"
 import { eventually, Lan, RealNode, temporaryDirectory } from "../process/nodes.ts"
 
@@ -78,7 +79,7 @@ export const deploy = async (shape: "servers" | "runners", env: Record<string, s
   const ready = () =>
     eventually("a whole cluster", async () => {
       const all = await Promise.all([...new Set([...hosts, ...doors])].map(statusOf))
-      const isReady = (one: any) =>
+      const isReady = (one: Status | null) =>
         one?.sharding
           ? one.sharding.isReady && one.sharding.runners.length === 3
           : one?.host && one.election.voters.length === 3

@@ -1,6 +1,8 @@
 /** Plays short matches on real processes, and compares the database with what the players saw. */
 import { assert, onTestFinished } from "vitest"
 import type { Room } from "../../src/client/index.ts"
+import type { Status } from "../../src/protocol/Status.ts"
+import type { MatchResult } from "../../src/server/index.ts"
 import { figure, sleep } from "../process/nodes.ts"
 import { postgres, session } from "../process/postgres.ts"
 import { deploy } from "./project.ts"
@@ -39,7 +41,7 @@ export const play = async (shape: "servers" | "runners", kills: number) => {
     expected.push(`r${at} ${round} p${at}x${winner} ${100 + round} 2`)
   }
   let killed = 0
-  const kill = async (statuses: ReadonlyArray<any>) => {
+  const kill = async (statuses: ReadonlyArray<Status>) => {
     const at = shape === "servers" ? statuses.findIndex(({ role }) => role === "host") : killed % 3
     await sleep(10 + 37 * killed++ % 150)
     await cluster.hosts[at]!.kill()
@@ -55,10 +57,11 @@ export const play = async (shape: "servers" | "runners", kills: number) => {
     }
   }
   const count = async (table: string) => Number((await sql(`SELECT count(*) FROM ${table}`))[0]!["count"])
-  const isWaiting = ({ rooms }: any) => rooms.some(({ effects }: any) => effects.pending > 0)
+  const isWaiting = ({ rooms }: Status) => rooms.some(({ effects }) => effects!.pending > 0)
   for (let waitedMs = 0; (await cluster.ready()).some(isWaiting) && waitedMs < 60_000; waitedMs += 500) await sleep(500)
-  const found = (await sql("SELECT room, result FROM results")).map(({ result, room }: any) => {
-    const { id, score } = result.players.find(({ seat }: any) => seat === result.winner)
+  const found = (await sql("SELECT room, result FROM results")).map((row) => {
+    const { result, room } = row as { result: MatchResult; room: string }
+    const { id, score } = result.players.find(({ seat }) => seat === result.winner)!
     return `${room} ${result.round} ${id} ${score} ${result.players.length}`
   })
   assert.sameMembers(found, expected)

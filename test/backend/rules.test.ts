@@ -4,6 +4,7 @@ import * as QuickMatch from "../../src/core/QuickMatch.ts"
 import * as Room from "../../src/core/Room.ts"
 import { type AnyGame, define, emit, Pong, refuse, setOptions } from "../../src/games/index.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
+import type { MatchRequest } from "../../src/protocol/QuickMatch.ts"
 import { defineServer } from "../../src/server/index.ts"
 import * as BotMatch from "../../src/simulation/BotMatch.ts"
 import { testRoom } from "../../src/testkit/index.ts"
@@ -27,7 +28,10 @@ it("the test kit shows effects, answers them, and follows the lobby and removals
 
 it.each([
   [(state: unknown) => emit(state, { item: "x" }), /does not match the game's Effect schema/],
-  [(state: unknown) => emit(state, ...Array(1_025).fill({ seat: 1, item: 1, sale: 1 })), /more effects at once/],
+  [
+    (state: unknown) => emit(state, ...Array.from({ length: 1_025 }, (_, sale) => ({ seat: 1, item: 1, sale }))),
+    /more effects at once/
+  ],
   [(state: unknown) => setOptions(state, { size: 2 }), /Only onLobbyAction/],
   [() => emit(refuse("No.")), /take the next state/]
 ])("a wrong command names its cause: %#", (step, cause) => {
@@ -55,9 +59,9 @@ it("a repeated request keeps its reservation, which expires, and a stale report 
   const options = { size: 2 }
   const ask = (id: string, atMs: number) =>
     ({ _tag: "reserve", id: id.repeat(16), options, except: null, fresh: id as RoomId, atMs }) as const
-  const after = (...requests: ReadonlyArray<any>) =>
+  const after = (...requests: ReadonlyArray<MatchRequest>) =>
     requests.reduce((all, one) => QuickMatch.matters(shop, all, one) ? QuickMatch.after(shop, all, one) : all, [])
-  const roomOf = (...requests: ReadonlyArray<any>) => QuickMatch.roomOf(after(...requests), requests.at(-1))
+  const roomOf = (...requests: ReadonlyArray<MatchRequest>) => QuickMatch.roomOf(after(...requests), requests.at(-1))
   const report = (seq: number, seated: string, atMs: number) => (
     { _tag: "report", room: "a", options, seq, seated: [...seated].map((id) => id.repeat(16)), isOpen: true, atMs }
   )

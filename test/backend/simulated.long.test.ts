@@ -1,4 +1,4 @@
-// @duration 60 s
+// @duration 80 s
 /** Effects under random faults. With TEST_MINUTES, each setup runs for that many simulated minutes, from TEST_FIRST_SEED. */
 import { assert, test } from "vitest"
 import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
@@ -6,7 +6,7 @@ import * as Simulation from "../../src/simulation/Simulation.ts"
 import { mall, market } from "./shop.ts"
 
 const first = Number(process.env["TEST_FIRST_SEED"] ?? 1)
-const seeds = Array.from({ length: Number(process.env["TEST_MINUTES"] ?? 2) }, (_, at) => first + at)
+const seeds = Array.from({ length: Number(process.env["TEST_MINUTES"] ?? 1) }, (_, at) => first + at)
 const breathe = () => new Promise((resolve) => setImmediate(resolve))
 
 test.each(

@@ -3,7 +3,7 @@
  * host and rebased when another lineage wins.
  */
 import type { SeatId } from "../../protocol/Ids.ts"
-import { inputsPerMessageMax } from "../../protocol/Input.ts"
+import { inputsPerMessageMax } from "../../protocol/Limits.ts"
 import * as InputLedger from "../InputLedger.ts"
 import { goesOn, type ReceivedView } from "./Views.ts"
 

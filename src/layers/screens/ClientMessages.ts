@@ -16,13 +16,13 @@ import { Rejections } from "../../services/Rejections.ts"
 import { queued } from "../queues/HandleEach.ts"
 import { shortcutOf } from "../queues/Shortcuts.ts"
 import * as Companions from "./Companions.ts"
+import type { Gate } from "./Gate.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { Holdings } from "./Holdings.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
 import { ScreenActions } from "./ScreenActions.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
-import type { Gate } from "./Serving.ts"
 
 /** How long to keep trying to open a room. */
 const openWithinMs = 5_000
@@ -69,6 +69,12 @@ const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): vo
   if (holds !== undefined) screen.views.confirm(holds)
   if (answer === undefined) screen.send(encode({ _tag: "pong", at }))
   else if (answer === "later") screen.pongLater(at)
+}
+
+const otherVersion = ({ subscription, version }: ScreenSeats.Join): Uint8Array => {
+  const detail =
+    `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
+  return encode({ _tag: "refused", subscription, reason: "version", detail })
 }
 
 export const make = Effect.fnUntraced(function*(
@@ -118,12 +124,7 @@ export const make = Effect.fnUntraced(function*(
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
     const { room, subscription, version, views } = join
     const seat = join.seat && ScreenSeats.playerOf(screen, join.seat)
-    if (version !== protocolVersion) {
-      const detail =
-        `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
-      screen.send(encode({ _tag: "refused", subscription, reason: "version", detail }))
-      return
-    }
+    if (version !== protocolVersion) return screen.send(otherVersion(join))
     screen.subscription = subscription
     screen.views.readsBits = views === feeds.codec.hash
     // Replays cannot be predicted: they may pause or change speed at any time.

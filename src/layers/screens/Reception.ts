@@ -11,8 +11,8 @@ import { SeatError } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
 import * as Finding from "./Finding.ts"
+import type { Gate, GateMaker } from "./Gate.ts"
 import { encode, type Screen } from "./Screen.ts"
-import type { Gate, GateMaker } from "./Serving.ts"
 import * as SignIns from "./SignIns.ts"
 
 type Handle = Parameters<Gate["pass"]>[2]

@@ -3,7 +3,7 @@
  * clients of a room share one subscription, and each view is encoded once. Invalid messages are counted, and a client
  * that keeps sending them is disconnected.
  */
-import { Effect, Schedule, type Scope, Stream } from "effect"
+import { Effect, Schedule, Stream } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
 import * as Timeouts from "../../core/health/Timeouts.ts"
@@ -11,7 +11,6 @@ import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { EndReason } from "../../protocol/Event.ts"
 import { encodeBody, withNumber } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -23,6 +22,7 @@ import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
 import * as ClientMessages from "./ClientMessages.ts"
 import * as ClusterNews from "./ClusterNews.ts"
+import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as Holdings from "./Holdings.ts"
 import { PageStore } from "./PageStore.ts"
@@ -84,40 +84,34 @@ const notifyEnd = (
   }
 }
 
-/** Stands between clients' messages and their handler. */
-export interface Gate {
-  readonly offers: Pick<typeof Welcome.Type, "accounts" | "finds">
-  /** Calls `handle` now, later or never. */
-  readonly pass: (
-    screen: Screen,
-    message: ScreenMessage,
-    handle: (screen: Screen, message: ScreenMessage) => void
-  ) => void
-  /** The client has begun to watch a room. */
-  readonly entered: (screen: Screen) => void
-  readonly gone: (screen: Screen) => void
-}
-
-/** What a gate can do with a client. */
-export interface Desk {
-  readonly holdings: Holdings.Holdings
-  /** Starts sending it the cluster's rooms and notices. */
-  readonly admit: (screen: Screen) => void
-  /** Stops sending it anything, and releases its seat. */
-  readonly expel: (screen: Screen) => void
-}
-
-export type GateMaker = (desk: Desk) => Effect.Effect<Gate, never, CurrentGame | Scope.Scope>
-
-/** Lets everything through, as a tab does for its own page. */
-export const noGate: GateMaker = () =>
-  Effect.succeed({ offers: {}, pass: (screen, message, handle) => handle(screen, message), entered() {}, gone() {} })
+const welcomeOf = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offers"]) {
+  const [game, { cluster, invitation }, { name, peerId }] = yield* Effect.all([
+    CurrentGame,
+    ClusterConfig,
+    NodeIdentity
+  ])
+  return encode({
+    _tag: "welcome",
+    version: protocolVersion,
+    cluster,
+    game: game.name,
+    gameVersion: game.version,
+    tickRate: game.tickRate,
+    peerId,
+    name,
+    seatKeptMs: keptMs,
+    pingsInInputs: true,
+    hasBots: game.bot !== undefined,
+    isPrivate: invitation !== undefined,
+    saves: (yield* PageStore) !== null,
+    ...offers
+  })
+})
 
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const client = yield* GameClient
   const game = yield* CurrentGame
-  const { cluster: clusterName, dropAfterMs, freezeAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
-  const { name, peerId } = yield* NodeIdentity
+  const { dropAfterMs, freezeAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
   const rejections = yield* Rejections
   const clock = yield* Effect.clock
   const run = yield* runner("clients")
@@ -150,22 +144,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   }
   const receive = yield* ClientMessages.make(feeds, seats, holdings, { ...gate, entered }, metrics, now)
 
-  const welcome = encode({
-    _tag: "welcome",
-    version: protocolVersion,
-    cluster: clusterName,
-    game: game.name,
-    gameVersion: game.version,
-    tickRate: game.tickRate,
-    peerId,
-    name,
-    seatKeptMs: keptMs,
-    pingsInInputs: true,
-    hasBots: game.bot !== undefined,
-    isPrivate: invitation !== undefined,
-    saves: (yield* PageStore) !== null,
-    ...gate.offers
-  })
+  const welcome = yield* welcomeOf(keptMs, gate.offers)
 
   let unnamed = 0
   const unnamedSource = (): Source => ({ name: `client ${++unnamed}`, isHere: false })

@@ -5,8 +5,8 @@ import type { ScreenMessage } from "../../protocol/Session.ts"
 import { type AccountsService, AuthError } from "../../services/Accounts.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { every, organ } from "../../services/Organs.ts"
+import type { Desk } from "./Gate.ts"
 import { encode, type Screen } from "./Screen.ts"
-import type { Desk } from "./Serving.ts"
 
 type SignIn = Extract<ScreenMessage, { readonly _tag: "sign-in" }>
 

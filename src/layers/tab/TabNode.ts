@@ -17,6 +17,7 @@ import { Screens } from "../../services/Screens.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
 import { Affiliation } from "../links/Affiliation.ts"
+import { noGate } from "../screens/Gate.ts"
 import * as Serving from "../screens/Serving.ts"
 import * as HostPreference from "./HostPreference.ts"
 import * as PartyLinks from "./PartyLinks.ts"
@@ -81,7 +82,7 @@ export const layer = <E>(
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
       : Layer.provide(JournalOver.layer(yield* StoredDisk.make(store), journal), asFounder)
-    const screens = Layer.scoped(Screens, Serving.make(Serving.noGate))
+    const screens = Layer.scoped(Screens, Serving.make(noGate))
     return Layer.mergeAll(screens, HostPreference.layer, PartyLinks.layer(hooks), returning.after).pipe(
       Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(transport),

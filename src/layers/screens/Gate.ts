@@ -1,0 +1,34 @@
+/** What stands between clients' messages and their handler: `Reception` on a server, and nothing in a tab. */
+import { Effect, type Scope } from "effect"
+import type { ScreenMessage, Welcome } from "../../protocol/Session.ts"
+import type { CurrentGame } from "../../services/CurrentGame.ts"
+import type { Holdings } from "./Holdings.ts"
+import type { Screen } from "./Screen.ts"
+
+export interface Gate {
+  readonly offers: Pick<typeof Welcome.Type, "accounts" | "finds">
+  /** Calls `handle` now, later or never. */
+  readonly pass: (
+    screen: Screen,
+    message: ScreenMessage,
+    handle: (screen: Screen, message: ScreenMessage) => void
+  ) => void
+  /** The client has begun to watch a room. */
+  readonly entered: (screen: Screen) => void
+  readonly gone: (screen: Screen) => void
+}
+
+/** What a gate can do with a client. */
+export interface Desk {
+  readonly holdings: Holdings
+  /** Starts sending it the cluster's rooms and notices. */
+  readonly admit: (screen: Screen) => void
+  /** Stops sending it anything, and releases its seat. */
+  readonly expel: (screen: Screen) => void
+}
+
+export type GateMaker = (desk: Desk) => Effect.Effect<Gate, never, CurrentGame | Scope.Scope>
+
+/** Lets everything through, as a tab does for its own page. */
+export const noGate: GateMaker = () =>
+  Effect.succeed({ offers: {}, pass: (screen, message, handle) => handle(screen, message), entered() {}, gone() {} })

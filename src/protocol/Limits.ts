@@ -1,0 +1,9 @@
+/** Limits that clients check too. They are apart from their schemas, which a page need not download. */
+
+export const tokenLengthMax = 8_192
+/** The maximum size of an account's `data` as MessagePack. */
+export const accountBytesMax = 1_024
+/** The maximum size of one effect, or of one answer, as MessagePack. */
+export const effectBytesMax = 16_384
+/** The maximum number of inputs in one message, and of unacknowledged inputs that a client keeps. */
+export const inputsPerMessageMax = 64

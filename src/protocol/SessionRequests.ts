@@ -1,0 +1,116 @@
+/** The messages from a client to its node (see `Session.ts`). Only nodes need these schemas. */
+import { Schema } from "effect"
+import * as Action from "./Action.ts"
+import { Count, Epoch, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
+import { NumberedInput } from "./Input.ts"
+import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
+import { Act, RoomOptions } from "./Match.ts"
+import { Renewal } from "./SeatTokens.ts"
+import { Subscription } from "./Subscription.ts"
+
+/**
+ * The hash of the client's view codec. If it is missing or the node lacks that codec, views are sent as MessagePack.
+ */
+const views = Schema.optionalWith(Schema.Int, { exact: true })
+
+/** A client's first message. With a null `seat`, the client is a spectator. */
+export const Join = Schema.TaggedStruct("join", {
+  version: Schema.Int,
+  subscription: Subscription,
+  room: RoomId,
+  seat: Schema.NullOr(
+    Schema.Struct({ token: SeatToken, profile: Profile, renewal: Schema.optionalWith(Renewal, { exact: true }) })
+  ),
+  /**
+   * The client's previous seat. Views acknowledge its inputs until `seated` arrives, so a player who changes node has
+   * no gap.
+   */
+  had: Schema.optionalWith(SeatId, { exact: true }),
+  views,
+  /**
+   * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a
+   * heartbeat.
+   */
+  foresees: Schema.optionalWith(Schema.Literal(true), { exact: true })
+})
+
+/** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */
+export const Inputs = Schema.TaggedStruct("inputs", {
+  epoch: Epoch,
+  inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
+  /** Makes this message a `Ping` too, to be answered `later`. See `Welcome.pingsInInputs`. */
+  at: Schema.optionalWith(Schema.Number, { exact: true })
+})
+
+/** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
+export const Resync = Schema.TaggedStruct("resync", { views })
+
+/** The player gives up the seat. */
+export const Leave = Schema.TaggedStruct("leave", {})
+
+/** Measures the round trip. `at` is the client's timestamp, which the pong echoes. */
+export const Ping = Schema.TaggedStruct("ping", {
+  at: Schema.Number,
+  /** On lossy transports, the number of the latest view received. The node may use it as the base of later deltas. */
+  holds: Schema.optionalWith(Count, { exact: true }),
+  /** `later` lets the pong wait briefly for the next view. Older releases ignore this and answer at once. */
+  answer: Schema.optionalWith(Schema.Literal("later", "never"), { exact: true })
+})
+
+/** A match action (see `Match.due`), repeated until the view shows it. */
+export const SayAct = Schema.TaggedStruct("act", { act: Act, ballot: Count })
+
+/** A batch of game actions, repeated until its `action-result` arrives. */
+export const SendActions = Schema.TaggedStruct("actions", {
+  room: RoomId,
+  /** A random secret that identifies the client's session on every node. It must not change during a connection. */
+  sender: SeatToken,
+  /** The spectator's name, or null to act as the client's seat. */
+  spectator: Schema.NullOr(Profile.fields.name),
+  ...Action.Batch.fields
+})
+export type SendActions = typeof SendActions.Type
+
+/** Opens a room with the given game options unless it exists. The client must still `join` it. */
+export const Open = Schema.TaggedStruct("open", { room: RoomId, options: RoomOptions })
+
+/** A bot's difficulty, from beatable by a beginner to the full strength of the game's bot. */
+export const BotLevel = Schema.Literal("easy", "medium", "hard")
+export type BotLevel = typeof BotLevel.Type
+
+/** A player asks for a bot, which plays until another person joins. */
+export const AddBot = Schema.TaggedStruct("add-bot", { level: BotLevel })
+
+/**
+ * Asks to be admitted to a room, or with null only to the room list and to `find`. It is sent again to renew the token.
+ * The node holds back the requests that follow it until it has answered.
+ */
+const SignIn = Schema.TaggedStruct("sign-in", {
+  token: Schema.NullOr(Schema.String.pipe(Schema.maxLength(tokenLengthMax))),
+  room: Schema.NullOr(RoomId)
+})
+
+/** Asks for a room to join: an existing one by its name, a new one with a code, or one that quick match chooses. */
+const Find = Schema.TaggedStruct("find", {
+  id: Count,
+  wanted: Schema.Union(
+    Schema.TaggedStruct("existing", { room: RoomId }),
+    Schema.TaggedStruct("unlisted", { options: RoomOptions }),
+    Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) })
+  )
+})
+
+export const ScreenMessage = Schema.Union(
+  Inputs,
+  Ping,
+  Resync,
+  Join,
+  Leave,
+  SayAct,
+  Open,
+  AddBot,
+  SendActions,
+  SignIn,
+  Find
+)
+export type ScreenMessage = typeof ScreenMessage.Type

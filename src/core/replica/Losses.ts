@@ -1,6 +1,6 @@
 /** Describes to clients the play that was undone when one history replaced another. */
 import type { SeatId } from "../../protocol/Ids.ts"
-import type { ReignRef } from "../../protocol/Reign.ts"
+import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import { contains, follows, partedAt, type RoomState, standingsOf } from "../Room.ts"
 
@@ -43,12 +43,16 @@ export const undoes = (after: RoomState, before: RoomState): boolean =>
   !follows(after, before) && (before.seed !== after.seed || !contains(after, before) || isFork(after, before))
 
 /**
- * Whether `after` continues `before` according to its lineage, but cannot according to the players' requests in the two.
- * That happens only when two copies of a data directory have hosted the same epoch.
+ * Whether `after` continues `before` according to its lineage, but cannot according to the players' requests in the two,
+ * or to the salts of their effects. That happens only when two copies of a data directory have hosted the same epoch.
  */
 export const isFork = (after: RoomState, before: RoomState): boolean =>
   after.seed === before.seed && contains(after, before) &&
-  (hasOtherInputs(after, before) || hasOtherActions(after, before))
+  (hasOtherSalt(after, before) || hasOtherInputs(after, before) || hasOtherActions(after, before))
+
+/** An epoch logs one salt. */
+const hasOtherSalt = (after: RoomState, before: RoomState): boolean =>
+  equals(after.reign, before.reign) && after.outbox?.salt !== before.outbox?.salt
 
 const hasOtherInputs = (after: RoomState, before: RoomState): boolean =>
   after.nextSeat < before.nextSeat || before.seats.some(({ inputHash, lastInput, seat, tokenHash }) => {

@@ -39,6 +39,7 @@ export const startOptions = [
   "--quiet",
   "--quorum",
   "--scene",
+  "--server",
   "--app",
   "--relay",
   "--relay-only",

@@ -2,7 +2,7 @@
 
 const ofNodes: Readonly<Record<string, string>> = {
   "Playing": "name cluster bots headless share",
-  "Your own game": "game hz scene app allow-origin allow-embed",
+  "Your own game": "game server hz scene app allow-origin allow-embed",
   "Private games": "private join join-file",
   "Saved matches": "storage data-dir journal-sync journal-keep recover",
   "Network": "ip peer transport http-port discovery-port link-port beat-port control-port client-port",

@@ -56,12 +56,16 @@ export const Outbox = Schema.Struct({
 })
 export type Outbox = typeof Outbox.Type
 
+type Answer = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly reason: string }
+
 /** How an effect ended: with the handler's answer, or with the reason for which it failed for good. */
 export const Settlement = Schema.Struct({
   key: EffectKey,
-  answer: Schema.Union(
-    Schema.Struct({ ok: Schema.Literal(true), value: Schema.Unknown }),
-    Schema.Struct({ ok: Schema.Literal(false), reason: Schema.String.pipe(Schema.maxLength(failureLengthMax)) })
-  )
+  // One struct, because `Validation` can only compile a union of structs that have a `_tag`.
+  answer: Schema.Struct({
+    ok: Schema.Boolean,
+    value: Schema.optionalWith(Schema.Unknown, { exact: true }),
+    reason: Schema.optionalWith(Schema.String.pipe(Schema.maxLength(failureLengthMax)), { exact: true })
+  }).pipe(Schema.filter((answer): answer is Answer => (answer.ok ? "value" : "reason") in answer))
 })
 export type Settlement = typeof Settlement.Type

@@ -199,14 +199,14 @@ describe("the stored log of a committed game", () => {
 
   it("from a newer release is refused and left untouched", () =>
     inDirectory(async (directory) => {
-      await store(directory, taps(1, 1), { ...tap("tap"), format: 3 })
-      for (const subject of [/^The match in .* has format 3/, /group\.json has format 3/]) {
+      await store(directory, taps(1, 1), { ...tap("tap"), format: 4 })
+      for (const subject of [/^The match in .* has format 4/, /group\.json has format 4/]) {
         const before = contentsOf(directory)
         const refusal = String(await load(directory, taps(1, 1)))
         assert.match(refusal, subject)
         assert.include(refusal, "Upgrade hostless")
         assert.deepStrictEqual(contentsOf(directory), before)
-        editGroupFile(directory, { hostless: 3 })
+        editGroupFile(directory, { hostless: 4 })
       }
     }))
 })
@@ -214,9 +214,9 @@ describe("the stored log of a committed game", () => {
 it("a newer entry or snapshot from a peer stops the node instead of being skipped", () => {
   const layer = Layer.provide(Rooms.layer, CurrentGame.layer(taps(1, 1)))
   const machine = Effect.runSync(Effect.provide(Rooms.Rooms, layer)).machine()
-  const newer = encodeBody({ format: 3 }, "msgpack")
-  assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 3/)
-  assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 3/)
+  const newer = encodeBody({ format: 4 }, "msgpack")
+  assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 4/)
+  assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 4/)
   assert.deepStrictEqual(Rooms.decodeOutcomes(machine.apply(encodeBody(tap("tap"), "msgpack"))), ["nothing"])
 })
 

@@ -161,7 +161,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     edits: [
       edit(
         "core/Room.ts",
-        "return state === null ? \"not-open\" : { ...state, seq: event.seq, ended: true, why: \"rules\" }",
+        "if (state === null) return \"not-open\"",
         "return \"not-open\""
       )
     ],

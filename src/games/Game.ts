@@ -77,9 +77,17 @@ export interface MatchRules<Options = any> {
 }
 
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
-export interface Game<State = any, Input = any, View = any, Action = any, PrivateView = any>
-  extends Rules<State, Input, Action>
-{
+export interface Game<
+  State = any,
+  Input = any,
+  View = any,
+  Action = any,
+  PrivateView = any,
+  Types extends Backend = Backend
+> extends Rules<State, Input, Action> {
+  readonly Effect?: NonNullable<Types["Effect"]>
+  readonly Answer?: NonNullable<Types["Answer"]>
+  readonly AccountData?: NonNullable<Types["AccountData"]>
   /** 1 to 48 lower-case letters, digits and `-`. Nodes that run a different game are refused. */
   readonly name: string
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
@@ -137,9 +145,12 @@ type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readon
 type Result<A, Hint> = NoInfer<A> | NoInfer<Hint>
 
 /** What a rule returns if it may add commands to its state. */
-type Next<State, Hint, Effect> = Result<State, Hint> | WithCommands<NoInfer<State>, NoInfer<Effect>>
+type Next<State, Hint, Commanded> = Result<State, Hint> | NoInfer<Commanded>
 
-/** The argument of `define`: a `Game` whose types follow from its schemas, so that a mistake is reported where it is. */
+/**
+ * The argument of `define`: a `Game` whose types follow from its schemas, so that a mistake is reported where it is.
+ * `Commanded` is what its rules may return besides a state. `define` sets it to the results of `emit` and the like.
+ */
 export interface Definition<
   State,
   Input,
@@ -150,7 +161,8 @@ export interface Definition<
   Hint = never,
   Effect = never,
   Value = null,
-  Data = unknown
+  Data = unknown,
+  Commanded = never
 > extends
   Omit<
     Game<State, Input, View, Action, PrivateView>,
@@ -174,39 +186,42 @@ export interface Definition<
     seat: SeatId,
     profile: Profile,
     account?: { readonly id: string; readonly data: NoInfer<Data> }
-  ) => Next<State, Hint, Effect>
+  ) => Next<State, Hint, Commanded>
   /** Removes a player permanently. */
-  readonly leave: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Effect>
+  readonly leave: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Commanded>
   /** Called when a player disconnects. It is followed by `back` or `leave`. */
-  readonly away?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Effect>
-  readonly back?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Effect>
+  readonly away?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Commanded>
+  readonly back?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Commanded>
   /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
-  readonly step: (state: NoInfer<State>, inputs: ReadonlyArray<SeatInput<NoInfer<Input>>>) => Next<State, Hint, Effect>
+  readonly step: (
+    state: NoInfer<State>,
+    inputs: ReadonlyArray<SeatInput<NoInfer<Input>>>
+  ) => Next<State, Hint, Commanded>
   /** Applies a player's action between two ticks. Returns the next state or `refuse(reason)`. */
   readonly onAction?: (
     state: NoInfer<State>,
     action: NoInfer<Action>,
     seat: SeatId
-  ) => Next<State, Hint, Effect> | Refusal
+  ) => Next<State, Hint, Commanded> | Refusal
   /** Like `onAction`, for spectators. They choose their own `name`, so it does not identify them. */
   readonly onSpectatorAction?: (
     state: NoInfer<State>,
     action: NoInfer<Action>,
     name: string
-  ) => Next<State, Hint, Effect> | Refusal
+  ) => Next<State, Hint, Commanded> | Refusal
   /** Like `onAction`, for seated players between matches. It may return `setOptions`. */
   readonly onLobbyAction?: (
     state: NoInfer<State>,
     action: NoInfer<Action>,
     seat: SeatId,
     lobby: Lobby<NoInfer<Options>>
-  ) => Next<State, Hint, Effect> | Refusal
+  ) => Next<State, Hint, Commanded> | Refusal
   /** Applies the end of an effect, unless another match has begun since it was emitted. */
   readonly onAnswer?: (
     state: NoInfer<State>,
     effect: NoInfer<Effect>,
     answer: Answer<NoInfer<Value>>
-  ) => Next<State, Hint, Effect>
+  ) => Next<State, Hint, Commanded>
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
   readonly match?: MatchRules<Options>
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
@@ -239,9 +254,8 @@ type Optional =
 /** The result of `define`: a `Game` that is known to have the members that were `Given`. */
 export type Defined<G extends AnyGame, Given> = G & { readonly [Name in Given & Optional]: NonNullable<G[Name]> }
 
-/** A game that knows the types of its backend, if it was `Given` any. */
-export type WithBackend<G extends AnyGame, Given, Types> = [Given & keyof Backend] extends [never] ? G
-  : Omit<G, keyof Backend> & Types
+/** The types of a game's backend, if it was `Given` any. */
+type BackendIf<Given, Types> = [Given & keyof Backend] extends [never] ? Backend : Types
 
 /** A game whose state, input and view types do not matter. */
 export type AnyGame = Game<any, any, any>
@@ -385,9 +399,21 @@ export const define = <
   Data = unknown
 >(
   definition:
-    & Definition<State, Input, View, Action, PrivateView, Options, Hint, Effect, Value, Data>
+    & Definition<
+      State,
+      Input,
+      View,
+      Action,
+      PrivateView,
+      Options,
+      Hint,
+      Effect,
+      Value,
+      Data,
+      WithCommands<State, Effect>
+    >
     & { readonly [Name in Given]?: unknown }
-): Defined<WithBackend<Game<State, Input, View, Action, PrivateView>, Given, Backend<Effect, Value, Data>>, Given> => {
+): Defined<Game<State, Input, View, Action, PrivateView, BackendIf<Given, Backend<Effect, Value, Data>>>, Given> => {
   const game = definition as AnyGame
   const wrong = problemOf(game)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)

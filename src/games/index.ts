@@ -25,8 +25,7 @@ export {
   type Refusal,
   refuse,
   type SeatInput,
-  seatsMax,
-  type WithBackend
+  seatsMax
 } from "./Game.ts"
 export { Gather } from "./Gather.ts"
 export { gatherRules } from "./gather/Field.ts"

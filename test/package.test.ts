@@ -41,7 +41,7 @@ describe("the packages", () => {
     for (const name of peers) {
       peersOf(JSON.parse(read(`node_modules/${name}/package.json`))).forEach((one) => peers.add(one))
     }
-    for (const template of ["all", "arena", "cards"]) {
+    for (const template of ["all", "arena", "cards", "party"]) {
       assert.containsAllKeys(JSON.parse(read(`program/templates/${template}/package.json`)).dependencies, [...peers])
     }
   })
@@ -72,12 +72,19 @@ describe("the packages", () => {
     }
   })
 
-  it.each(["all", "arena", "cards"])("scaffold a new game with the versions that they are tested with: %s", (name) => {
-    const { dependencies, devDependencies } = JSON.parse(read(`program/templates/${name}/package.json`))
-    for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies })) {
-      assert.strictEqual(range, name === "hostless" ? "file:vendor/hostless.tgz" : library.devDependencies[name], name)
+  it.each(["all", "arena", "cards", "party"])(
+    "scaffold a new game with the versions that they are tested with: %s",
+    (name) => {
+      const { dependencies, devDependencies } = JSON.parse(read(`program/templates/${name}/package.json`))
+      for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies })) {
+        assert.strictEqual(
+          range,
+          name === "hostless" ? "file:vendor/hostless.tgz" : library.devDependencies[name],
+          name
+        )
+      }
     }
-  })
+  )
 
   it("ask for the Node versions that the bundler supports", () => {
     assert.strictEqual(library.engines.node, JSON.parse(read("node_modules/vite/package.json")).engines.node)

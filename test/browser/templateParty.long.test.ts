@@ -1,0 +1,64 @@
+// @duration 70 s
+/** The `party` template's own checks, and its server file under the Vite plugin. */
+import { strict as assert } from "node:assert"
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { describe, onTestFinished, test } from "vitest"
+import { complete } from "../process/commands.ts"
+import { eventually, node, Run } from "../process/nodes.ts"
+import { hasPostgres } from "../process/postgres.ts"
+import { browsing } from "./browsing.ts"
+import { findChromium } from "./chromium.ts"
+import { partyBackend } from "./partyBackend.ts"
+import { installParty } from "./partyTemplate.ts"
+import { press } from "./tabs.ts"
+
+describe.skipIf(findChromium() === null)("the party template (skipped without Chromium)", () => {
+  const project = installParty()
+  const browser = browsing()
+
+  test("passes its tests and a simulation", async () => {
+    assert.match(await complete(project, "npm", "test"), /[1-9]\d* passed/)
+    await complete(project, "npm", "run", "simulate", "--", "--seed", "1", "--duration", "15s")
+  })
+
+  test.skipIf(!hasPostgres)("the dev server runs the server file, and restarts when it changes", async () => {
+    const { env, tokenOf } = await partyBackend(project)
+    const settings = { ...env, VITE_TOKEN_URL: `data:,${tokenOf("ada")}` }
+    const launcher = [node, join(project, "node_modules/.bin/vite"), project] as const
+    const vite = new Run(["--host", "127.0.0.1", "--port", "0"], settings, launcher)
+    const { page } = await browser.open(
+      await eventually("Vite's address", async () => /http:\S+/.exec(vite.stdout)?.[0] ?? null)
+    )
+    page.setDefaultTimeout(40_000)
+    await press(page, "Start a game on this TV")
+    await page.locator(".invite .code", { hasText: "-" }).waitFor()
+
+    const file = join(project, "server.ts")
+    const source = readFileSync(file, "utf8")
+    onTestFinished(() => writeFileSync(file, source))
+    writeFileSync(file, source.replace("audience: setting(\"AUTH_AUDIENCE\")", "audience: \"another game\""))
+    await page.getByText("Please sign in to play.").waitFor()
+  })
+
+  test.skipIf(!hasPostgres)("a result that is delivered twice counts once", async () => {
+    const { env, sql } = await partyBackend(project)
+    writeFileSync(join(project, ".env.production"), "VITE_TOKEN_URL=/token\n")
+    await complete(project, "npm", "run", "build")
+    const result = { winner: 1, players: [{ seat: 1, id: "ada", name: "Ada", score: 500 }, { seat: 2, id: null }] }
+    const script = `const { default: { onMatchEnd } } = await import(${
+      JSON.stringify(join(project, "dist-node/server.js"))
+    })
+      for (const key of ["a", "a", "b"]) await onMatchEnd(${JSON.stringify(result)}, { key })
+      process.exit()`
+    const run = new Run(["--input-type=module", "--eval", script], env, [node])
+    assert.equal((await run.end()).code, 0, run.stderr)
+    assert.deepEqual(await sql("SELECT * FROM leaderboard"), [{
+      account: "ada",
+      name: "Ada",
+      games: 2,
+      wins: 2,
+      points: 1000
+    }])
+  })
+})

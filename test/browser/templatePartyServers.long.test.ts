@@ -1,0 +1,83 @@
+// @duration 120 s
+/** The `party` template on three servers with its server file, as in docs/ship-a-game.md. */
+import { strict as assert } from "node:assert"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { describe, test } from "vitest"
+import { complete } from "../process/commands.ts"
+import { eventually, Lan, node, RealNode } from "../process/nodes.ts"
+import { hasPostgres } from "../process/postgres.ts"
+import { browsing } from "./browsing.ts"
+import { findChromium } from "./chromium.ts"
+import { partyBackend } from "./partyBackend.ts"
+import { enter, installParty, phoneSize, playParty, tvSize } from "./partyTemplate.ts"
+
+const key = "0123456789abcdef0123456789abcdef"
+
+describe.skipIf(findChromium() === null || !hasPostgres)(
+  "the party template on servers (needs Chromium and PostgreSQL)",
+  () => {
+    const project = installParty()
+    const browser = browsing()
+
+    test("the drawing outlives its server, and the result reaches the leaderboard", async () => {
+      writeFileSync(join(project, ".env.production"), `VITE_TOKEN_URL=/token\nVITE_GAME_KEY=${key}\n`)
+      const [{ env, nodes, sql, url }] = await Promise.all([
+        partyBackend(project),
+        complete(project, "npm", "run", "build")
+      ])
+      const lan = new Lan()
+      const files = Object.entries({ game: "dist-node/game.js", server: "dist-node/server.js", app: "dist" })
+        .flatMap(([flag, path]) => [`--${flag}`, join(project, path)])
+      const start = (name: string, address = lan.nextAddress()) => {
+        const place = ["--name", name, "--ip", address, "--http-port", "8080", "--cluster", lan.cluster]
+        const args = ["serve", ...files, ...place, "--share", "--origin", url, "--trust-proxy"]
+        const settings = { ...env, GAME_KEY: key, GAME_STORAGE: env.DATABASE_URL }
+        return new RealNode(name, address, args, settings, [node, join(project, "node_modules/.bin/hostless")]).up()
+      }
+      nodes.push(...await Promise.all(["one", "two", "three"].map((name) => start(name))))
+      for (const { address } of nodes) {
+        await eventually("a ready server", async () => (await fetch(`http://${address}:8080/ready`)).ok || null)
+      }
+
+      const errors: Array<Array<string>> = []
+      const open = async (who: string, link = url) => {
+        // The TV takes no seat, so it can share Ada's account with her phone.
+        const value = who === "TV" ? "ada" : who.toLowerCase()
+        const cookie = {
+          name: "user",
+          value,
+          domain: "127.0.0.1",
+          path: "/",
+          expires: -1,
+          httpOnly: true,
+          secure: false
+        }
+        const storageState = { cookies: who === "" ? [] : [{ ...cookie, sameSite: "Lax" as const }], origins: [] }
+        const screen = who === "TV" ? { viewport: tvSize } : { viewport: phoneSize, hasTouch: true, isMobile: true }
+        const opened = await browser.open(link, { ...screen, storageState })
+        errors.push(opened.errors)
+        opened.page.setDefaultTimeout(40_000)
+        return opened.page
+      }
+      for (const who of ["", "forger"]) {
+        const page = await open(who)
+        await enter(page, "Eve", "K7M-4QX")
+        await page.getByText("Please sign in to play.").waitFor()
+        await page.close()
+      }
+      const scores = await playParty({
+        open,
+        needsAdmission: false,
+        kill: (host, tv) => nodes.find(({ name }) => name === host)!.kill().then(() => tv)
+      })
+
+      const expected = scores.map(({ name, points }, place) => (
+        { account: name.toLowerCase(), name, games: 1, wins: Number(place === 0 && points > scores[1]!.points), points }
+      ))
+      await eventually("the result", async () => (await sql("SELECT * FROM results"))[0] ?? null)
+      assert.deepEqual(new Set(await sql("SELECT * FROM leaderboard")), new Set(expected))
+      assert.deepEqual(errors.flat().filter((error) => !/net::ERR_|WebSocket connection|status of 401/.test(error)), [])
+    })
+  }
+)

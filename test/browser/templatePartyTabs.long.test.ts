@@ -1,0 +1,41 @@
+// @duration 120 s
+/** The `party` template as a static site. The TV's tab is the host, and is killed. */
+import { strict as assert } from "node:assert"
+import { join } from "node:path"
+import type { Page } from "playwright-core"
+import { describe, test } from "vitest"
+import { complete } from "../process/commands.ts"
+import { findChromium } from "./chromium.ts"
+import { installParty, phoneSize, playParty, tvSize } from "./partyTemplate.ts"
+import { configure, press, startBrowser, startRelay, type Tab, timeouts } from "./tabs.ts"
+
+describe.skipIf(findChromium() === null)("the party template between tabs (skipped without Chromium)", () => {
+  const project = installParty()
+
+  test("the drawing outlives the TV, and another TV takes its place", async () => {
+    await complete(project, "npm", "run", "build:web")
+    const site = join(project, "dist-web")
+    configure(site, { timeouts })
+    const [{ url }, openTv, openPhone] = await Promise.all([startRelay(site), startBrowser(), startBrowser()])
+    const tabs: Array<Tab> = []
+    const open = async (who: string, link = url): Promise<Page> => {
+      const isPhone = who !== "TV"
+      const prepare = (page: Page) => page.setViewportSize(isPhone ? phoneSize : tvSize)
+      tabs.push(await (isPhone ? openPhone : openTv)(link, { isPhone, isSmooth: true, prepare }))
+      return tabs.at(-1)!.page
+    }
+    await playParty({
+      open,
+      needsAdmission: true,
+      kill: async (host, _tv, link) => {
+        assert.equal(host, "TV")
+        process.kill(await tabs[0]!.pid(), "SIGKILL")
+        await tabs[1]!.page.locator("#status[data-state=connected]:not([data-host=TV])").waitFor({ state: "attached" })
+        const next = await open("TV", link)
+        await press(next, "Use this screen as the TV")
+        return next
+      }
+    })
+    assert.deepEqual(tabs.flatMap(({ errors }) => errors), [])
+  })
+})

@@ -49,7 +49,7 @@ export class Finder {
       if (resumes && seats.created !== null && await arrives(go(seats.created))) return
       return go(seats.created = await this.find({ _tag: "unlisted", options }))
     }
-    if (role !== "play") invalid("quickMatch takes a seat, so it cannot be used with spectate or autoJoin.")
+    if (role !== "play") invalid("quickMatch cannot be used with spectate or autoJoin.")
     if (resumes && held !== null && isQuickRoom(last) && await arrives(go(last))) return
     const token = randomToken()
     for (let except = last;;) {
@@ -65,7 +65,7 @@ export class Finder {
     client.signIn.enter(client.session.room)
     if (client.session.node!.finds === true) return client.signIn.send(pending.message)
     this.cancel(
-      new ClientError("invalid", "Finding a room by a code, a name or quick match needs a server of 0.4.0 or later.")
+      new ClientError("invalid", "Finding a room needs a server of 0.4.0 or later.")
     )
   }
 
@@ -96,4 +96,4 @@ export class Finder {
 }
 
 export const replaced = (): ClientError =>
-  new ClientError("cancelled", "A later call to join() or watch() has replaced this one.")
+  new ClientError("cancelled", "A later join() or watch() has replaced this one.")

@@ -5,7 +5,7 @@ import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import type { Announce } from "./News.ts"
 import { Nodes } from "./Nodes.ts"
-import { roomIn, unlessUsed } from "./RoomLink.ts"
+import { roomIn } from "./RoomLink.ts"
 import { Seats } from "./Seats.ts"
 import type { Token } from "./SignIn.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
@@ -42,6 +42,8 @@ export interface Opening {
   readonly seats: Seats
   readonly nodes: Nodes
   readonly invitedRoom: string | null
+  /** A link counts once, so that a reload does not take back a player who has moved on. A failed attempt keeps it. */
+  readonly useLink: () => void
   /** The link to the game, unless that is the node's own page or the node runs in this tab. */
   readonly link: string | null
 }
@@ -79,13 +81,15 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
   // The key has left the URL, and a client without a game may need it too.
   if (key !== null) new TabStore("hostless", options.storage).write("key", key)
   const isOwnPage = href !== undefined && game !== undefined && meta("hostless-node") === null
+  const linked = tab?.invitedRoom ?? roomIn(url) ?? roomIn(href)
   return {
     clock,
     tab,
     seats: new Seats(store, lasting),
     // Nodes that one cluster advertised must not be used for another.
     nodes: new Nodes(transport, store, `nodes:${typeof url === "function" ? "" : url ?? ""}`, clock),
-    invitedRoom: unlessUsed(tab?.invitedRoom ?? roomIn(url) ?? roomIn(href), store),
+    invitedRoom: linked === store.read("invited") ? null : linked,
+    useLink: () => linked && store.write("invited", linked),
     link: isOwnPage ? href.split("#")[0] + (key === null ? "" : `#key=${key}`) : null
   }
 }

@@ -1,5 +1,6 @@
 /** Finds nodes by URL: those that the app names or its page describes, and those that the cluster advertises. */
 import { ClientError } from "./ClientError.ts"
+import { roomIn, withRoom } from "./RoomLink.ts"
 import type { TabStore } from "./TabStore.ts"
 import type { Endpoint, Transport } from "./Transport.ts"
 import { fetchJson, parseUrl, type WebSocketClass, webSocketEndpoint } from "./WebSocketEndpoint.ts"
@@ -57,7 +58,7 @@ const keyOfLink = async (store: TabStore, timeoutMs: number): Promise<string> =>
   }
   if (key !== null && /^(?:[0-9a-f]{32}|p1-[0-9a-z]{32})$/i.test(key)) {
     store.write("key", key)
-    history.replaceState(history.state, "", location.pathname + location.search)
+    history.replaceState(history.state, "", withRoom(location.pathname + location.search, roomIn(location.hash)))
   }
   return store.read("key") ?? ""
 }

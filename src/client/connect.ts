@@ -107,6 +107,7 @@ export const connectIn = async <G extends AnyGame>(
     const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
     room.start(found)
     await room.finder.enter(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume", true)
+    opening.useLink()
     room.news.handedOver()
     return room as Room as Room<G>
   } catch (error) {

@@ -56,6 +56,7 @@ const detailsOf = ({ client, news: { lastChange }, queue }: ConnectedRoom): Sess
 export const openSession = async (options: SessionOptions = {}): Promise<RoomSession> => {
   const opening = await Opening.open(options, await Opening.tabOfSite(options), systemClock)
   const { invitedRoom, nodes, seats, tab } = opening
+  opening.useLink()
   const first = await nodes.first()
   if (first instanceof ClientError) throw first
   const room = new ConnectedRoom(options, opening)

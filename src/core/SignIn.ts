@@ -24,9 +24,14 @@ export const verified = (
   token: string | null,
   AccountData: Schema.Schema.AnyNoContext | undefined
 ): Verified | string => {
-  const { data = null, expiresAt, id, name }: Readonly<Record<string, unknown>> = Object(result)
+  const { data = null, expiresAt, id, name, ...others }: Readonly<Record<string, unknown>> = Object(result)
   if (typeof id !== "string" || id === "" || id.length > accountIdLengthMax || /^\ufeff|\p{Surrogate}/u.test(id)) {
     return `onAuth must return refuse(reason), or an object whose id is a text of 1 to ${accountIdLengthMax} characters.`
+  }
+  // A misspelt `expiresAt` must not result in access that never expires.
+  const [unknown] = Object.keys(others)
+  if (unknown !== undefined) {
+    return `onAuth has returned the unknown field "${unknown}". The fields are id, name, data and expiresAt.`
   }
   if (name != null && typeof name !== "string") return "The name that onAuth has returned is not a text."
   const expiresAtMs = expiresAt == null ? null : (expiresAt as { getTime?: () => number }).getTime?.() ?? NaN

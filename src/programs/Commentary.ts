@@ -2,6 +2,7 @@
 import { Options } from "@effect/cli"
 import { Clock, Config, Console, Effect, FiberRef, LogLevel, Schedule, Stream } from "effect"
 import type { PeerId } from "../protocol/Ids.ts"
+import { Accounts } from "../services/Accounts.ts"
 import { CurrentGame } from "../services/CurrentGame.ts"
 import { GameClient } from "../services/GameClient.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
@@ -76,6 +77,7 @@ export const start = Effect.fnUntraced(function*(setup: Setup) {
   const { page, sharedPages } = yield* WebGateway
   const { name } = yield* NodeIdentity
   const { name: game } = yield* CurrentGame
-  yield* Console.error(Introduction.lines(setup, { game, name, page, isShared: sharedPages.length > 0 }).join("\n"))
+  const running = { game, name, page, isShared: sharedPages.length > 0, hasAccounts: (yield* Accounts) !== null }
+  yield* Console.error(Introduction.lines(setup, running).join("\n"))
   yield* Effect.forkScoped(follow)
 })

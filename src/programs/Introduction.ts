@@ -1,4 +1,5 @@
 /** The lines that a node prints when it starts: what is running, which address is for whom, and how to stop. */
+import { Option } from "effect"
 import * as Networks from "../layers/sockets/Networks.ts"
 import type * as Invitations from "./Invitations.ts"
 import { quoted } from "./List.ts"
@@ -17,6 +18,7 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly relay?: ReadonlyArray<string>
   /** Whether the server was started with `--storage`. */
   readonly isSharded?: boolean
+  readonly server?: Option.Option<string>
 }
 
 export interface Running {
@@ -24,9 +26,11 @@ export interface Running {
   readonly name: string
   readonly page: string
   readonly isShared: boolean
+  readonly hasAccounts?: boolean
 }
 
 const isPrivate = ({ privacy }: Setup): boolean => privacy.invitation !== undefined
+const hasServerFile = ({ server = Option.none() }: Setup): boolean => Option.isSome(server)
 
 /** The options by which `play`, `serve` and `join` find each other. */
 const discoveryOptions = ({ address, cluster, discoveryPort }: Setup): ReadonlyArray<string> => [
@@ -44,6 +48,7 @@ const nodeCommand = (setup: Setup): string => {
     command,
     ...command === "play" ? [] : ["--game"],
     quoted(gameArgument),
+    ...hasServerFile(setup) ? ["--server", "SERVER_FILE"] : [],
     ...isPrivate(setup) ? ["--join", setup.join?.link === undefined ? "INVITATION" : "LINK"] : [],
     ...(setup.relay ?? []).flatMap((url) => ["--relay", quoted(url)]),
     ...discoveryOptions(setup),
@@ -67,7 +72,10 @@ const accessOf = (setup: Setup): string =>
     }, without encryption. `
       + "To change that, add --private."
 
-export const lines = (setup: Setup, { game, isShared, name, page }: Running): ReadonlyArray<string> => {
+export const lines = (
+  setup: Setup,
+  { game, hasAccounts = false, isShared, name, page }: Running
+): ReadonlyArray<string> => {
   const isLocal = Networks.isLoopback(setup.address)
   const where = isLocal ? "in another terminal on this machine" : "on another machine in this network"
   const hasLink = setup.join?.link !== undefined
@@ -81,11 +89,11 @@ export const lines = (setup: Setup, { game, isShared, name, page }: Running): Re
   const others: ReadonlyArray<readonly [string, string]> = setup.command === "play"
     ? [["Other players", `${hasLink ? "open the game's link, or run" : `run this ${where}`}: ${joinCommand(setup)}`]]
     : [
-      ["Players", `run this ${where}: ${joinCommand(setup)}`],
+      ["Players", hasAccounts ? "sign in through your app." : `run this ${where}: ${joinCommand(setup)}`],
       [
         "More servers",
         setup.isSharded === true
-          ? `start them with the same --game, --cluster and --storage${
+          ? `start them with the same --game, ${hasServerFile(setup) ? "--server, " : ""}--cluster and --storage${
             isPrivate(setup) ? ", and --join INVITATION" : ""
           }.`
           : nodeCommand(setup)
@@ -95,7 +103,7 @@ export const lines = (setup: Setup, { game, isShared, name, page }: Running): Re
     ["You", `open the full ${new URL(page).host} address above. Keep it private: it contains your key.`],
     ...others,
     ["Phones", browsers],
-    ["Access", accessOf(setup)],
+    ["Access", `${hasAccounts ? "onAuth admits players. For nodes, the cluster is " : ""}${accessOf(setup)}`],
     ["To stop", `press Ctrl-C. The game continues on any other ${setup.command === "play" ? "nodes" : "servers"}.`]
   ]
   const role = setup.command === "play" ? `Running ${game} on node` : `Serving ${game} as server`

@@ -2,6 +2,7 @@
 import { assert, describe, it } from "vitest"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { type AuthRequest, refuse } from "../../src/server/index.ts"
+import { WebStorage } from "../evenings/Browser.ts"
 import { failureOf, story } from "./clusters.ts"
 import { market } from "./shop.ts"
 
@@ -38,6 +39,17 @@ describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"
       }))
   }
 )
+
+it("follows a link to a room once the player has signed in, and only once", () =>
+  story("servers", game, () => ({ onAuth, onEffect }), async (cluster) => {
+    const tab = { url: "http://game.example/#hostless-room=den", storage: new WebStorage() }
+    assert.match(await failureOf(cluster.join({ ...tab, token: "bad" })), /^auth/)
+    const room = await cluster.join({ ...tab, token: "ada" })
+    assert.equal(room.id, "den")
+    await room.join({ room: "hall" })
+    room.close()
+    assert.equal((await cluster.join({ ...tab, token: "ada" })).id, "hall")
+  }))
 
 it("shows a client nothing without a valid token for that room", () =>
   story("servers", game, () => ({ onAuth, onEffect }), async (cluster, world) => {
@@ -118,6 +130,7 @@ it("lets a slow hook delay only its own client, and names a wrong result", () =>
   const results: Record<string, unknown> = {
     slow: new Promise(() => {}),
     number: { id: 7 },
+    typo: { id: "x", expires: new Date(0) },
     data: { id: "x", data: { rank: "high" } },
     ["t".repeat(40)]: { id: "t".repeat(40) }
   }
@@ -128,8 +141,7 @@ it("lets a slow hook delay only its own client, and names a wrong result", () =>
     await cluster.join({ token: "ada", door: 0 })
     assert.isBelow(world.nowMs - startMs, 500)
     for (const failure of await Promise.all(failures)) assert.match(failure, /^busy/)
-    for (const cause of [/within 10 s/, /whose id is a text/, /AccountData schema.*rank/, /the token itself/]) {
-      assert.match(logs.join("\n"), cause)
-    }
+    const causes = [/within 10 s/, /id is a text/, /unknown field.*expires/, /AccountData schema.*rank/, /token itself/]
+    for (const cause of causes) assert.match(logs.join("\n"), cause)
   })
 })

@@ -101,7 +101,7 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
           attempt: number,
           reason: detail
         })
-        : Effect.annotateLogs(Effect.logError("effect failed for good"), {
+        : Effect.annotateLogs(Effect.logWarning("effect failed for good"), {
           ...described(room, pending),
           reason: detail
         })

@@ -54,7 +54,7 @@ export const partyBackend = async (project: string) => {
   })
   await once(server.listen(0, "127.0.0.1"), "listening")
   onTestFinished(() => void server.close().closeAllConnections())
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  const url = `http://localhost:${(server.address() as AddressInfo).port}/`
   const env = { AUTH_JWKS_URL: `${url}jwks`, AUTH_ISSUER: url, AUTH_AUDIENCE: "party", DATABASE_URL: database.url }
   return { env, nodes, sql, tokenOf, url }
 }

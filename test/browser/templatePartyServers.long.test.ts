@@ -47,7 +47,7 @@ describe.skipIf(findChromium() === null || !hasPostgres)(
         const cookie = {
           name: "user",
           value,
-          domain: "127.0.0.1",
+          domain: "localhost",
           path: "/",
           expires: -1,
           httpOnly: true,

@@ -21,7 +21,9 @@ describe.skipIf(findChromium() === null)("the party template between tabs (skipp
     const open = async (who: string, link = url): Promise<Page> => {
       const isPhone = who !== "TV"
       const prepare = (page: Page) => page.setViewportSize(isPhone ? phoneSize : tvSize)
-      tabs.push(await (isPhone ? openPhone : openTv)(link, { isPhone, isSmooth: true, prepare }))
+      // A new tab takes the identity of one that was closed, so the player who is removed needs another browser.
+      const openTab = who === "Dev" ? await startBrowser() : isPhone ? openPhone : openTv
+      tabs.push(await openTab(link, { isPhone, isSmooth: true, prepare }))
       return tabs.at(-1)!.page
     }
     await playParty({

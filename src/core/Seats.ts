@@ -4,6 +4,7 @@ import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol
 import type { PeerId, Profile, SeatToken, TokenHash } from "../protocol/Ids.ts"
 import type { MatchView, RoomOptions } from "../protocol/Match.ts"
 import type { CurrentToken } from "../protocol/SeatTokens.ts"
+import { isQuickRoom } from "../protocol/Unlisted.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
@@ -71,7 +72,8 @@ export const back = (
 
 /**
  * The events that assign a new seat, or the reason for refusing one. In a full room, a newcomer displaces a player who
- * is away, except during a match, and a person displaces a bot.
+ * is away, and a person displaces a bot. A running match keeps the seats of the absent. So does a room of a quick match,
+ * because newcomers arrive there all the time, and would take the seat during any reload or failover.
  */
 export const fresh = (
   state: RoomState,
@@ -80,8 +82,8 @@ export const fresh = (
 ): ReadonlyArray<Draft> | "full" | "locked" | "removed" => {
   const refusal = Moderation.refusalOf(state, tokenHash)
   if (refusal !== null) return refusal
-  const isOn = state.match !== null && Match.isOn(state.match)
-  const isHere = ({ awaySince }: SeatRecord) => isOn || awaySince === null
+  const keepsAbsent = isQuickRoom(state.room) || (state.match !== null && Match.isOn(state.match))
+  const isHere = ({ awaySince }: SeatRecord) => keepsAbsent || awaySince === null
   const isFull = state.seats.filter(isHere).length >= seatsMax
   const bot = isFull && profile.bot !== true
     ? state.seats.find((one) => isHere(one) && one.profile.bot === true)

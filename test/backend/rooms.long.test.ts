@@ -40,6 +40,24 @@ describe.each(["servers", "runners"] as const)("%s", (shape) => {
       assert.deepEqual(reloaded.rooms.map(({ id }) => id).filter((id) => id !== "main"), [reloaded.id])
     }))
 
+  it("quick match keeps the seat of a player who is briefly away, and offers it once it has lapsed", () =>
+    story(shape, shop, hooks, async (cluster, world) => {
+      const ask = (more = {}) => cluster.join({ quickMatch: true, options: { size: 2 }, ...more })
+      const storage = new WebStorage()
+      const [ada, bo] = [await ask({ storage }), await ask()]
+      ada.close()
+      await world.sleep(4_000)
+      assert.isTrue(bo.players[0]!.away)
+      const others = [await ask(), await ask()]
+      assert.notInclude(others.map(({ id }) => id), bo.id)
+      assert.match(await failureOf(cluster.join({ room: bo.id })), /^full/)
+      const back = await ask({ storage })
+      assert.deepEqual([back.id, back.seat], [bo.id, 1])
+      back.close()
+      await world.sleep(15_000)
+      assert.equal((await ask()).id, bo.id)
+    }))
+
   it("an unlisted room is found only by its code, which lasts while a spectator shows it", () =>
     story(shape, shop, hooks, async (cluster, world) => {
       const storage = new WebStorage()

@@ -22,12 +22,8 @@ const reportOf = (game: AnyGame, state: RoomState, atMs: number): MatchRequest =
   room: state.room,
   options: state.options ?? {},
   seq: state.seq,
-  // Absent players and bots make way for a newcomer, except that a running match keeps the seats of the absent.
-  seated: state.seats
-    .filter(({ awaySince, profile, seat }) =>
-      !profile.bot && (awaySince === null || state.match?.awaited.includes(seat))
-    )
-    .map(({ tokenHash }) => idOf(tokenHash)),
+  // Bots make way for a newcomer.
+  seated: state.seats.filter(({ profile }) => !profile.bot).map(({ tokenHash }) => idOf(tokenHash)),
   isOpen: Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended && !state.closing,
   atMs
 })

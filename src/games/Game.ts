@@ -254,8 +254,12 @@ type Optional =
 /** The result of `define`: a `Game` that is known to have the members that were `Given`. */
 export type Defined<G extends AnyGame, Given> = G & { readonly [Name in Given & Optional]: NonNullable<G[Name]> }
 
-/** The types of a game's backend, if it was `Given` any. */
-type BackendIf<Given, Types> = [Given & keyof Backend] extends [never] ? Backend : Types
+/** The backend of a game that was `Given` these members. The schemas that it lacks stay `any`, as in `AnyGame`. */
+type BackendOf<Given, Effect, Value, Data> = [Given & keyof Backend] extends [never] ? Backend : Backend<
+  "Effect" extends Given ? Effect : any,
+  "Answer" extends Given ? Value : any,
+  "AccountData" extends Given ? Data : any
+>
 
 /** A game whose state, input and view types do not matter. */
 export type AnyGame = Game<any, any, any>
@@ -413,7 +417,7 @@ export const define = <
       WithCommands<State, Effect>
     >
     & { readonly [Name in Given]?: unknown }
-): Defined<Game<State, Input, View, Action, PrivateView, BackendIf<Given, Backend<Effect, Value, Data>>>, Given> => {
+): Defined<Game<State, Input, View, Action, PrivateView, BackendOf<Given, Effect, Value, Data>>, Given> => {
   const game = definition as AnyGame
   const wrong = problemOf(game)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)

@@ -53,6 +53,7 @@ const bundle = async (folder, options, codeSplitting = true) => {
     platform: "browser",
     tsconfig: false,
     transform: { target: ["chrome108", "firefox115", "safari15.5"] },
+    optimization: { inlineConst: true },
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
     ...options,
     output: {

@@ -10,7 +10,7 @@ import { define, refuse, removePlayer, setOptions } from "hostless/games"
 import { bot } from "./bot.ts"
 import { AccountData, Action, PrivateView, Rounds, Shared, State, View } from "./schemas.ts"
 import { avatarsOf, rules, tickRate } from "./settings.ts"
-import { change, choose, clueOf, draw, endTurn, guess, nextTurn, seatsOf } from "./turns.ts"
+import { change, choose, clueOf, draw, endTurn, guess, seatsOf } from "./turns.ts"
 
 const remove = (state: State, seats: ReadonlyArray<number>, by: number, seat: number) => {
   if (by !== seats[0]) return refuse("Only the first player can remove someone.")

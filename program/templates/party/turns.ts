@@ -71,6 +71,6 @@ export const guess = (state: State, seat: number, text: string) => {
 /** One letter is shown at half time, and a longer word gets another when a quarter of the time is left. */
 export const clueOf = ({ hints, phase, timer, word }: State): string => {
   if (phase !== "drawing") return word
-  const shown = hints.filter((_, index) => timer <= drawTicks / (2 + 2 * index))
-  return [...word].map((sign, at) => sign === " " || shown.includes(at) ? sign : "_").join("")
+  const shown = new Set(hints.filter((_, index) => timer <= drawTicks / (2 + 2 * index)))
+  return [...word].map((sign, at) => sign === " " || shown.has(at) ? sign : "_").join("")
 }

@@ -39,7 +39,8 @@ const usePen = (send: (piece: Stroke & { _tag: "draw"; continues: boolean }) => 
   const sending = useRef<Promise<unknown>>(Promise.resolve())
   const flush = () => {
     const now = held.current
-    while (now !== null && now.sent < now.stroke.points.length) {
+    if (now === null) return
+    while (now.sent < now.stroke.points.length) {
       const points = now.stroke.points.slice(now.sent, now.sent + rules.pointsPerAction)
       sending.current = send({ _tag: "draw", ...now.stroke, points, continues: now.sent > 0 })
       now.sent += points.length

@@ -6,6 +6,7 @@ import { beforeAll } from "vitest"
 import { complete, quietly, sharedDirectory } from "../process/commands.ts"
 import { eventually, node, program } from "../process/nodes.ts"
 import { press } from "./tabs.ts"
+import { pictures } from "./templateApp.ts"
 
 /** Call this inside `describe`. Returns the project's directory. */
 export const installParty = (): string => {
@@ -155,6 +156,9 @@ export const playParty = async (venue: Venue) => {
   await tv.locator(".guesses", { hasText: "Bo got it!Cleo a shed" }).waitFor()
   for (const page of [tv, bo, cleo]) assert.ok(!(await page.locator("main").innerText()).includes(word))
   for (const [name, page] of Object.entries({ tv, drawer: ada, guesser: cleo })) await photograph(page, `${name}-turn`)
+  if (!venue.needsAdmission) {
+    await tv.screenshot({ path: join(pictures, "docs/images/party.png"), animations: "disabled" })
+  }
   await guess(cleo, word)
   await tv.locator(".word", { hasText: word }).waitFor()
 

@@ -14,7 +14,7 @@ export const withResult = (state: Applying, result: unknown): Applying => {
   if (commands === noCommands) return { ...state, game: result }
   const game = stateOf(result)
   if (game === undefined || reasonOf(game) !== null) {
-    throw new TypeError("emit, removePlayer, lockRoom and setOptions take the next state as their first argument.")
+    throw new TypeError("emit, setDeadline and the other commands take the next state as their first argument.")
   }
   return { ...state, game, commands: [...state.commands ?? [], ...commands] }
 }

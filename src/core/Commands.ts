@@ -7,11 +7,12 @@ export type Command<Effect = unknown> =
   | { readonly _tag: "remove"; readonly seat: SeatId }
   | { readonly _tag: "lock"; readonly on: boolean }
   | { readonly _tag: "options"; readonly options: RoomOptions }
+  | { readonly _tag: "deadline"; readonly afterMs: number | null }
 
 /** A registered symbol, because a game's bundle may contain its own copy of this module. */
 const commandsKey: unique symbol = Symbol.for("hostless/Commands")
 
-/** The result of `emit`, `removePlayer`, `lockRoom` and `setOptions`. Return it from the rule, or pass it to another. */
+/** The result of `emit`, `setDeadline` and the other commands. Return it from the rule, or pass it to another. */
 export interface WithCommands<State, Effect = never> {
   readonly [commandsKey]: readonly [state: State, commands: ReadonlyArray<Command<Effect>>]
 }
@@ -56,3 +57,14 @@ export const lockRoom = <const Given>(state: Given, isLocked = true): Commanded<
 /** Changes some of the options of the next match. Only `onLobbyAction` may return it. */
 export const setOptions = <const Given>(state: Given, options: RoomOptions): Commanded<Given> =>
   including(state, [{ _tag: "options", options }])
+
+/**
+ * Has `onDeadline` called once, after this much real time, even if the room is asleep by then. A room has one deadline,
+ * so this replaces the previous one, and `null` cancels it. The start and the end of a match cancel it too.
+ * @example
+ * ```ts
+ * onAction: (state, move) => setDeadline(play(state, move), 24 * 60 * 60 * 1000)
+ * ```
+ */
+export const setDeadline = <const Given>(state: Given, afterMs: number | null): Commanded<Given> =>
+  including(state, [{ _tag: "deadline", afterMs }])

@@ -20,6 +20,7 @@ import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
 import * as QuickMatch from "./QuickMatch.ts"
+import * as RoomTime from "./RoomTime.ts"
 import type { AnyRules, SeatInput } from "./Rules.ts"
 import type { SeatedRules } from "./Seats.ts"
 import * as Secrets from "./Secrets.ts"
@@ -65,13 +66,25 @@ export const apply = (
   if (event.seq <= state.seq) return "old"
   if (event.seq !== state.seq + 1) return "gap"
   if (state.ended) return "ended"
-  if (state.closing === true && !afterClosing.has(event._tag)) return { ...state, seq: event.seq }
+  const isIgnored = state.sealed === undefined
+    ? state.closing === true && !afterClosing.has(event._tag)
+    : event._tag !== "reigned"
+  if (isIgnored) return { ...state, seq: event.seq }
   const next = applied(rules, state, event)
-  const done = next.commands === undefined ? next : carriedOut(rules, next)
+  const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, state, next, event)
   return done.outbox === undefined || done.closing === true ? done : Outbox.concluded(rules, state, done)
 }
 
-const afterClosing: ReadonlySet<Event["_tag"]> = new Set(["reigned", "settled", "ended"])
+const afterClosing: ReadonlySet<Event["_tag"]> = new Set(["reigned", "settled", "ended", "sealed"])
+
+const completed = (rules: AnyRules, state: Applying): RoomState =>
+  state.commands === undefined ? state : carriedOut(rules, state)
+
+/** The event's own commands come first, so a move in the last tick still replaces the deadline. */
+const completedInTime = (rules: AnyRules, before: RoomState, state: Applying, event: Event): RoomState => {
+  const advanced = completed(rules, RoomTime.advanced(rules, before, state, event))
+  return RoomTime.recorded(before, completed(rules, RoomTime.fired(rules, before, advanced, event)), event)
+}
 
 const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
   if (event._tag === "tick") return tick(rules, state, event)
@@ -105,7 +118,10 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
         reign: event.reign,
         lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
       }, event.salt)
+    case "sealed":
+      return { ...next, sealed: event.version }
     case "opened":
+    case "timed":
       return next
   }
 }
@@ -151,9 +167,10 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
 const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): RoomState => {
   const next = commands.reduce<Applying>((state, command) => {
     if (command._tag === "options") throw new TypeError("Only onLobbyAction can return setOptions.")
+    if (command._tag === "deadline") return RoomTime.withDeadline(rules, state, command.afterMs)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
   }, before)
-  return next.commands === undefined ? next : carriedOut(rules, next)
+  return completed(rules, next)
 }
 
 const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): RoomState => ({
@@ -172,6 +189,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   match: rules.match === undefined ? null : Match.opened,
   ...(event.moderator !== undefined && { moderation: Moderation.begun(event.moderator) }),
   ...(rules.Action !== undefined && { receipts: Actions.noReceipts(event.seq) }),
+  ...(RoomTime.keepsTime(rules) && { time: RoomTime.begun }),
   game: Players.initialGame(rules, event, event.options)
 })
 

@@ -43,6 +43,14 @@ export interface Lobby<Options = RoomOptions> {
   readonly options: Options
 }
 
+/** How long rooms and seats last in real time, up to a year. */
+export interface Lifetime {
+  /** A room ends when no player has been in it for this long. */
+  readonly roomMs: number
+  /** An absent player keeps the seat for this long. @default roomMs */
+  readonly seatMs?: number
+}
+
 // oxlint-disable-next-line typescript/no-explicit-any -- most games have no actions
 export interface Rules<State, Input, Action = any> {
   /** Ticks per second, 1 to 240. */
@@ -94,6 +102,12 @@ export interface Rules<State, Input, Action = any> {
   readonly onAnswer?: (state: State, effect: any, answer: Answer<any>) => NoInfer<State>
   /** The schema of the `data` that `onAuth` returns. */
   readonly AccountData?: Schema.Schema.AnyNoContext
+  /** Keeps rooms and seats for days or months. On servers with storage, a room without clients sleeps meanwhile. */
+  readonly lifetime?: Lifetime
+  /** Called once when the time given to `setDeadline` has passed. */
+  readonly onDeadline?: (state: State) => NoInfer<State>
+  /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
+  readonly onWake?: (state: State, sleptMs: number) => NoInfer<State>
   readonly seats?: { readonly max: number }
   readonly view: (state: State) => unknown
   readonly View?: Schema.Schema.AnyNoContext

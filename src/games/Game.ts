@@ -10,16 +10,14 @@
  * - Keep states, inputs and views immutable and plain: null, booleans, finite numbers, strings, `Uint8Array`s, arrays
  *   and records, but no classes, Maps, Dates or `undefined`.
  */
-import { Either, ParseResult, type Schema } from "effect"
-import { actionBytesCeiling } from "../core/ClientValues.ts"
+import type { Schema } from "effect"
 import type { WithCommands } from "../core/Commands.ts"
 import type { Answer, Lobby, Refusal, Rules, SeatInput } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
-import { hasSecrets } from "../core/Secrets.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
-import { notPlainField } from "./PlainSchema.ts"
+import { problemOf } from "./GameChecks.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
 
@@ -76,6 +74,16 @@ export interface MatchRules<Options = any> {
   readonly lateJoin?: boolean
 }
 
+/**
+ * Converts a room from one version of a game to the next. It must be as deterministic as the rules. The plain function
+ * converts the state. The object can also convert a room's `options`, and each `effect` that is still waiting.
+ */
+export type Migration = ((state: any) => unknown) | {
+  readonly state: (state: any) => unknown
+  readonly options?: (options: any) => RoomOptions
+  readonly effect?: (effect: any) => unknown
+}
+
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
 export interface Game<
   State = any,
@@ -92,6 +100,16 @@ export interface Game<
   readonly name: string
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
   readonly version: number
+  /**
+   * Lets matches continue in this version. `migrations[n]` converts a state of version `n` to version `n + 1`. A match of
+   * a version without a migration is set aside.
+   * @example
+   * ```ts
+   * version: 2,
+   * migrations: { 1: (old) => ({ ...old, jokers: 0 }) }
+   * ```
+   */
+  readonly migrations?: { readonly [from: number]: Migration }
   /**
    * With `tick`, the host advances the game at `tickRate`. With `committed`, inputs go through a Raft log and there is
    * no clock.
@@ -222,6 +240,10 @@ export interface Definition<
     effect: NoInfer<Effect>,
     answer: Answer<NoInfer<Value>>
   ) => Next<State, Hint, Commanded>
+  /** Called once when the time given to `setDeadline` has passed. */
+  readonly onDeadline?: (state: NoInfer<State>) => Next<State, Hint, Commanded>
+  /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
+  readonly onWake?: (state: NoInfer<State>, sleptMs: number) => Next<State, Hint, Commanded>
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
   readonly match?: MatchRules<Options>
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
@@ -245,6 +267,8 @@ type Optional =
   | "onSpectatorAction"
   | "onLobbyAction"
   | "onAnswer"
+  | "onDeadline"
+  | "onWake"
   | "privateView"
   | "predict"
   | "ahead"
@@ -266,101 +290,6 @@ export type AnyGame = Game<any, any, any>
 
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
 export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)
-
-const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
-
-/** Formats the first issue of a schema error. */
-const firstIssue = (error: ParseResult.ParseIssue): string => {
-  const [first] = ParseResult.ArrayFormatter.formatIssueSync(error)
-  return first === undefined ? "" : `: ${[first.path.join("."), first.message].filter(String).join(" ").slice(0, 200)}`
-}
-
-/** Runs a rule and describes the problem if it throws or its result does not match the schema. */
-const checkRule = (
-  rule: "initial" | "view",
-  schema: "State" | "View",
-  take: () => Either.Either<unknown, ParseResult.ParseIssue>
-) => {
-  try {
-    const found = take()
-    return Either.isRight(found)
-      ? null
-      : `the result of ${rule} does not match the ${schema} schema${firstIssue(found.left)}`
-  } catch (thrown) {
-    const [, at] = /\n\s+(at .*)/.exec(thrown instanceof Error ? thrown.stack ?? "" : "") ?? []
-    return `${rule} threw ${thrown}${at === undefined ? "" : `, ${at}`}`
-  }
-}
-
-const exactly = (schema: Schema.Schema.AnyNoContext) => (value: unknown) =>
-  ParseResult.validateEither(schema)(value, { onExcessProperty: "error" })
-
-/** Checks the initial state and view strictly, because fields missing from a schema would be lost in replication. */
-const checkInitial = (game: AnyGame): string | null => {
-  const { initial, match, State, View, view } = game
-  // A literal keeps the cipher out of the bundles of games that never draw from it.
-  const secret: SecretRandom | null = hasSecrets(game) ? { key: "0".repeat(32), drawn: 0 } : null
-  const first = () => secret === null ? initial(0, match?.defaults) : initial(0, match?.defaults, secret)
-  const problem = checkRule("initial", "State", () => exactly(State)(first()))
-    ?? notPlainField(State, first())
-    ?? (View && checkRule("view", "View", () => exactly(View)(view(first()))))
-    ?? null
-  const isRevealed = problem === null && secret !== null && JSON.stringify([view(first())]).includes(secret.key)
-  return isRevealed ? "view returns the secret generator, from which players could compute every hidden draw" : problem
-}
-
-const checkSecrets = (game: AnyGame): string | null => {
-  if ((game.PrivateView === undefined) !== (game.privateView === undefined)) {
-    return "PrivateView and privateView must be given together"
-  }
-  return hasSecrets(game) && game.View === undefined
-    ? "a game with secrets needs a View schema, which lists what every client may see"
-    : null
-}
-
-const checkFeatures = (game: AnyGame): string | null => {
-  const { Action, actionBytesMax = 1, Answer, Effect, match, onAnswer, onLobbyAction } = game
-  if (onLobbyAction !== undefined && (Action === undefined || match === undefined)) {
-    return "onLobbyAction requires Action and match"
-  }
-  if (onAnswer !== undefined && Effect === undefined) return "onAnswer requires Effect"
-  if (Answer !== undefined && onAnswer === undefined) return "Answer requires onAnswer"
-  return isCountUpTo(actionBytesMax, actionBytesCeiling)
-    ? null
-    : `actionBytesMax is ${actionBytesMax}, but must be an integer from 1 to ${actionBytesCeiling}`
-}
-
-/** Checks the parts of the contract that types cannot express. Returns the first problem, or null. */
-const problemOf = (game: AnyGame): string | null => {
-  const { match, name, ordering, seats: { max, min }, tickRate, version } = game
-  if (!/^[a-z0-9-]{1,48}$/.test(name)) return "name must be 1 to 48 characters from a-z, 0-9 and -"
-  if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `version is ${version}, but must be a positive integer`
-  if (!isCountUpTo(tickRate, 240)) return `tickRate is ${tickRate}, but must be an integer from 1 to 240`
-  if (!isCountUpTo(min, max) || !Number.isInteger(max)) {
-    return `seats are ${min} to ${max}, but must be integers with 1 <= min <= max`
-  }
-  if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
-  if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
-  const feature = checkFeatures(game)
-  if (feature !== null) return feature
-  // The rules cannot be called before `prepare` has finished, so the initial state is checked then.
-  const first = checkSecrets(game) ?? (game.prepare === undefined ? checkInitial(game) : null)
-  if (first !== null) return first
-  if (match === undefined) return null
-  if (ordering === "committed") {
-    return "matches need a clock, so they cannot be used with the committed ordering"
-  }
-  if (
-    match.internetDefaults && Either.isLeft(exactly(match.Options)({ ...match.defaults, ...match.internetDefaults }))
-  ) {
-    return "match.internetDefaults do not fit match.Options"
-  }
-  const players = match.players(match.defaults)
-  if (!isCountUpTo(players.min, players.max)) {
-    return `a match has ${players.min} to ${players.max} players by default, but needs 1 <= min <= max`
-  }
-  return players.max > max ? `a match has ${players.max} players by default, but a room has only ${max} seats` : null
-}
 
 /**
  * Defines a game, inferring its types and validating it.

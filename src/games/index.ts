@@ -8,9 +8,9 @@
  * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
  * ```
  */
-export { emit, lockRoom, removePlayer, setOptions, type WithCommands } from "../core/Commands.ts"
+export { emit, lockRoom, removePlayer, setDeadline, setOptions, type WithCommands } from "../core/Commands.ts"
 export * as Maths from "../core/Maths.ts"
-export { type Answer, type Lobby, reasonOf } from "../core/Rules.ts"
+export { type Answer, type Lifetime, type Lobby, reasonOf } from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
 export {
   type AnyGame,
@@ -21,6 +21,7 @@ export {
   type Definition,
   type Game,
   type MatchRules,
+  type Migration,
   type Outcome,
   type Refusal,
   refuse,

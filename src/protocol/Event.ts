@@ -14,6 +14,7 @@ import { Measure, Moderation } from "./Moderation.ts"
 import { Outbox, salt, Settlement } from "./Outbox.ts"
 import { Fillings, MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
+import { RoomTime } from "./RoomTime.ts"
 import { CurrentToken } from "./SeatTokens.ts"
 
 /** The maximum number of inputs in one tick, across all seats. */
@@ -29,8 +30,9 @@ const account = Schema.optionalWith(Account, { exact: true })
  * - `numbers`: a counter came close to its maximum, which only forged messages can cause.
  * - `elsewhere`: the room ended while this node was not following it.
  * - `closed`: the moderator closed it.
+ * - `expired`: no player came for as long as the game's `lifetime` allows.
  */
-export const EndReason = Schema.Literal("rules", "numbers", "elsewhere", "closed")
+export const EndReason = Schema.Literal("rules", "numbers", "elsewhere", "closed", "expired")
 export type EndReason = typeof EndReason.Type
 
 /**
@@ -110,6 +112,12 @@ const Settled = Schema.TaggedStruct("settled", { ...numbered, ...Settlement.fiel
 /** A step of quick match. Only the main room has these. */
 const Matched = Schema.TaggedStruct("matched", { ...numbered, request: MatchRequest })
 
+/** The host's clock, in milliseconds since 1970. It is logged when time has passed without ticks. */
+const Timed = Schema.TaggedStruct("timed", { ...numbered, atMs: Count })
+
+/** The room moves to this version of the game. Its present rules apply nothing more. */
+const Sealed = Schema.TaggedStruct("sealed", { ...numbered, version: Count })
+
 /** `[seat, number, input]`: one applied input. */
 export const AppliedInput = Schema.Tuple(SeatId, InputNumber, Schema.Unknown)
 export type AppliedInput = typeof AppliedInput.Type
@@ -143,7 +151,9 @@ export const Event = Schema.Union(
   Ended,
   ActionsTaken,
   Settled,
-  Matched
+  Matched,
+  Timed,
+  Sealed
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -208,6 +218,12 @@ export const RoomSnapshot = Schema.Struct({
   outbox: Schema.optionalWith(Outbox, { exact: true }),
   /** The rooms that quick match is filling. */
   fillings: Schema.optionalWith(Fillings, { exact: true }),
+  /** Set if the game has a lifetime or deadlines. */
+  time: Schema.optionalWith(RoomTime, { exact: true }),
+  /** Set once the room has been given up to this version of the game. */
+  sealed: Schema.optionalWith(Count, { exact: true }),
+  /** The latest migration: the version that the room came from, and its last event there. */
+  migrated: Schema.optionalWith(Schema.Struct({ from: Count, seq: Seq }), { exact: true }),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type

@@ -10,10 +10,12 @@ import { Told } from "./Told.ts"
  * - `away`: its runner or the storage did not answer within 2 s.
  * - `too-many-rooms`: its runner is full.
  * - `version`: this version of the game no longer opens rooms.
+ * - `outdated`: the room has moved to a newer version of the game.
+ * - `migration`: the room is stored by an older version, and cannot be migrated. `detail` says why.
  * - `no-room`: the room does not exist, or the game rejects the options.
  */
 export class PlacementError extends Told<PlacementError>()("PlacementError", {
-  reason: Schema.Literal("away", "too-many-rooms", "version", "no-room")
+  reason: Schema.Literal("away", "too-many-rooms", "version", "no-room", "outdated", "migration")
 }) {}
 
 export const Placement = Schema.Struct({

@@ -217,6 +217,7 @@ class Room implements TestRoom<AnyGame> {
     if (command._tag === "emit") this.effects.push(valid("effect", command.effect, this.game.Effect))
     else if (command._tag === "lock") this.isLocked = command.on
     else if (command._tag === "remove") void (this.names.has(command.seat) && this.leave(command.seat))
+    else if (command._tag === "deadline") throw new TypeError("A test room has no deadlines.")
     else if (rule === "onLobbyAction") this.choose({ ...this.options, ...command.options })
     else throw new TypeError("Only onLobbyAction can return setOptions.")
   }

@@ -22,7 +22,7 @@ const taker = { tokenHash: hashOf(1), profile: { name: "Ada", color: "#123456" }
 const moderator = hashOf(2)
 
 const hosted = (game: AnyGame) => {
-  const sequencer = new Sequencer(game, ClusterConfig.defaults)
+  const sequencer = new Sequencer(game, ClusterConfig.defaults, () => 0)
   const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, moderator }, null)
   const room = {
     sequencer,

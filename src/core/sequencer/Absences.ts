@@ -5,6 +5,7 @@ import * as Timeouts from "../health/Timeouts.ts"
 import * as Match from "../Match.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import type { OrderedRules } from "./Requests.ts"
+import { isSeatExpired } from "./Sleep.ts"
 
 /** A suspected node's seats are marked away if it does not recover within this time. */
 const suspectedMsMax = 1_000
@@ -99,7 +100,9 @@ export class Absences {
     const { game, times } = this
     const { clock, match, options, room } = state
     const isAwayFor = (ms: number): boolean =>
-      game.ordering === "committed"
+      game.lifetime !== undefined
+        ? isSeatExpired(game, state, seat)
+        : game.ordering === "committed"
         ? nowMs - this.awaySinceMs.get(room)!.get(seat)! >= ms
         : clock - awaySince! >= Math.round(ms / (1_000 / game.tickRate))
     if (match === null || !Match.isOn(match) || !match.players.includes(seat)) {

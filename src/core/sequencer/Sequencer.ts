@@ -13,6 +13,7 @@ import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
 import * as Inputs from "./Inputs.ts"
 import { decide, type Decision, type Request } from "./Requests.ts"
+import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
 
 export interface SequencedGame extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules> {}
@@ -36,6 +37,8 @@ export class Sequencer {
   constructor(
     private readonly game: SequencedGame,
     private readonly settings: SequencerSettings,
+    /** Milliseconds since 1970. */
+    private readonly wallMs: () => number,
     readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 }
   ) {
     this.absences = new Absences(game, settings)
@@ -61,8 +64,20 @@ export class Sequencer {
     counters.inputsDuplicate += buffer.offer(seat, record.lastInput, Inputs.valid(inputs, this.game.Input, counters))
   }
 
+  /** The event that brings the room's time up to date, if it needs one. Call it when a room wakes. */
+  catchUp(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
+    if (state.time === undefined || state.closing === true || state.sealed !== undefined) return []
+    const periodMs = 1_000 / this.game.tickRate
+    const atMs = this.wallMs() - ticksToCome * periodMs
+    return Sleep.isBehind(state.time, atMs - periodMs) ? [{ _tag: "timed", atMs: Math.max(0, Math.round(atMs)) }] : []
+  }
+
   /** Decides on a request. The driver must append the events immediately. */
   request(state: Room.RoomState, from: PeerId, request: Request): Decision {
+    if (state.sealed !== undefined) return []
+    // A deadline that has passed comes before a move. The client repeats its request, unless it is leaving.
+    const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.catchUp(state)
+    if (timed.length > 0) return timed
     const normal = Boundary.request(request, this.game.actionBytesMax)
     const decision = normal === null ? [] : decide(this.game, state, from, normal)
     for (const draft of typeof decision === "string" ? [] : decision) {
@@ -86,11 +101,13 @@ export class Sequencer {
     keepsSeats = false,
     takesInputs = true
   ): ReadonlyArray<Room.Draft> {
-    if (Outbox.isPaused(state)) return []
+    if (Outbox.isPaused(state) || state.sealed !== undefined) return []
     try {
       const fault = state.seq % this.settings.digestEvery === 0 ? Room.faultOf(this.game, state) : null
       if (fault !== null) throw fault.thrown
-      const drafts = this.absences.due(state, nowMs, keepsSeats)
+      const timed = this.catchUp(state, 1)
+      const drafts = timed.length > 0 ? timed : this.absences.due(state, nowMs, keepsSeats)
+      if (drafts.length === 0 && Sleep.isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
       const given = takesInputs ? this.buffers.get(state.room)?.take(this.settings.inputsPerTick) ?? [] : []
       if (this.game.ordering !== "committed") return [...drafts, ...this.substitutes.tick(state, given)]
       const inputs = Inputs.committable(state, null, given, this.isInput)

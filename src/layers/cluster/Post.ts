@@ -27,6 +27,8 @@ export const make = Effect.gen(function*() {
     versions,
     /** Monotonic time. */
     nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
+    /** Milliseconds since 1970. */
+    wallMs: () => clock.unsafeCurrentTimeMillis(),
     /** Runs a short effect, in order with outgoing messages. */
     run,
     /** The message is dropped if there is no link to the peer. */

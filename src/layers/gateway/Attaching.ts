@@ -74,7 +74,10 @@ export const make = Effect.fnUntraced(
               rooms.watch(room)
             } else if (options === undefined) {
               if (rooms.optionsOf(room) !== undefined) wake(room)
-            } else if (result.left.reason !== "away") refused.set(attached, result.left.reason)
+            } else if (result.left.reason !== "away") {
+              const { reason } = result.left
+              refused.set(attached, reason === "outdated" || reason === "migration" ? "version" : reason)
+            }
           })
         )
       )

@@ -19,6 +19,8 @@ export interface RoomContext {
   readonly game: AnyGame
   readonly config: ClusterSettings
   readonly nowMs: () => number
+  /** Milliseconds since 1970. */
+  readonly wallMs: () => number
   readonly isThere: (gateway: PeerId) => boolean
   /** Reports an exception from the game's rules, which ends the room. */
   readonly threw: (room: string, thrown: unknown) => void
@@ -42,7 +44,7 @@ export class HostedRoom {
   ) {
     const { config, counters, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
-    this.sequencer = new Sequencer(game, config, counters)
+    this.sequencer = new Sequencer(game, config, context.wallMs, counters)
     this.usedAtMs = nowMs()
   }
 

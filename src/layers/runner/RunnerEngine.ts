@@ -77,6 +77,7 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
     waitsForJournal: journalSync === "ack" || game.ordering === "committed",
     counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
     nowMs: post.nowMs,
+    wallMs: post.wallMs,
     isState: guard(game.State),
     isThere: (peer) => post.health.get(peer) === "up",
     reject: StateAudit.rejecting(game, links, post.run),

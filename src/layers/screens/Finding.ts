@@ -35,7 +35,7 @@ const missing = (room: RoomId): Problem => ({
 })
 
 const problemOf = ({ detail, reason }: PlacementError): Problem => (
-  { reason: reason === "away" || reason === "version" ? "unreachable" : reason, detail }
+  { reason: reason === "no-room" || reason === "too-many-rooms" ? reason : "unreachable", detail }
 )
 
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdings: Holdings) {

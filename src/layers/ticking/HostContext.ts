@@ -39,9 +39,11 @@ export class HostContext {
     readonly journal: JournalService,
     readonly invariants: InvariantsService,
     /** Monotonic milliseconds. */
-    readonly nowMs: () => number
+    readonly nowMs: () => number,
+    /** Milliseconds since 1970. */
+    readonly wallMs: () => number
   ) {
-    this.sequencer = new Sequencer(game, config)
+    this.sequencer = new Sequencer(game, config, wallMs)
   }
 
   get buffers(): Map<RoomId, InputBuffer> {
@@ -87,6 +89,7 @@ export const make = Effect.gen(function*() {
     yield* RoomOrdering,
     yield* Journal,
     yield* Invariants,
-    () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
+    () => clock.unsafeCurrentTimeMillis()
   )
 })

@@ -18,7 +18,8 @@ export const make = Effect.fnUntraced(
         rules: `the rules of ${name}, version ${version}, failed`,
         numbers: "its counters were about to overflow",
         elsewhere: "it ended while this node was disconnected",
-        closed: "the moderator closed it"
+        closed: "the moderator closed it",
+        expired: "no player came within the game's lifetime"
       }[why]
       run(
         Effect.annotateLogs(

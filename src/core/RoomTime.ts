@@ -1,0 +1,74 @@
+/**
+ * Real time in a room. Rules must not read a clock, so the room counts its ticks, and the host logs its own clock
+ * whenever that is well ahead of the count: after sleep, a restart or a stall. A deadline is part of the room's state and
+ * is cleared by the event that fires it, so it fires exactly once in every log.
+ */
+import type { Event, RoomSnapshot as RoomState } from "../protocol/Event.ts"
+import type { RoomTime } from "../protocol/RoomTime.ts"
+import { unlessOver } from "./Actions.ts"
+import { type Applying, withResult } from "./Applying.ts"
+import { isOn } from "./Match.ts"
+import type { AnyRules } from "./Rules.ts"
+
+/** The longest lifetime, and the most distant deadline. */
+export const spanMaxMs = 366 * 24 * 60 * 60 * 1_000
+
+export const keepsTime = ({ lifetime, onDeadline, onWake }: AnyRules): boolean =>
+  (lifetime ?? onDeadline ?? onWake) !== undefined
+
+export const begun: RoomTime = { originMs: null, elapsedMs: 0, usedMs: 0, deadlineMs: null, away: [] }
+
+const withTime = (state: Applying, change: Partial<RoomTime>): Applying => ({
+  ...state,
+  time: { ...state.time!, ...change }
+})
+
+/** Time never runs backwards, even if the new host's clock is behind the old one's. */
+const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
+  const { elapsedMs, originMs } = state.time!
+  if (originMs === null) return withTime(state, { originMs: atMs - elapsedMs })
+  const sleptMs = Math.round(atMs - originMs - elapsedMs)
+  if (sleptMs <= 0) return state
+  const next = withTime(state, { elapsedMs: elapsedMs + sleptMs })
+  return rules.onWake === undefined || (state.match !== null && state.match.stage !== "playing")
+    ? next
+    : unlessOver(rules, withResult(next, rules.onWake(state.game, sleptMs)))
+}
+
+/** Lets the event's time pass. Call it before the rules' commands are carried out. */
+export const advanced = (rules: AnyRules, before: RoomState, state: Applying, event: Event): Applying => {
+  if (event._tag === "timed") return skipped(rules, state, event.atMs)
+  if (event._tag === "tick") return withTime(state, { elapsedMs: state.time!.elapsedMs + 1_000 / rules.tickRate })
+  return state.match?.round === before.match?.round ? state : withTime(state, { deadlineMs: null })
+}
+
+export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number | null): Applying => {
+  if (rules.onDeadline === undefined) throw new TypeError("A game that uses setDeadline needs onDeadline.")
+  if (afterMs !== null && !(typeof afterMs === "number" && afterMs >= 0 && afterMs <= spanMaxMs)) {
+    throw new TypeError(`setDeadline takes null or up to a year in milliseconds, but got ${afterMs}.`)
+  }
+  return withTime(state, { deadlineMs: afterMs === null ? null : state.time!.elapsedMs + afterMs })
+}
+
+const hasEnded = ({ match: before }: RoomState, { match }: RoomState): boolean =>
+  before !== null && isOn(before) && !isOn(match!)
+
+/** Calls `onDeadline` if the event has brought its time. Sums of tick periods are inexact, hence the margin. */
+export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
+  const { deadlineMs, elapsedMs } = state.time!
+  if (deadlineMs === null || deadlineMs > elapsedMs + 0.01 || (_tag !== "tick" && _tag !== "timed")) return state
+  if (hasEnded(before, state)) return state
+  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), rules.onDeadline!(state.game)))
+}
+
+/** Records who is present once the event is complete. Skipped time is no use, whatever the stored seats claim. */
+export const recorded = (before: RoomState, state: RoomState, { _tag }: Event): RoomState => {
+  const time = state.time!
+  const absent = state.seats.filter(({ awaySince }) => awaySince !== null)
+  const isUsed = absent.length < state.seats.length && _tag !== "timed" && _tag !== "away"
+  return withTime(state, {
+    usedMs: isUsed ? time.elapsedMs : time.usedMs,
+    deadlineMs: hasEnded(before, state) ? null : time.deadlineMs,
+    away: absent.map(({ seat }) => time.away.find(([one]) => one === seat) ?? [seat, time.elapsedMs])
+  })
+}

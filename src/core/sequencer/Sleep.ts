@@ -1,0 +1,79 @@
+/** Decides when a room with a record of time (`core/RoomTime`) catches up, may sleep, has to wake and expires. */
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { Listing, OwnRoom } from "../../protocol/Listing.ts"
+import type { RoomTime } from "../../protocol/RoomTime.ts"
+import { isOn } from "../Match.ts"
+import { pendingIn } from "../Outbox.ts"
+import type { AnyRules, RoomState } from "../Room.ts"
+
+/** The host logs its clock once the room's time is this far behind. */
+const behindMaxMs = 1_000
+
+/** A room falls asleep after this long without clients, unless it would have to wake within the same time. */
+export const restMs = 5_000
+
+/** If every host of a room in play has died, the room is woken within two of these, to mark its players away. */
+const lookAfterMs = 60_000
+
+export const isBehind = ({ elapsedMs, originMs }: RoomTime, wallMs: number): boolean =>
+  originMs === null || wallMs - originMs - elapsedMs >= behindMaxMs
+
+const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)
+
+/** The room's time at which an absent player's seat runs out. A seat that a bot plays lasts as long as the match. */
+const seatEndMs = ({ lifetime }: AnyRules, { match, time }: RoomState, seat: SeatId): number =>
+  lifetime === undefined || (match !== null && isOn(match) && match.substituted.includes(seat))
+    ? Infinity
+    : (time?.away.find(([one]) => one === seat)?.[1] ?? Infinity) + (lifetime.seatMs ?? lifetime.roomMs)
+
+const roomEndMs = ({ lifetime }: AnyRules, state: RoomState): number =>
+  lifetime === undefined || state.time === undefined || hasPlayers(state)
+    ? Infinity
+    : state.time.usedMs + lifetime.roomMs
+
+export const isSeatExpired = (rules: AnyRules, state: RoomState, seat: SeatId): boolean =>
+  seatEndMs(rules, state, seat) <= (state.time?.elapsedMs ?? 0)
+
+export const isExpired = (rules: AnyRules, state: RoomState): boolean =>
+  roomEndMs(rules, state) <= (state.time?.elapsedMs ?? 0)
+
+/** When the room next has something to do, in milliseconds since 1970. Null if never. */
+export const wakeAtMs = (rules: AnyRules, state: RoomState): number | null => {
+  const { ended, seats, time } = state
+  if (time === undefined || ended) return null
+  if (time.originMs === null || pendingIn(state).length > 0) return 0
+  const atMs = Math.min(
+    time.deadlineMs ?? Infinity,
+    roomEndMs(rules, state),
+    hasPlayers(state) ? (Math.floor(time.elapsedMs / lookAfterMs) + 2) * lookAfterMs : Infinity,
+    ...seats.map(({ seat }) => seatEndMs(rules, state, seat))
+  )
+  return atMs === Infinity ? null : Math.max(0, Math.ceil(time.originMs + atMs))
+}
+
+/** Whether nothing in the room needs a tick for a while. The caller checks for spectators. */
+export const maySleep = (rules: AnyRules, state: RoomState, wallMs: number): boolean =>
+  rules.lifetime !== undefined && !hasPlayers(state) && state.match?.until == null
+  && (wakeAtMs(rules, state) ?? Infinity) > wallMs + restMs
+
+/** What to store beside the room. It changes with seats, stages and deadlines, and once a minute during play. */
+export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
+  const { ended, match, seats, time } = state
+  const hasDeadline = !ended && time?.deadlineMs != null && time.originMs !== null
+  return {
+    wakeAtMs: wakeAtMs(rules, state),
+    deadlineAtMs: hasDeadline ? Math.max(0, Math.ceil(time.originMs + time.deadlineMs)) : null,
+    stage: match?.stage ?? null,
+    players: ended
+      ? []
+      : seats.map(({ account, profile, seat }) => ({ seat, name: profile.name, id: account?.id ?? null }))
+  }
+}
+
+/** The room as it is listed for an account, or null if the account has no seat in it. */
+export const ownRoom = (room: RoomId, { deadlineAtMs, players, stage }: Listing, accountId: string): OwnRoom | null => {
+  const own = players.find(({ id }) => id === accountId)
+  return own === undefined
+    ? null
+    : { room, seat: own.seat, deadlineAtMs, stage, players: players.map(({ name, seat }) => ({ seat, name })) }
+}

@@ -1,0 +1,136 @@
+/** Checks the parts of a game's contract that types cannot express. */
+import { Either, ParseResult, type Schema } from "effect"
+import { actionBytesCeiling } from "../core/ClientValues.ts"
+import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
+import type { SecretRandom } from "../core/SecretRandom.ts"
+import { hasSecrets } from "../core/Secrets.ts"
+import type { AnyGame } from "./Game.ts"
+import { notPlainField } from "./PlainSchema.ts"
+
+const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
+
+/** Formats the first issue of a schema error. */
+const firstIssue = (error: ParseResult.ParseIssue): string => {
+  const [first] = ParseResult.ArrayFormatter.formatIssueSync(error)
+  return first === undefined ? "" : `: ${[first.path.join("."), first.message].filter(String).join(" ").slice(0, 200)}`
+}
+
+/** Runs a rule and describes the problem if it throws or its result does not match the schema. */
+const checkRule = (
+  rule: "initial" | "view",
+  schema: "State" | "View",
+  take: () => Either.Either<unknown, ParseResult.ParseIssue>
+) => {
+  try {
+    const found = take()
+    return Either.isRight(found)
+      ? null
+      : `the result of ${rule} does not match the ${schema} schema${firstIssue(found.left)}`
+  } catch (thrown) {
+    const [, at] = /\n\s+(at .*)/.exec(thrown instanceof Error ? thrown.stack ?? "" : "") ?? []
+    return `${rule} threw ${thrown}${at === undefined ? "" : `, ${at}`}`
+  }
+}
+
+const exactly = (schema: Schema.Schema.AnyNoContext) => (value: unknown) =>
+  ParseResult.validateEither(schema)(value, { onExcessProperty: "error" })
+
+/** Checks the initial state and view strictly, because fields missing from a schema would be lost in replication. */
+const checkInitial = (game: AnyGame): string | null => {
+  const { initial, match, State, View, view } = game
+  // A literal keeps the cipher out of the bundles of games that never draw from it.
+  const secret: SecretRandom | null = hasSecrets(game) ? { key: "0".repeat(32), drawn: 0 } : null
+  const first = () => secret === null ? initial(0, match?.defaults) : initial(0, match?.defaults, secret)
+  const problem = checkRule("initial", "State", () => exactly(State)(first()))
+    ?? notPlainField(State, first())
+    ?? (View && checkRule("view", "View", () => exactly(View)(view(first()))))
+    ?? null
+  const isRevealed = problem === null && secret !== null && JSON.stringify([view(first())]).includes(secret.key)
+  return isRevealed ? "view returns the secret generator, from which players could compute every hidden draw" : problem
+}
+
+const checkSecrets = (game: AnyGame): string | null => {
+  if ((game.PrivateView === undefined) !== (game.privateView === undefined)) {
+    return "PrivateView and privateView must be given together"
+  }
+  return hasSecrets(game) && game.View === undefined
+    ? "a game with secrets needs a View schema, which lists what every client may see"
+    : null
+}
+
+const checkFeatures = (game: AnyGame): string | null => {
+  const { Action, actionBytesMax = 1, Answer, Effect, match, onAnswer, onLobbyAction } = game
+  if (onLobbyAction !== undefined && (Action === undefined || match === undefined)) {
+    return "onLobbyAction requires Action and match"
+  }
+  if (onAnswer !== undefined && Effect === undefined) return "onAnswer requires Effect"
+  if (Answer !== undefined && onAnswer === undefined) return "Answer requires onAnswer"
+  return isCountUpTo(actionBytesMax, actionBytesCeiling)
+    ? null
+    : `actionBytesMax is ${actionBytesMax}, but must be an integer from 1 to ${actionBytesCeiling}`
+}
+
+const checkTime = (game: AnyGame): string | null => {
+  const { lifetime, match, ordering } = game
+  if (keepsTime(game) && ordering === "committed") return `lifetime, onDeadline and onWake need ordering: "tick"`
+  if (lifetime === undefined) return null
+  const { roomMs, seatMs = roomMs, ...rest } = lifetime
+  const [unknown] = Object.keys(rest)
+  if (unknown !== undefined) return `lifetime has roomMs and seatMs, but no ${unknown}`
+  if (!isCountUpTo(roomMs, spanMaxMs) || roomMs < 1_000) {
+    return `lifetime.roomMs is ${roomMs}, but must be whole milliseconds from a second to a year`
+  }
+  if (!isCountUpTo(seatMs, roomMs) || seatMs < 1_000) {
+    return `lifetime.seatMs is ${seatMs}, but must be whole milliseconds from a second to roomMs`
+  }
+  return match !== undefined && match.pauseWhenAway !== false
+    ? "lifetime requires match.pauseWhenAway: false, or nobody could move while another player is away"
+    : null
+}
+
+const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null => {
+  const keys = Object.keys(migrations)
+  for (const key of keys) {
+    const step = migrations[Number(key)]
+    if (!isCountUpTo(Number(key), version - 1)) {
+      return `migrations has the key ${key}, but each key is the version that it migrates from, below ${version}`
+    }
+    const isValid = typeof step === "function" || typeof step?.state === "function" &&
+        Object.keys(step).every((name) => ["state", "options", "effect"].includes(name))
+    if (!isValid) return `migrations[${key}] must be a function, or an object with state and maybe options and effect`
+  }
+  const gap = keys.map((key) => Number(key) + 1).find((next) => next < version && migrations[next] === undefined)
+  return gap === undefined ? null : `migrations has none from version ${gap}. If State is unchanged, return the state`
+}
+
+/** Returns the first problem, or null. */
+export const problemOf = (game: AnyGame): string | null => {
+  const { match, name, ordering, seats: { max, min }, tickRate, version } = game
+  if (!/^[a-z0-9-]{1,48}$/.test(name)) return "name must be 1 to 48 characters from a-z, 0-9 and -"
+  if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `version is ${version}, but must be a positive integer`
+  if (!isCountUpTo(tickRate, 240)) return `tickRate is ${tickRate}, but must be an integer from 1 to 240`
+  if (!isCountUpTo(min, max) || !Number.isInteger(max)) {
+    return `seats are ${min} to ${max}, but must be integers with 1 <= min <= max`
+  }
+  if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
+  if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
+  const feature = checkFeatures(game) ?? checkTime(game) ?? checkMigrations(game)
+  if (feature !== null) return feature
+  // The rules cannot be called before `prepare` has finished, so the initial state is checked then.
+  const first = checkSecrets(game) ?? (game.prepare === undefined ? checkInitial(game) : null)
+  if (first !== null) return first
+  if (match === undefined) return null
+  if (ordering === "committed") {
+    return "matches need a clock, so they cannot be used with the committed ordering"
+  }
+  if (
+    match.internetDefaults && Either.isLeft(exactly(match.Options)({ ...match.defaults, ...match.internetDefaults }))
+  ) {
+    return "match.internetDefaults do not fit match.Options"
+  }
+  const players = match.players(match.defaults)
+  if (!isCountUpTo(players.min, players.max)) {
+    return `a match has ${players.min} to ${players.max} players by default, but needs 1 <= min <= max`
+  }
+  return players.max > max ? `a match has ${players.max} players by default, but a room has only ${max} seats` : null
+}

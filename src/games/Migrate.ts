@@ -1,0 +1,107 @@
+/**
+ * Converts a room's state from an older version of its game. Pure, so every node gets the same result. Only a state can
+ * be converted: an event that the old rules have not applied yet must never reach the new ones.
+ */
+import { noReceipts } from "../core/Actions.ts"
+import { commandsOf } from "../core/Commands.ts"
+import { faultOf, type RoomState } from "../core/Room.ts"
+import * as RoomTime from "../core/RoomTime.ts"
+import * as Boundary from "../core/sequencer/Boundary.ts"
+import { decodeBody, encodeBody } from "../protocol/Frame.ts"
+import type { Pending } from "../protocol/Outbox.ts"
+import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
+import { hasSecrets } from "../protocol/View.ts"
+import type { AnyGame } from "./Game.ts"
+import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "./StateProblems.ts"
+
+/** Whether the game has migrations from that version to its own. `define` has ruled out gaps. */
+export const migratesFrom = ({ migrations, version }: AnyGame, from: number): boolean =>
+  from < version && migrations?.[from] !== undefined
+
+/** The reason why a room cannot be migrated. */
+class Unfit extends Error {}
+
+/** A copy as another node would decode it, which a careless migration may also change. */
+const copyOf = <A>(value: A): A => decodeBody(encodeBody(value, "msgpack")) as A
+
+const convert = (game: AnyGame, from: number, part: "state" | "options" | "effect", given: unknown): unknown => {
+  let value = given
+  for (let version = from; version < game.version; version++) {
+    const step = game.migrations![version]!
+    const change = typeof step !== "function" ? step[part] : part === "state" ? step : undefined
+    try {
+      if (change !== undefined) value = change(value)
+    } catch (thrown) {
+      throw new Unfit(`migrations[${version}] threw ${thrown}`)
+    }
+    if (value === undefined || value instanceof Promise || commandsOf(value).length > 0) {
+      throw new Unfit(`migrations[${version}] must return the new ${part} itself`)
+    }
+  }
+  return value
+}
+
+const stateOf = (game: AnyGame, from: number, old: unknown): unknown => {
+  const state = convert(game, from, "state", old)
+  const problem = contentCheck(game)(state)
+  if (problem !== null) throw new Unfit(problem)
+  const excess = schemaProblem(game.State, state, true)
+  if (excess === null) return state
+  throw new Unfit(`the state does not match the State schema: ${hasSecrets(game) ? withoutValue(excess) : excess}`)
+}
+
+/** Options that the new version has added get their defaults. */
+const optionsOf = (game: AnyGame, from: number, old: RoomState["options"]): RoomState["options"] => {
+  if (game.match === undefined) return old
+  const given = { ...game.match.defaults, ...convert(game, from, "options", old) as object }
+  const options = Boundary.options(game, given)
+  if (options !== null) return options
+  throw new Unfit(`the room's options do not match Options: ${schemaProblem(game.match.Options, given) ?? "too many"}`)
+}
+
+const pendingOf = (game: AnyGame, from: number, pending: Pending): Pending => {
+  if (pending._tag !== "effect") return pending
+  const effect = convert(game, from, "effect", pending.effect)
+  const problem = game.Effect === undefined ? "this version has none" : schemaProblem(game.Effect, effect)
+  if (problem === null) return { ...pending, effect }
+  throw new Unfit(`a waiting effect does not match the Effect schema: ${withoutValue(problem)}`)
+}
+
+const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
+  const { match, outbox, receipts, sealed: _, secret, seq, time, ...rest } = old
+  if ((match === null) !== (game.match === undefined)) throw new Unfit("only one of the two versions has matches")
+  if (hasSecrets(game) && secret === undefined) throw new Unfit("the room was opened without a secret generator")
+  const kept = time ?? RoomTime.begun
+  return {
+    ...rest,
+    seq,
+    ...(secret !== undefined && { secret }),
+    options: optionsOf(game, from, old.options),
+    // Held inputs have the old version's form.
+    match: match && { ...match, held: [] },
+    ...((receipts ?? game.Action) !== undefined && { receipts: receipts ?? noReceipts(seq) }),
+    ...(outbox && { outbox: { ...outbox, pending: outbox.pending.map((one) => pendingOf(game, from, one)) } }),
+    ...(RoomTime.keepsTime(game) && { time: game.onDeadline === undefined ? { ...kept, deadlineMs: null } : kept }),
+    migrated: { from, seq },
+    game: stateOf(game, from, old.game)
+  }
+}
+
+/**
+ * The room in the game's own version, at the same position of its log, or a sentence that names the room and says why
+ * it cannot be migrated. `old` is left as it is. Call it only if `migratesFrom` holds.
+ */
+export const migrate = (game: AnyGame, from: number, old: RoomState): RoomState | string => {
+  try {
+    const state = copyOf(converted(game, from, copyOf(old)))
+    const [fault, bytes] = [faultOf(game, state), sizeOf(state)]
+    if (fault !== null) throw new Unfit(`view, privateView or outcome threw ${fault.thrown}`)
+    if (bytes > snapshotBytesMax) throw new Unfit(`the new state has ${againstLimit(bytes)}`)
+    return state
+  } catch (thrown) {
+    const reason = thrown instanceof Unfit ? thrown.message : String(thrown)
+    return `Room "${old.room}" cannot be migrated from version ${from} to ${game.version} of ${game.name}: ${
+      reason.replace(/\.$/, "")
+    }.`
+  }
+}

@@ -1,0 +1,19 @@
+/** A room's record of real time. Only games with a `lifetime`, `onDeadline` or `onWake` have one. */
+import { Schema } from "effect"
+import { SeatId } from "./Ids.ts"
+
+const Ms = Schema.Finite
+
+/** All times but `originMs` are milliseconds since the room opened. */
+export const RoomTime = Schema.Struct({
+  /** When the room opened, in milliseconds since 1970. Null until the first `timed` event. */
+  originMs: Schema.NullOr(Ms),
+  /** Advanced by each tick, and by `timed` events for the time that passed without ticks. */
+  elapsedMs: Ms,
+  /** When a player was last present. */
+  usedMs: Ms,
+  deadlineMs: Schema.NullOr(Ms),
+  /** Since when each absent player has been away. */
+  away: Schema.Array(Schema.Tuple(SeatId, Ms)).pipe(Schema.maxItems(256))
+})
+export type RoomTime = typeof RoomTime.Type

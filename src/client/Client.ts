@@ -50,7 +50,7 @@ export class Client {
   readonly connection: Connection
   readonly play: Play
   readonly signIn: SignIn
-  session = Session.initial({ version: protocolVersion, isView, foresees: true, sender: randomToken() })
+  session: Session.State
   /** The latest cluster report, with the host of this client's room. */
   cluster: Cluster | null = null
   /** The lowest recent round-trip time. Higher ones mostly measure how busy this client was. */
@@ -72,8 +72,16 @@ export class Client {
     private readonly events: ClientEvents,
     private readonly tokens: TokenStore,
     readonly clock: Clock,
-    token: Token = null
+    token: Token = null,
+    versionOf?: Session.Options["versionOf"]
   ) {
+    this.session = Session.initial({
+      version: protocolVersion,
+      versionOf,
+      isView,
+      foresees: true,
+      sender: randomToken()
+    })
     this.connection = new Connection({
       link: events.link,
       seek: events.seek,
@@ -213,8 +221,8 @@ export class Client {
         this.play.seated(output.seat)
         break
       case "refused":
-        if (output.reason === "ended" || output.reason === "closed") this.play.enter()
-        else this.play.unseat()
+        if (/^(?:ended|closed|expired)$/.test(output.reason)) this.play.enter()
+        else if (output.reason !== "outdated") this.play.unseat()
         break
       case "passed":
         this.passed(output.message)

@@ -8,7 +8,7 @@ import type { BotLevel, Welcome } from "../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
 import { sleep } from "../webrtc/Clock.ts"
 import { Client, type ClientEvents } from "./Client.ts"
-import { ClientError } from "./ClientError.ts"
+import { ClientError, refusalError } from "./ClientError.ts"
 import { backoffMs } from "./Connection.ts"
 import { Finder, replaced } from "./Finder.ts"
 import { Listeners } from "./Listeners.ts"
@@ -38,12 +38,10 @@ const otherGame = (theirs: string, ours: string): ClientError =>
 
 const mismatchOf = (node: typeof Welcome.Type, game: AnyGame | undefined): ClientError | null => {
   if (game !== undefined && node.game !== game.name) return otherGame(node.game, game.name)
-  const [what, theirs, ours] = game !== undefined && node.version === protocolVersion
-    ? [game.name, node.gameVersion ?? game.version, game.version]
-    : ["protocol", node.version, protocolVersion]
-  return theirs === ours ? null : new ClientError(
-    "version",
-    `The node runs ${what} version ${theirs}, but this app has version ${ours}. Reload the page, or update the node.`
+  return node.version === protocolVersion ? null : refusalError(
+    node.version > protocolVersion ? "outdated" : "version",
+    `The node runs protocol version ${node.version}, but this app has version ${protocolVersion}. `
+      + "Reload the page, or update the node."
   )
 }
 
@@ -60,7 +58,8 @@ export class ConnectedRoom implements Room {
   readonly updates = new Listeners<void>()
   state: RoomState | null = null
   private shown: ReceivedView | null = null
-  private error: ClientError | null = null
+  /** Why reconnecting has failed so far, or why the room was closed. */
+  error: ClientError | null = null
   private isClosed = false
   /** Settles the pending `connect`, `join` or `watch`. */
   private arrival: ((error: ClientError | null) => void) | null = null
@@ -91,7 +90,8 @@ export class ConnectedRoom implements Room {
       },
       { read: () => tokens().read(), write: (chain) => tokens().write(chain) },
       clock,
-      setup.token
+      setup.token,
+      (name) => name === game?.name ? game.version : undefined
     )
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined)
@@ -227,7 +227,10 @@ export class ConnectedRoom implements Room {
 
   readonly join = async (options: JoinOptions = {}): Promise<void> => {
     this.checkOpen()
-    await this.finder.enter(options, "play", false)
+    await this.finder.enter(options, "play", false).catch((error: ClientError) => {
+      if (error.isOutdated) this.end(error)
+      throw error
+    })
   }
   readonly watch = (room?: string): Promise<void> => this.go(() => this.seating.choose({ room }, "watch"))
   readonly resume = (seat: SavedSeat): Promise<void> => this.go(() => this.seating.adopt(seat))
@@ -310,6 +313,7 @@ export class ConnectedRoom implements Room {
       // The page is navigating. If that fails, reconnecting continues after this pause.
       return sleep(clock, backoffMs.max).then(() => null)
     }
+    if (this.error?.reason === "version") await sleep(clock, backoffMs.first * 2)
     const found = await nodes.find().catch((error: unknown) =>
       new ClientError("unreachable", `Cannot look up the nodes: ${error}`)
     )
@@ -325,7 +329,8 @@ export class ConnectedRoom implements Room {
     if (this.isClosed) return
     if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
-    else if (output._tag === "refused") this.refused(new ClientError(output.reason, output.detail))
+    else if (output._tag === "refused") this.refused(refusalError(output.reason, output.detail))
+    else if (output._tag === "behind") this.behind(output.detail)
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
@@ -389,11 +394,20 @@ export class ConnectedRoom implements Room {
     this.finder.ask()
   }
 
+  /** A deploy has not reached this node yet. Another node, or another attempt through a load balancer, may do. */
+  private behind(detail: string): void {
+    const { connection } = this.client
+    this.error = new ClientError("version", detail)
+    this.opening.nodes.demote(connection.endpoint!)
+    connection.hangUp()
+  }
+
   private refused(error: ClientError): void {
     const { reason } = error
     if (reason === "version") return this.end(error)
-    this.seating.refused(reason === "token")
-    if (reason === "no-room" && isUnlisted(this.seating.wanted.room)) this.seating.forget()
+    // The seat is still in the stored room, and a repaired migration brings it back.
+    if (reason !== "migration") this.seating.refused(reason === "token")
+    if ((reason === "no-room" || reason === "expired") && isUnlisted(this.seating.wanted.room)) this.seating.forget()
     if (this.setup.spectate === "if-full" && (reason === "full" || reason === "started")) return this.queue.enter(false)
     this.queue.leave()
     if (this.arrival === null) this.report(error)

@@ -3,7 +3,7 @@ import type { RoomId, SeatToken } from "../protocol/Ids.ts"
 import type { NodeMessage, ScreenMessage } from "../protocol/Session.ts"
 import { isQuickRoom, parseCode, roomOfCode } from "../protocol/Unlisted.ts"
 import type { Client } from "./Client.ts"
-import { ClientError } from "./ClientError.ts"
+import { ClientError, refusalError } from "./ClientError.ts"
 import type { JoinOptions } from "./Room.ts"
 import { invalid, type Role, roomOf, type Seating } from "./Seating.ts"
 import { randomToken } from "./TabStore.ts"
@@ -71,7 +71,9 @@ export class Finder {
 
   found({ id, result }: Result): void {
     if (id !== this.pending?.message.id) return
-    this.pending.settle(typeof result === "string" ? result : new ClientError(result.reason, result.detail))
+    this.pending.settle(
+      typeof result === "string" ? result : refusalError(result.cause ?? result.reason, result.detail)
+    )
   }
 
   /** Returns whether a request was pending. */

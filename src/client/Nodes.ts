@@ -46,6 +46,8 @@ export class Nodes {
   /** Stored, so that a reload finds the cluster even if the first node has died since. */
   private advertised: ReadonlyArray<string>
   private misses = 0
+  /** The addresses of nodes with an older version of the game, in the order in which to try them again. */
+  private behind: ReadonlyArray<string> = []
 
   constructor(
     private readonly transport: Transport,
@@ -61,6 +63,11 @@ export class Nodes {
     this.store.write(this.name, JSON.stringify(this.advertised))
   }
 
+  /** Prefers every other node to this one from now on. */
+  demote({ address }: Endpoint): void {
+    this.behind = [...this.behind.filter((one) => one !== address), address]
+  }
+
   /** The most preferred node, whether or not it answers. */
   async first(): Promise<Endpoint | ClientError> {
     return (await this.transport.endpoints([]))[0] ?? errorOf([], [])
@@ -74,7 +81,8 @@ export class Nodes {
     timeoutMs = Math.min(patienceMsMax, answerMsMax * 1.5 ** this.misses) + 2 * this.answerMs
   ): Promise<Endpoint | ClientError> {
     const { clock } = this
-    const endpoints = await this.transport.endpoints(this.advertised)
+    const rank = ({ address }: Endpoint): number => this.behind.indexOf(address)
+    const endpoints = [...await this.transport.endpoints(this.advertised)].sort((a, b) => rank(a) - rank(b))
     const beganAtMs = clock.nowMs()
     const answers: Array<readonly [admission: Admission, ms: number] | undefined> = endpoints.map(() => undefined)
     const at = await new Promise<number>((resolve) => {

@@ -91,10 +91,10 @@ export interface Moderation {
 export interface ConnectionState {
   /**
    * `waiting`: the node has no host at the moment. `reconnecting` includes a tab that has just woken up.
-   * `unavailable`: the gateway cannot reach the room's servers. Only
-   * `closed` is final.
+   * `unavailable`: the gateway cannot reach the room's servers. `outdated`: the game has been updated, and a reloaded
+   * page gets the same seat. Only `outdated` and `closed` are final.
    */
-  readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "closed"
+  readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "outdated" | "closed"
   /** The names of the node that the client uses and of the room's host. */
   readonly node: string | null
   readonly host: string | null

@@ -42,8 +42,11 @@ export interface Around {
   readonly tab: Pick<NodeInTab, "party" | "status"> | undefined
 }
 
-const statusOf = ({ cluster, link, session, signIn }: Client, { isClosed, tab }: Around): ConnectionState["status"] => {
-  if (isClosed) return "closed"
+const statusOf = (
+  { cluster, link, session, signIn }: Client,
+  { error, isClosed, tab }: Around
+): ConnectionState["status"] => {
+  if (isClosed) return error?.isOutdated ? "outdated" : "closed"
   if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
   if (signIn.failures > 0) return "reconnecting"
   if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"

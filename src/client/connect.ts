@@ -96,7 +96,10 @@ export const connectIn = async <G extends AnyGame>(
     + "Its cluster may have no host, or a proxy may be blocking WebSockets."
   // A tab's own node is always there, and reports by itself why it has no host.
   const cancel = tab === null
-    ? clock.after(endMs - clock.nowMs(), () => room.end(new ClientError("unreachable", late)))
+    ? clock.after(
+      endMs - clock.nowMs(),
+      () => room.end(room.error?.reason === "version" ? room.error : new ClientError("unreachable", late))
+    )
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   try {
     // The start screen asks for a name if the app has not.

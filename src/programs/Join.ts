@@ -120,7 +120,9 @@ const play = Effect.fnUntraced(function*(given: Given) {
     case "bot":
       return yield* afterMatch(BotsPlaying.play({ room, ...player })).pipe(Effect.mapError(startError))
     case "none":
-      return yield* afterMatch(Effect.scoped(sit(room, player))).pipe(Effect.mapError(startError))
+      return yield* afterMatch(Effect.raceFirst(Effect.scoped(sit(room, player)), Effect.flip(barred(room)))).pipe(
+        Effect.mapError(startError)
+      )
   }
 })
 
@@ -154,8 +156,13 @@ const keptPlayer = Effect.fnUntraced(function*(given: Given) {
   const { cluster, dataDir, name, room, ui } = given
   const state = yield* stateDirectory
   const directory = Option.getOrElse(dataDir, () => state)
-  return yield* SeatFile.hold(directory, [cluster, room, ui, Option.getOrElse(name, () => "")], newPlayer(given))
+  const whose = [cluster, room, ui, Option.getOrElse(name, () => "")]
+  // The seat waits for the updated program.
+  const barring = yield* Effect.forkScoped(barred(room))
+  return yield* SeatFile.hold(directory, whose, newPlayer(given), () => barring.unsafePoll() !== null)
 })
+
+const barred = (room: RoomId) => Effect.flatMap(GameClient, (client) => client.barred?.(room) ?? Effect.never)
 
 /** A player with the requested name and a colour that is free in the room. */
 const newPlayer = Effect.fnUntraced(function*({ color, name, room, ui }: Given) {

@@ -168,7 +168,10 @@ const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.
         Effect.void
       ),
       // A room that has ended is soon replaced.
-      { while: (error) => error._tag === "SeatError" && error.reason === "ended", schedule: Schedule.spaced(1_000) }
+      {
+        while: (error) => error._tag === "SeatError" && (error.reason === "ended" || error.reason === "expired"),
+        schedule: Schedule.spaced(1_000)
+      }
     )
     yield* Effect.forkScoped(
       Effect.catchAll(bot, (error) => Console.error(`hostless: bot ${profile.name} cannot play: ${error.detail}`))

@@ -178,6 +178,12 @@ const SignedOut = Schema.TaggedStruct("signed-out", {
   detail: Schema.String
 })
 
+/**
+ * A more exact reason. Older clients drop a message whose `reason` they do not know, so that stays the closest old one.
+ * See `SeatError`.
+ */
+const cause = Schema.optionalWith(Schema.Literal("outdated", "migration", "expired"), { exact: true })
+
 /** The answer to `find`. */
 const Found = Schema.TaggedStruct("found", {
   id: Count,
@@ -185,6 +191,7 @@ const Found = Schema.TaggedStruct("found", {
     RoomId,
     Schema.Struct({
       reason: Schema.Literal("no-room", "too-many-rooms", "address", "busy", "invalid", "auth", "unreachable"),
+      cause,
       detail: Schema.String
     })
   )
@@ -193,7 +200,13 @@ const Found = Schema.TaggedStruct("found", {
 export const Refused = Schema.TaggedStruct("refused", {
   subscription: Subscription,
   reason: Schema.Union(SeatRefusal, Schema.Literal("ended", "closed", "version", "token", "address", "auth")),
-  detail: Schema.String
+  cause,
+  detail: Schema.String,
+  /**
+   * Set if the room has been sealed, so that no further action can be applied. It is the result of the connection's
+   * latest batch, or null if that has not been applied.
+   */
+  last: Schema.optionalWith(Schema.NullOr(Action.Result), { exact: true })
 })
 
 export const Snapshot = Schema.TaggedStruct("snapshot", {

@@ -24,13 +24,29 @@ import { Told } from "./Told.ts"
  * - `token`: another client is now playing with this token, or has replaced it.
  * - `address`: the client's address has reached its quota.
  * - `auth`: the server admits only clients that have signed in.
+ * - `outdated`: the room runs a newer version of the game. The seat is kept for the updated program.
+ * - `migration`: the room was saved by an older version of the game, and cannot be migrated.
+ * - `expired`: the room ended because no player came within the game's `lifetime`.
  */
 export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
-  reason: Schema.Literal(...SeatRefusal.literals, "ended", "closed", "version", "token", "address", "auth")
+  reason: Schema.Literal(
+    ...SeatRefusal.literals,
+    "ended",
+    "closed",
+    "version",
+    "token",
+    "address",
+    "auth",
+    "outdated",
+    "migration",
+    "expired"
+  ),
+  /** Replaces the reason's usual message. */
+  explanation: Schema.optional(Schema.String)
 }) {
   /** A message for the player. */
   get detail(): string {
-    return seatRefusals[this.reason]
+    return this.explanation ?? seatRefusals[this.reason]
   }
 
   override get message(): string {
@@ -43,7 +59,7 @@ export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
  * - `refused`: the rules refused it, and `detail` is their reason.
  * - `invalid`: it does not match the game's `Action` schema, or is too large.
  * - `overflow`: too many actions are waiting.
- * - `cancelled`: the seat or room was left before it was sent.
+ * - `cancelled`: it was not applied, because the seat or room was left or the game was updated.
  * - `unknown`: it was sent, but its result can no longer be found out. It was applied at most once.
  */
 export class ActionError extends Told<ActionError>()("ActionError", {
@@ -59,7 +75,8 @@ export interface RelayedBatch extends Action.Batch {
 export class ModerationError extends Told<ModerationError>()("ModerationError", {}) {}
 
 /** The error for players of a room that ended for the given reason. */
-export const endOf = (why: EndReason): SeatError => new SeatError({ reason: why === "closed" ? "closed" : "ended" })
+export const endOf = (why: EndReason): SeatError =>
+  new SeatError({ reason: why === "closed" || why === "expired" ? why : "ended" })
 
 const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "full": "All seats in this room are taken.",
@@ -67,6 +84,9 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "ended":
     "The room has ended because of an error in the game's rules. See the node's log for details, or play in a new room.",
   "closed": "The moderator has closed this room.",
+  "expired": "This room has expired, because nobody played in it for too long.",
+  "outdated": "The game has been updated. Reload or restart it to continue.",
+  "migration": "This room was saved by an older version of the game, and cannot be migrated.",
   "locked": "This room is locked.",
   "removed": "You have been removed from this room.",
   "no-room": "This room no longer exists.",
@@ -166,6 +186,13 @@ export interface Client {
    * Applies a moderation action and completes once it has taken effect. Fails if this node does not moderate the room.
    */
   readonly moderate: (room: RoomId, measure: Measure) => Effect.Effect<void, ModerationError>
+  /**
+   * Completes once this version of the game turns out to be unable to show the room, with the reason `outdated` or
+   * `migration`. No more views follow, and the room's seats fail with the same error.
+   */
+  readonly barred?: (room: RoomId) => Effect.Effect<SeatError>
+  /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */
+  readonly isSealed?: (shown: ShownView) => boolean
   /** Like `HeldSeat.action`, for a spectator with this name. */
   readonly spectatorAction?: (room: RoomId, name: string, action: unknown) => Effect.Effect<void, ActionError>
   /** Like `HeldSeat.relay`, for a spectator with this name. */

@@ -77,7 +77,7 @@ export const hostIn = async <G extends AnyGame>(
     void node.ended.then(() => ending.abort())
     const tab = { node, invitedRoom, announce: site.announce, offerCode: offerWhile(place, node.ended) }
     const room = await connectIn({ ...options, signal: ending.signal }, tab, page.clock)
-    room.subscribe(() => room.connection.status === "closed" && end())
+    room.subscribe(() => /closed|outdated/.test(room.connection.status) && end())
     return room
   } catch (error) {
     end()

@@ -18,7 +18,7 @@ const batchBytesMax = 8 * actionBytesMax
  * - `refused`: the rules refused it, and `detail` is their reason.
  * - `invalid`: it does not match the game's `Action` schema or is too large.
  * - `overflow`: too many actions are waiting.
- * - `cancelled`: the seat or room was left before it was sent.
+ * - `cancelled`: it was not applied, because the seat or room was left or the game was updated.
  * - `unknown`: it was sent, but its result can no longer be found out. It was applied at most once.
  */
 export interface ActionFailure {
@@ -45,6 +45,8 @@ export interface Flight extends Batch, Pick<Entry, "spectator"> {
   readonly dueAtMs: number
   /** Held until the sender has seen the event that applied the batch. */
   readonly result: Result | null
+  /** Set if it was sent on an earlier connection too, of which the present node knows nothing. */
+  readonly isCarriedOver?: true
 }
 
 export interface ActionQueue {
@@ -77,6 +79,8 @@ export const answered = (queue: ActionQueue, result: Result): ActionQueue =>
 
 /** Asks for the batch's result again immediately. Call it when the connection or the host changes. */
 export const sendAgain = (queue: ActionQueue): ActionQueue => withFlight(queue, { dueAtMs: -Infinity, result: null })
+
+export const reconnected = (queue: ActionQueue): ActionQueue => withFlight(queue, { isCarriedOver: true })
 
 const forgotten: ActionFailure = {
   reason: "unknown",
@@ -145,4 +149,17 @@ export const abandon = (queue: ActionQueue, whose: "all" | "player", why: string
     { number, flight: isAbandoned ? null : flight, waiting: waiting.filter((entry) => !goes(entry)) },
     [...sent, ...waiting.filter(goes).map(({ id }) => ({ id, error: cancelled }))]
   ]
+}
+
+/**
+ * Ends all actions, because the game has been updated. If the room is sealed, `last` is the result of the latest batch
+ * that it applied, or null. Without it, the fate of a batch in flight is unknown.
+ */
+export const outdated = (before: ActionQueue, last: Result | null | undefined): Changed => {
+  const why = "the game was updated"
+  const [queue, known] = settle(last ? answered(before, last) : before, Infinity as Seq)
+  const [rest, abandoned] = abandon(queue, "all", why)
+  const cancelled: ActionFailure = { reason: "cancelled", detail: `The action was not applied, because ${why}.` }
+  const isCertain = last !== undefined && queue.flight?.isCarriedOver !== true
+  return [rest, [...known, ...isCertain ? abandoned.map(({ id }) => ({ id, error: cancelled })) : abandoned]]
 }

@@ -22,6 +22,11 @@ export const missingMs = 1_500
 export interface Options {
   /** The client's protocol version. */
   readonly version: number
+  /**
+   * The client's version of the game with this name.
+   * @default the version of the first node
+   */
+  readonly versionOf?: ((game: string) => number | undefined) | undefined
   /** Validates the result of applying a patch. */
   readonly isView: (value: unknown) => value is RoomView
   /**
@@ -137,14 +142,21 @@ export type Passed = Exclude<
   { readonly _tag: "snapshot" | "delta" | "seated" | "refused" | "lost" | "welcome" | "round-trips" | "action-result" }
 >
 
+type Refused = Extract<NodeMessage, { readonly _tag: "refused" }>
+
+/** Why a node does not give a client its seat or room. */
+export type Refusal = Refused["reason"] | NonNullable<Refused["cause"]>
+
 export type Output =
   | { readonly _tag: "send"; readonly message: ScreenMessage }
   | { readonly _tag: "welcomed"; readonly node: typeof Welcome.Type }
   /** The node runs a different game, so the session cannot continue there. */
   | { readonly _tag: "stranger"; readonly game: string }
+  /** The node runs an older version of the game, as during a deploy. Close the connection and try again. */
+  | { readonly _tag: "behind"; readonly detail: string }
   | { readonly _tag: "viewed"; readonly shown: Views.ReceivedView }
   | { readonly _tag: "seated"; readonly seat: SeatId }
-  | Omit<Extract<NodeMessage, { readonly _tag: "refused" }>, "subscription">
+  | { readonly _tag: "refused"; readonly reason: Refusal; readonly detail: string }
   | { readonly _tag: "lost"; readonly lost: Extract<NodeMessage, { readonly _tag: "lost" }> }
   /** The latest view has undone this many ticks, and no node reported the loss in time. */
   | { readonly _tag: "set-back"; readonly ticks: number; readonly shown: Views.ReceivedView }

@@ -73,7 +73,11 @@ export const step = (
   const draft = new Draft(state, nowMs)
   switch (input._tag) {
     case "connected":
-      draft.set({ isWelcome: false, views: Views.reconnect(state.views) })
+      draft.set({
+        isWelcome: false,
+        views: Views.reconnect(state.views),
+        actions: ActionQueue.reconnected(state.actions)
+      })
       break
     case "received":
       receive(draft, input.message)
@@ -177,8 +181,16 @@ const seenFrom = (own: string | null, cluster: Cluster): Cluster => {
 }
 
 const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
-  const { node: before, subscription } = draft.state
+  const { node: before, options: { versionOf }, subscription } = draft.state
   if (before !== null && before.game !== node.game) return draft.out({ _tag: "stranger", game: node.game })
+  const ours = versionOf?.(node.game) ?? before?.gameVersion
+  const theirs = node.gameVersion ?? ours
+  if (ours !== undefined && theirs !== ours) {
+    const detail = `The node runs ${node.game} version ${theirs}, but this app has version ${ours}. `
+    return theirs! < ours
+      ? draft.out({ _tag: "behind", detail: `${detail}Update the node.` })
+      : refused(draft, { reason: "version", cause: "outdated", detail: `${detail}Reload or update the app.` })
+  }
   // Subscriptions from the previous connection are now stale.
   draft.set({ node, isWelcome: true, since: subscription + 1 })
   draft.out({ _tag: "welcomed", node })
@@ -237,13 +249,17 @@ const seated = (draft: Draft, { name, seat: number }: Message<"seated">): void =
   draft.resendActions()
 }
 
-const refused = (draft: Draft, { detail, reason }: Message<"refused">): void => {
+const refused = (
+  draft: Draft,
+  { cause, detail, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">
+): void => {
   draft.set({ seat: null })
-  if (reason === "ended" || reason === "closed") {
+  if (cause === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
+  else if (reason === "ended" || reason === "closed") {
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none })
     draft.abandon("all", "the room ended")
-  } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${reason})`)
-  draft.out({ _tag: "refused", reason, detail })
+  } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${cause ?? reason})`)
+  draft.out({ _tag: "refused", reason: cause ?? reason, detail })
 }
 
 const tellSetBack = (draft: Draft): void => {

@@ -84,6 +84,10 @@ interface RemoteScreenDeps {
   readonly learn: (places: ReadonlyArray<Place>) => void
   readonly games: Options["games"]
   readonly inputRefused: (detail: string) => void
+  /** A server runs an older version of the game. */
+  readonly behind: (detail: string) => void
+  /** A server runs a newer one. */
+  readonly outdated: (detail: string) => void
 }
 
 /** Drives the pure client session and carries out its outputs. Synchronous. */
@@ -92,6 +96,9 @@ class RemoteScreen {
   readonly notices = new Subscribers<Notice>("notices", noticesMax, "sliding")
   readonly clusters = new Subscribers<ClusterView>("cluster view", 1, "sliding")
   readonly seats = new Subscribers<SeatId>("seats", 1, "sliding")
+  readonly barWatchers = new Set<(error: SeatError) => void>()
+  /** Final. */
+  outdated: SeatError | null = null
   private readonly pending = new PendingActions()
   cluster = nobody
   session: Session.State
@@ -101,7 +108,8 @@ class RemoteScreen {
   holder: Holder | null = null
 
   constructor(private readonly deps: RemoteScreenDeps, options: Pick<Session.Options, "foresees" | "sender">) {
-    this.session = Session.initial({ version: protocolVersion, isView, ...options })
+    const versionOf = (game: string): number | undefined => deps.games[game]?.version
+    this.session = Session.initial({ version: protocolVersion, versionOf, isView, ...options })
   }
 
   say(message: ScreenMessage): void {
@@ -111,6 +119,7 @@ class RemoteScreen {
   /** Queues an action of the player, or of a spectator with this name. */
   act(action: unknown, spectator?: string): Effect.Effect<void, ActionError> {
     const { Action: schema, actionBytesMax: bytesMax } = this.deps.games[this.session.node!.game]!
+    if (this.outdated !== null) return new ActionError({ reason: "cancelled", detail: this.outdated.detail })
     return schema === undefined
       ? Effect.fail(new ActionError({ reason: "refused", detail: "This game has no actions." }))
       : this.pending.await((id) => this.put({ _tag: "action", id, action, schema, bytesMax, spectator }))
@@ -142,6 +151,9 @@ class RemoteScreen {
         return this.deps.told(output.node)
       case "stranger":
         return this.server?.close(`the server runs another game: ${output.game}`)
+      case "behind":
+        this.deps.behind(output.detail)
+        return this.server?.close(output.detail)
       case "viewed":
         return this.views.publish(output.shown)
       case "seated":
@@ -150,8 +162,10 @@ class RemoteScreen {
         return this.seats.publish(output.seat)
       case "refused":
         if (room !== null && output.reason === "ended") this.notices.publish({ room, ended: "rules" })
-        if (room !== null && output.reason === "closed") this.notices.publish({ room, ended: "closed" })
-        return this.refused(output.reason)
+        if (room !== null && (output.reason === "closed" || output.reason === "expired")) {
+          this.notices.publish({ room, ended: output.reason })
+        }
+        return this.refused(output)
       case "lost":
         if (room !== null) this.notices.publish({ room, lost: output.lost })
         return
@@ -183,11 +197,17 @@ class RemoteScreen {
     this.clusters.publish(this.cluster)
   }
 
-  private refused(reason: SeatError["reason"]): void {
+  private refused({ detail, reason }: Extract<Session.Output, { readonly _tag: "refused" }>): void {
     const { holder } = this
+    const error = new SeatError({ reason, ...(reason === "migration" && { explanation: detail }) })
+    if (reason === "outdated") {
+      this.outdated = error
+      this.deps.outdated(detail)
+      this.server?.close(detail)
+    }
+    if (reason === "outdated" || reason === "migration") this.barWatchers.forEach((watcher) => watcher(error))
     if (holder === null) return
     this.holder = null
-    const error = new SeatError({ reason })
     Deferred.unsafeDone(holder.got, error)
     Deferred.unsafeDone(holder.gone, error)
   }
@@ -202,7 +222,7 @@ const serve = Effect.fnUntraced(function*(
   const shunned = new Map<string, number>()
   const nameOf = ({ address, port }: Place): string => `${address}:${port}`
   const isShunned = (place: Place): boolean => (shunned.get(nameOf(place)) ?? -Infinity) > endpoint.nowMs() - shunnedMs
-  while (true) {
+  while (screen.outdated === null) {
     const all = yield* servers.places
     const good = all.filter((place) => !isShunned(place))
     const from = good.length > 0 ? good : all
@@ -222,12 +242,14 @@ const serve = Effect.fnUntraced(function*(
     yield* Effect.logDebug("server gone", { ...place, detail: why })
     if (wasShunned) yield* Effect.sleep(lookAgainMs)
   }
+  return yield* Effect.never
 })
 
 /** Implements `GameClient.take` on the session. */
 const take = (screen: RemoteScreen, { Input }: AnyGame): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     if (screen.holder !== null) return yield* Effect.dieMessage("a remote client holds one seat at a time")
+    if (screen.outdated !== null) return yield* screen.outdated
     const holder: Holder = {
       tokens: player.tokens,
       got: yield* Deferred.make<SeatId, SeatError>(),
@@ -305,6 +327,17 @@ const clientOf = (screen: RemoteScreen, game: AnyGame): Client => {
     follow: (room, listener) =>
       screen.views.listen(() => enter(room), (shown) => shown.view.room === room && listener(shown)),
     take: take(screen, game),
+    barred: (room) =>
+      Effect.async((resume) => {
+        if (screen.outdated !== null) return resume(Effect.succeed(screen.outdated))
+        const watcher = (error: SeatError): void => {
+          if (error.reason !== "outdated" && screen.session.room !== room) return
+          screen.barWatchers.delete(watcher)
+          resume(Effect.succeed(error))
+        }
+        screen.barWatchers.add(watcher)
+        return Effect.sync(() => screen.barWatchers.delete(watcher))
+      }),
     spectatorAction: (room, name, action) =>
       Effect.suspend(() => {
         enter(room)
@@ -338,8 +371,14 @@ const make = Effect.fnUntraced(function*(
   const run = yield* runner("server list updates")
   const known = Object.values(games)
   const sender = known.some(({ Action }) => Action !== undefined) ? randomToken() : undefined
+  let hasWarned = false
   const screen = new RemoteScreen({
     games,
+    behind: (detail) => {
+      if (!hasWarned) run(Effect.annotateLogs(Effect.logWarning("waiting for an updated server"), { detail }))
+      hasWarned = true
+    },
+    outdated: (detail) => Deferred.unsafeDone(playing, new ServerListError({ detail })),
     inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),
     endpoint,
     told: ({ accounts, game }) =>
@@ -374,7 +413,7 @@ export const layerOn = (
 
 /**
  * Provides `GameClient` and `CurrentGame`. Building the layer waits, without a timeout, until a server has said which
- * game it runs. A client watches one room and holds one seat at a time.
+ * game it runs. It passes over servers with an older version of the game, and fails at one with a newer version. A client watches one room and holds one seat at a time.
  *
  * @example
  * ```ts

@@ -9,7 +9,7 @@ import type * as Action from "../../protocol/Action.ts"
 import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
-import { ActionError, type RelayedBatch } from "../../services/GameClient.ts"
+import { ActionError, type Client, type RelayedBatch } from "../../services/GameClient.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import { PendingActions } from "./PendingActions.ts"
 import { hashToken, tokenFor } from "./Tokens.ts"
@@ -30,7 +30,7 @@ export const requestOf =
 
 export interface Dependencies {
   readonly game: AnyGame
-  readonly replica: Pick<ReplicaService, "follow">
+  readonly replica: Pick<ReplicaService, "follow"> & { readonly barred?: Client["barred"] }
   /** Starts a background task that ends with the node. */
   readonly run: (task: Effect.Effect<void>) => unknown
 }
@@ -85,6 +85,7 @@ export class LocalActions {
     const result = flight && Actions.resultOf(state, hashToken(sender), flight)
     if (result !== null) this.update(ActionQueue.settle(ActionQueue.answered(this.queue, result), state.seq))
     if (state.ended) this.update(ActionQueue.abandon(this.queue, "all", "the room ended"))
+    else if (state.sealed !== undefined) this.update(ActionQueue.outdated(this.queue, null))
   }
 
   private sendAll() {
@@ -98,6 +99,10 @@ export class LocalActions {
         }
         this.look(shown.state = state, sender)
       })
+      yield* Effect.forkScoped(Effect.map(
+        this.deps.replica.barred?.(this.room) ?? Effect.never,
+        ({ reason }) => this.update(ActionQueue.abandon(this.queue, "all", `the room was refused (${reason})`))
+      ))
       while (!this.isIdle) {
         this.changed.unsafeClose()
         const nowMs = Number(yield* Clock.currentTimeNanos) / 1e6

@@ -118,6 +118,8 @@ export const make = Effect.fnUntraced(
           return { ...held, privateView: (shown) => ownIn(shown)?.privateView ?? null }
         }),
       isOutdated,
+      ...(replica.barred && { barred: replica.barred }),
+      isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       ...(Secrets.hasSecrets(game) && { viewer }),
       spectatorAction: (room, name, action) =>
         Effect.suspend(() => {

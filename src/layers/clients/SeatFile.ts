@@ -92,7 +92,9 @@ const save = (path: string, kept: Kept): void => {
 export const hold = <E, R>(
   directory: string,
   whose: ReadonlyArray<string>,
-  fresh: Effect.Effect<Player, E, R>
+  fresh: Effect.Effect<Player, E, R>,
+  /** Asked when the scope closes: whether the next program will need the seat. */
+  isKept: () => boolean = () => false
 ): Effect.Effect<Player, E, R | Scope.Scope> =>
   Effect.gen(function*() {
     const id = createHash("sha256").update(JSON.stringify([hostname(), ...whose])).digest("hex").slice(0, 16)
@@ -115,7 +117,9 @@ export const hold = <E, R>(
     const { profile, token } = before ?? (yield* fresh)
     let kept: Kept = before ?? { hostless: 1, token, profile }
     const path = join(directory, own)
-    yield* Effect.addFinalizer(() => Effect.promise(() => Fs.rm(path, { force: true }).catch(() => {})))
+    yield* Effect.addFinalizer(() =>
+      isKept() ? Effect.void : Effect.promise(() => Fs.rm(path, { force: true }).catch(() => {}))
+    )
     yield* attempt(() => WholeFile.replace(directory, own, `${JSON.stringify(kept)}\n`)).pipe(
       Effect.catchAll(told)
     )

@@ -33,6 +33,7 @@ export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
    * A stream with at least the notices of rooms ending. Provide it if `notices` is busy, because every seat subscribes.
    */
   readonly ends?: Replica["Type"]["notices"]
+  readonly barred?: Client["barred"]
 }
 export interface Wishes extends Pick<GameServer["Type"], "submit"> {
   readonly refusals: Stream.Stream<
@@ -232,7 +233,11 @@ const take = (deps: SeatDeps): Client["take"] =>
       }
     })
     const refused = Effect.raceFirst(deps.refused(room, tokenHash), untilEnd(replica, room))
-    const seat = yield* Effect.interruptible(Effect.raceFirst(refused, acquire))
+    const barred = replica.barred?.(room)
+    const seat = yield* Effect.interruptible(
+      Effect.raceFirst(barred ? Effect.raceFirst(Effect.flip(barred), refused) : refused, acquire)
+    )
+    if (barred) yield* errand("barred room watcher", Effect.flatMap(barred, lose))
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
         looks.delete(look)

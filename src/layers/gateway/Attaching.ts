@@ -22,6 +22,7 @@ import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { type Attached, AttachedRooms } from "./AttachedRooms.ts"
+import { BarredRooms } from "./BarredRooms.ts"
 
 /** Maximum concurrent entity calls. */
 const callsMax = 32
@@ -35,13 +36,17 @@ export const make = Effect.fnUntraced(
     const run = yield* runner("room wake-ups")
     const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
     const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
-    const rooms = new AttachedRooms({
+    const barred = new BarredRooms()
+    const rooms: AttachedRooms = new AttachedRooms({
       game,
       group,
       post,
       measure,
       registry: () => known.now,
-      shown: (state) => screens.publish(state),
+      shown: (state) => {
+        screens.publish(state)
+        barred.shown(rooms.all.get(state.room)!, state)
+      },
       lost: (room, lost) => changes.unsafeOffer({ _tag: "lost", room, lost }),
       ended: yield* RoomEnds.make(notices),
       hostChanged: (change) => changes.unsafeOffer({ _tag: "host-changed", change }),
@@ -72,12 +77,11 @@ export const make = Effect.fnUntraced(
             refused.delete(attached)
             if (Either.isRight(result)) {
               rooms.watch(room)
+            } else if (result.left.reason === "outdated" || result.left.reason === "migration") {
+              barred.refused(attached, result.left)
             } else if (options === undefined) {
               if (rooms.optionsOf(room) !== undefined) wake(room)
-            } else if (result.left.reason !== "away") {
-              const { reason } = result.left
-              refused.set(attached, reason === "outdated" || reason === "migration" ? "version" : reason)
-            }
+            } else if (result.left.reason !== "away") refused.set(attached, result.left.reason)
           })
         )
       )
@@ -96,6 +100,8 @@ export const make = Effect.fnUntraced(
       shown: (room) => Stream.unwrapScoped(Effect.as(use(room), screens.stream(room))),
       follow: (room, listener) => Effect.zipRight(use(room), screens.follow(room, listener)),
       notices: Stream.merge(Stream.fromPubSub(notices), Stream.fromPubSub(changes)),
+      barred: (room) =>
+        Effect.scoped(Effect.flatMap(use(room), () => barred.await(rooms.want(room), rooms.stateOf(room)))),
       ends: Stream.fromPubSub(notices)
     }
 

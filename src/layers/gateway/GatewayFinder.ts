@@ -18,7 +18,12 @@ export const make = (replica: Rooms, wishes: Wishes, placement: RoomPlacementSer
     )
   return RoomFinders.make(replica, wishes, {
     exists,
-    isTaken: exists,
+    isTaken: (room) =>
+      Effect.catchIf(
+        exists(room),
+        ({ reason }) => reason === "outdated" || reason === "migration",
+        () => Effect.succeed(true)
+      ),
     open: (room, options) => Effect.asVoid(patiently(placement.open(room, options))),
     // A runner keeps every room that is being watched.
     keepOpen: () => Effect.void

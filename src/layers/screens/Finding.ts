@@ -3,12 +3,12 @@ import { Clock, Duration, Effect } from "effect"
 import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
 import { codeOfRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { SeatError } from "../../services/GameClient.ts"
+import { GameClient, SeatError } from "../../services/GameClient.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
 import type { Holdings } from "./Holdings.ts"
@@ -34,12 +34,17 @@ const missing = (room: RoomId): Problem => ({
     : "No room has this code. It has a typing error, or its room has closed."
 })
 
-const problemOf = ({ detail, reason }: PlacementError): Problem => (
-  { reason: reason === "no-room" || reason === "too-many-rooms" ? reason : "unreachable", detail }
-)
+const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem =>
+  reason === "outdated" || reason === "migration"
+    ? { reason: "unreachable", cause: reason, detail }
+    : { reason: reason === "no-room" || reason === "too-many-rooms" ? reason : "unreachable", detail }
+
+const seatErrorOf = ({ cause, detail }: Problem): SeatError =>
+  new SeatError(cause === undefined ? { reason: "no-room" } : { reason: cause, explanation: detail })
 
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdings: Holdings) {
   const game = yield* CurrentGame
+  const client = yield* GameClient
   const buckets = new SourceBuckets(guesses.perSecond, guesses.atOnce)
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */
@@ -58,28 +63,32 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdi
       : Effect.fail({ reason, detail: new SeatError({ reason }).detail })
   }
 
+  /** Quick match is decided in the main room. */
+  const unlessBarred = (finding: Effect.Effect<RoomId>): Effect.Effect<RoomId, Problem> =>
+    Effect.raceFirst(finding, Effect.flip(Effect.map(client.barred?.(mainRoom) ?? Effect.never, problemOf)))
+
   const roomFor = (screen: Screen, wanted: Find["wanted"]): Effect.Effect<RoomId, Problem> => {
     if (wanted._tag === "existing") return existing(screen, wanted.room)
     const options = Boundary.options(game, { ...game.match?.defaults, ...wanted.options })
     if (options === null) return Effect.fail(badOptions)
     const chosen = wanted._tag === "unlisted"
       ? Effect.mapError(finder.unusedCode, problemOf)
-      : finder.quickMatch(
+      : unlessBarred(finder.quickMatch(
         screen.access === null ? wanted.token : tokenOfAccount(screen.access.account),
         options,
         wanted.except
-      )
+      ))
     return Effect.flatMap(chosen, (room) => opened(screen, room, options))
   }
 
   return {
     find: (screen: Screen, { id, wanted }: Find): Effect.Effect<void> =>
       Effect.map(Effect.merge(roomFor(screen, wanted)), (result) => screen.send(encode({ _tag: "found", id, result }))),
-    /** Whether a client may enter an unlisted room. It may be a player who reconnects, so it waits rather than fail. */
-    mayEnter: (screen: Screen, room: RoomId): Effect.Effect<boolean> =>
-      Effect.isSuccess(Effect.retry(existing(screen, room), {
+    /** Null if a client may enter an unlisted room. It may be a player who reconnects, so it waits rather than fail. */
+    refusalOf: (screen: Screen, room: RoomId): Effect.Effect<SeatError | null> =>
+      Effect.retry(existing(screen, room), {
         while: (problem) =>
           problem === tooMany ? Effect.as(Effect.sleep(Duration.millis(waitForGuessMs)), true) : Effect.succeed(false)
-      }))
+      }).pipe(Effect.match({ onFailure: seatErrorOf, onSuccess: () => null }))
   }
 })

@@ -2,6 +2,7 @@
 import { Effect, type Scope } from "effect"
 import type { ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { CurrentGame } from "../../services/CurrentGame.ts"
+import type { GameClient } from "../../services/GameClient.ts"
 import type { Holdings } from "./Holdings.ts"
 import type { Screen } from "./Screen.ts"
 
@@ -27,7 +28,7 @@ export interface Desk {
   readonly expel: (screen: Screen) => void
 }
 
-export type GateMaker = (desk: Desk) => Effect.Effect<Gate, never, CurrentGame | Scope.Scope>
+export type GateMaker = (desk: Desk) => Effect.Effect<Gate, never, CurrentGame | GameClient | Scope.Scope>
 
 /** Lets everything through, as a tab does for its own page. */
 export const noGate: GateMaker = () =>

@@ -12,6 +12,7 @@ import { runner } from "../../services/Organs.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
 import * as Finding from "./Finding.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
+import { refuse } from "./Refusals.ts"
 import { encode, type Screen } from "./Screen.ts"
 import * as SignIns from "./SignIns.ts"
 
@@ -29,11 +30,6 @@ interface Visitor {
   /** `step` holds up the waiting requests. `find` and `keep` run beside them. */
   readonly tasks: Map<Task, Fiber.RuntimeFiber<void>>
   hasSignedIn: boolean
-}
-
-const refuse = (screen: Screen, subscription: number, why: SeatError["reason"]): void => {
-  const { detail, reason } = new SeatError({ reason: why })
-  screen.send(encode({ _tag: "refused", subscription, reason, detail }))
 }
 
 export const make: GateMaker = Effect.fnUntraced(function*(desk) {
@@ -60,7 +56,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
     const { access } = screen
     if (signIns === null || (access !== null && (!("room" in message) || message.room === access.room))) return true
     if (access === null && visitorOf(screen).hasSignedIn) return false
-    if (message._tag === "join") refuse(screen, message.subscription, "auth")
+    if (message._tag === "join") refuse(screen, message.subscription, new SeatError({ reason: "auth" }))
     if (message._tag === "find") {
       screen.send(encode({ _tag: "found", id: message.id, result: { reason: "auth", detail: "Sign in first." } }))
     }
@@ -79,8 +75,8 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
     // Only `find` opens an unlisted room.
     if (message._tag !== "join") return
     if (message.room === screen.room) return handle(screen, message)
-    return Effect.map(finding.mayEnter(screen, message.room), (exists) => {
-      if (!exists) refuse(screen, message.subscription, "no-room")
+    return Effect.map(finding.refusalOf(screen, message.room), (error) => {
+      if (error !== null) refuse(screen, message.subscription, error)
       else if (isAdmitted(screen, message)) handle(screen, message)
     })
   }

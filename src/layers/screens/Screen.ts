@@ -8,6 +8,7 @@ import * as Path from "../../core/health/Path.ts"
 import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
 import { ViewSender } from "../../core/screen/ViewSender.ts"
 import type { Account } from "../../protocol/Account.ts"
+import type { Result } from "../../protocol/Action.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
@@ -55,6 +56,13 @@ export interface Access {
   readonly room: RoomId | null
 }
 
+/** See `ScreenActions`. */
+interface Actions extends Watcher {
+  readonly isAnswered: boolean
+  readonly receive: (batch: SendActions) => boolean
+  readonly result: () => Result | null
+}
+
 export class Screen implements Watcher {
   readonly allowance: TokenBucket
   /** Counts the messages that exceed `allowance`. */
@@ -74,7 +82,7 @@ export class Screen implements Watcher {
   /** The token of the seat that the client holds or is waiting for. */
   token: string | null = null
   /** Null until the client sends an action. */
-  actions: (Watcher & { readonly isAnswered: boolean; readonly receive: (batch: SendActions) => boolean }) | null = null
+  actions: Actions | null = null
   invalidMessages = 0
   heardAtMs: number
   /** Whether the client has ever sent a valid message. */

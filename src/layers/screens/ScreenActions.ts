@@ -52,11 +52,15 @@ export class ScreenActions implements Watcher {
   }
 
   viewed(): void {
-    const { batch, client, isAnswered, screen } = this
-    const shown = screen.feed?.newest
-    if (isAnswered || batch?.room !== screen.room || shown == null) return
-    const result = client.resultIn?.(shown, batch) ?? null
+    const result = this.isAnswered ? null : this.result()
     if (result !== null) this.answer(result)
+  }
+
+  /** The result of the latest batch as of the newest view, or null if it has not been applied. */
+  result(): Result | null {
+    const { batch, client, screen } = this
+    const shown = screen.feed?.newest
+    return batch?.room !== screen.room || shown == null ? null : client.resultIn?.(shown, batch) ?? null
   }
 
   private answer(result: Result): void {

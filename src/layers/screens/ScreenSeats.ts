@@ -11,11 +11,15 @@ import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import type { Holdings } from "./Holdings.ts"
+import * as Refusals from "./Refusals.ts"
 import { encode, type Screen } from "./Screen.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
 export type Join = Extract<ScreenMessage, { readonly _tag: "join" }>
 export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player }
+
+/** These are reported separately, to players and spectators alike. */
+const ofWholeRoom: ReadonlySet<SeatError["reason"]> = new Set(["ended", "closed", "expired", "outdated", "migration"])
 
 /** The player that a client's request stands for. Only the named fields are copied, so a client cannot add an account. */
 export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNullable<Join["seat"]>): Player =>
@@ -52,10 +56,8 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
     return fiber === undefined ? Effect.void : Fiber.interrupt(fiber)
   }
 
-  const refuse = (screen: Screen, subscription: number, why: SeatError["reason"]): void => {
-    const { detail, reason } = new SeatError({ reason: why })
-    screen.send(encode({ _tag: "refused", subscription, reason, detail }))
-  }
+  const refuse = (screen: Screen, subscription: number, reason: SeatError["reason"]): void =>
+    Refusals.refuse(screen, subscription, new SeatError({ reason }))
 
   const holdSeat = (screen: Screen, { room, seat, subscription }: SeatJoin) =>
     client.take(room, seat).pipe(
@@ -70,11 +72,10 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
           Effect.never
         )
       ),
-      // A room's end is reported separately, to players and spectators alike.
       Effect.catchTag("SeatError", ({ reason }) =>
         Effect.sync(() => {
           holdings.rise(room, seat.token, false)
-          if (reason !== "ended" && reason !== "closed") refuse(screen, subscription, reason)
+          if (!ofWholeRoom.has(reason)) refuse(screen, subscription, reason)
         })),
       Effect.scoped
     )

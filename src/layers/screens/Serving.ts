@@ -15,7 +15,7 @@ import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { endOf, GameClient, type Notice } from "../../services/GameClient.ts"
+import { type Client, endOf, GameClient, type Notice, type SeatError } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
@@ -26,6 +26,7 @@ import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as Holdings from "./Holdings.ts"
 import { PageStore } from "./PageStore.ts"
+import { refuse } from "./Refusals.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, Screen } from "./Screen.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
@@ -77,11 +78,16 @@ const notifyEnd = (
   screens: ReadonlySet<Screen>,
   { ended, room }: Extract<Notice, { readonly ended: EndReason }>
 ): void => {
-  const { detail, reason } = endOf(ended)
-  const body = encodeBody({ _tag: "refused", reason, detail }, "msgpack")
-  for (const screen of screens) {
-    if (screen.room === room) screen.send(withNumber(body, "subscription", screen.subscription))
-  }
+  const error = endOf(ended)
+  for (const screen of screens) if (screen.room === room) refuse(screen, screen.subscription, error)
+}
+
+/** Sends the room's last view and the fate of the client's actions, and says why nothing more will come. */
+const notifyBarred = (client: Client, screen: Screen, error: SeatError): void => {
+  const shown = screen.feed?.newest
+  const isSealed = shown != null && client.isSealed?.(shown) === true
+  screen.resync()
+  refuse(screen, screen.subscription, error, isSealed ? screen.actions?.result() ?? null : undefined)
 }
 
 const welcomeOf = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offers"]) {
@@ -125,8 +131,15 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
   const holdings = yield* Holdings.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
-  const feeds = yield* RoomFeeds.make(metrics)
   const seats = yield* ScreenSeats.make(holdings)
+  const feeds = yield* RoomFeeds.make(metrics, (room, error): void => {
+    for (const screen of screens) {
+      if (screen.room !== room) continue
+      notifyBarred(client, screen, error)
+      feeds.unwatch(screen)
+      seats.release(screen)
+    }
+  })
   const cluster = yield* ClusterNews.make(admitted, now)
   const admit = (screen: Screen): void => {
     if (!admitted.has(screen)) cluster.greet(screen)

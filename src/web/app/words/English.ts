@@ -109,6 +109,9 @@ export const english = {
     "ended":
       "This room was closed by an error in the game's rules. See the node's log for details, or start a new room.",
     "closed": "The moderator closed this room.",
+    "expired": "This room has expired, because nobody played in it for too long.",
+    "migration":
+      "This room was saved by an older version of the game, and cannot be converted. The server's log says why.",
     "locked": "The moderator has locked this room.",
     "removed": "The moderator removed you from this room.",
     "no-room": "This room no longer exists.",

@@ -107,6 +107,9 @@ export const german: Words = {
     "ended":
       "Dieser Raum wurde wegen eines Fehlers in den Spielregeln geschlossen. Sieh im Log des Knotens nach oder erstelle einen neuen Raum.",
     "closed": "Die Spielleitung hat diesen Raum geschlossen.",
+    "expired": "Dieser Raum ist abgelaufen, weil zu lange niemand darin gespielt hat.",
+    "migration":
+      "Dieser Raum stammt aus einer älteren Version des Spiels und lässt sich nicht umwandeln. Der Grund steht im Log des Servers.",
     "locked": "Die Spielleitung hat diesen Raum gesperrt.",
     "removed": "Die Spielleitung hat dich aus diesem Raum entfernt.",
     "no-room": "Diesen Raum gibt es nicht mehr.",

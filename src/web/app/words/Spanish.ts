@@ -106,6 +106,9 @@ export const spanish: Words = {
     "ended":
       "Esta sala se cerró por un error en las reglas del juego. Consulta el registro del nodo o crea una sala nueva.",
     "closed": "El moderador ha cerrado esta sala.",
+    "expired": "Esta sala ha caducado porque nadie ha jugado en ella durante demasiado tiempo.",
+    "migration":
+      "Esta sala se guardó con una versión anterior del juego y no se puede convertir. El registro del servidor explica el motivo.",
     "locked": "El moderador ha bloqueado esta sala.",
     "removed": "El moderador te ha expulsado de esta sala.",
     "no-room": "Esta sala ya no existe.",

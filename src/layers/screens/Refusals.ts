@@ -1,0 +1,19 @@
+/** Turns a `SeatError` into a message that clients of every release understand. */
+import type { Result } from "../../protocol/Action.ts"
+import type { SeatError } from "../../services/GameClient.ts"
+import { encode, type Screen } from "./Screen.ts"
+
+/** Older clients keep their seat's token after `version`. See `Refused.last` for `last`. */
+export const refuse = (
+  screen: Screen,
+  subscription: number,
+  { detail, reason }: SeatError,
+  last?: Result | null
+): void => {
+  const why = reason === "outdated" || reason === "migration"
+    ? { reason: "version" as const, cause: reason }
+    : reason === "expired"
+    ? { reason: "ended" as const, cause: reason }
+    : { reason }
+  screen.send(encode({ _tag: "refused", subscription, ...why, detail, ...(last !== undefined && { last }) }))
+}

@@ -61,8 +61,11 @@ export const PlainRecord = Schema.Union(
   Schema.TaggedStruct("snapshot", { state: RoomSnapshot }),
   /** The room ended at this head. */
   Schema.TaggedStruct("end", { head: Head }),
-  /** The preceding records supersede all older files of the write-ahead log. */
-  Schema.TaggedStruct("checkpoint", {})
+  /**
+   * The preceding records supersede all older files of the write-ahead log. With `onlyTicksFollow`, the file has no
+   * other event from here to its next checkpoint or its end.
+   */
+  Schema.TaggedStruct("checkpoint", { onlyTicksFollow: Schema.optionalWith(Schema.Literal(true), { exact: true }) })
 )
 export type PlainRecord = typeof PlainRecord.Type
 

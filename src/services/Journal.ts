@@ -17,9 +17,10 @@ export class JournalError extends Told<JournalError>()("JournalError", { reason:
 export interface JournalService {
   /**
    * The journal's contents at start-up. `isWhole` is true if nothing that it had confirmed as stored is known to be
-   * missing.
+   * missing. If the node last ran an older version that the game migrates from, `before` has that version's rooms,
+   * including those that could not be migrated.
    */
-  readonly found: Held & { readonly isWhole: boolean }
+  readonly found: Held & { readonly isWhole: boolean; readonly before?: ReadonlyArray<RoomState> }
   /**
    * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the
    * earlier state. Never blocks: once 4,800 of a room's events are queued for the disk, a snapshot replaces them, which

@@ -3,7 +3,7 @@
  * order.
  */
 import { Schema } from "effect"
-import { define } from "../../src/games/Game.ts"
+import { type AnyGame, define } from "../../src/games/Game.ts"
 
 export interface TallyState {
   /** Remixed on every tick. */
@@ -85,6 +85,24 @@ export const tallyOf = (
         }
     }
   })
+
+/** Version 2 or later of the tally, whose state counts its migrations. `first` replaces the one from version 1. */
+export const tallyAt = (version: number, first?: (state: TallyState) => unknown): AnyGame => {
+  const old = tallyOf()
+  const counted = (state: TallyState & { readonly upgrades?: number }) => ({
+    ...state,
+    upgrades: (state.upgrades ?? 0) + 1
+  })
+  const steps = Array.from({ length: version - 1 }, (_, at) => [at + 1, at === 0 ? first ?? counted : counted])
+  return {
+    ...old,
+    version,
+    State: Schema.extend(old.State, Schema.Struct({ upgrades: Schema.Int })),
+    initial: (seed: number) => ({ mark: seed | 0, ticks: 0, seats: {}, upgrades: 0 }),
+    step: (state: TallyState, inputs: Parameters<typeof old.step>[1]) => ({ ...state, ...old.step(state, inputs) }),
+    migrations: Object.fromEntries(steps)
+  }
+}
 
 const withAway = (state: TallyState, seat: number, away: boolean): TallyState => {
   const line = state.seats[seat]

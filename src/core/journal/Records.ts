@@ -4,7 +4,7 @@
  */
 import { Decoder } from "@msgpack/msgpack"
 import { deflateSync, inflateSync } from "fflate"
-import type { RoomSnapshot } from "../../protocol/Event.ts"
+import type { Head, RoomSnapshot } from "../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion, type Header, PlainRecord } from "../../protocol/Journal.ts"
@@ -15,6 +15,7 @@ import { logsCodec, type Run } from "../codec/Logs.ts"
 import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Segment from "./Segment.ts"
+import type { Held } from "./WriteAhead.ts"
 
 const utf8 = new TextDecoder()
 /** Reads any MessagePack. It puts a dot before each key, because the decoder refuses the key `__proto__`. */
@@ -204,6 +205,44 @@ export const snapshotsIn = (bytes: Uint8Array): ReadonlyArray<RoomSnapshot> =>
     const record = kind === kinds.plain ? readPlain(body) : null
     return record?._tag === "snapshot" ? [record.state] : []
   })
+
+/** The last states in a write-ahead log, which can be read without its game. */
+export interface LastStates extends Held {
+  /** False if the log goes on with events, other than the last ticks of a tab, or is damaged. */
+  readonly isFinal: boolean
+  /** The rooms that could not be stored. */
+  readonly unreadable: ReadonlyArray<RoomId>
+}
+
+/** Null if the file has no complete checkpoint. Game states are not validated. */
+export const lastStatesIn = (bytes: Uint8Array): LastStates | null => {
+  const { ending, frames } = readFrames(bytes)
+  /** Null for a room that could not be stored. */
+  const rooms = new Map<RoomId, RoomSnapshot | null>()
+  const ends = new Map<RoomId, Head>()
+  let [hasCheckpoint, isFinal, onlyTicksFollow] = [false, false, false]
+  for (const frame of frames) {
+    isFinal &&= onlyTicksFollow && frame.kind === kinds.runs
+    if (frame.kind === kinds.runs) continue
+    const record = plainOf(frame)
+    if (record === null) {
+      const room = roomIn(frame.body)
+      if (room !== undefined) rooms.set(room, null)
+    } else if (record._tag === "snapshot") rooms.set(record.state.room, record.state)
+    else if (record._tag === "end") {
+      rooms.delete(record.head.room)
+      ends.set(record.head.room, record.head)
+    } else if (record._tag === "checkpoint") {
+      ;[hasCheckpoint, isFinal, onlyTicksFollow] = [true, true, record.onlyTicksFollow === true]
+    }
+  }
+  return !hasCheckpoint ? null : {
+    rooms: [...rooms.values()].filter((state) => state !== null).filter(({ ended }) => !ended),
+    ends: [...ends.values()],
+    unreadable: [...rooms.keys()].filter((room) => rooms.get(room) === null),
+    isFinal: isFinal && ending === "whole"
+  }
+}
 
 /**
  * Reads records up to the first invalid one. `of` is the kind of file: a write-ahead log, or one with segments. A log

@@ -29,6 +29,12 @@ export interface Held {
   readonly ends: ReadonlyArray<Head>
 }
 
+/** Ends come first, because a room may have the name of one that has ended. */
+export const recordsOf = ({ ends, rooms }: Held): ReadonlyArray<Record> => [
+  ...ends.map((head): Record => ({ _tag: "end", head })),
+  ...rooms.map((state): Record => ({ _tag: "snapshot", state }))
+]
+
 export class WriteAhead {
   /** Events dropped because the disk was too slow. A snapshot replaces them. */
   shed = 0
@@ -131,17 +137,9 @@ export class WriteAhead {
    * room.
    */
   checkpoint(): { readonly records: ReadonlyArray<Record>; readonly stretches: ReadonlyArray<Stretch> } {
-    const { ends, rooms } = this.held
     const stretches = [...this.unarchived.values()].flat()
     this.unarchived = new Map()
-    return {
-      stretches,
-      records: [
-        ...ends.map((head): Record => ({ _tag: "end", head })),
-        ...rooms.map((state): Record => ({ _tag: "snapshot", state })),
-        { _tag: "checkpoint" }
-      ]
-    }
+    return { stretches, records: [...recordsOf(this.held), { _tag: "checkpoint" }] }
   }
 
   /**

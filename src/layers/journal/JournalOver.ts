@@ -3,6 +3,7 @@
  * `core/journal/WriteAhead` decides what is written; this module decides when.
  */
 import { Cause, Deferred, Effect, Layer, Mailbox, Option, Schedule } from "effect"
+import type { FreshStates } from "../../core/journal/FreshStates.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
 import type { Trouble } from "../../protocol/Journal.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -50,20 +51,20 @@ const retryEveryMs = 2_000
 
 type Task = Effect.Effect<unknown, JournalError>
 
-const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
+const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshStates | null) {
   const game = yield* CurrentGame
   const { cluster, guest, invitation } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
-  const { files: present, isWhole, log, plan } = yield* Recovery.recover(disk, game, owner, guest)
-  const files = LogFiles.make(disk, game, keep, present, plan)
+  const { before, files: present, isWhole, log, plan } = yield* Recovery.recover(disk, game, owner, guest)
+  const files = LogFiles.make(disk, game, keep, present, plan, states)
   /** Writes snapshots of all rooms as they are now. */
   const restart = Effect.suspend(() => {
     log.take()
     log.kept()
     return files.restart(log)
   })
-  return { game, log, files, restart, found: { ...log.held, isWhole } }
+  return { game, log, files, restart, found: { ...log.held, isWhole, ...(before && { before }) } }
 })
 
 /** Repeats each task in a fiber of its own. When one fails, the others are interrupted. */
@@ -79,8 +80,13 @@ const stoppedBy = (cause: Cause.Cause<JournalError>): Trouble => ({
     + "The journal resumes by itself once the disk can be written to."
 })
 
-export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, sync = "100ms" }: Options) {
-  const { files, found, game, log, restart } = yield* open(disk, keep)
+/** `states` needs a disk whose appends are atomic. */
+export const make = Effect.fnUntraced(function*(
+  disk: Disk,
+  { keep = usualKeep, sync = "100ms" }: Options,
+  states: FreshStates | null = null
+) {
+  const { files, found, game, log, restart } = yield* open(disk, keep, states)
   const isStrict = sync === "ack" || (yield* ClusterConfig).quorum
   const clock = yield* Effect.clock
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -111,7 +117,7 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     if (!log.hasWaiting) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
     const [isArchiveDue, hasEvent] = [hasUndone, hasApplied]
-    yield* files.write(log.take())
+    yield* files.write(log, writingSinceMs)
     if (sync === "ack" || !isWhole) yield* files.sync
     else unsynced.unsafeOpen()
     // A node that applies events has caught up with a host, or is the host.

@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import { FrameWriter } from "../../core/journal/Frames.ts"
+import type { FreshStates } from "../../core/journal/FreshStates.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
 import type { Stretch } from "../../core/journal/Stretch.ts"
@@ -21,12 +22,14 @@ export const make = (
   game: RecordedGame,
   keep: Archive.Keep,
   found: ReadonlyArray<Numbered>,
-  plan: Plan
+  plan: Plan,
+  states: FreshStates | null
 ) => {
   let number = found.at(-1)?.number ?? 0
   const names = [...plan.logs]
   const writes = [...plan.writes]
-  const past = found.filter(({ kind, name }) => kind !== "log" && !names.includes(name))
+  const notes = [...plan.notes]
+  const past = found.filter(({ kind, name }) => kind !== "log" && !names.includes(name) && !plan.spared.includes(name))
   const archive = Archive.make(disk, game, keep, past, () => ++number)
   /** If the node stops before these are archived, its last checkpoint archives them. */
   let unarchived: ReadonlyArray<Stretch> = []
@@ -40,10 +43,14 @@ export const make = (
       yield* disk.remove(name)
       yield* appendSynced(disk, name, bytes)
       if (from !== undefined) yield* disk.remove(from)
-      if (name !== Owner.fileName) yield* archive.track(name, bytes.length)
+      if (name !== Owner.fileName && !plan.spared.includes(name)) yield* archive.track(name, bytes.length)
       writes.shift()
     }
   })
+
+  const note = Effect.suspend(() =>
+    Effect.forEach(notes.slice(), ({ bytes, name }) => Effect.map(appendSynced(disk, name, bytes), () => notes.shift()))
+  )
 
   const begin = Effect.fnUntraced(function*(log: WriteAhead) {
     const { records, stretches } = log.checkpoint()
@@ -51,17 +58,23 @@ export const make = (
     yield* prepare
     const [older, name] = [[...names], logName(++number)]
     writer = new FrameWriter()
-    const bytes = bytesOf([Records.headerOf(game), ...records])
+    const bytes = bytesOf([Records.headerOf(game), ...states?.marked(records) ?? records])
     yield* Effect.tapError(disk.append(name, bytes), () => Effect.ignore(disk.remove(name)))
     names.push(name)
     return {
       store: Effect.zipRight(disk.sync(name), Effect.map(archive.store(unarchived), () => unarchived = [])),
-      tidy: Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift()), { discard: true })
+      tidy: Effect.zipRight(note, Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift())))
     }
   })
 
   return {
-    write: (records: ReadonlyArray<Records.Record>) => disk.append(names.at(-1)!, bytesOf(records)),
+    write: (log: WriteAhead, nowMs: number) => {
+      const records = log.take()
+      const fresh = states?.after(records, log.held, nowMs) ?? []
+      const bytes = bytesOf([...records, ...fresh])
+      if (fresh.length > 0) states?.written(bytes.length, nowMs)
+      return disk.append(names.at(-1)!, bytes)
+    },
     sync: Effect.suspend(() => disk.sync(names.at(-1)!)),
     /** Starts the next file. Returns the slow remainder of the work, which writes need not wait for. */
     checkpoint: (log: WriteAhead) => Effect.map(begin(log), ({ store, tidy }) => Effect.zipRight(store, tidy)),

@@ -1,12 +1,15 @@
 /**
  * Decides at start-up which stored matches a node continues. A log that it cannot use is never deleted or applied with
  * other rules: it is moved aside with a warning, and continued when the game, cluster and node that wrote it return.
+ * The rooms of an older version are migrated, if the game can do that.
  */
 import { Effect } from "effect"
 import { readFrames } from "../../core/journal/Frames.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import { type Disk, idOf, type Moved, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
+import * as Migrating from "./Migrating.ts"
 import * as Owner from "./Owner.ts"
 import * as Reading from "./Reading.ts"
 
@@ -16,6 +19,10 @@ export interface Plan {
   readonly writes: ReadonlyArray<{ readonly name: string; readonly bytes: Uint8Array; readonly from?: string }>
   /** The files that the first checkpoint supersedes. */
   readonly logs: ReadonlyArray<string>
+  /** Appended to files once the first checkpoint is synced. */
+  readonly notes: ReadonlyArray<{ readonly name: string; readonly bytes: Uint8Array }>
+  /** The files that retention must not remove. */
+  readonly spared: ReadonlyArray<string>
 }
 
 interface Unusable {
@@ -58,9 +65,7 @@ const addLonger = (game: RecordedGame, log: WriteAhead, other: WriteAhead): void
   log.replay(game, longer.map((state) => ({ _tag: "snapshot", state })))
 }
 
-const named = (rooms: ReadonlyArray<string>): string =>
-  `${rooms.length === 1 ? "room" : "rooms"} ${rooms.slice(0, 8).map((room) => `"${room}"`).join(", ")}`
-  + (rooms.length > 8 ? ` and ${rooms.length - 8} more` : "")
+const { named } = Migrating
 
 const matchesIn = ({ snapshots }: Reading.File): string =>
   [...new Set(snapshots().map(idOf))].slice(0, 8).join(", ") || "none readable"
@@ -68,7 +73,7 @@ const matchesIn = ({ snapshots }: Reading.File): string =>
 const exportIt = "\"hostless replay list\" shows it, and \"hostless replay export\" saves what is readable."
 
 export const recover = Effect.fnUntraced(
-  function*(disk: Disk, game: RecordedGame, owner: Owner.Owner, isGuest: boolean = false) {
+  function*(disk: Disk, game: AnyGame, owner: Owner.Owner, isGuest: boolean = false) {
     const all = yield* disk.list
     const files = numbered(all)
     const stored = yield* Owner.read(disk)
@@ -95,14 +100,23 @@ export const recover = Effect.fnUntraced(
     }
 
     const current: Array<Reading.File> = []
+    const aside = yield* read(({ id, kind }) => kind === "aside" && id === ownTag)
+    const older = yield* Effect.forEach(aside, (file) => Migrating.sourceOf(disk, game, file, file.name))
+    /** The moves of the logs that are migrated. */
+    const kept: typeof writes = []
     for (const file of yield* read(({ kind }) => kind === "log")) {
       yield* Reading.checkFormat(disk, file)
-      const unusable = otherRules(file.misfit) ?? foreignTo(owner, stored ?? unrecorded, isGuest)
-      if (unusable === null) current.push(file)
+      const foreign = foreignTo(owner, stored ?? unrecorded, isGuest)
+      const name = movedName(file.number, "aside", ownTag)
+      const source = foreign === null ? yield* Migrating.sourceOf(disk, game, file, name) : null
+      const unusable = otherRules(file.misfit) ?? foreign
+      if (source !== null) {
+        older.push(source)
+        kept.push({ name, bytes: file.content, from: file.name })
+      } else if (unusable === null) current.push(file)
       else yield* move(file, "aside", unusable)
     }
-    const waiting = (yield* read(({ id, kind }) => kind === "aside" && id === ownTag))
-      .filter(({ misfit }) => misfit === null)
+    const waiting = aside.filter(({ misfit }) => misfit === null)
 
     // Both can fit if the game's schema changed but its version did not. The longer match then continues.
     const [latest, earlier] = [Reading.replay(game, current), Reading.replay(game, waiting)]
@@ -129,15 +143,28 @@ export const recover = Effect.fnUntraced(
         : `is damaged in ${named(rooms)}, but not in any other room`
       yield* move(file, "damaged", { why, remedy: `Other nodes fill in the rest if they can. ${exportIt}` }, true)
     }
-    if (isMarked && used.length + empty.length + writes.length === 0) {
+
+    const sources = older.filter((source) => source !== null)
+    const migration = yield* Migrating.into(log, used.at(-1)?.number ?? 0, sources, game, disk.place)
+    for (const file of migration.replaced.length === 0 ? [] : used) {
+      const why = `holds ${named(migration.replaced)}, where a migrated match continues instead`
+      yield* move(file, "replaced", { why, remedy: exportIt }, true)
+    }
+    if (isMarked && used.length + empty.length + writes.length === 0 && migration.before === undefined) {
       yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
     }
 
-    const isWhole = isMarked && hasCheckpoint && writes.length === 0 && !isBack
+    const isIntact = migration.before === undefined ? hasCheckpoint && !migration.hasMigrated : migration.isExact
+    const isWhole = isMarked && isIntact && writes.length === 0 && !isBack
     // Remove the marker before the next checkpoint makes the log look intact.
     if (isMarked && !isWhole) yield* disk.remove(wholeName)
     if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
-    const plan: Plan = { writes, logs: [...empty, ...used].map(({ name }) => name) }
-    return { log, isWhole, plan, files }
+    const orphans = all.filter(({ name }) => {
+      const noted = Migrating.notedIn(name)
+      return noted !== null && !files.some(({ number }) => number === noted)
+    })
+    const { before, notes, spared } = migration
+    const logs = [...orphans, ...empty, ...used].map(({ name }) => name)
+    return { log, isWhole, plan: { writes: [...kept, ...writes], logs, notes, spared } satisfies Plan, files, before }
   }
 )

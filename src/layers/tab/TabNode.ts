@@ -1,5 +1,6 @@
 /** A complete node for a browser tab's Worker. Nothing that it imports needs Node. */
 import { Effect, Layer } from "effect"
+import { FreshStates } from "../../core/journal/FreshStates.ts"
 import { tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
@@ -81,7 +82,10 @@ export const layer = <E>(
     )
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
-      : Layer.provide(JournalOver.layer(yield* StoredDisk.make(store), journal), asFounder)
+      : Layer.provide(
+        Layer.scoped(Journal, JournalOver.make(yield* StoredDisk.make(store), journal, new FreshStates())),
+        asFounder
+      )
     const screens = Layer.scoped(Screens, Serving.make(noGate))
     return Layer.mergeAll(screens, HostPreference.layer, PartyLinks.layer(hooks), returning.after).pipe(
       Layer.provideMerge(engine(game, store)),

@@ -74,15 +74,17 @@ export const back = (
  * The events that assign a new seat, or the reason for refusing one. In a full room, a newcomer displaces a player who
  * is away, and a person displaces a bot. A running match keeps the seats of the absent. So does a room of a quick match,
  * because newcomers arrive there all the time, and would take the seat during any reload or failover.
+ * `hasLifetime`: the game declares how long a seat lasts, and nobody takes it sooner.
  */
 export const fresh = (
   state: RoomState,
   { account, next, node, profile, tokenHash }: Taker,
-  seatsMax: number
+  seatsMax: number,
+  hasLifetime = false
 ): ReadonlyArray<Draft> | "full" | "locked" | "removed" => {
   const refusal = Moderation.refusalOf(state, tokenHash)
   if (refusal !== null) return refusal
-  const keepsAbsent = isQuickRoom(state.room) || (state.match !== null && Match.isOn(state.match))
+  const keepsAbsent = hasLifetime || isQuickRoom(state.room) || (state.match !== null && Match.isOn(state.match))
   const isHere = ({ awaySince }: SeatRecord) => keepsAbsent || awaySince === null
   const isFull = state.seats.filter(isHere).length >= seatsMax
   const bot = isFull && profile.bot !== true

@@ -37,7 +37,7 @@ const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, needsPr
   const back = Seats.back(state, taker, needsProof)
   if (back !== null) return back
   if (!Seats.admits(rules, state.match)) return "started"
-  return Seats.fresh(state, taker, Seats.limit(rules, state.options))
+  return Seats.fresh(state, taker, Seats.limit(rules, state.options), rules.lifetime !== undefined)
 }
 
 /** A player's actions wait while the player is away, and during a match's countdown or pause. */

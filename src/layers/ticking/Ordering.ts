@@ -5,11 +5,10 @@
 import { Cause, Effect } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import { longestOf } from "../../core/health/Path.ts"
-import { pendingIn } from "../../core/Outbox.ts"
 import { Compared } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
-import { emptyRoomMs, opening } from "../../core/sequencer/Opening.ts"
+import { emptyRoomMs, isEmpty, opening } from "../../core/sequencer/Opening.ts"
 import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
 import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -124,14 +123,15 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): LogEvents | null => {
     const state = store.get(room)?.state
     if (state === undefined || state.ended) return null
-    if (state.seats.length + pendingIn(state).length > 0 || room === mainRoom) emptySince.delete(room)
+    if (!isEmpty(game, state) || room === mainRoom) emptySince.delete(room)
     else if (!emptySince.has(room)) emptySince.set(room, now)
     else if (now - emptySince.get(room)! >= emptyRoomMs) {
       emptySince.delete(room)
       buffers.delete(room)
       return append(mine, room, [{ _tag: "ended" }])
     }
-    const keepsSeats = rooms.restart !== null && rooms.restart.ranMs() < config.seatKeptAfterRestartMs
+    const keepsSeats = game.lifetime === undefined && rooms.restart !== null
+      && rooms.restart.ranMs() < config.seatKeptAfterRestartMs
     const threw = (thrown: unknown): void => void faults.push({ room, thrown })
     return append(mine, room, sequencer.tick(state, now, threw, keepsSeats, takesInputs))
   }

@@ -75,6 +75,11 @@ const runnerOptions = {
     "TIME|ack",
     "how much play can be lost if a room's owner and standby fail together; with ack nothing is lost, but clients wait for the storage (default: 100ms)"
   ),
+  undoVersion: OptionChecks.optional(
+    OptionChecks.integer("undo-version", 2, Number.MAX_SAFE_INTEGER),
+    "N",
+    "takes back the rooms that were migrated to this newer version of the game, as they were before; stop that version's runners first"
+  ),
   share: Options.boolean("share").pipe(
     Options.withDescription(
       "lets other machines read the health checks, and the metrics if they have the operator token"
@@ -94,7 +99,8 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
       ...where,
       invitation,
       guest,
-      journalSync: Option.getOrUndefined(given.journalSync)
+      journalSync: Option.getOrUndefined(given.journalSync),
+      undoVersion: Option.getOrUndefined(given.undoVersion)
     }, privacy)
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(

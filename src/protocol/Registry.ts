@@ -1,9 +1,11 @@
 /** The registry in a cluster's shared storage: which runners exist, and which of them holds each shard. */
 import { Schema } from "effect"
+import { Account } from "./Account.ts"
 import { IpAddress, Port } from "./Discovery.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Nonce } from "./Handshake.ts"
-import { Count, Epoch, Name, PeerId, RoomId, Seq } from "./Ids.ts"
+import { Count, countMax, Epoch, Name, PeerId, RoomId, Seq } from "./Ids.ts"
+import { Listing } from "./Listing.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 
@@ -106,16 +108,53 @@ export const JournalRow = Schema.Struct({
   epoch: Epoch,
   seq: Seq,
   isSnapshot: Schema.Boolean,
-  bytes: bytesUpTo(bodyBytesMax)
+  bytes: bytesUpTo(bodyBytesMax),
+  /** Replaces the room's listing, or removes it if it has no `wakeAtMs`. It is not returned with the journal. */
+  listing: Schema.optionalWith(Listing, { exact: true })
 })
 export type JournalRow = typeof JournalRow.Type
 export const JournalRows = Schema.Array(JournalRow)
+
+/**
+ * The epoch of the empty row that marks a room as moved to another group. No lock has it, so the row sorts last, and no
+ * late snapshot replaces it.
+ */
+export const movedEpoch = countMax as Epoch
+
+/** Moves a room from the group `from` to the group `to`, where `row`, a snapshot, replaces whatever it had. */
+export const Transfer = Schema.Struct({
+  from: ShardGroup,
+  /** The room's last row in `from`. The transfer fails if there is a later one. */
+  last: JournalRow.pick("shard", "epoch", "seq"),
+  /** Unless its owner has sealed the room, the transfer fails while its shard has an owner. */
+  isSealed: Schema.Boolean,
+  to: ShardGroup,
+  row: JournalRow
+})
+export type Transfer = typeof Transfer.Type
+
+/** A listed room that has to wake. */
+export const DueRoom = Schema.Struct({ wakeAtMs: Count, room: RoomId })
+export type DueRoom = typeof DueRoom.Type
+
+/** Asks for a group's next `duePerPage` rooms that wake by `untilMs`, in order of time and name. */
+export const DueQuery = Schema.Struct({ group: ShardGroup, untilMs: Count, after: Schema.NullOr(DueRoom) })
+export type DueQuery = typeof DueQuery.Type
+export const duePerPage = 256
+
+export const ListedRoom = Schema.Struct({ room: RoomId, listing: Listing })
+export type ListedRoom = typeof ListedRoom.Type
 
 /** A request to the Raft-backed storage. */
 export const StorageRequest = Schema.Union(
   Schema.TaggedStruct("commit", { command: Command }),
   Schema.TaggedStruct("append", { group: ShardGroup, rows: JournalRows }),
   Schema.TaggedStruct("registry", {}),
-  Schema.TaggedStruct("journal", { group: ShardGroup, room: RoomId })
+  Schema.TaggedStruct("journal", { group: ShardGroup, room: RoomId }),
+  Schema.TaggedStruct("transfer", { transfer: Transfer }),
+  Schema.TaggedStruct("groups", {}),
+  Schema.TaggedStruct("due", { query: DueQuery }),
+  Schema.TaggedStruct("listed", { accountId: Account.fields.id }),
+  Schema.TaggedStruct("full", {})
 )
 export type StorageRequest = typeof StorageRequest.Type

@@ -9,8 +9,10 @@ export const formats = {
    * written only for accounts, effects and quick match.
    */
   committed: 3,
-  /** The registry of a cluster of runners, and the Raft entries and snapshots that hold it. */
+  /** The registry of a cluster of runners. */
   registry: 1,
+  /** The Raft entries and snapshots that hold it, and the rooms. Format 2 is written only for listings and transfers. */
+  storageLog: 2,
   /** A voter's identity, and the list of voters in the Raft log. */
   voters: 1,
   /** The tables in PostgreSQL. */

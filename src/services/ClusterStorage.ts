@@ -1,7 +1,7 @@
 /** The shared storage that holds a cluster's runner registry and room journals. Ticks never wait for it. */
 import { Context, type Effect, Schema } from "effect"
 import type { RoomId } from "../protocol/Ids.ts"
-import type { Command, JournalRow, Registry } from "../protocol/Registry.ts"
+import type { Command, DueQuery, DueRoom, JournalRow, ListedRoom, Registry, Transfer } from "../protocol/Registry.ts"
 import { Told } from "./Told.ts"
 
 /**
@@ -12,6 +12,22 @@ import { Told } from "./Told.ts"
 export class ClusterStorageError
   extends Told<ClusterStorageError>()("ClusterStorageError", { reason: Schema.Literal("away", "refused") })
 {}
+
+/** What a storage needs for games with migrations, deadlines or a lifetime. */
+export interface StoredRooms {
+  /** The groups that have rows in the journal. */
+  readonly groups: Effect.Effect<ReadonlyArray<string>, ClusterStorageError>
+  /**
+   * Does all of this or nothing, and returns which: stores the row as `append` would, adds the mark of a moved room (see
+   * `movedEpoch`) to the old group unless that is the same one, and removes the old listing.
+   */
+  readonly transfer: (transfer: Transfer) => Effect.Effect<boolean, ClusterStorageError>
+  readonly due: (query: DueQuery) => Effect.Effect<ReadonlyArray<DueRoom>, ClusterStorageError>
+  /** The listed rooms of all groups in which the account has a seat: the first `ownRoomsMax`, by name. */
+  readonly listed: (accountId: string) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
+  /** Whether it has no space for another listed room. */
+  readonly isFull: Effect.Effect<boolean, ClusterStorageError>
+}
 
 /** All operations are linearizable. */
 export interface ClusterStorageService {
@@ -35,6 +51,7 @@ export interface ClusterStorageService {
    * it, an idle runner appends an empty list of rows instead.
    */
   readonly probe?: Effect.Effect<void, ClusterStorageError> | undefined
+  readonly rooms?: StoredRooms | undefined
 }
 
 export class ClusterStorage extends Context.Tag("hostless/ClusterStorage")<ClusterStorage, ClusterStorageService>() {}

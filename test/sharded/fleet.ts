@@ -5,6 +5,7 @@ import type { AnyGame } from "../../src/games/Game.ts"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import * as ClusterStorageRaft from "../../src/layers/cluster/ClusterStorageRaft.ts"
 import * as RaftStorageMemory from "../../src/layers/raft/RaftStorageMemory.ts"
+import type * as RunnerEngine from "../../src/layers/runner/RunnerEngine.ts"
 import * as VirtualCluster from "../../src/layers/virtual/VirtualCluster.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
@@ -61,8 +62,8 @@ export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf) {
   )
   return {
     lan,
-    runner: (own: AnyGame = game, rank?: number) =>
-      start((peerId) => VirtualCluster.runnerLayer(lan, storageOf(peerId), { peerId, game: own }), rank),
+    runner: (own: AnyGame = game, rank?: number, options?: RunnerEngine.Options) =>
+      start((peerId) => VirtualCluster.runnerLayer(lan, storageOf(peerId), { peerId, game: own, ...options }), rank),
     gateway: (own: AnyGame = game) => start((peerId) => VirtualCluster.gatewayLayer(lan, { peerId, game: own }))
   }
 })

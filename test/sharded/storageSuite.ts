@@ -5,8 +5,9 @@ import { Context, Effect, Logger, LogLevel, type Scope } from "effect"
 import { assert, it } from "vitest"
 import { locksOf } from "../../src/core/standby/Registry.ts"
 import { addressOf, groupOf } from "../../src/layers/cluster/Ring.ts"
+import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { type Epoch, mainRoom, Seq } from "../../src/protocol/Ids.ts"
-import { shardCount } from "../../src/protocol/Registry.ts"
+import { movedEpoch, shardCount } from "../../src/protocol/Registry.ts"
 import { ClusterStorage } from "../../src/services/ClusterStorage.ts"
 import { fleet, game, settle, type StorageOf, until } from "./fleet.ts"
 
@@ -87,6 +88,41 @@ export const storageSuite = (
       const newer = [row(shard, after[shard].epoch, 2, true)]
       assert.isTrue(yield* c.storage.append(group, newer))
       assert.deepEqual(yield* kept, newer)
+    })
+  )
+
+  test(
+    "moves a room to one other group, and only from the row that was read",
+    Effect.fnUntraced(function*({ before, c: { storage } }) {
+      const rooms = storage.rooms!
+      const last = row(0, before[0].epoch, 5, true)
+      yield* storage.append(group, [last])
+      const heirs = yield* Effect.forEach([2, 3], (version) =>
+        Effect.gen(function*() {
+          const [to, { joined }] = [`v${version}-1`, yield* storage.registry]
+          const [peerId, process] = [peerIdOf(10 + version), (yield* storage.registry).members[0].process]
+          const applicant = { peerId, process, name: to, address: "127.0.0.1", port: version, group: to }
+          yield* storage.commit({ _tag: "join", applicant, joined, atMs: 0 })
+          const { epoch } = locksOf(yield* storage.commit({ _tag: "acquire", by: joined + 1, shards: [1] }), to)[1]!
+          return {
+            from: group,
+            last: { shard: 0, epoch: last.epoch, seq: last.seq },
+            isSealed: true,
+            to,
+            row: row(1, epoch, 5, true, 4)
+          }
+        }))
+      const [first] = heirs
+      assert.isFalse(yield* rooms.transfer({ ...first, isSealed: false }))
+      assert.isFalse(yield* rooms.transfer({ ...first, last: { ...first.last, seq: Seq.make(4) } }))
+      assert.isFalse(yield* rooms.transfer({ ...first, row: { ...first.row, epoch: last.epoch } }))
+      assert.deepEqual(yield* rooms.groups, [group])
+      const won = yield* Effect.forEach(heirs, rooms.transfer, { concurrency: 2 })
+      assert.sameMembers(won, [true, false])
+      assert.sameMembers([...yield* rooms.groups], [group, heirs[won.indexOf(true)].to])
+      yield* storage.append(group, [row(0, last.epoch, 6, true)])
+      const left = yield* storage.journal(group, mainRoom)
+      assert.deepEqual(left.map(({ bytes, epoch }) => [epoch, bytes.length]), [[last.epoch, 3], [movedEpoch, 0]])
     })
   )
 

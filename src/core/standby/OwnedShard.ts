@@ -97,6 +97,12 @@ export class OwnedShard {
     return isHeld && isKept(first.state) ? this.pending.shift() : undefined
   }
 
+  /** Whether all followers hold the room's latest state. */
+  isReplicated(room: RoomId): boolean {
+    const last = this.pending.findLast(({ state }) => state.room === room)
+    return last === undefined || this.followers.every(({ held }) => held >= last.step)
+  }
+
   /** Whether no steps are waiting. */
   get isReleased(): boolean {
     return this.pending.length === 0

@@ -18,7 +18,11 @@ const metrics = {
   readable: gauge("storage_readable", "Whether this runner can read the cluster storage."),
   writable: gauge("storage_writable", "Whether this runner can write to the cluster storage."),
   takeovers: counter("takeovers", "Rooms that this runner took over as their standby, by cause."),
-  placements: counter("placements", "Rooms started on this runner, by cause: opened, or woken from the journal."),
+  placements: counter(
+    "placements",
+    "Rooms started on this runner, by cause: opened, woken from the journal, or migrated."
+  ),
+  unmigrated: counter("migration_failures", "Rooms that this runner could not migrate from an older version."),
   passivations: counter("passivations", "Idle rooms unloaded to the journal."),
   desyncs: counter("desyncs", "Times that a room's state here differed from its owner's."),
   received: counter("gateway_received_bytes", "Bytes that this gateway received from runners."),

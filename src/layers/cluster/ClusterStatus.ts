@@ -49,7 +49,7 @@ const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
   index: null
 })
 
-export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
+export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?: RoomList.Answering) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
   const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
   const knownVoters = yield* KnownVoters
@@ -104,7 +104,8 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
     } satisfies Status as Status
   })
   const rooms = yield* RoomList.make(
-    Effect.map(own, ({ rooms }) => rooms.filter(({ ended }) => !ended).map((state) => summaryOf(game, state)))
+    Effect.map(own, ({ rooms }) => rooms.filter(({ ended }) => !ended).map((state) => summaryOf(game, state))),
+    answer
   )
   return { status, rooms, notReady: Effect.map(own, reasonOf) }
 })

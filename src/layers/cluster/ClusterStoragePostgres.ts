@@ -3,9 +3,12 @@
  * message and nothing is tied to a connection, so a paused runner blocks nobody, a database restart loses nothing, and
  * a pooler may sit in between.
  */
-import { Effect, Either, Layer, Schedule, type Schema } from "effect"
+import { Effect, Either, Layer, Schedule, Schema } from "effect"
+import { keepsTime } from "../../core/RoomTime.ts"
 import { apply, empty } from "../../core/standby/Registry.ts"
-import { JournalRows, Registry } from "../../protocol/Registry.ts"
+import { Listing } from "../../protocol/Listing.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { DueRoom, JournalRows, ListedRoom, Registry, ShardGroup } from "../../protocol/Registry.ts"
 import { formats, tooNew, Versioned } from "../../protocol/StoredFormat.ts"
 import { decoder, guard } from "../../protocol/Validation.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -41,6 +44,12 @@ const checked = <A, I>(schema: Schema.Schema<A, I>) => {
   return (value: unknown) => Either.mapLeft(decode(value), () => refused(detail))
 }
 const [decodeRegistry, asRows, isVersioned] = [checked(Registry), checked(JournalRows), guard(Versioned)]
+const [asGroups, asDue, asListed] = [
+  checked(Schema.Array(ShardGroup)),
+  checked(Schema.Array(DueRoom)),
+  checked(Schema.Array(ListedRoom))
+]
+const readListing = bodyReader(Listing)
 
 const asRegistry = (value: unknown): Either.Either<Registry, ClusterStorageError> => {
   const detail = tooNew("The cluster registry in PostgreSQL", isVersioned(value) ? value.format : 1, formats.registry)
@@ -79,12 +88,15 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
   Layer.scoped(
     ClusterStorage,
     Effect.gen(function*() {
-      const { lane, quote } = yield* PostgresDatabase.make(url)
-      const sql = statementsOf(quote, `${(yield* CurrentGame).name}/${(yield* ClusterConfig).cluster}`, nonce())
+      const [game, { cluster }] = yield* Effect.all([CurrentGame, ClusterConfig])
+      const { lane, quote } = yield* PostgresDatabase.make(url, keepsTime(game))
+      const lifetimeMs = keepsTime(game) ? game.lifetime?.roomMs ?? 0 : null
+      const sql = statementsOf(quote, `${game.name}/${cluster}`, nonce(), lifetimeMs)
       // Each operation has its own lane, so one that is blocked cannot hold up the others.
       const run = {
         registry: lane("read", 2),
         journal: lane("read", 3),
+        listings: lane("read", 1),
         commit: lane("write", 1),
         append: lane("write", 1),
         probe: lane("write", 1),
@@ -120,7 +132,19 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         probe: Effect.gen(function*() {
           const detail = lackOf(yield* run.probe(sql.probeRegistry))
           yield* detail === null ? run.probe(sql.probeJournal) : new ClusterStorageError({ reason: "away", detail })
-        })
+        }),
+        rooms: {
+          groups: Effect.flatMap(run.journal(sql.groups), (rows) => asGroups(rows.map(({ name }) => name))),
+          transfer: (transfer) => Effect.map(run.append(sql.transfer(transfer)), ([row]) => row!["count"] === 1),
+          due: (query) => Effect.flatMap(run.listings(sql.due(query)), asDue),
+          listed: (accountId) =>
+            Effect.flatMap(
+              run.listings(sql.listed(accountId)),
+              (rows) =>
+                asListed(rows.map(({ listing, room }) => ({ room, listing: readListing(listing as Uint8Array) })))
+            ),
+          isFull: Effect.succeed(false)
+        }
       } satisfies ClusterStorageService
     })
   )

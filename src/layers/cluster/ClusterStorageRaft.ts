@@ -3,11 +3,12 @@
  * voter.
  */
 import { Effect, Layer, Random, Schema } from "effect"
+import type { Store } from "../../core/standby/Store.ts"
 import { fitnessOf } from "../../core/voters/Overview.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { JournalRows, Registry, type StorageRequest } from "../../protocol/Registry.ts"
+import { DueRoom, JournalRows, ListedRoom, Registry, ShardGroup, type StorageRequest } from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { RaftStorage } from "../../services/RaftStorage.ts"
@@ -27,6 +28,11 @@ const [readRegistry, readRows, readBoolean] = [
   bodyReader(JournalRows),
   bodyReader(Schema.Boolean)
 ]
+const [readGroups, readDue, readListed] = [
+  bodyReader(Schema.Array(ShardGroup)),
+  bodyReader(Schema.Array(DueRoom)),
+  bodyReader(Schema.Array(ListedRoom))
+]
 
 /** Every runner has this service. It is looked up, because the layers' released requirements cannot grow. */
 const knownVoters = Effect.orDie(Effect.serviceOptional(KnownVoters))
@@ -39,7 +45,34 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
     registry: ask({ _tag: "registry" }, readRegistry),
     commit: (command) => ask({ _tag: "commit", command }, readRegistry),
     append: (group, rows) => ask({ _tag: "append", group, rows }, readBoolean),
-    journal: (group, room) => ask({ _tag: "journal", group, room }, readRows)
+    journal: (group, room) => ask({ _tag: "journal", group, room }, readRows),
+    rooms: {
+      groups: ask({ _tag: "groups" }, readGroups),
+      transfer: (transfer) => ask({ _tag: "transfer", transfer }, readBoolean),
+      due: (query) => ask({ _tag: "due", query }, readDue),
+      listed: (accountId) => ask({ _tag: "listed", accountId }, readListed),
+      isFull: ask({ _tag: "full" }, readBoolean)
+    }
+  }
+}
+
+/** Null for a request that changes the store. */
+const readingOf = (request: StorageRequest): ((store: Store) => unknown) | null => {
+  switch (request._tag) {
+    case "registry":
+      return (store) => store.registry
+    case "journal":
+      return (store) => store.journal(request.group, request.room)
+    case "groups":
+      return (store) => store.groups()
+    case "due":
+      return (store) => store.due(request.query)
+    case "listed":
+      return (store) => store.listed(request.accountId)
+    case "full":
+      return (store) => store.isFull()
+    default:
+      return null
   }
 }
 
@@ -73,8 +106,8 @@ const byOwnLog = Effect.fnUntraced(function*(own: () => VoterLog | null) {
     Effect.flatMap(
       Effect.suspend(() => Effect.fromNullable(own())),
       ({ log, machine }): Effect.Effect<unknown, unknown> => {
-        if (request._tag === "registry") return log.read(() => machine.store.registry)
-        if (request._tag === "journal") return log.read(() => machine.store.journal(request.group, request.room))
+        const reading = readingOf(request)
+        if (reading !== null) return log.read(() => reading(machine.store))
         return Effect.map(
           Effect.forEach(piecesOf(peerId, ++lastId, request), log.propose, { concurrency: "unbounded" }),
           (results) => request._tag === "commit" ? machine.store.registry : results.some(([isDone]) => isDone === 1)

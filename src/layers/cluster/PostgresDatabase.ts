@@ -6,6 +6,7 @@ import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
 import { codeOf, lackOf, Problem, problemOf, refused } from "./PostgresErrors.ts"
+import { createListings, findListings, missingListingPrivileges } from "./PostgresListings.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve, type Settings } from "./PostgresSettings.ts"
 import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
@@ -21,14 +22,17 @@ const driver = Effect.tryPromise({
 })
 
 /** Creates the tables only if they are missing, so a role that may not create any can use existing ones. */
-const prepare = async (pool: Pool): Promise<void> => {
+const prepare = async (pool: Pool, needsListings: boolean): Promise<void> => {
   const read = (statements: string): Promise<Rows> => pool.run("read", statements, answerWithinMs)
   const { hasData, hasFormat } = (await read(findTables))[0]!
   const format = hasFormat ? Number((await read(readFormat))[0]!["version"]) : 1
   const refusal = tooNew("The PostgreSQL storage", format, formats.postgres)
   if (refusal !== null) throw refused(refusal)
   if (!hasData || !hasFormat) await pool.run("write", createTables, answerWithinMs)
-  const lack = lackOf(await read(missingPrivileges))
+  if (needsListings && !(await read(findListings))[0]!["hasListings"]) {
+    await pool.run("write", createListings, answerWithinMs)
+  }
+  const lack = lackOf([...await read(missingPrivileges), ...needsListings ? await read(missingListingPrivileges) : []])
   if (lack !== null) throw new Problem(lack, true)
 }
 
@@ -55,7 +59,7 @@ const warningIfUnverified = Effect.fnUntraced(function*(settings: Settings, conn
  * A mistake in the configuration, such as a wrong password, is a refusal until the database has worked once. After that
  * it counts as an outage: stopping every runner would end all games, and the restarted runners would fail too.
  */
-export const make = Effect.fnUntraced(function*(address: string) {
+export const make = Effect.fnUntraced(function*(address: string, needsListings = false) {
   const [pg, settings, clock] = [yield* driver, yield* resolve(address), yield* Effect.clock]
   const connect = yield* warningIfUnverified(settings, connector(pg, settings))
   const pool = yield* Effect.acquireRelease(
@@ -66,7 +70,7 @@ export const make = Effect.fnUntraced(function*(address: string) {
   let hasWorked = false
 
   const run = async (access: Access, statements: string, withinMs: number): Promise<Rows> => {
-    await (prepared ??= prepare(pool).catch((error: unknown) => {
+    await (prepared ??= prepare(pool, needsListings).catch((error: unknown) => {
       prepared = null
       throw error
     }))

@@ -10,8 +10,10 @@
  * publish data that the replica lacks. Instead, each runner's journal writes queue behind its own lock, and registry changes
  * behind their row. Only the first is stuck, and the rest time out.
  */
-import type { JournalRow, Registry } from "../../protocol/Registry.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
+import { type JournalRow, movedEpoch, type Registry, type Transfer } from "../../protocol/Registry.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
+import { bytea, listingStatementsOf } from "./PostgresListings.ts"
 
 export const roomsPerCleanup = 200
 export const keptDays = 30
@@ -39,14 +41,60 @@ export const missingPrivileges = `
     unnest(ARRAY['SELECT', 'INSERT', own]) AS privilege
   WHERE NOT has_table_privilege(name, privilege)`
 
-/** The statements of one runner. `quote` makes a string literal, and `runner` is unique to this process. */
-export const statementsOf = (quote: (text: string) => string, clusterName: string, runner: string) => {
+/**
+ * The statements of one runner. `quote` makes a string literal, and `runner` is unique to this process. `lifetimeMs` is
+ * null if the game keeps no time, and so has no listings.
+ */
+export const statementsOf = (
+  quote: (text: string) => string,
+  clusterName: string,
+  runner: string,
+  lifetimeMs: number | null = null
+) => {
+  const hasListings = lifetimeMs !== null
   const cluster = quote(clusterName)
   // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
   const beforeWrite = `
     SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
     LOCK hostless_journal IN ROW EXCLUSIVE MODE;
     LOCK hostless_registry IN SHARE MODE;`
+  const listings = listingStatementsOf(quote, cluster, (value) => encodeBody(value, "msgpack"))
+
+  // A room counts as written at the end of its lifetime, so that no runner of any release deletes it in its sleep.
+  const writtenOf = ({ listing }: JournalRow): string =>
+    !hasListings || listing?.wakeAtMs === null
+      ? "now()"
+      : `greatest(now() + interval '${lifetimeMs} ms', to_timestamp(${(listing?.wakeAtMs ?? 0) / 1_000}))`
+
+  const appending = (group: string, rows: ReadonlyArray<JournalRow>, condition = "true"): string => {
+    const column = (type: string, of: (row: JournalRow) => string | number | boolean): string =>
+      `ARRAY[${rows.map(of).join()}]::${type}[]`
+    const columns = [
+      column("text", ({ room }) => quote(room)),
+      column("bigint", ({ epoch }) => epoch),
+      column("bigint", ({ seq }) => seq),
+      column("boolean", ({ isSnapshot }) => isSnapshot),
+      column("integer", ({ shard }) => shard),
+      column("bytea", ({ bytes }) => bytea(bytes)),
+      column("timestamptz", writtenOf)
+    ]
+    return `
+      WITH held AS MATERIALIZED (
+        SELECT registry -> 'locks' -> ${quote(group)}::text AS locks FROM hostless_registry WHERE cluster = ${cluster}
+      ),
+      fresh AS (
+        SELECT given.* FROM held, unnest(${columns.join()}) AS given (room, epoch, seq, is_snapshot, shard, bytes, written)
+        WHERE (locks -> shard ->> 'epoch')::bigint = epoch AND ${condition}
+      ),
+      added AS (INSERT INTO hostless_journal SELECT ${cluster}, ${quote(group)}, * FROM fresh ON CONFLICT DO NOTHING),
+      replaced AS (
+        DELETE FROM hostless_journal AS kept USING fresh
+        WHERE (cluster, shard_group) = (${cluster}, ${quote(group)})
+          AND kept.room = ANY (ARRAY(SELECT room FROM fresh WHERE is_snapshot))
+          AND kept.room = fresh.room AND fresh.is_snapshot AND (kept.epoch, kept.seq) < (fresh.epoch, fresh.seq)
+      )${listings.written(group, rows)}
+      SELECT count(*)::integer FROM fresh`
+  }
 
   return {
     /** The registry, or null in its place if it still has this version. */
@@ -63,34 +111,47 @@ export const statementsOf = (quote: (text: string) => string, clusterName: strin
       WHERE kept.version = excluded.version - 1 RETURNING version`,
 
     /** Returns the `count` of rows that were not fenced off. */
-    append: (group: string, rows: ReadonlyArray<JournalRow>): string => {
-      const column = (type: string, of: (row: JournalRow) => string | number | boolean): string =>
-        `ARRAY[${rows.map(of).join()}]::${type}[]`
-      const columns = [
-        column("text", ({ room }) => quote(room)),
-        column("bigint", ({ epoch }) => epoch),
-        column("bigint", ({ seq }) => seq),
-        column("boolean", ({ isSnapshot }) => isSnapshot),
-        column("integer", ({ shard }) => shard),
-        column("bytea", ({ bytes }) => `decode('${Buffer.from(bytes).toString("base64")}', 'base64')`)
-      ]
-      return `${beforeWrite}
-        WITH held AS MATERIALIZED (
-          SELECT registry -> 'locks' -> ${quote(group)}::text AS locks FROM hostless_registry WHERE cluster = ${cluster}
-        ),
-        fresh AS (
-          SELECT given.* FROM held, unnest(${columns.join()}) AS given (room, epoch, seq, is_snapshot, shard, bytes)
-          WHERE (locks -> shard ->> 'epoch')::bigint = epoch
-        ),
-        added AS (INSERT INTO hostless_journal SELECT ${cluster}, ${quote(group)}, * FROM fresh ON CONFLICT DO NOTHING),
-        replaced AS (
-          DELETE FROM hostless_journal AS kept USING fresh
-          WHERE (cluster, shard_group) = (${cluster}, ${quote(group)})
-            AND kept.room = ANY (ARRAY(SELECT room FROM fresh WHERE is_snapshot))
-            AND kept.room = fresh.room AND fresh.is_snapshot AND (kept.epoch, kept.seq) < (fresh.epoch, fresh.seq)
-        )
-        SELECT count(*)::integer FROM fresh`
+    append: (group: string, rows: ReadonlyArray<JournalRow>): string => `${beforeWrite}${appending(group, rows)}`,
+
+    /**
+     * Returns a `count` of 1 if the room was moved. The first statements leave their verdict in a setting, because the
+     * later ones change what it was based on. The room's lock decides between two groups that want it.
+     */
+    transfer: ({ from, isSealed, last, row, to }: Transfer): string => {
+      const own = (group: string): string =>
+        `(cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(row.room)})`
+      const isAllowed = "current_setting('hostless.allowed') = 'true'"
+      return `SELECT pg_advisory_xact_lock(hashtextextended(${cluster} || ${quote(row.room)}, 1));${beforeWrite}
+        SELECT set_config('hostless.allowed', coalesce((
+          SELECT (registry #>> ARRAY['locks', ${quote(to)}, '${row.shard}', 'epoch'])::bigint = ${row.epoch}
+            AND (${isSealed} OR registry #>> ARRAY['locks', ${quote(from)}, '${last.shard}', 'epoch'] IS NULL)
+            AND (SELECT ARRAY[epoch, seq] FROM hostless_journal WHERE ${
+        own(from)
+      } ORDER BY epoch DESC, seq DESC LIMIT 1)
+              = ARRAY[${last.epoch}, ${last.seq}]::bigint[]
+          FROM hostless_registry WHERE cluster = ${cluster}
+        ), false)::text, true);
+        INSERT INTO hostless_journal
+        SELECT ${cluster}, ${quote(from)}, ${
+        quote(row.room)
+      }, ${movedEpoch}, 0, false, ${last.shard}, '' WHERE ${isAllowed};
+        DELETE FROM hostless_journal WHERE ${own(to)} AND ${isAllowed};
+        ${hasListings ? `DELETE FROM hostless_rooms WHERE (${own(from)} OR ${own(to)}) AND ${isAllowed};` : ""}
+        ${appending(to, [row], isAllowed)}`
     },
+
+    /** Steps from group to group in the primary key, instead of reading every room. */
+    groups: `
+      WITH RECURSIVE found (name) AS (
+        SELECT ''::text
+        UNION ALL
+        SELECT (SELECT min(shard_group) FROM hostless_journal WHERE cluster = ${cluster} AND shard_group > name)
+        FROM found WHERE name IS NOT NULL
+      )
+      SELECT name FROM found WHERE name <> ''`,
+
+    due: listings.due,
+    listed: listings.listed,
 
     journal: (group: string, room: string): string => `
       SELECT room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", bytes FROM hostless_journal
@@ -118,6 +179,11 @@ export const statementsOf = (quote: (text: string) => string, clusterName: strin
         GROUP BY 1, 2 HAVING max(written) < now() - interval '${keptDays} days' LIMIT ${roomsPerCleanup}
       ),
       deleted AS (DELETE FROM hostless_journal WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))
+      ${
+      hasListings
+        ? `, unlisted AS (DELETE FROM hostless_rooms WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))`
+        : ""
+    }
       SELECT count(*)::integer FROM expired`
   }
 }

@@ -11,6 +11,8 @@ import { type Member, type Registry, shardCount } from "../../protocol/Registry.
 
 export const groupOf = (game: AnyGame): string => `v${game.version}-${gameShape(game)}`
 
+export const versionOf = (group: string): number => parseInt(group.slice(1))
+
 export const entityIdOf = (group: string, room: RoomId): string => `${group}/${room}`
 
 /** Zero-based; @effect/cluster numbers shards from 1. */

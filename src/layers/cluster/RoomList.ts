@@ -2,7 +2,9 @@
 import { Effect, Schema } from "effect"
 import { roomsMax } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
+import { type RoomAnswer, RoomCall } from "../../protocol/RoomCalls.ts"
 import type { RoomList } from "../../protocol/RoomList.ts"
 import { RoomSummary } from "../../protocol/Session.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -10,11 +12,21 @@ import { Calls } from "../links/Calls.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
 const readRooms = bodyReader(Schema.Array(RoomSummary).pipe(Schema.maxItems(roomsMax)))
+const readCall = bodyReader(RoomCall)
+
+/** Serves the other calls to the same callee. */
+export type Answering = (call: RoomCall, from: PeerId) => Effect.Effect<RoomAnswer>
 
 /** `own` returns this process's rooms. It is only run on a runner. */
-export const make = Effect.fnUntraced(function*(own: Effect.Effect<ReadonlyArray<RoomSummary>>) {
+export const make = Effect.fnUntraced(function*(own: Effect.Effect<ReadonlyArray<RoomSummary>>, answer?: Answering) {
   const [calls, known, self] = yield* Effect.all([Calls, KnownRegistry, NodeIdentity])
-  calls.serve("rooms", () => Effect.map(own, (rooms) => encodeBody(rooms.slice(0, roomsMax), "msgpack")))
+  calls.serve("rooms", (body, from) => {
+    const call = body.length === 0 ? null : readCall(body)
+    const found: Effect.Effect<unknown> = call === null || answer === undefined
+      ? Effect.map(own, (rooms) => rooms.slice(0, roomsMax))
+      : answer(call, from)
+    return Effect.map(found, (value) => encodeBody(value, "msgpack"))
+  })
   return Effect.gen(function*(): Effect.fn.Return<RoomList> {
     const { members } = known.now
     const answers = yield* Effect.forEach(

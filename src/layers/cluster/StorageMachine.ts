@@ -5,10 +5,11 @@ import { Store } from "../../core/standby/Store.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { Count, PeerId } from "../../protocol/Ids.ts"
+import { Listing } from "../../protocol/Listing.ts"
 import { bytesUpTo } from "../../protocol/PlainData.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { JournalRows, Registry, StorageRequest } from "../../protocol/Registry.ts"
+import { JournalRows, movedEpoch, Registry, StorageRequest } from "../../protocol/Registry.ts"
 import { formatOfBody, formats, formatUpTo, refusingNewer, tooNew } from "../../protocol/StoredFormat.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { payloadsOf } from "../raft/StoredPayloads.ts"
@@ -17,7 +18,7 @@ const pieceBytes = commandBytesMax - 256
 /** Pieces of abandoned requests are evicted once this many pieces are waiting. */
 const piecesMax = 2 * Math.ceil(bodyBytesMax / pieceBytes)
 
-const format = formats.registry
+const format = formats.storageLog
 const Piece = Schema.Struct({
   format: formatUpTo(format),
   from: PeerId,
@@ -38,7 +39,7 @@ const readHead = refusingNewer(
   "A snapshot of the cluster storage",
   format
 )
-const readJournal = bodyReader(Schema.Tuple(Schema.String, JournalRows))
+const readJournal = bodyReader(Schema.Tuple(Schema.String, JournalRows, Schema.optionalElement(Listing)))
 
 const framed = (value: unknown): ReadonlyArray<Uint8Array> => {
   const [length, body] = [new Uint8Array(4), encodeBody(value, "msgpack")]
@@ -63,6 +64,8 @@ export const refusalOf = (stored: Stored): string | null => {
 export const piecesOf = (from: PeerId, id: number, request: StorageRequest): ReadonlyArray<Uint8Array> => {
   const bytes = encodeBody(request, "msgpack")
   const of = Math.ceil(bytes.length / pieceBytes)
+  const isNew = request._tag === "transfer" || (request._tag === "append" && request.rows.some((row) => row.listing))
+  const format = isNew ? 2 : 1
   return Array.from(
     { length: of },
     (_, at) =>
@@ -79,14 +82,18 @@ export class StorageMachine implements StateMachineService {
     const piece = readPiece(command)
     const request = piece && this.complete(piece)
     if (request?._tag === "commit") this.store.commit(request.command)
+    if (request?._tag === "transfer") return Uint8Array.of(Number(this.store.transfer(request.transfer)))
     return Uint8Array.of(
       Number(request?._tag === "append" ? this.store.append(request.group, request.rows) : request !== null)
     )
   }
 
   readonly snapshot = (): Uint8Array => {
-    const { store: { journals, registry }, waiting } = this
-    return joined([{ format, registry, pieces: waiting.length }, ...waiting, ...journals].flatMap(framed))
+    const { store: { journals, listings, registry }, waiting } = this
+    const rooms = Array.from(journals, (room) => listings.has(room[0]) ? [...room, listings.get(room[0])] : room)
+    const isNew = listings.size > 0 || waiting.some((piece) => piece.format === 2) ||
+      [...journals.values()].some((rows) => rows.at(-1)!.epoch === movedEpoch)
+    return joined([{ format: isNew ? 2 : 1, registry, pieces: waiting.length }, ...waiting, ...rooms].flatMap(framed))
   }
 
   readonly restore = (snapshot: Uint8Array): void => {

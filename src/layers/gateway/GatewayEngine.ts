@@ -9,6 +9,7 @@ import { GameClient } from "../../services/GameClient.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { every, organ, repeatedly } from "../../services/Organs.ts"
+import { OwnRooms } from "../../services/OwnRooms.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
@@ -23,6 +24,7 @@ import * as RoomEntity from "../cluster/RoomEntity.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import * as Attaching from "./Attaching.ts"
 import * as GatewayFinder from "./GatewayFinder.ts"
+import * as GatewayOwnRooms from "./GatewayOwnRooms.ts"
 import * as GatewayView from "./GatewayView.ts"
 
 const lookEveryMs = 250
@@ -111,6 +113,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   return Context.make(NodeStatus, status).pipe(
     Context.add(RoomPlacement, placement),
     Context.add(RoomFinder, yield* GatewayFinder.make(replica, wishes, placement)),
+    Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post)),
     Context.add(GameClient, {
       ...client,
       cluster: cluster.changes,

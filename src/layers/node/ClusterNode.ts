@@ -49,7 +49,7 @@ interface Options
     Pick<PageServerHttp.PageServerOptions, "key" | "operatorToken">
 {}
 
-export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "journalSync"> {
+export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "journalSync" | "undoVersion"> {
   /**
    * The port for links. Together with `address`, which must be a specific address, it identifies the runner and is
    * where other nodes reach it.

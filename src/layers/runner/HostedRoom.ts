@@ -3,7 +3,9 @@ import { pendingIn } from "../../core/Outbox.ts"
 import * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
 import type { InputCounters } from "../../core/sequencer/Inputs.ts"
+import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
+import * as Sleep from "../../core/sequencer/Sleep.ts"
 import { Audience } from "../../core/standby/Audience.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -34,7 +36,10 @@ export class HostedRoom {
   usedAtMs: number
   /** The last event after which effects were waiting, or 0. */
   pendingAtSeq = 0
+  /** Set while a newer version checks whether it can migrate the present state. */
+  isPaused = false
   private readonly sequencer: Sequencer
+  private readonly hostedAtMs: number
 
   constructor(
     private readonly context: RoomContext,
@@ -45,7 +50,33 @@ export class HostedRoom {
     const { config, counters, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
     this.sequencer = new Sequencer(game, config, context.wallMs, counters)
-    this.usedAtMs = nowMs()
+    this.usedAtMs = this.hostedAtMs = nowMs()
+  }
+
+  /**
+   * Whether the journal lacks something that may be stored. A seal may not be until the standby holds it: the standby
+   * would otherwise continue a room that the new version has opened.
+   */
+  get needsWrite(): boolean {
+    const { journal, shard, state } = this
+    return journal.lacks(state) && (state.sealed === undefined || shard.isReplicated(state.room))
+  }
+
+  /** Whether the room has stopped ticking, to be unloaded. Call it on every tick. */
+  rests(nowMs: number): boolean {
+    const { audience, context: { game, wallMs }, state } = this
+    if (state.ended || state.sealed !== undefined) return true
+    const [sleeps, hasEffects] = [game.lifetime !== undefined, pendingIn(state).length > 0]
+    if (audience.watchers.size > 0 || (!sleeps && (hasEffects || state.seats.length > 0))) this.usedAtMs = nowMs
+    if (hasEffects || nowMs - this.usedAtMs < (sleeps ? Sleep.restMs : emptyRoomMs)) return false
+    return sleeps
+      ? Sleep.maySleep(game, state, wallMs())
+      : (Sleep.wakeAtMs(game, state) ?? Infinity) > wallMs() + Sleep.restMs
+  }
+
+  /** The event that tells a room from the journal how much time has passed. */
+  catchUp(): ReadonlyArray<Room.Draft> {
+    return this.sequencer.catchUp(this.state)
   }
 
   /** Numbers and applies the events as one step of the shard. */
@@ -66,8 +97,9 @@ export class HostedRoom {
 
   tick(nowMs: number): void {
     const { sequencer, state } = this
+    if (this.isPaused) return
     sequencer.absences.watch([state], this.missingOf, nowMs)
-    const drafts = sequencer.tick(state, nowMs, this.threw)
+    const drafts = sequencer.tick(state, nowMs, this.threw, this.awaitsReload(nowMs))
     if (drafts.length > 0) this.order(drafts, nowMs)
   }
 
@@ -75,9 +107,17 @@ export class HostedRoom {
   wish(from: PeerId, message: InputMessage): SeatRefusal | void {
     if (message._tag === "open-room" || message._tag === "seat-refused") return
     if (message._tag === "inputs") return this.sequencer.offer(this.state, from, message)
+    if (this.isPaused) return
     const decision = this.sequencer.request(this.state, from, message)
     if (typeof decision === "string") return decision
     if (decision.length > 0) this.order(decision)
+  }
+
+  /** After an upgrade, players get as long to return as after a restart. A committed game's log does not count time. */
+  private awaitsReload(nowMs: number): boolean {
+    const { context: { config: { seatKeptAfterRestartMs: withinMs }, game }, state: { migrated, seq } } = this
+    return migrated !== undefined && nowMs - this.hostedAtMs < withinMs &&
+      (seq - migrated.seq) * 1_000 / game.tickRate < withinMs
   }
 
   private readonly threw = (thrown: unknown): void => this.context.threw(this.state.room, thrown)

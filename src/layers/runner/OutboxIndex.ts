@@ -11,16 +11,17 @@ import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId, type Seq } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import type { JournalRow } from "../../protocol/Registry.ts"
-import { restore } from "./RoomJournal.ts"
+import { type JournalRow, shardCount } from "../../protocol/Registry.ts"
+import { hasMoved, restore } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import type { Wake } from "./Waking.ts"
 
 const readRooms = bodyReader(Schema.Array(RoomId))
 const readsAtOnce = 4
 
 /** Typed names are lower-cased, which turns this letter into another, so no room has this name. */
-const nameOf = ({ shard }: OwnedShard): RoomId => `\u00d8utbox-${shard}` as RoomId
+const nameOf = ({ shard }: Pick<OwnedShard, "shard">): RoomId => `\u00d8utbox-${shard}` as RoomId
 
 interface List {
   readonly rooms: Set<RoomId>
@@ -65,48 +66,76 @@ export class OutboxIndex {
         isSnapshot: true,
         bytes: encodeBody([...list.rooms], "msgpack")
       })),
-      stored: () => changed.forEach(({ list, seq }) => list.stored = seq)
+      stored: () => changed.forEach(({ list, seq }) => list.stored = Math.max(list.stored, seq))
     }
   }
 
+  /** Stores the list now, for a row that does not go through the journal writer. Returns whether the row may follow. */
+  include(shard: OwnedShard, state: RoomState): Effect.Effect<boolean> {
+    return Effect.gen(this, function*() {
+      if (pendingIn(state).length === 0) return true
+      if (!this.admits(shard, state)) return false
+      const { rows, stored } = this.rows()
+      if (rows.length > 0 && (yield* this.storing.append(this.ground.group, rows)) !== true) return false
+      stored()
+      return true
+    })
+  }
+
+  /** The rooms on all lists of another group. Null if the storage does not answer. */
+  roomsOf(group: string): Effect.Effect<Set<RoomId> | null> {
+    const shards = Array.from({ length: shardCount }, (_, shard) => shard)
+    return Effect.map(
+      Effect.forEach(shards, (shard) => this.stored(group, shard), { concurrency: readsAtOnce }),
+      (lists) => lists.includes(null) ? null : new Set(lists.flatMap((rooms) => rooms!))
+    )
+  }
+
   /** Reads the lists of newly owned shards, loads their rooms, and strikes off those that have nothing left to deliver. */
-  readonly look: Effect.Effect<void> = Effect.suspend(() => {
+  look(wake: Wake): Effect.Effect<void> {
     const busy = [...this.shards.owned.values()].filter((shard) => this.lists.get(shard)?.rooms.size !== 0)
     const each = (shard: OwnedShard) =>
       Effect.gen(this, function*() {
         const list = this.lists.get(shard) ?? (yield* this.read(shard))
-        for (const room of Array.from(list?.rooms ?? [])) yield* this.attend(shard, list!, room)
+        for (const room of Array.from(list?.rooms ?? [])) {
+          if (yield* this.shards.roomLocks.hold(room, this.check(shard, list!, room))) yield* Effect.ignore(wake(room))
+        }
       })
     return Effect.forEach(busy, each, { concurrency: readsAtOnce, discard: true })
-  })
+  }
+
+  private stored(group: string, shard: number): Effect.Effect<ReadonlyArray<RoomId> | null> {
+    return Effect.map(
+      this.storing.journal(group, nameOf({ shard })),
+      (rows) => rows && (rows.length === 0 ? [] : readRooms(rows.at(-1)!.bytes) ?? [])
+    )
+  }
 
   private read(shard: OwnedShard): Effect.Effect<List | undefined> {
-    return Effect.map(this.storing.journal(this.ground.group, nameOf(shard)), (rows) => {
-      if (rows === null) return undefined
-      const last = rows.at(-1)
-      const list = { rooms: new Set(last && readRooms(last.bytes)), changes: 0, stored: 0 }
+    return Effect.map(this.stored(this.ground.group, shard.shard), (rooms) => {
+      if (rooms === null) return undefined
+      const list = { rooms: new Set(rooms), changes: 0, stored: 0 }
       this.lists.set(shard, list)
       return list
     })
   }
 
-  private attend(shard: OwnedShard, list: List, room: RoomId): Effect.Effect<void> {
-    const { ground: { game, group, nowMs }, shards, storing } = this
-    const strike = (): void => {
+  /** Returns whether the room has to be loaded. */
+  private check(shard: OwnedShard, list: List, room: RoomId): Effect.Effect<boolean> {
+    const { ground: { game, group }, shards, storing } = this
+    const strike = (): false => {
       list.rooms.delete(room)
       list.changes++
+      return false
     }
-    const hosted = shards.rooms.get(room)
-    if (hosted !== undefined) {
-      if (hosted.journal.kept > hosted.pendingAtSeq) strike()
-      return Effect.void
-    }
-    return Effect.map(storing.journal(group, room), (rows) => {
-      const isOwn = shards.owned.get(shard.shard) === shard && shards.mayOrder(shard, nowMs())
-      if (rows === null || !isOwn || shards.rooms.has(room)) return
-      const state = restore(game, rows)
-      if (state === null || state.ended || pendingIn(state).length === 0) strike()
-      else shards.resume(shard, state)
+    return Effect.suspend(() => {
+      const hosted = shards.rooms.get(room)
+      if (hosted !== undefined) return Effect.succeed(hosted.journal.kept > hosted.pendingAtSeq && strike())
+      return Effect.map(storing.journal(group, room), (rows) => {
+        if (rows === null || shards.owned.get(shard.shard) !== shard) return false
+        const state = hasMoved(rows) ? null : restore(game, rows)
+        return (state !== null && !state.ended && pendingIn(state).length > 0) || strike()
+      })
     })
   }
 }

@@ -50,7 +50,7 @@ export const journaling = (
     let bytes = 0
     if (!mayAppend()) return Effect.void
     for (const room of shards.rooms.values()) {
-      if (room.journal.kept === room.state.seq || index?.admits(room.shard, room.state) === false) continue
+      if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
       taken.set(room, row)
       if ((bytes += row.bytes.length) > writeBytesMax) break

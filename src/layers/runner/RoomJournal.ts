@@ -5,12 +5,13 @@ import { logsCodec } from "../../core/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvent } from "../../core/codec/Weight.ts"
 import { after } from "../../core/journal/Recorded.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { listingOf } from "../../core/sequencer/Sleep.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Event, RoomSnapshot } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { Epoch } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import type { JournalRow } from "../../protocol/Registry.ts"
+import { type JournalRow, movedEpoch } from "../../protocol/Registry.ts"
 
 /** Maximum number of events between snapshots. */
 const snapshotEvery = 600
@@ -32,6 +33,29 @@ export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): RoomSta
   return state
 }
 
+/** Whether the room has moved to another version. The rows before the mark are its last ones in this version. */
+export const hasMoved = (rows: ReadonlyArray<JournalRow>): boolean => rows.at(-1)?.epoch === movedEpoch
+
+/** The room's state if it can be read without its rules, because no events follow the last snapshot. Otherwise null. */
+export const wholeState = (rows: ReadonlyArray<JournalRow>): RoomState | null => {
+  const last = rows.findLast(({ epoch }) => epoch !== movedEpoch)
+  return last?.isSnapshot ? readSnapshot(last.bytes) : null
+}
+
+/** The listing to store with a state. A sealed room keeps its last one until it moves. */
+const listed = (game: AnyGame, state: RoomState): Pick<JournalRow, "listing"> =>
+  state.time === undefined || state.sealed !== undefined ? {} : { listing: listingOf(game, state) }
+
+export const snapshotRow = (game: AnyGame, shard: number, epoch: Epoch, state: RoomState): JournalRow => ({
+  room: state.room,
+  shard,
+  epoch,
+  seq: state.seq,
+  isSnapshot: true,
+  bytes: encodeBody(state, "msgpack"),
+  ...listed(game, state)
+})
+
 /** Tracks a room's events that are not yet in the journal, for one epoch. */
 export class RoomJournal {
   /** Sequence number of the last event known to be stored. */
@@ -39,6 +63,10 @@ export class RoomJournal {
   /** Null if the next row must be a snapshot. */
   private unwritten: Array<Event> | null = null
   private weight = 0
+  /** The sequence numbers of the last snapshot known to be stored, and of the one that `close` has asked for. */
+  private wholeAt = 0
+  private wantedAt = 0
+  private listing: string | undefined
 
   constructor(private readonly game: AnyGame, private readonly shard: number, private readonly epoch: Epoch) {}
 
@@ -50,20 +78,35 @@ export class RoomJournal {
     this.unwritten?.push(event)
   }
 
+  /** Whether a row has to be written. */
+  lacks({ seq }: RoomState): boolean {
+    return this.kept !== seq || (this.wantedAt === seq && this.wholeAt !== seq)
+  }
+
+  /** Asks for the journal to end with a snapshot, which any later version can migrate. Returns whether it does. */
+  close({ seq }: RoomState): boolean {
+    this.wantedAt = seq
+    return this.wholeAt === seq
+  }
+
   /** Returns the row that brings the journal up to `state`. Call `written` afterwards. */
   take(state: RoomState): JournalRow {
     const { epoch, game, shard, unwritten: events } = this
     const { room, seq } = state
     this.unwritten = []
     this.weight = 0
-    const bytes = events === null
-      ? encodeBody(state, "msgpack")
-      : logsCodec(game.Input).pack({ epoch, logs: [{ room, events, after: null, shown: seq, digest: null }] })
-    return { room, shard, epoch, seq, isSnapshot: events === null, bytes }
+    const [before, now] = [this.listing, listed(game, state)]
+    this.listing = JSON.stringify(now.listing)
+    if (events === null || this.wantedAt === seq || state.ended || state.sealed !== undefined) {
+      return snapshotRow(game, shard, epoch, state)
+    }
+    const bytes = logsCodec(game.Input).pack({ epoch, logs: [{ room, events, after: null, shown: seq, digest: null }] })
+    return { room, shard, epoch, seq, isSnapshot: false, bytes, ...(this.listing !== before && now) }
   }
 
-  written({ seq }: JournalRow, isKept: boolean): void {
-    if (isKept) this.kept = seq
-    else this.unwritten = null
+  written({ isSnapshot, seq }: JournalRow, isKept: boolean): void {
+    if (!isKept) return void (this.unwritten = null)
+    this.kept = Math.max(this.kept, seq)
+    if (isSnapshot) this.wholeAt = Math.max(this.wholeAt, seq)
   }
 }

@@ -3,14 +3,11 @@ import { Effect } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import { EffectHandler } from "../../services/EffectHandler.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { every, organ } from "../../services/Organs.ts"
 import * as Delivery from "../backend/Delivery.ts"
 import { unhandled } from "../ticking/Seeds.ts"
 import { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
-
-const indexEveryMs = 100
 
 /** Returns the index that journal writes must keep, or null if the runner has no effects to deliver. */
 export const start = Effect.fnUntraced(function*(ground: RunnerContext, shards: Shards, storing: Storing) {
@@ -20,9 +17,10 @@ export const start = Effect.fnUntraced(function*(ground: RunnerContext, shards: 
   }
   const { peerId } = yield* NodeIdentity
   const index = new OutboxIndex(ground, shards, storing)
-  yield* organ("outbox index", every(indexEveryMs, index.look))
   yield* Delivery.start({
-    hosted: Effect.sync(() => Array.from(shards.rooms.values(), ({ state }) => state)),
+    hosted: Effect.sync(() =>
+      [...shards.rooms.values()].flatMap(({ state }) => state.sealed === undefined ? state : [])
+    ),
     // The standby holds what has been shown, and the journal outlives them both.
     safeSeq: ({ room }) => {
       const hosted = shards.rooms.get(room)
@@ -37,6 +35,8 @@ export const start = Effect.fnUntraced(function*(ground: RunnerContext, shards: 
           if (reign.host !== peerId) ground.post.sendInput(reign.host, message)
           return false
         }
+        // The next version delivers a sealed room's effects again, with the same keys.
+        if (hosted.state.sealed !== undefined) return false
         if (hosted.state.ended || !pendingIn(hosted.state).some(({ key }) => key === settlement.key)) return false
         shards.wish(peerId, message)
         shards.flush()

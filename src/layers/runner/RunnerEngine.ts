@@ -31,6 +31,7 @@ import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
 import * as RunnerEffects from "./RunnerEffects.ts"
 import { type RunnerContext, Shards } from "./Shards.ts"
+import * as StoredRooms from "./StoredRooms.ts"
 import * as Storing from "./Storing.ts"
 
 export interface Options {
@@ -40,6 +41,11 @@ export interface Options {
    * @default 100
    */
   readonly journalSync?: number | "ack" | undefined
+  /**
+   * Takes back the rooms that have moved to this newer version of the game, as they were before the migration. All runners
+   * of that version must have stopped.
+   */
+  readonly undoVersion?: number | undefined
   /**
    * For simulator oracles: called with each state when it becomes visible to clients, and the milliseconds since it was
    * ordered.
@@ -51,22 +57,25 @@ const lookEveryMs = 50
 /** Time limit for handing over on shutdown, shorter than the usual grace period of orchestrators. */
 const drainWithinMs = 20_000
 const lastWriteWithinMs = 2_000
+const snapshotsWithinMs = 4_000
 
 const removed = "The other runners considered this runner dead and took over its rooms. Rejoining."
 const resigned =
   "This runner reaches no gateway and is cut off from other runners, so it gave up its rooms. Check its network."
 
-const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => {} }: Options) {
+const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => {}, undoVersion }: Options) {
   const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
   const [group, handler] = [groupOf(game), yield* EffectHandler]
   const { address, port } = links.place
+  const measure = yield* ClusterMetrics.make
   return {
     game,
     group,
     post,
     released,
     config: yield* ClusterConfig,
-    measure: yield* ClusterMetrics.make,
+    measure,
+    undoVersion,
     membership: new Membership(
       { peerId, name, group, address, port, process: nonce() },
       (yield* ClusterStorage).outageMs,
@@ -81,6 +90,10 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
     isState: guard(game.State),
     isThere: (peer) => post.health.get(peer) === "up",
     reject: StateAudit.rejecting(game, links, post.run),
+    unloaded: ({ ended, room, sealed, why }) => {
+      if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
+      else if (!ended && sealed === undefined) measure("passivations", 1)
+    },
     threw: (room, thrown) =>
       post.run(
         Effect.annotateLogs(Effect.logError("room ended: the game's rules threw", Cause.die(thrown)), {
@@ -174,14 +187,17 @@ const until = (holds: () => boolean, withinMs: number) =>
 
 /** Hands over what other runners can take, writes the rest to the journal and leaves the cluster. */
 const retire = Effect.fnUntraced(
-  function*({ membership }: RunnerContext, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
+  function*({ membership }: RunnerContext, shards: Shards, isRelieved: () => boolean, storing: Storing.Storing) {
     membership.wantsToDrain = true
-    yield* until(() => placing.isRelieved() || storing.trouble() !== null, drainWithinMs)
+    yield* until(() => isRelieved() || storing.trouble() !== null, drainWithinMs)
     shards.isStopped = true
     yield* until(
       () => [...shards.rooms.values()].every(({ journal, state }) => journal.kept === state.seq),
       lastWriteWithinMs
     )
+    // The next runner may have a newer version of the game, which can migrate a snapshot but cannot apply events.
+    const isClosed = () => [...shards.rooms.values()].filter(({ journal, state }) => !journal.close(state)).length === 0
+    if (storing.trouble() === null && !isClosed()) yield* until(isClosed, snapshotsWithinMs)
     if (membership.me !== undefined) {
       yield* storing.commit({ _tag: "say", by: membership.me.number, what: "leaving" })
     }
@@ -201,41 +217,46 @@ export const layer = (options: Options = {}) =>
     yield* listen(ground, shards, placing, storing)
     yield* organ("room ticker", PeriodicTasks.ticking(ground, shards, placing.look))
     const index = yield* RunnerEffects.start(ground, shards, storing)
+    const stored = yield* StoredRooms.start(ground, shards, storing, index)
+    const isRelieved = () => placing.isRelieved() && stored.hasSentAll()
     const writeEveryMs = waitsForJournal ? 250 / game.tickRate : Number(options.journalSync ?? 100)
     yield* organ("journal writer", every(writeEveryMs, PeriodicTasks.journaling(ground, shards, storing, index)))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
-        Layer.provide(Opening.layer(ground, shards, storing)),
+        Layer.provide(Opening.layer(ground, shards, stored.wake)),
         Layer.provide(ShardingLinks.layer(group, { group, peerId: (yield* NodeIdentity).peerId })),
         Layer.provide(Layer.succeed(RunnerStorage, placing.storage))
       )
     )
     // After an internal failure, skip draining: a takeover by the standbys is faster.
     const { failure } = yield* Organs
-    yield* Effect.addFinalizer(() => apart(Effect.raceFirst(failure, retire(ground, shards, placing, storing))))
+    yield* Effect.addFinalizer(() => apart(Effect.raceFirst(failure, retire(ground, shards, isRelieved, storing))))
 
-    const status = yield* ClusterStatus.make(Effect.sync(() => {
-      const [hasLease, rooms] = [membership.hasLease(nowMs()), PeriodicTasks.shownOf(shards)]
-      const trouble = storing.trouble()
-      return {
-        rooms,
-        counters,
-        role: hasLease ? "host" : "electing",
-        waitsFor: trouble ?? (hasLease ? null : "links to all other runners, or the expiry of their leases"),
-        // The cause can name the database's address or user, so it is only in the status and the log.
-        notReady: trouble !== null
-          ? `the storage is failing to ${storing.problems().read === null ? "write" : "read"}`
-          : membership.wantsToDrain
-          ? "this runner is draining"
-          : !hasLease
-          ? "this runner has not joined the cluster, or is cut off from it"
-          : placing.isReady()
-          ? null
-          : "shards are still moving or being copied to their standbys",
-        isDrained: membership.wantsToDrain && placing.isRelieved() &&
-          rooms.every((state) => state.seats.length + pendingIn(state).length === 0)
-      }
-    }))
+    const status = yield* ClusterStatus.make(
+      Effect.sync(() => {
+        const [hasLease, rooms] = [membership.hasLease(nowMs()), PeriodicTasks.shownOf(shards)]
+        const trouble = storing.trouble()
+        return {
+          rooms,
+          counters,
+          role: hasLease ? "host" : "electing",
+          waitsFor: trouble ?? (hasLease ? null : "links to all other runners, or the expiry of their leases"),
+          // The cause can name the database's address or user, so it is only in the status and the log.
+          notReady: trouble !== null
+            ? `the storage is failing to ${storing.problems().read === null ? "write" : "read"}`
+            : membership.wantsToDrain
+            ? "this runner is draining"
+            : !hasLease
+            ? "this runner has not joined the cluster, or is cut off from it"
+            : placing.isReady()
+            ? null
+            : "shards are still moving or being copied to their standbys",
+          isDrained: membership.wantsToDrain && isRelieved() &&
+            rooms.every((state) => state.seats.length + pendingIn(state).length === 0)
+        }
+      }),
+      stored.answer
+    )
     return Context.make(NodeStatus, status).pipe(
       Context.add(Drain, { begin: Effect.sync(() => void (membership.wantsToDrain = true)) }),
       Context.add(RunnerStorage, placing.storage)

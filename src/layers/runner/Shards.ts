@@ -8,9 +8,7 @@
  */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
-import { pendingIn } from "../../core/Outbox.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
-import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
 import { Copies } from "../../core/standby/Copies.ts"
 import type { Membership } from "../../core/standby/Membership.ts"
 import { OwnedShard } from "../../core/standby/OwnedShard.ts"
@@ -28,12 +26,15 @@ import type { Post } from "../cluster/Post.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import { Bundles } from "./Bundles.ts"
 import { HostedRoom, type RoomContext } from "./HostedRoom.ts"
+import { RoomLocks } from "./RoomLocks.ts"
 
 /** The most watch requests that wait for a newer registry. Gateways repeat those that are dropped. */
 const earlyMax = 4 * roomsMax
 
 export interface RunnerContext extends RoomContext {
   readonly group: string
+  /** A newer version whose rooms this runner takes back. */
+  readonly undoVersion: number | undefined
   readonly post: Post
   readonly membership: Membership
   /** The linked gateways that run this game version. */
@@ -46,6 +47,8 @@ export interface RunnerContext extends RoomContext {
   readonly waitsForJournal: boolean
   /** Called with each state when it becomes visible to clients, and the time since it was ordered. */
   readonly released: (state: RoomState, ageMs: number) => void
+  /** Called with a room's last state when it leaves memory. */
+  readonly unloaded: (state: RoomState) => void
   readonly reject: (peer: PeerId, detail: string, snapshots?: ReadonlyArray<RoomState>) => void
 }
 
@@ -53,6 +56,7 @@ export class Shards {
   readonly owned = new Map<number, OwnedShard>()
   readonly rooms = new Map<RoomId, HostedRoom>()
   readonly promptness: Promptness
+  readonly roomLocks = new RoomLocks()
   /** Once set, no more events are ordered. */
   isStopped = false
   private registry = empty
@@ -120,10 +124,14 @@ export class Shards {
   }
 
   /** Hosts a room from the journal. One that was unloaded in this same epoch continues without a host change. */
-  resume(shard: OwnedShard, state: RoomState): void {
+  resume(shard: OwnedShard, state: RoomState, cause: "woken" | "migrated" = "woken"): HostedRoom {
     const reign = this.reignOf(shard)
-    this.host(shard, state, state.reign.epoch === reign.epoch ? [] : [this.ground.reigned(state, reign, "start")])
-    this.ground.measure("placements", 1, "woken")
+    const first = state.reign.epoch === reign.epoch ? [] : [this.ground.reigned(state, reign, "start")]
+    const room = this.host(shard, state, first)
+    const timed = room.catchUp()
+    if (timed.length > 0) this.order(room, timed)
+    this.ground.measure("placements", 1, cause)
+    return room
   }
 
   /** The current owner of a room's shard, which may be this runner. */
@@ -146,15 +154,12 @@ export class Shards {
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
       this.changed.add(shard)
-      if (!state.ended && state.seats.length + audience.watchers.size + pendingIn(state).length > 0) {
-        room.usedAtMs = nowMs
-      }
-      if (!state.ended && nowMs - room.usedAtMs < emptyRoomMs) {
+      if (!room.rests(nowMs)) {
         if (this.mayOrder(shard, nowMs)) room.tick(nowMs)
-      } else if (journal.kept === state.seq && audience.shown === state) {
+      } else if (journal.close(state) && audience.shown === state) {
         this.rooms.delete(state.room)
         shard.drop(state.room)
-        if (!state.ended) this.ground.measure("passivations", 1)
+        this.ground.unloaded(state)
       }
     }
   }

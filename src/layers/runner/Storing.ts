@@ -13,7 +13,7 @@ import {
 } from "../../core/standby/StorageHealth.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Command, JournalRow, Registry } from "../../protocol/Registry.ts"
-import { ClusterStorage, ClusterStorageError } from "../../services/ClusterStorage.ts"
+import { ClusterStorage, ClusterStorageError, type StoredRooms } from "../../services/ClusterStorage.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { every, organ } from "../../services/Organs.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
@@ -113,6 +113,12 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
     read: learn("registry", storage.registry),
     commit: (command: Command) => learn("commit", storage.commit(command)),
     append: (group: string, rows: ReadonlyArray<JournalRow>) => ask("append", storage.append(group, rows)),
-    journal: (group: string, room: RoomId) => ask("journal", storage.journal(group, room))
+    journal: (group: string, room: RoomId) => ask("journal", storage.journal(group, room)),
+    hasRooms: storage.rooms !== undefined,
+    /** A request to `StoredRooms`, which counts as a read or a write of the journal. Only if `hasRooms`. */
+    rooms: <A>(
+      operation: "journal" | "append",
+      request: (rooms: StoredRooms) => Effect.Effect<A, ClusterStorageError>
+    ) => ask(operation, request(storage.rooms!))
   }
 })

@@ -14,7 +14,7 @@ const retransmitMs = 200
 export class VirtualDatabase {
   /** Each cut lists the runners that cannot reach the database. */
   readonly cuts = new Set<ReadonlyArray<PeerId>>()
-  private readonly store = new Store()
+  readonly store = new Store()
 
   constructor(private readonly time: VirtualClock, private readonly latencyMs: () => number) {}
 
@@ -43,7 +43,14 @@ export class VirtualDatabase {
             return store.registry
           }),
         append: (group, rows) => ask(() => store.append(group, rows)),
-        journal: (group, room) => ask(() => store.journal(group, room))
+        journal: (group, room) => ask(() => store.journal(group, room)),
+        rooms: {
+          groups: ask(() => store.groups()),
+          transfer: (transfer) => ask(() => store.transfer(transfer)),
+          due: (query) => ask(() => store.due(query)),
+          listed: (accountId) => ask(() => store.listed(accountId)),
+          isFull: ask(() => store.isFull())
+        }
       } satisfies ClusterStorageService
     )
   }

@@ -1,0 +1,74 @@
+/**
+ * The SQL for `hostless_rooms`, which holds the listings of rooms. Only games that keep time use the table, so the
+ * runners of other games need neither it nor privileges for it.
+ */
+import { ownRoomsMax } from "../../protocol/Listing.ts"
+import { duePerPage, type DueQuery, type JournalRow } from "../../protocol/Registry.ts"
+
+export const findListings = `SELECT to_regclass('hostless_rooms') IS NOT NULL AS "hasListings"`
+
+export const createListings = `
+  SELECT pg_advisory_xact_lock(hashtext('hostless'));
+  CREATE TABLE IF NOT EXISTS hostless_rooms (
+    cluster text, shard_group text, room text COLLATE "C", epoch bigint NOT NULL, seq bigint NOT NULL,
+    wake_at bigint NOT NULL, accounts text[] NOT NULL, listing bytea NOT NULL,
+    PRIMARY KEY (cluster, shard_group, room)
+  );
+  CREATE INDEX IF NOT EXISTS hostless_rooms_due ON hostless_rooms (cluster, shard_group, wake_at, room);
+  CREATE INDEX IF NOT EXISTS hostless_rooms_accounts ON hostless_rooms USING gin (accounts)`
+
+export const missingListingPrivileges = `
+  SELECT privilege || ' on hostless_rooms' AS missing FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS privilege
+  WHERE NOT has_table_privilege('hostless_rooms', privilege)`
+
+export const bytea = (bytes: Uint8Array): string => `decode('${Buffer.from(bytes).toString("base64")}', 'base64')`
+
+/** PostgreSQL's text cannot hold every character of an account's id. */
+const keyOf = (accountId: string): string => `'${Buffer.from(accountId).toString("base64")}'`
+
+/** `cluster` is a string literal, and `encode` turns a listing into bytes. */
+export const listingStatementsOf = (
+  quote: (text: string) => string,
+  cluster: string,
+  encode: (value: unknown) => Uint8Array
+) => ({
+  /** Further queries for a `WITH` whose `fresh` has the rows that passed the fence. Empty if no row has a listing. */
+  written: (group: string, rows: ReadonlyArray<JournalRow>): string => {
+    const values = rows.flatMap(({ epoch, listing, room, seq }) => {
+      if (listing === undefined) return []
+      const accounts = `ARRAY[${listing.players.flatMap(({ id }) => id === null ? [] : keyOf(id))}]::text[]`
+      return `(${quote(room)}, ${epoch}, ${seq}, ${listing.wakeAtMs}::bigint, ${accounts}, ${bytea(encode(listing))})`
+    })
+    // An abandoned write can arrive after a later one, hence the comparisons.
+    return values.length === 0 ? "" : `,
+      listed AS (
+        SELECT given.* FROM (VALUES ${values}) AS given (room, epoch, seq, wake_at, accounts, listing)
+        WHERE (room, epoch, seq) IN (SELECT room, epoch, seq FROM fresh)
+      ),
+      relisted AS (
+        INSERT INTO hostless_rooms AS kept SELECT ${cluster}, ${quote(group)}, * FROM listed WHERE wake_at IS NOT NULL
+        ON CONFLICT (cluster, shard_group, room) DO UPDATE
+        SET (epoch, seq, wake_at, accounts, listing) =
+          (excluded.epoch, excluded.seq, excluded.wake_at, excluded.accounts, excluded.listing)
+        WHERE (kept.epoch, kept.seq) <= (excluded.epoch, excluded.seq)
+      ),
+      unlisted AS (
+        DELETE FROM hostless_rooms AS kept USING listed
+        WHERE (cluster, shard_group, kept.room) = (${cluster}, ${quote(group)}, listed.room)
+          AND listed.wake_at IS NULL AND (kept.epoch, kept.seq) <= (listed.epoch, listed.seq)
+      )`
+  },
+
+  due: ({ after, group, untilMs }: DueQuery): string => `
+    SELECT wake_at::float8 AS "wakeAtMs", room FROM hostless_rooms
+    WHERE (cluster, shard_group) = (${cluster}, ${quote(group)}) AND wake_at <= ${untilMs}
+      ${after === null ? "" : `AND (wake_at, room) > (${after.wakeAtMs}, ${quote(after.room)})`}
+    ORDER BY wake_at, room LIMIT ${duePerPage}`,
+
+  // Materialized, or the planner would walk all rooms in order of name.
+  listed: (accountId: string): string => `
+    WITH own AS MATERIALIZED (SELECT cluster, room, listing FROM hostless_rooms WHERE accounts @> ARRAY[${
+    keyOf(accountId)
+  }])
+    SELECT room, listing FROM own WHERE cluster = ${cluster} ORDER BY room LIMIT ${ownRoomsMax}`
+})

@@ -1,0 +1,24 @@
+/** Makes the calls of `protocol/RoomCalls`. */
+import { Effect } from "effect"
+import { encodeBody } from "../../protocol/Frame.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { RoomAnswer, type RoomCall } from "../../protocol/RoomCalls.ts"
+import { Calls } from "../links/Calls.ts"
+
+const readAnswer = bodyReader(RoomAnswer)
+
+export const later: RoomAnswer = { _tag: "later" }
+const tooOld: RoomAnswer = {
+  _tag: "refused",
+  detail: "A runner has a release of hostless before 0.4.0. Upgrade hostless there before you upgrade the game."
+}
+
+/** No answer in time counts as `later`. */
+export type CallRunner = (to: PeerId, call: RoomCall) => Effect.Effect<RoomAnswer>
+
+export const make: Effect.Effect<CallRunner, never, Calls> = Effect.map(Calls, (calls) => (to, call) =>
+  Effect.map(
+    calls.ask(to, "rooms", encodeBody(call, "msgpack")),
+    (body) => body === null ? later : readAnswer(body) ?? tooOld
+  ))

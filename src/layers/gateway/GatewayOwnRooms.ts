@@ -1,0 +1,37 @@
+/** `OwnRooms` on a gateway. Any runner can read the storage's listings, but only its owner knows a room without one. */
+import { Effect, Random } from "effect"
+import { ownRoomsMax } from "../../protocol/Listing.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import type { OwnRoomsService } from "../../services/OwnRooms.ts"
+import { PlacementError } from "../../services/RoomPlacement.ts"
+import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import type { Post } from "../cluster/Post.ts"
+import { membersOf } from "../cluster/Ring.ts"
+import * as RoomCalling from "../cluster/RoomCalling.ts"
+
+const unanswered = (detail = "The servers cannot list rooms right now. Try again.") =>
+  new PlacementError({ reason: "away", detail })
+
+export const make = Effect.fnUntraced(function*(group: string, post: Post) {
+  const [game, known, call] = yield* Effect.all([CurrentGame, KnownRegistry, RoomCalling.make])
+  return {
+    of: Effect.fnUntraced(function*(accountId) {
+      const all = membersOf(known.now, group).map(({ peerId }) => peerId)
+      const asked = game.lifetime === undefined
+        ? all
+        : [...yield* Random.shuffle(all.filter((runner) => post.health.get(runner) === "up"))].slice(0, 1)
+      if (asked.length === 0) return yield* unanswered()
+      const answers = yield* Effect.forEach(
+        asked,
+        (runner) =>
+          Effect.flatMap(call(runner, { _tag: "own", accountId }), (answer) =>
+            answer._tag === "own"
+              ? Effect.succeed(answer.rooms)
+              : unanswered(answer._tag === "refused" ? answer.detail : undefined)),
+        { concurrency: "unbounded" }
+      )
+      const byName = new Map(answers.flat().map((one) => [one.room, one]))
+      return [...byName.values()].sort((a, b) => a.room < b.room ? -1 : 1).slice(0, ownRoomsMax)
+    })
+  } satisfies OwnRoomsService
+})

@@ -1,0 +1,94 @@
+/** Brings a room into memory on its owner: from this group's journal, from another version, or newly opened. */
+import { Effect } from "effect"
+import * as Room from "../../core/Room.ts"
+import { headOf } from "../../core/RoomStore.ts"
+import { keepsTime } from "../../core/RoomTime.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
+import { opening, type Seeds } from "../../core/sequencer/Opening.ts"
+import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { isRetiring } from "../../core/standby/Registry.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import { Capacity } from "../../services/Capacity.ts"
+import { PlacementError } from "../../services/RoomPlacement.ts"
+import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import { shardOf } from "../cluster/Ring.ts"
+import { away } from "../cluster/RoomEntity.ts"
+import { freshSeeds } from "../ticking/Seeds.ts"
+import { type Arrivals, outdated } from "./Arrivals.ts"
+import type { HostedRoom } from "./HostedRoom.ts"
+import { hasMoved, restore } from "./RoomJournal.ts"
+import type { RunnerContext, Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+
+const refusals = {
+  "no-room": "The room does not exist, or the game does not accept these options.",
+  "too-many-rooms": "This room's runner is full. Start another runner or raise --max-rooms.",
+  "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
+}
+const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
+const storageFull = new PlacementError({
+  reason: "too-many-rooms",
+  detail: "The Raft storage is full of sleeping rooms. Close some, or use PostgreSQL."
+})
+
+/** Opens a new room if there is none, unless `options` is undefined. Null means the game's defaults. */
+export type Wake = (room: RoomId, options?: RoomOptions | null) => Effect.Effect<HostedRoom, PlacementError>
+
+export const make = Effect.fnUntraced(
+  function*(ground: RunnerContext, shards: Shards, storing: Storing, arrivals: Arrivals) {
+    const { game, group, measure, nowMs, threw } = ground
+    const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
+    const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
+
+    const begin = (
+      shard: OwnedShard,
+      room: RoomId,
+      seeds: Seeds,
+      given: RoomOptions | null,
+      before: Room.RoomState | null
+    ): Effect.Effect<HostedRoom, PlacementError> => {
+      const options = game.match && Boundary.options(game, given ?? game.match.defaults)
+      if (isRetiring(known.now, group)) return refuse("version")
+      if (options === null) return refuse("no-room")
+      const event = Room.numbered(
+        opening(room, seeds, options, null, before === null ? undefined : headOf(before)),
+        before
+      )
+      const state = Room.fold(game, null, event, shards.reignOf(shard), (thrown) => threw(room, thrown))
+      if (typeof state === "string") return refuse("no-room")
+      measure("placements", 1, "opened")
+      return Effect.succeed(shards.host(shard, state, []))
+    }
+
+    const load = Effect.fnUntraced(function*(room: RoomId, options?: RoomOptions | null) {
+      const [shard, hosted] = [shards.owned.get(shardOf(group, room)), shards.rooms.get(room)]
+      // An ended room is unloaded as soon as its last event is in the journal.
+      if (hosted?.state.sealed !== undefined) return yield* outdated
+      if (hosted !== undefined) return hosted.state.ended ? yield* away : hosted
+      if (shard === undefined) return yield* away
+      /** Ask again after every wait. */
+      const mayHost = (): boolean => shards.owned.get(shard.shard) === shard && shards.mayOrder(shard, nowMs())
+      const seeds = yield* freshSeeds(game)
+      const rows = yield* storing.journal(group, room)
+      if (rows === null || !mayHost()) return yield* away
+      if (shards.rooms.size >= capacity.rooms) return yield* refuse("too-many-rooms")
+      const [own, isMoved] = [restore(game, rows), hasMoved(rows)]
+      const isHere = own !== null && !own.ended && !isMoved
+      if (isHere && own.sealed === undefined) return shards.resume(shard, own)
+      const arrived = yield* isHere
+        ? arrivals.reclaim(shard, rows, own)
+        : arrivals.fetch(shard, room, rows)
+      if (arrived !== null) return mayHost() ? shards.resume(shard, arrived, "migrated") : yield* away
+      if (isMoved) return yield* outdated
+      if (options === undefined) return yield* refuse("no-room")
+      const isFull = keepsTime(game) && (yield* storing.rooms("journal", (all) => all.isFull))
+      if (isFull === null || !mayHost()) return yield* away
+      return yield* isFull ? storageFull : begin(shard, room, seeds, options, own)
+    })
+
+    const wake: Wake = (room, options) =>
+      Effect.tap(shards.roomLocks.hold(room, Effect.provide(load(room, options), services)), () => shards.flush())
+    return wake
+  }
+)

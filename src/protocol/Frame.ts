@@ -6,8 +6,9 @@
  * private clusters), 3 and 7 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
  * frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
-import { Decoder, Encoder } from "@msgpack/msgpack"
-import { checkJson, checkMsgpack, FrameError, fromJson, toJson } from "./PlainData.ts"
+import { Encoder } from "@msgpack/msgpack"
+import { checkJson, FrameError, fromJson, toJson } from "./PlainData.ts"
+import { unpack } from "./Unpack.ts"
 
 export { depthMax, FrameError } from "./PlainData.ts"
 
@@ -28,12 +29,9 @@ export const formatPackedAsking = 5
 export const formatHolds = 6
 export const formatOwnView = 7
 
-/**
- * Every page downloads this codec, and it is half the size of `msgpackr`, which stored data uses. With `useBigInt64`,
- * integers beyond 32 bits are written as floats. Input hashes depend on the exact bytes.
- */
-const encoder = new Encoder({ useBigInt64: true, maxDepth: 1_000 })
-const decoder = new Decoder()
+/** With `useBigInt64`, integers beyond 32 bits are written as floats. Input hashes depend on the exact bytes. */
+const encoding = { useBigInt64: true, maxDepth: 1_000 }
+const encoder = new Encoder(encoding)
 const utf8 = new TextEncoder()
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 
@@ -49,14 +47,8 @@ export const encodeBody = (value: unknown, format: Format): Uint8Array => {
   return body
 }
 
-/** The decoder returns bytes as views of its input, which the caller may reuse. */
-const withOwnBytes = (value: unknown): unknown => {
-  if (value instanceof Uint8Array) return value.slice()
-  if (typeof value !== "object" || value === null) return value
-  const entries = value as Record<string, unknown>
-  for (const key in entries) if (typeof entries[key] === "object") entries[key] = withOwnBytes(entries[key])
-  return value
-}
+/** Bare MessagePack, which `unpack` reads. It has its own encoder, so that a snapshot's large buffer is not kept. */
+export const pack = (value: unknown): Uint8Array => new Encoder(encoding).encode(value)
 
 /**
  * Decodes a body to plain data, nested at most `depthMax` deep, which the caller must validate with a schema. Throws
@@ -64,12 +56,11 @@ const withOwnBytes = (value: unknown): unknown => {
  */
 export const decodeBody = (body: Uint8Array): unknown => {
   if (body.length < 2) throw new FrameError("empty body")
-  // Use a plain `Uint8Array`: with a `Buffer`, decoded byte fields would be `Buffer`s too.
   const payload = new Uint8Array(body.buffer, body.byteOffset + 1, body.length - 1)
   try {
     switch (body[0]) {
       case formatMsgpack:
-        return checkMsgpack(payload).hasBytes ? withOwnBytes(decoder.decode(payload)) : decoder.decode(payload)
+        return unpack(payload)
       case formatJson:
         checkJson(payload)
         return fromJson(fromUtf8.decode(payload))

@@ -3,8 +3,7 @@
  * (except `__proto__`, which is special in JavaScript). MessagePack supports all of these; in JSON, bytes are written
  * as hex.
  *
- * The checks here scan incoming bytes before they are parsed. They limit nesting and reject any declared length that
- * exceeds the input, so a parser can neither overflow the stack nor be tricked into a large allocation.
+ * Incoming JSON is scanned before it is parsed, so that deep nesting cannot overflow the stack. `Unpack` reads MessagePack.
  */
 import { Schema } from "effect"
 
@@ -22,96 +21,8 @@ export const bytesUpTo = (bytesMax: number) =>
     Schema.filter(({ length }) => length <= bytesMax, { message: () => `at most ${bytesMax} bytes` })
   )
 
-// --- MessagePack -----------------------------------------------------------------------------------------------------
-
-const scalar = 0
-const string = 1
-const bytes = 2
-const array = 3
-const record = 4
-/** Extension types and the unused type byte. */
-const refused = 5
-
-/** Lookup tables by type byte: the kind of value, and the width of the scalar or length that follows. */
-const kinds = new Uint8Array(256)
-const widths = new Uint8Array(256)
-const set = (from: number, kind: number, ...following: ReadonlyArray<number>): void =>
-  following.forEach((width, i) => {
-    kinds[from + i] = kind
-    widths[from + i] = width
-  })
-kinds.fill(record, 0x80, 0x90).fill(array, 0x90, 0xa0).fill(string, 0xa0, 0xc0)
-set(0xc1, refused, 0)
-set(0xc4, bytes, 1, 2, 4)
-set(0xc7, refused, 0, 0, 0)
-set(0xca, scalar, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8)
-set(0xd4, refused, 0, 0, 0, 0, 0)
-set(0xd9, string, 1, 2, 4)
-set(0xdc, array, 2, 4)
-set(0xde, record, 2, 4)
-
-/**
- * For each nesting level, the number of values left and whether it is a record. Shared, since the check is not
- * re-entrant.
- */
-const left = new Float64Array(depthMax + 2)
-const records = new Uint8Array(depthMax + 2)
-
-/** Throws `FrameError` unless the bytes are exactly one MessagePack value of plain data. */
-export const checkMsgpack = (body: Uint8Array): { readonly hasBytes: boolean } => {
-  let hasBytes = false
-  const end = body.length
-  let at = 0
-  let depth = 0
-  left[0] = 1
-  for (;;) {
-    while (left[depth] === 0) {
-      if (depth === 0) {
-        if (at !== end) throw new FrameError("trailing bytes after the value")
-        return { hasBytes }
-      }
-      depth -= 1
-    }
-    left[depth]! -= 1
-    if (at >= end) throw new FrameError("truncated body")
-    const token = body[at++]!
-    const kind = kinds[token]!
-    const width = widths[token]!
-    const isKey = records[depth] === 1 && (left[depth]! & 1) === 1
-    if (isKey && kind !== string) throw new FrameError("record key is not a string")
-    if (kind === scalar) at += width
-    else if (kind === refused) throw new FrameError(`unsupported MessagePack type ${token}`)
-    else {
-      const length = width === 0 ? token & (kind === string ? 0x1f : 0x0f) : bigEndian(body, at, width)
-      at += width
-      if (kind === string || kind === bytes) {
-        if (isKey && length === proto.length && proto.every((byte, i) => body[at + i] === byte)) refuseProto()
-        hasBytes ||= kind === bytes
-        at += length
-      } else {
-        const children = kind === record ? length * 2 : length
-        if (children > end - at) throw new FrameError("declared length exceeds the body")
-        depth += 1
-        if (depth > depthMax) throw new FrameError("nested too deeply")
-        left[depth] = children
-        records[depth] = kind === record ? 1 : 0
-      }
-    }
-    if (at > end) throw new FrameError("truncated body")
-  }
-}
-
-const proto = new TextEncoder().encode("__proto__")
-
-const refuseProto = (): never => {
+export const refuseProto = (): never => {
   throw new FrameError("__proto__ is not allowed as a key")
-}
-
-/** Reads missing bytes as 0. The caller detects the truncation afterwards. */
-const bigEndian = (bytes: Uint8Array, at: number, width: number): number => {
-  let value = 0
-  for (let i = 0; i < width; i++) value = value * 256 + (bytes[at + i] ?? 0)
-  return value
 }
 
 // --- JSON ------------------------------------------------------------------------------------------------------------

@@ -1,5 +1,6 @@
 /** Garbage causes nothing but a `FrameError`, and a claimed length allocates no memory. */
 import { assert, describe, it } from "@effect/vitest"
+import { Decoder } from "@msgpack/msgpack"
 import { Packr } from "msgpackr/pack"
 import {
   decodeBody,
@@ -8,9 +9,11 @@ import {
   encodeFrame,
   FrameError,
   FrameSplitter,
+  pack,
   strangerBodyBytesMax,
   withNumber
 } from "../../src/protocol/Frame.ts"
+import { unpack } from "../../src/protocol/Unpack.ts"
 import { FastCheck } from "../setup/chance.ts"
 
 const frameErrorOrNothing = (act: () => void): boolean => {
@@ -249,4 +252,32 @@ it("writes the same bytes as released versions, because input hashes cover them"
     const value = [...values, -0, { absent: undefined }]
     assert.deepStrictEqual([...encodeBody(value, "msgpack").subarray(1)], [...released.pack(value)])
   }))
+})
+
+it("reads the same values as released versions, also from altered bytes", () => {
+  // Its cache of keys would make the result for broken UTF-8 depend on earlier messages.
+  const decode = (bytes: Uint8Array) => new Decoder({ keyDecoder: null }).decode(bytes)
+  const text = FastCheck.string16bits({ maxLength: 300, size: "max" })
+  const keyed = FastCheck.dictionary(FastCheck.string16bits({ maxLength: 2 }), FastCheck.integer(), { maxKeys: 20 })
+  const edits = FastCheck.array(FastCheck.tuple(FastCheck.nat(), FastCheck.nat(255)), { maxLength: 2 })
+  const values = FastCheck.tuple(plain, text, keyed, FastCheck.maxSafeInteger(), FastCheck.double())
+  FastCheck.assert(FastCheck.property(values, edits, (value, changes) => {
+    const bytes = pack(value)
+    assert.deepStrictEqual(unpack(bytes), decode(bytes))
+    for (const [at, byte] of changes) bytes[at % bytes.length] = byte
+    if (!frameErrorOrNothing(() => unpack(bytes))) assert.deepStrictEqual(unpack(bytes), decode(bytes))
+  }))
+  for (let type = 0xca; type <= 0xd3; type++) {
+    for (const fill of [0x00, 0x7f, 0x80, 0xfe]) {
+      const bytes = new Uint8Array(1 + (type < 0xcc ? 4 << (type & 1) : 1 << (type & 3))).fill(fill).fill(type, 0, 1)
+      assert.strictEqual(unpack(bytes), decode(bytes))
+    }
+  }
+})
+
+it("writes and reads Raft snapshots as released versions do", () => {
+  const released = new Packr({ useRecords: false, copyBuffers: true })
+  const snapshot = [[["7", 2 ** 31, [[2 ** 40, Uint8Array.of(1)]]]], new Uint8Array(70_000), new Uint8Array(0), null]
+  assert.deepStrictEqual(pack(snapshot), new Uint8Array(released.pack(snapshot)))
+  assert.deepStrictEqual(unpack(released.pack(snapshot)), snapshot)
 })

@@ -1,8 +1,9 @@
 /** The control entries in a group's log: its dissolution, its recoveries, and the latest note from the group's user. */
-import { Packr } from "msgpackr/pack"
 import { joined } from "../../protocol/Bytes.ts"
+import { pack } from "../../protocol/Frame.ts"
 import { dissolvedMax } from "../../protocol/Group.ts"
 import { GroupId } from "../../protocol/Ids.ts"
+import { unpack } from "../../protocol/Unpack.ts"
 import type { Note } from "../../services/RaftGroup.ts"
 import type { Notes } from "../raft/Applied.ts"
 
@@ -11,15 +12,13 @@ const kindNote = 1
 const kindRecovered = 2
 const kindContinued = 3
 
-const packr = new Packr({ useRecords: false, copyBuffers: true })
-
 const entry = (kind: number, body: Uint8Array): Uint8Array => joined([Uint8Array.of(kind), body])
 
 export const dissolved = (into: GroupId): Uint8Array => entry(kindDissolved, new TextEncoder().encode(into))
 /** The entry that marks this log as replacing group `from`, after an operator declared that group's majority lost. */
 export const recovered = (from: GroupId): Uint8Array => entry(kindRecovered, new TextEncoder().encode(from))
 /** The entry that starts the log of a match that has already been recovered this often. */
-export const continued = (recoveries: number): Uint8Array => entry(kindContinued, packr.pack(recoveries))
+export const continued = (recoveries: number): Uint8Array => entry(kindContinued, pack(recoveries))
 export const note = (body: Uint8Array): Uint8Array => entry(kindNote, body)
 
 const groupIn = (content: Uint8Array): GroupId => GroupId.make(new TextDecoder().decode(content))
@@ -46,7 +45,7 @@ export class GroupNotes implements Notes {
     if (body[0] === kindNote) this.note = { term, body: content }
     // Only the first dissolve entry counts.
     else if (body[0] === kindDissolved) this.into ??= groupIn(content)
-    else if (body[0] === kindContinued) this.recoveries = packr.unpack(content) as number
+    else if (body[0] === kindContinued) this.recoveries = unpack(content) as number
     else if (body[0] === kindRecovered) {
       this.recoveries++
       this.recovered = [...this.recovered, groupIn(content)].slice(-dissolvedMax)
@@ -54,14 +53,14 @@ export class GroupNotes implements Notes {
   }
 
   readonly snapshot: Notes["snapshot"] = () =>
-    packr.pack(
+    pack(
       [this.into, this.note?.term ?? 0, this.note?.body ?? null, this.recoveries, this.recovered] satisfies Plain
     )
 
   readonly restore: Notes["restore"] = (snapshot) => {
     if (snapshot.length === 0) return
     // Snapshots from older versions have no recovery fields.
-    const [into, term, body, recoveries = 0, recovered = []] = packr.unpack(snapshot) as Plain
+    const [into, term, body, recoveries = 0, recovered = []] = unpack(snapshot) as Plain
     this.recoveries = recoveries
     this.recovered = recovered.map((group) => GroupId.make(group))
     this.into = into === null ? null : GroupId.make(into)

@@ -1,0 +1,128 @@
+/**
+ * Reads MessagePack that holds plain data. A library's decoder would need a separate scan first, to limit nesting and
+ * allocation and to refuse extension types, and every page would download both.
+ */
+import { depthMax, FrameError, refuseProto } from "./PlainData.ts"
+
+const refuse = (problem: string): never => {
+  throw new FrameError(problem)
+}
+
+const utf8 = new TextDecoder()
+const floats = new DataView(new ArrayBuffer(8))
+
+/** The encoder writes a lone surrogate in a short string as it is, and `TextDecoder` would replace it. */
+const shortBytesMax = 200
+
+const shortText = (bytes: Uint8Array, from: number, end: number): string => {
+  const units: Array<number> = []
+  for (let at = from; at < end;) {
+    let point = bytes[at++]!
+    const following = point < 0xc0 || point >= 0xf8 ? 0 : Math.clz32(~point << 24) - 1
+    if (following > 0) point &= 0x3f >> following
+    for (let i = 0; i < following; i++) point = point << 6 | bytes[at++]! & 0x3f
+    if (point > 0xffff) units.push(0xd800 | (point - 0x10000) >> 10 & 0x3ff, 0xdc00 | point & 0x3ff)
+    else units.push(point)
+  }
+  return String.fromCharCode(...units)
+}
+
+/** Recent keys by their hash. Using a new string as a property name costs more than decoding it. */
+const keys: Array<string> = Array.from({ length: 1_024 }, () => "")
+
+class Reader {
+  at = 0
+
+  constructor(private readonly bytes: Uint8Array) {}
+
+  value(depth: number): unknown {
+    const type = this.unsigned(1)
+    if (type < 0x80) return type
+    if (type < 0x90) return this.record(type - 0x80, depth)
+    if (type < 0xa0) return this.array(type - 0x90, depth)
+    if (type < 0xc0) return this.text(type - 0xa0)
+    if (type >= 0xe0) return type - 0x100
+    if (type >= 0xde) return this.record(this.unsigned(2 << type - 0xde), depth)
+    if (type >= 0xdc) return this.array(this.unsigned(2 << type - 0xdc), depth)
+    if (type >= 0xd9) return this.text(this.unsigned(1 << type - 0xd9))
+    if (type >= 0xcc && type <= 0xd3) return this.integer(1 << (type & 3), type >= 0xd0)
+    if (type === 0xca || type === 0xcb) return this.float(type === 0xcb)
+    if (type >= 0xc4 && type <= 0xc6) return this.bytes.slice(this.skip(this.unsigned(1 << type - 0xc4)), this.at)
+    if (type === 0xc2 || type === 0xc3) return type === 0xc3
+    return type === 0xc0 ? null : refuse(`unsupported MessagePack type ${type}`)
+  }
+
+  /** Returns where the skipped bytes begin. */
+  private skip(length: number): number {
+    if (length > this.bytes.length - this.at) refuse("truncated body")
+    return (this.at += length) - length
+  }
+
+  private unsigned(width: number): number {
+    let value = 0
+    for (let at = this.skip(width); at < this.at; at++) value = value * 256 + this.bytes[at]!
+    return value
+  }
+
+  private integer(width: number, isSigned: boolean): number {
+    if (width === 8) return this.integer(4, isSigned) * 2 ** 32 + this.unsigned(4)
+    const unused = 32 - 8 * width
+    return isSigned ? this.unsigned(width) << unused >> unused : this.unsigned(width)
+  }
+
+  private float(isDouble: boolean): number {
+    floats.setUint32(0, this.unsigned(4))
+    if (!isDouble) return floats.getFloat32(0)
+    floats.setUint32(4, this.unsigned(4))
+    return floats.getFloat64(0)
+  }
+
+  private text(length: number): string {
+    const from = this.skip(length)
+    return length > shortBytesMax
+      ? utf8.decode(this.bytes.subarray(from, this.at))
+      : shortText(this.bytes, from, this.at)
+  }
+
+  private key(): string {
+    const type = this.unsigned(1)
+    if (type >= 0xd9 && type <= 0xdb) return this.text(this.unsigned(1 << type - 0xd9))
+    if (type >> 5 !== 5) refuse("record key is not a string")
+    const { bytes } = this
+    const length = type - 0xa0
+    const from = this.skip(length)
+    let hash = 0
+    for (let at = from; at < this.at; at++) hash = (hash * 31 + bytes[at]!) % keys.length
+    const known = keys[hash]!
+    let same = 0
+    while (same < length && bytes[from + same]! < 0x80 && known.charCodeAt(same) === bytes[from + same]) same++
+    return same === length && known.length === length ? known : keys[hash] = shortText(bytes, from, this.at)
+  }
+
+  /** Containers grow as their values are read, so a false count allocates nothing. */
+  private array(count: number, depth: number): unknown {
+    if (depth === depthMax) refuse("nested too deeply")
+    const items: Array<unknown> = []
+    while (items.length < count) items.push(this.value(depth + 1))
+    return items
+  }
+
+  private record(count: number, depth: number): unknown {
+    if (depth === depthMax) refuse("nested too deeply")
+    const entries: Record<string, unknown> = {}
+    for (let i = 0; i < count; i++) {
+      const key = this.key()
+      if (key === "__proto__") refuseProto()
+      entries[key] = this.value(depth + 1)
+    }
+    return entries
+  }
+}
+
+/** Throws `FrameError` unless the bytes are exactly one value. Byte fields are copies. */
+export const unpack = (bytes: Uint8Array): unknown => {
+  // The `slice` of a `Buffer` is not a copy.
+  const reader = new Reader(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))
+  const value = reader.value(0)
+  return reader.at === bytes.length ? value : refuse("trailing bytes after the value")
+}

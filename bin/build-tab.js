@@ -46,13 +46,43 @@ const copiesForRules = {
   }
 }
 
+/**
+ * A bundler keeps an unused constant if computing it might have an effect, and so it keeps every schema of a module.
+ * The declarations in these modules have none, so each is wrapped in a call that is marked as pure.
+ * @type {import("rolldown").Plugin}
+ */
+const pureDeclarations = {
+  name: "pure-declarations",
+  transform: {
+    filter: { id: /src.protocol.|effect.dist.esm.Schema\.js|@noble.curves.ed25519/ },
+    handler(code, _id, { moduleType }) {
+      /** @type {Array<readonly [at: number, text: string]>} */
+      const insertions = []
+      for (const statement of this.parse(code, { lang: moduleType === "ts" ? "ts" : "js" }).body) {
+        const node = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement
+        if (node?.type === "ClassDeclaration" && !node.declare && !node.abstract) {
+          insertions.push([node.start, `const ${node.id?.name} = /* @__PURE__ */ (() => `], [node.end, ")();"])
+        } else if (node?.type === "VariableDeclaration") {
+          for (const { init } of node.declarations) {
+            if (init === null || !/^(?:Call|New|Object|Array|Member|TS\w+)Expression$/.test(init.type)) continue
+            if (init.type === "TSAsExpression" && init.expression.type === "Literal") continue
+            insertions.push([init.start, "/* @__PURE__ */ (() => ("], [init.end, "))()"])
+          }
+        }
+      }
+      return insertions.reduceRight((text, [at, added]) => text.slice(0, at) + added + text.slice(at), code)
+    }
+  }
+}
+
 /** @param {string} folder @param {import("rolldown").InputOptions} options */
 const bundle = async (folder, options, codeSplitting = true) => {
   const { output } = await build({
     cwd: root,
     platform: "browser",
     tsconfig: false,
-    transform: { target: ["chrome108", "firefox115", "safari15.5"] },
+    // Class fields are lowered for Safari 15. Assigning them is shorter and faster than defining them.
+    transform: { target: ["chrome108", "firefox115", "safari15.5"], assumptions: { setPublicClassFields: true } },
     optimization: { inlineConst: true },
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
     ...options,
@@ -78,7 +108,7 @@ const [chunks, qr] = await Promise.all([
       "run-committed": "src/worker/ownCommitted.ts",
       ...libraries
     },
-    plugins: [copiesForRules]
+    plugins: [copiesForRules, pureDeclarations]
   }),
   // For a shell that is built with an app, whose project lacks this package.
   bundle("qr", { input: { qrcode: "qrcode" } }),

@@ -24,6 +24,8 @@ export interface GroupStanding extends Place {
   /** The learners according to this node's log. Sorted, like `voters`. */
   readonly learners: ReadonlyArray<PeerId>
   readonly note: Note | null
+  /** The groups that this one has replaced in forced recoveries. */
+  readonly recovered?: ReadonlyArray<GroupId>
 }
 
 /** Lets the log's user control membership changes. All callbacks must be fast. */

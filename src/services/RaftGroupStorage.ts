@@ -12,7 +12,21 @@ export interface KeptGroup {
   readonly dissolved?: ReadonlyArray<GroupId> | undefined
 }
 
+/** The log of an earlier version of a committed game. */
+export interface EarlierLog {
+  readonly version: number
+  /** Where the log is stored, for messages. */
+  readonly place: string
+  readonly kept: KeptGroup
+  readonly stored: Stored
+}
+
 export interface RaftGroupStorageService {
+  /**
+   * The logs of the versions that the running game can migrate. They are never changed. A storage that does not outlive
+   * its node leaves this out.
+   */
+  readonly earlier?: Effect.Effect<ReadonlyArray<EarlierLog>, RaftStorageError>
   /** The group that this node was in when it last stopped, with its storage, or null. Read once. */
   readonly last: Effect.Effect<
     { readonly kept: KeptGroup; readonly storage: RaftStorageService } | null,

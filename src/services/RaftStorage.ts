@@ -16,8 +16,11 @@ export class RaftStorageError extends Told<RaftStorageError>()("RaftStorageError
   reason: Schema.Literal("corrupt", "version", "locked", "io", "missing")
 }) {}
 
-/** The part of a write that is persisted. */
-export type StoredWrite = Pick<Write, "hardState" | "snapshot" | "keepTo" | "entries">
+/**
+ * The part of a write that is persisted. `tip` describes the state at the end of the log and replaces the previous one.
+ * A storage may ignore it, but a committed game can then not be migrated.
+ */
+export type StoredWrite = Pick<Write, "hardState" | "snapshot" | "keepTo" | "entries"> & Pick<Stored, "tip">
 
 export interface RaftStorageService {
   /** The state saved by the previous run, or null if there is none. Read once, before the first write. */

@@ -38,6 +38,8 @@ export interface Stored {
   readonly snapshot: Snapshot
   /** Consecutive entries. Those up to the snapshot's index are ignored. */
   readonly entries: ReadonlyArray<Entry>
+  /** The last `tip` that was written, if the storage keeps it. Raft does not use it. */
+  readonly tip?: Uint8Array
 }
 
 const nothing = new Uint8Array(0)

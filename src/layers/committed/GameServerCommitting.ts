@@ -67,8 +67,8 @@ export const layer = Layer.scoped(
 
     const propose = Effect.gen(function*() {
       const place = group.now()
-      // Nothing can be proposed until this node has joined a group.
-      if (place === null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
+      // Nothing can be proposed until this node has joined a group, and that group has its match.
+      if (place === null || rooms.awaiting() !== null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
       const gathered = queue.gather()
       if (gathered === null) return
       const result = yield* Effect.either(place.log.propose(gathered.bytes))
@@ -87,7 +87,11 @@ export const layer = Layer.scoped(
         yield* propose
       }))
     )
-    rooms.watch({ begun: () => queue.forgetInputs(), wanted: (room) => housekeeping.keepOpen(room) })
+    rooms.watch({
+      begun: () => queue.forgetInputs(),
+      restored: () => work.unsafeOpen(),
+      wanted: (room) => housekeeping.keepOpen(room)
+    })
 
     // ---------------------------------------------------------------- client requests
 
@@ -104,7 +108,7 @@ export const layer = Layer.scoped(
 
     const keepHouse = Effect.gen(function*() {
       const { cause, reign, role } = election.now()
-      if (role !== "host" || reign === null) return housekeeping.reset()
+      if (role !== "host" || reign === null || rooms.awaiting() !== null) return housekeeping.reset()
       const health = yield* detector.health
       const wanted = housekeeping.due({
         self,

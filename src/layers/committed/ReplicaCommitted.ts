@@ -7,7 +7,7 @@ import { CommittedReigns } from "../../core/replica/CommittedReigns.ts"
 import * as Losses from "../../core/replica/Losses.ts"
 import { held, weigh } from "../../core/replica/Weighing.ts"
 import * as Room from "../../core/Room.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import { countMax, type RoomId, type Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
@@ -17,6 +17,9 @@ import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import { Rooms } from "./Rooms.ts"
+
+/** A match that waits for its migration must not lose against one that a newcomer has just begun. */
+const awaited = { seated: true, seq: countMax as Seq }
 
 export const layer = Layer.scoped(
   Replica,
@@ -91,7 +94,7 @@ export const layer = Layer.scoped(
         reigns.lost(nowMs() - (host?.silentMs ?? 0))
       })
     )
-    yield* election.weigh(() => weigh(rooms.present().values()))
+    yield* election.weigh(() => rooms.awaiting() === null ? weigh(rooms.present().values()) : awaited)
     yield* detector.tellHeld(() => election.now().role === "electing" ? 0 : held(rooms.present().values()))
     // Published state is committed, so any majority of the voters holds it.
     yield* election.holders(() => {

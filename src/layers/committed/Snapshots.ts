@@ -4,11 +4,12 @@
  */
 import { Option, Schema } from "effect"
 import { flatten, unflatten } from "../../core/codec/Flat.ts"
+import { CarryoverRecord, format } from "../../protocol/Carryover.ts"
 import { CommittedSnapshot } from "../../protocol/Committed.ts"
 import { roomsMax, RoomSnapshot } from "../../protocol/Event.ts"
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
+import { refusingNewer } from "../../protocol/StoredFormat.ts"
 import { guard } from "../../protocol/Validation.ts"
 
 const Stored = Schema.Struct({
@@ -16,9 +17,14 @@ const Stored = Schema.Struct({
   rooms: Schema.Array(Schema.Union(RoomSnapshot, Schema.Array(Schema.Unknown))).pipe(Schema.maxItems(roomsMax))
 })
 
-const readStored = refusingNewer(bodyReader(Stored), "A snapshot of the Raft log", formats.committed)
+const readStored = refusingNewer(bodyReader(Stored), "A snapshot of the Raft log", format)
 const isRoom = guard(RoomSnapshot)
 const decoded = Option.liftThrowable(decodeBody)
+
+export const encodeCarryover = (record: CarryoverRecord): Uint8Array => encodeBody({ format, record }, "msgpack")
+
+const readRecord = bodyReader(Schema.Struct({ format: Schema.Literal(format), record: CarryoverRecord }))
+export const readCarryover = (bytes: Uint8Array): CarryoverRecord | null => readRecord(bytes)?.record ?? null
 
 export const encodeSnapshot = (snapshot: CommittedSnapshot): Uint8Array => {
   const bytes = encodeBody(snapshot, "msgpack")

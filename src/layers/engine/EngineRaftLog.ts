@@ -1,12 +1,16 @@
 /** The engine of a committed game as a tab runs it. `EngineCommitted` adds the rest. */
 import { Effect, Layer } from "effect"
 import { labelled } from "../../services/NodeLabels.ts"
+import { RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
 import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as GameServerCommitting from "../committed/GameServerCommitting.ts"
+import * as MatchStorage from "../committed/MatchStorage.ts"
 import * as ReplicaCommitted from "../committed/ReplicaCommitted.ts"
 import * as Rooms from "../committed/Rooms.ts"
+import * as Supplying from "../committed/Supplying.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
+import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
 import * as EngineParts from "./EngineParts.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 
@@ -20,7 +24,11 @@ export type Options = Partial<Omit<RaftGroupLinks.Options, "machine">>
 export const forPlayers: Options = { raft: { tickMs: 30, snapshotEvery: 1_024 }, followsPaths: true }
 
 const group = (options: Options) =>
-  Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine })))
+  Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine }))).pipe(
+    Layer.provide(Layer.effect(RaftGroupStorage, MatchStorage.MatchStorage)),
+    (links) => Layer.provideMerge(Supplying.layer, links),
+    Layer.provide(MatchStorage.layer(options.raft?.sessions ?? RaftLogOptions.defaults.sessions))
+  )
 
 export const layer = (options: Options) => labelled(Layer.provideMerge(EngineParts.aroundPlaced, abrupt(options)))
 

@@ -9,6 +9,8 @@ import { Clock, Effect, type Scope } from "effect"
 import { existsSync } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
+import type { AnyGame } from "../../games/Game.ts"
+import { migratesFrom } from "../../games/Migrate.ts"
 import { errand, every } from "../../services/Organs.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import { syncDirectory } from "../identity/WholeFile.ts"
@@ -65,9 +67,13 @@ export const list = Effect.fnUntraced(function*(
   return [...logs].sort((a, b) => a.asideAtMs - b.asideAtMs)
 })
 
-const expire = Effect.fnUntraced(function*(directory: string, keep: Keep) {
+export const isMigratable = (running: AnyGame, { game, version }: AsideLog): boolean =>
+  game === running.name && migratesFrom(running, version)
+
+const expire = Effect.fnUntraced(function*(directory: string, keep: Keep, running: AnyGame | undefined) {
   const aside = join(directory, "aside")
-  const logs = yield* list(directory)
+  // Such a log may hold a match that has not been migrated yet.
+  const logs = (yield* list(directory)).filter((log) => running === undefined || !isMigratable(running, log))
   const nowMs = yield* Clock.currentTimeMillis
   let total = logs.reduce((sum, { bytes }) => sum + bytes, 0)
   for (const { asideAtMs, bytes, game, path, version } of logs) {
@@ -88,7 +94,7 @@ const expire = Effect.fnUntraced(function*(directory: string, keep: Keep) {
 })
 
 /** Applies `keep` now, and then every hour until the scope closes. A failure is logged and does not stop the node. */
-export const retain = (directory: string, keep: Keep): Effect.Effect<void, never, Scope.Scope> => {
-  const once = Effect.catchAll(expire(directory, keep), ({ detail }) => Effect.logWarning(detail))
+export const retain = (directory: string, keep: Keep, running?: AnyGame): Effect.Effect<void, never, Scope.Scope> => {
+  const once = Effect.catchAll(expire(directory, keep, running), ({ detail }) => Effect.logWarning(detail))
   return Effect.zipRight(once, errand("retention of logs set aside", every(hourMs, once)))
 }

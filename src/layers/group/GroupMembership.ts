@@ -80,8 +80,21 @@ export class GroupMembership {
 
   standing(): GroupStanding {
     const { followsAnother, group, isEstablished, isSettled, leader, learners, log, voters } = this
-    const { note, recoveries } = this.notes
+    const { note, recovered, recoveries } = this.notes
     const { term } = this.node.raft
-    return { group, log, term, leader, isEstablished, voters, learners, isSettled, followsAnother, note, recoveries }
+    return {
+      group,
+      log,
+      term,
+      leader,
+      isEstablished,
+      voters,
+      learners,
+      isSettled,
+      followsAnother,
+      note,
+      recoveries,
+      recovered
+    }
   }
 }

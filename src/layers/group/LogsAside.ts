@@ -10,7 +10,7 @@
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import * as Fs from "node:fs/promises"
-import { dirname, join } from "node:path"
+import { basename, dirname, join } from "node:path"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import { syncDirectory } from "../identity/WholeFile.ts"
 import { attempt } from "../raft/RaftStorageSqlite.ts"
@@ -30,6 +30,15 @@ const move = (name: string, from: string, to: string): Effect.Effect<void, RaftS
     for (const directory of [to, dirname(to), from]) await syncDirectory(directory)
   })
 
+/** Removes a log's directory. The rename is atomic, so a crash cannot leave a part of the log under its name. */
+export const discard = (log: string): Effect.Effect<void, RaftStorageError> =>
+  attempt(`${log} cannot be removed`, async () => {
+    const discarded = join(dirname(log), "log-discarded")
+    await Fs.rm(discarded, { recursive: true, force: true })
+    if (existsSync(log)) await Fs.rename(log, discarded)
+    await Fs.rm(discarded, { recursive: true, force: true })
+  })
+
 /** The directory with the most recently written group of these rules, if there is one. */
 const find = (aside: string, rules: GroupFile.Rules): Effect.Effect<string | undefined, RaftStorageError> =>
   attempt(`${aside} cannot be read`, async () => {
@@ -43,7 +52,8 @@ const find = (aside: string, rules: GroupFile.Rules): Effect.Effect<string | und
 /** Ensures that `directory` holds no log of other rules, restores that of `rules`, and returns the group file. */
 export const select = Effect.fnUntraced(function*(
   directory: string,
-  rules: GroupFile.Rules
+  rules: GroupFile.Rules,
+  migratesFrom: (version: number) => boolean
 ): Effect.fn.Return<GroupFile.GroupFile | null, RaftStorageError> {
   const aside = join(directory, "aside")
   let file = yield* GroupFile.read(directory)
@@ -53,7 +63,8 @@ export const select = Effect.fnUntraced(function*(
     yield* move(GroupFile.logName(file.group), directory, target)
     yield* move(GroupFile.fileName, directory, target)
     const [saved, running] = [describe(file.game), describe(rules)]
-    yield* Effect.logWarning(
+    const migrates = file.game.name === rules.name && migratesFrom(file.game.version)
+    yield* migrates ? Effect.logInfo(`The log of ${saved} was kept in ${target}.`) : Effect.logWarning(
       saved === running
         ? `The stored match was saved by ${saved} with other State or Input schemas. It was kept in ${target}. `
           + "Start the game with its earlier schemas to continue it."
@@ -67,6 +78,9 @@ export const select = Effect.fnUntraced(function*(
     const source = yield* find(aside, rules)
     if (source === undefined) return null
     file = yield* GroupFile.read(source)
+    // A crash may have left the start of a later version's copy of this log.
+    const copy = join(directory, GroupFile.logName(file!.group))
+    if (existsSync(join(source, basename(copy)))) yield* discard(copy)
     yield* move(GroupFile.fileName, source, directory)
     yield* Effect.logInfo(`Continuing the match of ${describe(rules)} that was kept in ${source}.`)
   }

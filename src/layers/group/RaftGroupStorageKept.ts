@@ -7,6 +7,7 @@ import * as Fs from "node:fs/promises"
 import { join } from "node:path"
 import type { Stored } from "../../core/raft/Entry.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { migratesFrom } from "../../games/Migrate.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
 import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
@@ -42,6 +43,26 @@ const committedGame: Effect.Effect<AnyGame | undefined> = Effect.map(
   (game) => Option.getOrUndefined(Option.filter(game, ({ ordering }) => ordering === "committed"))
 )
 
+const keptOf = ({ dissolved, group, welcomedAt }: GroupFile.GroupFile): KeptGroup => ({
+  group,
+  welcomedAt,
+  ...(dissolved && { dissolved })
+})
+
+const readAside = Effect.fnUntraced(function*(
+  { path: place, version }: AsideRetention.AsideLog,
+  game: AnyGame,
+  thread: Options["thread"]
+) {
+  const file = (yield* GroupFile.read(place))!
+  const kept = keptOf(file)
+  const log = yield* Layer.build(RaftStorageSqlite.layer({ directory: logOf(place, kept), thread }))
+  const stored = yield* Context.get(log, RaftStorage).load
+  if (stored === null) return []
+  yield* StoredMatch.check(place, file, stored, game)
+  return [{ version, place, kept, stored }]
+}, Effect.scoped)
+
 const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }: Options) {
   yield* attempt(`${directory} cannot be created`, async () => {
     await Fs.mkdir(directory, { recursive: true, mode: 0o700 })
@@ -75,11 +96,12 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
   const load = Effect.fnUntraced(function*(game: AnyGame | undefined) {
     yield* close
     const rules = game && StoredMatch.rulesOf(game)
-    const file = yield* rules === undefined ? GroupFile.read(directory) : LogsAside.select(directory, rules)
-    if (rules !== undefined) yield* Scope.extend(AsideRetention.retain(directory, keep), whole)
+    const file = yield* rules === undefined
+      ? GroupFile.read(directory)
+      : LogsAside.select(directory, rules, (version) => migratesFrom(game!, version))
+    if (rules !== undefined) yield* Scope.extend(AsideRetention.retain(directory, keep, game), whole)
     if (file === null) return { rules, last: null }
-    const { dissolved, group, welcomedAt } = file
-    const kept: KeptGroup = { group, welcomedAt, ...(dissolved && { dissolved }) }
+    const kept = keptOf(file)
     const storage = yield* storageOf(kept)
     const stored = yield* storage.load
     if (stored === null) return { rules, last: null }
@@ -91,6 +113,12 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
   let loaded = yield* Effect.flatMap(committedGame, load)
 
   return RaftGroupStorage.of({
+    earlier: Effect.gen(function*() {
+      const game = yield* committedGame
+      if (game === undefined) return []
+      const logs = (yield* AsideRetention.list(directory)).filter((log) => AsideRetention.isMigratable(game, log))
+      return (yield* Effect.forEach(logs, (log) => readAside(log, game, thread))).flat()
+    }),
     last: Effect.gen(function*() {
       // A program may provide the game to the engine but not to this layer.
       const game = yield* committedGame
@@ -100,8 +128,7 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
     begin: Effect.fnUntraced(function*(next: KeptGroup, first?: Stored) {
       yield* close
       // Discard any log left from an earlier membership of the same group.
-      const log = logOf(directory, next)
-      yield* attempt(`${log} cannot be removed`, () => Fs.rm(log, { recursive: true, force: true }))
+      yield* LogsAside.discard(logOf(directory, next))
       const storage = yield* storageOf(next)
       yield* storage.load
       if (first !== undefined) yield* storage.write([{ ...first, keepTo: 0 }])
@@ -117,7 +144,8 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
  * leaves that data unchanged.
  *
  * The name and version of a committed game are stored with the log. A log of another
- * game or version is never applied: it is moved to `aside/` until that version is started again or `keep` removes it.
+ * game or version is never applied: it is moved to `aside/` until that version is started again or `keep` removes it. A
+ * game with `migrations` continues the match from there.
  */
 export const layer = (options: Options): Layer.Layer<RaftGroupStorage, RaftStorageError> =>
   Layer.scoped(RaftGroupStorage, make({ ...options, directory: expandHome(options.directory) }))

@@ -2,15 +2,28 @@
  * Stores a node's group in memory. A restarted node is a new member, unless it is given the same `GroupDisk`, as in
  * simulations.
  */
-import { Effect, Layer } from "effect"
+import { Effect, Layer, Option, Struct } from "effect"
+import type { AnyGame } from "../../games/Game.ts"
+import { migratesFrom } from "../../games/Migrate.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import * as RaftStorageMemory from "../raft/RaftStorageMemory.ts"
 
-/** A simulated disk that outlives a node. */
+interface Log {
+  readonly group: KeptGroup
+  readonly disk: RaftStorageMemory.Disk
+}
+
+/** A simulated disk that outlives a node. Each version of a committed game has its own log. */
 export class GroupDisk {
-  private kept: { readonly group: KeptGroup; readonly disk: RaftStorageMemory.Disk } | null = null
+  private logs = new Map<number, Log>()
+  private game: AnyGame | undefined
 
   constructor(private readonly options: RaftStorageMemory.Options = {}) {}
+
+  private get kept(): Log | undefined {
+    return this.logs.get(this.game?.version ?? 0)
+  }
 
   /** Simulates a power failure. See `RaftStorageMemory.Disk`. */
   crash(kept: number = 0): void {
@@ -18,8 +31,8 @@ export class GroupDisk {
   }
 
   /** Replaces this disk's contents with the synced contents of another. */
-  copyFrom({ kept }: GroupDisk): void {
-    this.kept = kept && { ...kept, disk: kept.disk.copy(this.options) }
+  copyFrom({ logs }: GroupDisk): void {
+    this.logs = new Map([...logs].map(([version, log]) => [version, { ...log, disk: log.disk.copy(this.options) }]))
   }
 
   get waiting(): number {
@@ -29,15 +42,20 @@ export class GroupDisk {
   /** Opens the disk for the next node that uses it. */
   open(): RaftGroupStorageService {
     const { options } = this
-    const keep = (kept: GroupDisk["kept"]): void => {
-      this.kept = kept
-    }
+    const keep = (log: Log): void => void this.logs.set(this.game?.version ?? 0, log)
     return {
-      last: Effect.sync(() =>
-        this.kept === null || this.kept.disk.stored === null
-          ? null
-          : { kept: this.kept.group, storage: this.kept.disk.open() }
+      earlier: Effect.sync(() =>
+        [...this.logs].flatMap(([version, { disk: { stored }, group: kept }]) =>
+          stored !== null && this.game !== undefined && migratesFrom(this.game, version)
+            ? [{ version, place: "memory", kept, stored }]
+            : []
+        )
       ),
+      last: Effect.map(Effect.serviceOption(CurrentGame), (game) => {
+        this.game = Option.getOrUndefined(Option.filter(game, ({ ordering }) => ordering === "committed"))
+        const { kept } = this
+        return kept?.disk.stored == null ? null : { kept: kept.group, storage: kept.disk.open() }
+      }),
       begin: Effect.fnUntraced(function*(group, first) {
         const disk = new RaftStorageMemory.Disk(options)
         const storage = disk.open()
@@ -53,4 +71,7 @@ export const layerOf = (disk: GroupDisk): Layer.Layer<RaftGroupStorage> =>
   Layer.sync(RaftGroupStorage, () => disk.open())
 
 /** Storage that is lost when the node stops. */
-export const layer: Layer.Layer<RaftGroupStorage> = Layer.sync(RaftGroupStorage, () => new GroupDisk().open())
+export const layer: Layer.Layer<RaftGroupStorage> = Layer.sync(
+  RaftGroupStorage,
+  () => Struct.omit(new GroupDisk().open(), "earlier")
+)

@@ -43,6 +43,12 @@ export const decodeState = (bytes: Uint8Array) => {
   }
 }
 
+/** A snapshot with the state machine's part replaced. The snapshot before the first command stays as it is. */
+export const withMachineState = (snapshot: Uint8Array, machine: Uint8Array): Uint8Array => {
+  const state = decodeState(snapshot)
+  return state === null ? snapshot : packr.pack([state[0], machine, state[2]])
+}
+
 export class Applied {
   /** Index of the last applied entry. */
   index = 0
@@ -54,8 +60,8 @@ export class Applied {
     private readonly machine: StateMachineService,
     private readonly bounds: Bounds,
     /** Both windows are notified of each applied command. */
-    private readonly proposals: ProposalWindow,
-    private readonly committed: CommittedWindow,
+    private readonly proposals: Pick<ProposalWindow, "opened" | "settled" | "unknownSession" | "restored">,
+    private readonly committed: Pick<CommittedWindow, "add" | "addEntry">,
     private readonly notes: Notes = noNotes
   ) {
     this.sessions = new Sessions([], bounds)

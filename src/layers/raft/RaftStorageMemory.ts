@@ -23,6 +23,7 @@ export class Disk {
   private hardState: HardState = { term: 0, vote: null, commit: 0 }
   private snapshot: Snapshot | null = null
   private entries: Array<Entry> = []
+  private tip: Uint8Array | undefined
   private unsynced: ReadonlyArray<StoredWrite> = []
   /** Incremented for each new owner. Writes from an earlier owner are lost. */
   private life = 0
@@ -38,8 +39,8 @@ export class Disk {
 
   /** Another disk with the same synced contents. */
   copy(options: Options = {}): Disk {
-    const { entries, hardState, snapshot } = this
-    return Object.assign(new Disk(options), { hardState, snapshot, entries: [...entries] })
+    const { entries, hardState, snapshot, tip } = this
+    return Object.assign(new Disk(options), { hardState, snapshot, tip, entries: [...entries] })
   }
 
   /** Number of writes waiting to be synced. */
@@ -48,8 +49,8 @@ export class Disk {
   }
 
   get stored(): Stored | null {
-    const { entries, hardState, snapshot } = this
-    return snapshot === null ? null : { hardState, snapshot, entries: [...entries] }
+    const { entries, hardState, snapshot, tip } = this
+    return snapshot === null ? null : { hardState, snapshot, entries: [...entries], ...(tip && { tip }) }
   }
 
   /** Opens the disk for a new node, cutting off the previous one. */
@@ -73,7 +74,8 @@ export class Disk {
     }
   }
 
-  private put({ entries, hardState, keepTo, snapshot }: StoredWrite): void {
+  private put({ entries, hardState, keepTo, snapshot, tip }: StoredWrite): void {
+    this.tip = tip ?? this.tip
     if (hardState !== null) this.hardState = hardState
     if (snapshot !== null) {
       this.snapshot = snapshot

@@ -11,12 +11,14 @@ import { create, type Files, filesIn, openToWrite } from "./StorageFiles.ts"
 import * as StorageMark from "./StorageMark.ts"
 import * as StorageReading from "./StorageReading.ts"
 import { Refusal, refused } from "./StorageRefusal.ts"
-import { columnsOf, type Row, sumOfSnapshot, textOf } from "./StorageRows.ts"
+import { columnsOf, type Row, sumOf, sumOfSnapshot, textOf } from "./StorageRows.ts"
 import { columns, empty, type State, sumOfState, valuesOf } from "./StorageState.ts"
 
 const insertEntry = "insert into entries values (?, ?, ?, ?, ?)"
 const updateState = `update state set ${columns.map((name) => `${name} = ?`).join(", ")} where id = 1`
 const replaceSnapshot = "insert or replace into snapshot values (1, ?, ?, ?, ?, ?)"
+/** Created on first use. Earlier releases ignore the table. */
+const createTip = "create table if not exists tip (id integer primary key, data blob, sum integer)"
 
 /** A bug in the caller: a write that is inconsistent with earlier ones. */
 export class Misuse extends Error {}
@@ -31,6 +33,7 @@ export class StorageDatabase {
   private readonly insertEntry: Statement
   private readonly updateState: Statement
   private state: State
+  private hasTipTable = false
 
   /** Throws a `Refusal`. Damaged files are left untouched. */
   constructor(directory: string) {
@@ -39,7 +42,7 @@ export class StorageDatabase {
     this.state = read?.state ?? empty
     this.stored = read === null || read.state.writes === 0
       ? null
-      : { hardState: hardStateOf(read.state), snapshot: read.snapshot, entries: read.entries }
+      : { hardState: hardStateOf(read.state), snapshot: read.snapshot, entries: read.entries, ...read.rest }
     try {
       if (read === null) create(this.files)
       this.db = openToWrite(this.files.database)
@@ -90,11 +93,20 @@ export class StorageDatabase {
     this.mark.set({ writes: this.state.writes, sum: sumOfState(this.state) })
   }
 
-  private apply({ entries, hardState, keepTo, snapshot }: StoredWrite): void {
+  private apply({ entries, hardState, keepTo, snapshot, tip }: StoredWrite): void {
     if (hardState !== null) this.remember(hardState)
     if (snapshot !== null) this.compact(snapshot)
     if (keepTo < this.state.lastIndex) this.cut(Math.max(keepTo, this.state.snapshotIndex))
     for (const entry of entries) this.append(entry)
+    if (tip !== undefined) this.keepTip(tip)
+  }
+
+  private keepTip(tip: Uint8Array): void {
+    if (!this.hasTipTable) this.db.exec(createTip)
+    this.hasTipTable = true
+    this.db.run("insert or replace into tip values (1, ?, ?)", [tip, sumOf([], tip)])
+    // A new state object makes `write` commit.
+    this.state = { ...this.state }
   }
 
   private remember({ commit, term, vote }: HardState): void {

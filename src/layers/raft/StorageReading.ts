@@ -2,17 +2,18 @@
 import sqlite, { type Database } from "node-sqlite3-wasm"
 import * as Fs from "node:fs"
 import { initial } from "../../core/raft/Configuration.ts"
-import type { Entry, Snapshot } from "../../core/raft/Entry.ts"
+import type { Entry, Snapshot, Stored } from "../../core/raft/Entry.ts"
 import { applicationId, type Files, formatVersion, unlock } from "./StorageFiles.ts"
 import * as StorageMark from "./StorageMark.ts"
 import { damaged, messageOf, Refusal, refused, tooNew } from "./StorageRefusal.ts"
-import { entryOf, type Row, snapshotOf } from "./StorageRows.ts"
+import { entryOf, type Row, snapshotOf, sumOf } from "./StorageRows.ts"
 import { type State, stateOf, sumOfState } from "./StorageState.ts"
 
 export interface Read {
   readonly state: State
   readonly snapshot: Snapshot
   readonly entries: ReadonlyArray<Entry>
+  readonly rest: Pick<Stored, "tip">
 }
 
 /** For a node that has never stored a snapshot. */
@@ -64,7 +65,14 @@ const readAll = (db: Database, file: string, mark: StorageMark.Mark): Read => {
   if (state === null) throw damaged(file, "checksum mismatch in the state row")
   const isBehind = state.writes < mark.writes || (state.writes === mark.writes && sumOfState(state) !== mark.sum)
   if (isBehind) throw damaged(file, `truncated: ${mark.writes} commits were synced, but ${state.writes} remain`)
-  return { state, snapshot: readSnapshot(db, file, state), entries: readEntries(db, file, state) }
+  return { state, snapshot: readSnapshot(db, file, state), entries: readEntries(db, file, state), rest: readTip(db) }
+}
+
+/** A damaged tip is left out, because it can be computed again from the log. */
+const readTip = (db: Database): Pick<Stored, "tip"> => {
+  if (db.get("select 1 from sqlite_master where name = 'tip'") === null) return {}
+  const { data, sum } = (db.get("select * from tip") ?? {}) as Row
+  return data instanceof Uint8Array && sum === sumOf([], data) ? { tip: data } : {}
 }
 
 const readSnapshot = (db: Database, file: string, state: State): Snapshot => {

@@ -24,7 +24,11 @@ const packr = new Packr()
  * of.
  */
 export const packed = (writes: ReadonlyArray<StoredWrite>): Uint8Array<ArrayBuffer> => {
-  const plain = writes.map(({ entries, hardState, keepTo, snapshot }) => ({ entries, hardState, keepTo, snapshot }))
+  const tip = writes.findLast((write) => write.tip !== undefined)?.tip
+  const plain: Array<StoredWrite> = writes.map(({ entries, hardState, keepTo, snapshot }, at) => (
+    // The batch is one commit, so only its last tip matters.
+    { entries, hardState, keepTo, snapshot, ...(tip !== undefined && at === writes.length - 1 && { tip }) }
+  ))
   return new Uint8Array(packr.pack(plain))
 }
 

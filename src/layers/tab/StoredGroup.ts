@@ -4,6 +4,7 @@ import { initial } from "../../core/raft/Configuration.ts"
 import { type Entry, fresh, type HardState, type Snapshot, type Stored } from "../../core/raft/Entry.ts"
 import { gameShape } from "../../core/Shape.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { migratesFrom } from "../../games/Migrate.ts"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import { RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/RaftStorage.ts"
 import { type Change, endOf, numbered, put, removeAll, type Store } from "./Store.ts"
@@ -16,12 +17,34 @@ const orFail = Effect.mapError(({ message }: Error) => new RaftStorageError({ re
 const compact = <A extends Entry | Snapshot>(part: A): A =>
   "data" in part ? { ...part, data: new Uint8Array(part.data) } : part
 
+const keysOf = (root: string) => ({
+  group: `${root}group`,
+  hard: `${root}hard`,
+  snapshot: `${root}snapshot`,
+  tip: `${root}tip`,
+  log: `${root}log/`
+})
+
+/** The log under `root`, among entries of the store. */
+const logIn = (all: ReadonlyArray<readonly [string, unknown]>, root: string) => {
+  const [keys, values] = [keysOf(root), new Map(all)]
+  const tip = values.get(keys.tip) as Uint8Array | undefined
+  const stored: Stored | null = !values.has(keys.hard) && !values.has(keys.snapshot) ? null : {
+    hardState: values.get(keys.hard) as HardState | undefined ?? empty.hardState,
+    snapshot: values.get(keys.snapshot) as Snapshot | undefined ?? empty.snapshot,
+    entries: all.flatMap(([key, entry]) => key.startsWith(keys.log) ? [entry as Entry] : []),
+    ...(tip && { tip })
+  }
+  return { kept: values.get(keys.group) as KeptGroup | undefined, stored }
+}
+
 export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
   // A log is never applied with other rules. It stays in the store in case they return.
   const root = `raft/${game.name}/${game.version}/${gameShape(game)}/`
-  const keys = { group: `${root}group`, hard: `${root}hard`, snapshot: `${root}snapshot`, log: `${root}log/` }
+  const keys = keysOf(root)
 
-  const changesOf = ({ entries, hardState, keepTo, snapshot }: StoredWrite): ReadonlyArray<Change> => [
+  const changesOf = ({ entries, hardState, keepTo, snapshot, tip }: StoredWrite): ReadonlyArray<Change> => [
+    ...tip === undefined ? [] : [put(keys.tip, new Uint8Array(tip))],
     ...snapshot === null ? [] : [
       put(keys.snapshot, compact(snapshot)),
       { _tag: "remove", from: keys.log, to: numbered(keys.log, snapshot.index) } as const
@@ -34,15 +57,7 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
     ]
   ]
 
-  const read = Effect.map(orFail(store.read(root)), (all) => {
-    const values = new Map(all)
-    const stored: Stored | null = !values.has(keys.hard) && !values.has(keys.snapshot) ? null : {
-      hardState: values.get(keys.hard) as HardState | undefined ?? empty.hardState,
-      snapshot: values.get(keys.snapshot) as Snapshot | undefined ?? empty.snapshot,
-      entries: all.flatMap(([key, entry]) => key.startsWith(keys.log) ? [entry as Entry] : [])
-    }
-    return { kept: values.get(keys.group) as KeptGroup | undefined, stored }
-  })
+  const read = Effect.map(orFail(store.read(root)), (all) => logIn(all, root))
 
   const storage: RaftStorageService = {
     load: Effect.map(read, ({ stored }) => stored),
@@ -50,6 +65,15 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
   }
 
   return {
+    earlier: Effect.map(orFail(store.read(`raft/${game.name}/`)), (all) =>
+      all.flatMap(([key]) => {
+        const [, from, version] = /^(raft\/.+\/(\d+)\/\d+\/)group$/.exec(key) ?? []
+        if (from === undefined || !migratesFrom(game, Number(version))) return []
+        const { kept, stored } = logIn(all, from)
+        return stored === null
+          ? []
+          : [{ version: Number(version), place: "the browser's storage", kept: kept!, stored }]
+      })),
     last: Effect.map(read, ({ kept, stored }) => kept === undefined || stored === null ? null : { kept, storage }),
     begin: (kept, first) => {
       const start = first === undefined ? [] : changesOf({ ...first, keepTo: 0 })

@@ -199,8 +199,8 @@ describe("the stored log of a committed game", () => {
 
   it("from a newer release is refused and left untouched", () =>
     inDirectory(async (directory) => {
-      await store(directory, taps(1, 1), { ...tap("tap"), format: 4 })
-      for (const subject of [/^The match in .* has format 4/, /group\.json has format 4/]) {
+      await store(directory, taps(1, 1), { ...tap("tap"), format: 5 })
+      for (const subject of [/^The match in .* has format 5/, /group\.json has format 4/]) {
         const before = contentsOf(directory)
         const refusal = String(await load(directory, taps(1, 1)))
         assert.match(refusal, subject)
@@ -214,9 +214,9 @@ describe("the stored log of a committed game", () => {
 it("a newer entry or snapshot from a peer stops the node instead of being skipped", () => {
   const layer = Layer.provide(Rooms.layer, CurrentGame.layer(taps(1, 1)))
   const machine = Effect.runSync(Effect.provide(Rooms.Rooms, layer)).machine()
-  const newer = encodeBody({ format: 4 }, "msgpack")
-  assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 4/)
-  assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 4/)
+  const newer = encodeBody({ format: 5 }, "msgpack")
+  assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 5/)
+  assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 5/)
   assert.deepStrictEqual(Rooms.decodeOutcomes(machine.apply(encodeBody(tap("tap"), "msgpack"))), ["nothing"])
 })
 

@@ -1,0 +1,145 @@
+// @longDuration 40 s
+/** A committed match is migrated from a data directory and from a tab's storage. */
+import { Context, Effect, Layer, Logger, Schedule } from "effect"
+import * as Fs from "node:fs"
+import { join } from "node:path"
+import { assert, describe, it } from "vitest"
+import type { AnyGame } from "../../src/games/Game.ts"
+import * as RaftGroupStorageKept from "../../src/layers/group/RaftGroupStorageKept.ts"
+import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
+import * as Store from "../../src/layers/tab/Store.ts"
+import * as StoredGroup from "../../src/layers/tab/StoredGroup.ts"
+import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import { type InputNumber, mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
+import { Organs } from "../../src/services/Organs.ts"
+import type { RaftGroupStorage } from "../../src/services/RaftGroupStorage.ts"
+import { Replica } from "../../src/services/Replica.ts"
+import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { idOf } from "../cluster/cluster.ts"
+import { inDirectory } from "../layers/raft/inDirectory.ts"
+import { children } from "../setup/children.ts"
+import { slow } from "../setup/often.ts"
+import { countIn, counting } from "./upgrading.ts"
+
+const thread = children()("storageThread")
+const [v1, v2, v3] = [counting(1), counting(2), counting(3)]
+const failing = counting(2, { migrations: { 1: () => ({ v2: { taps: "many" } }) } })
+
+/** Runs a node until its player has tapped. Returns the taps, the migrations and the seats, or why the node stopped. */
+const tapOnce = <E>(game: AnyGame, groups: Layer.Layer<RaftGroupStorage, E>) =>
+  Effect.gen(function*() {
+    const identity = NodeIdentityFixed.layer({ peerId: idOf(1) })
+    const options = { game, settings: { listenMs: 1 }, identity, groups: Layer.orDie(groups) }
+    const context = yield* Layer.build(VirtualNode.committedLayerOf(yield* VirtualLan.make(), options))
+    const room = () => Context.get(context, Replica).now(mainRoom)
+    const play = Effect.gen(function*() {
+      const player = { token: "a".repeat(32) as SeatToken, profile: { name: "Ada", color: "#3f9bdc" } }
+      const { input } = yield* Context.get(context, GameClient).take(mainRoom, player)
+      // By now the node has applied its whole log.
+      yield* Effect.flatMap(Effect.sleep(300), () => Effect.fromNullable(room()?.seats[0])).pipe(
+        Effect.retry(Schedule.forever)
+      )
+      const number = room()!.seats[0]!.lastInput + 1 as InputNumber
+      yield* Effect.repeat(Effect.delay(input([[number, "tap"]]), 5), {
+        until: () => room()!.seats[0]!.lastInput === number
+      })
+      const { steps, taps } = countIn(room()!.game)
+      return { taps, steps, seats: room()!.seats.length }
+    })
+    return yield* Effect.raceFirst(play, Effect.flip(Context.get(context, Organs).failure).pipe(Effect.map(String)))
+  }).pipe(Effect.scoped, Effect.orDie, Effect.provide(Logger.remove(Logger.defaultLogger)))
+
+const after = (taps: number, ...steps: ReadonlyArray<number>) => ({ taps, steps, seats: 1 })
+
+describe("in a tab", () => {
+  const inTab = (store: Store.Store, game: AnyGame) =>
+    VirtualTime.runSync(tapOnce(game, StoredGroup.layer(store, game)))
+  const contents = (store: Store.Store) => Effect.runSync(store.read(""))
+
+  it("a failed migration names the room and the field, changes nothing, and can be corrected", () => {
+    const store = Store.inMemory()
+    inTab(store, v1)
+    const before = contents(store)
+    assert.match(String(inTab(store, failing)), /Room "main" cannot be migrated .* v2\.taps: .* left untouched/)
+    assert.deepStrictEqual(contents(store), before)
+    assert.deepStrictEqual(inTab(store, v2), after(2, 2))
+    assert.includeDeepMembers([...contents(store)], [...before])
+  })
+
+  slow(it)("the log of an earlier release is left alone until its own version has opened it", () => {
+    const store = Store.inMemory()
+    inTab(store, v1)
+    const tip = contents(store).find(([key]) => key.endsWith("/tip"))![0]
+    Effect.runSync(store.write([Store.removeAll(tip)], true))
+    assert.include(String(inTab(store, v2)), "Start version 1 once with this release of hostless")
+    inTab(store, v1)
+    assert.deepStrictEqual(inTab(store, v2), after(3, 2))
+  })
+
+  slow(it)("a crash after any write leaves the match whole in either version", () => {
+    const old = Store.inMemory()
+    inTab(old, v1)
+    const writes: Array<ReadonlyArray<Store.Change>> = []
+    const first = contents(old).map(([key, value]) => Store.put(key, value))
+    inTab({ ...old, write: (changes) => Effect.tap(old.write(changes, true), () => writes.push(changes)) }, v2)
+    assert.isAbove(writes.length, 5)
+    for (let count = 0; count <= writes.length; count++) {
+      const crashed = (): Store.Store => {
+        const store = Store.inMemory()
+        Effect.runSync(store.write([...first, ...writes.slice(0, count).flat()], true))
+        return store
+      }
+      assert.deepStrictEqual(inTab(crashed(), v1), after(2))
+      assert.deepOwnInclude(inTab(crashed(), v3), { steps: [2, 3], seats: 1 })
+      const { taps } = inTab(crashed(), v2) as ReturnType<typeof after>
+      assert.oneOf(taps, count === writes.length ? [3] : count === 0 ? [2] : [2, 3])
+    }
+  })
+})
+
+describe("in a data directory", () => {
+  const onDisk = (directory: string, game: AnyGame) =>
+    Effect.runPromise(tapOnce(game, RaftGroupStorageKept.layer({ directory, thread, keep: { bytes: 1 } })))
+  const databaseIn = (directory: string): Buffer => {
+    const names = Fs.readdirSync(directory, { recursive: true, encoding: "utf8" })
+    return Fs.readFileSync(join(directory, names.find((name) => name.endsWith("raft.sqlite"))!))
+  }
+
+  slow(it)(
+    "the old log survives a failed migration, a good one and retention, and undoes the update",
+    () =>
+      inDirectory(async (directory) => {
+        await onDisk(directory, v1)
+        const before = databaseIn(directory)
+        assert.match(
+          String(await onDisk(directory, failing)),
+          /Room "main" .* v2\.taps: .* untouched in .*aside.counting-v1/
+        )
+        assert.deepStrictEqual(await onDisk(directory, v3), after(2, 2, 3))
+        assert.deepStrictEqual(await onDisk(directory, v3), after(3, 2, 3))
+        assert.isTrue(databaseIn(join(directory, "aside")).equals(before))
+        assert.deepStrictEqual(await onDisk(directory, v1), after(2))
+      })
+  )
+
+  slow(it)(
+    "a crash before the new log is named leaves the match to either version",
+    () =>
+      inDirectory(async (directory) => {
+        await onDisk(directory, v1)
+        for (const [game, expected] of [[v1, after(2)], [v2, after(3, 2)]] as const) {
+          await onDisk(directory, v2)
+          Fs.rmSync(join(directory, "group.json"))
+          assert.deepStrictEqual(await onDisk(directory, game), expected)
+        }
+      })
+  )
+
+  slow(it)("a large state is stored when the node stops", () =>
+    inDirectory(async (directory) => {
+      await onDisk(directory, counting(1, { padBytes: 200_000 }))
+      assert.deepStrictEqual(await onDisk(directory, v2), after(2, 2))
+    }))
+})

@@ -1,0 +1,68 @@
+// @duration 40 s
+/** Three processes of a committed game restart with a new version, one after the other. */
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { assert, test } from "vitest"
+import { inDirectory } from "../layers/raft/inDirectory.ts"
+import { eventually, Lan, type RealNode } from "./nodes.ts"
+
+/** The bots print every view, so the output shows what was acknowledged. */
+const source = (version: number): string => `
+import { Schema } from "effect"
+import { define } from "hostless/games"
+export default define({
+  name: "counting", version: ${version}, tickRate: 20, ordering: "committed", seats: { min: 1, max: 8 },
+  State: Schema.Struct({ v${version}: Schema.Int, migratedAt: Schema.Array(Schema.Int) }),
+  Input: Schema.Literal("tap"),
+  migrations: ${version === 1 ? "{}" : "{ 1: ({ v1, migratedAt }) => ({ v2: v1, migratedAt: [...migratedAt, v1] }) }"},
+  initial: () => ({ v${version}: 0, migratedAt: [] }),
+  join: (state) => state,
+  leave: (state) => state,
+  step: (state, inputs) => ({ ...state, v${version}: state.v${version} + inputs.length }),
+  view: (state) => [state.v${version}, ...state.migratedAt],
+  outcome: () => ({ standings: [], winner: null, over: false }),
+  bot: { start: 0, think: (view) => (console.error("view " + JSON.stringify(view)), { input: "tap", memory: 0 }) }
+})`
+
+const lastView = ({ stderr }: RealNode): ReadonlyArray<number> =>
+  JSON.parse([...stderr.matchAll(/^view (\[.*\])$/gm)].at(-1)?.[1] ?? "[0]")
+
+const playsBeyond = (node: RealNode, count: number) =>
+  eventually(`${node.name} to play beyond ${count}`, async () => lastView(node)[0]! > count ? lastView(node) : null)
+
+test("the match continues from the newest state, and the old version can take it back", () =>
+  inDirectory(async (directory) => {
+    const lan = new Lan()
+    for (const version of [1, 2]) writeFileSync(join(directory, `v${version}.mjs`), source(version))
+    const start = (name: string, version: number) =>
+      lan.start({
+        name,
+        command: ["play", join(directory, `v${version}.mjs`), "--headless", "--bots", "1"],
+        args: ["--data-dir", join(directory, name)]
+      })
+    const a = await start("a", 1)
+    const [b, c] = await Promise.all([start("b", 1), start("c", 1)])
+    await eventually("three voters", async () => {
+      const all = await Promise.all([a, b, c].map((node) => node.status()))
+      return all.every(({ election }) => election.voters.length === 3) || null
+    })
+    await playsBeyond(c, 10)
+
+    await a.kill()
+    const newA = await start("a", 2)
+    await playsBeyond(b, lastView(b)[0]! + 20)
+    assert.notInclude(newA.stderr, "view [")
+    await Promise.all([b.kill(), c.kill()])
+    const acknowledged = Math.max(lastView(b)[0]!, lastView(c)[0]!)
+
+    const newB = await start("b", 2)
+    const [, migratedAt, ...again] = await playsBeyond(newA, acknowledged + 20)
+    assert.isAtLeast(migratedAt!, acknowledged)
+    assert.isEmpty(again)
+    const newC = await start("c", 2)
+    assert.deepStrictEqual((await playsBeyond(newC, acknowledged)).slice(1), [migratedAt])
+
+    await Promise.all([newA, newB, newC].map((node) => node.kill()))
+    const [oldB] = await Promise.all([start("b", 1), start("c", 1)])
+    assert.lengthOf(await playsBeyond(oldB, acknowledged), 1)
+  }))

@@ -3,7 +3,6 @@ import { Schema } from "effect"
 import { Count, PeerId } from "./Ids.ts"
 import { membersMax } from "./Reign.ts"
 
-/** The newest format of a committed log. Commands and snapshots of rooms have the formats up to `formats.committed`. */
 export const format = 4
 
 /** The term and the index of a log's last entry. */

@@ -7,19 +7,19 @@ import { CommittedRooms, type Observer } from "../../core/CommittedRooms.ts"
 import * as Carryover from "../../core/group/Carryover.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { contentCheck } from "../../games/StateProblems.ts"
-import { type Awaiting, type CarryoverRecord, format } from "../../protocol/Carryover.ts"
+import type { Awaiting, CarryoverRecord } from "../../protocol/Carryover.ts"
 import { Command, type Outcome, Outcomes } from "../../protocol/Committed.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
-import { refusingNewer } from "../../protocol/StoredFormat.ts"
+import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { encodeCarryover, encodeSnapshot, readCarryover, readSnapshot } from "./Snapshots.ts"
 
-const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", format)
+const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", formats.committed)
 const readOutcomes = bodyReader(Outcomes)
 
 /** A command has the oldest format that can hold it, so that nodes of 0.3.0 play along until it needs more. */

@@ -9,7 +9,7 @@ import { CommittedSnapshot } from "../../protocol/Committed.ts"
 import { roomsMax, RoomSnapshot } from "../../protocol/Event.ts"
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { refusingNewer } from "../../protocol/StoredFormat.ts"
+import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
 import { guard } from "../../protocol/Validation.ts"
 
 const Stored = Schema.Struct({
@@ -17,7 +17,7 @@ const Stored = Schema.Struct({
   rooms: Schema.Array(Schema.Union(RoomSnapshot, Schema.Array(Schema.Unknown))).pipe(Schema.maxItems(roomsMax))
 })
 
-const readStored = refusingNewer(bodyReader(Stored), "A snapshot of the Raft log", format)
+const readStored = refusingNewer(bodyReader(Stored), "A snapshot of the Raft log", formats.committed)
 const isRoom = guard(RoomSnapshot)
 const decoded = Option.liftThrowable(decodeBody)
 

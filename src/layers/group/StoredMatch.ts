@@ -4,10 +4,9 @@ import { join } from "node:path"
 import type { Stored } from "../../core/raft/Entry.ts"
 import { gameShape } from "../../core/Shape.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { format } from "../../protocol/Carryover.ts"
 import { Command, CommittedSnapshot } from "../../protocol/Committed.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { formatOfBody, tooNew } from "../../protocol/StoredFormat.ts"
+import { formatOfBody, formats, tooNew } from "../../protocol/StoredFormat.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RaftStorageError } from "../../services/RaftStorage.ts"
 import { type Payloads, payloadsOf } from "../raft/StoredPayloads.ts"
@@ -43,7 +42,7 @@ export const check = Effect.fnUntraced(function*(
   const payloads = payloadsOf(stored)
   const log = `The match in ${join(directory, GroupFile.logName(file.group))}`
   for (const body of [payloads.snapshot ?? [], payloads.commands].flat()) {
-    const detail = tooNew(log, formatOfBody(body), format)
+    const detail = tooNew(log, formatOfBody(body), formats.committed)
     if (detail !== null) return yield* new RaftStorageError({ reason: "version", detail })
   }
   if (file.game !== undefined) return

@@ -10,6 +10,7 @@ import * as Segment from "../journal/Segment.ts"
 import { Stretch } from "../journal/Stretch.ts"
 import type { Folded } from "../replica/Compared.ts"
 import type { RoomState } from "../Room.ts"
+import { partsIn, versionsOf } from "./Parts.ts"
 
 export const extension = ".hostless-replay"
 
@@ -130,9 +131,14 @@ export const encode = (game: RecordedGame, replay: Replay): Uint8Array => {
 /** The name of the game in a replay file, or null if the bytes are not a replay. */
 export const gameIn = (bytes: Uint8Array): string | null => Records.headerIn(bytes)?.game ?? null
 
-/** Decodes as much of a file as is intact. Never throws. */
-export const decode = (game: RecordedGame, bytes: Uint8Array): Replay | NoReplay => {
-  const header = Records.headerIn(bytes)
+/** Decodes as much of a file as is intact. Of a migrated match, it decodes the part of this version. Never throws. */
+export const decode = (game: RecordedGame, file: Uint8Array): Replay | NoReplay => {
+  const parts = partsIn(file)
+  const { bytes = file, header = null } = parts.find(({ header }) => header.version === game.version) ?? parts[0] ?? {}
+  if (parts.length > 1 && header!.game === game.name && header!.version !== game.version) {
+    const versions = versionsOf(parts.map((part) => part.header.version))
+    return new NoReplay(`was saved by ${versions} of ${game.name}, but this is version ${game.version}`)
+  }
   const misfit = header === null ? "is not a replay, or its header is damaged" : Records.misfitOf(game, header)
   if (misfit !== null) return new NoReplay(misfit)
   const { ending, records } = Records.read(game, bytes, "segments")

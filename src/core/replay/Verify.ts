@@ -70,7 +70,8 @@ const through = (game: RecordedGame, segment: Segment, from: RoomState): RoomSta
  * Whether this is the state of a newly opened room. A node that joined later starts from a snapshot that cannot be
  * verified.
  */
-export const isOpening = ({ clock, lineage, seq }: RoomState): boolean => clock === 0 && lineage[0]!.seq === seq
+export const isOpening = ({ clock, lineage, migrated, seq }: RoomState): boolean =>
+  clock === 0 && lineage[0]!.seq === seq && migrated === undefined
 
 const beginsRight = (game: RecordedGame, state: RoomState): boolean => {
   try {
@@ -101,7 +102,7 @@ const atEnd = (game: RecordedGame, { trailer }: Replay, state: RoomState): Flaw 
 
 /**
  * Verifies a replay or a replay file. Returns the first problem, or null if there is none. It takes a few seconds per
- * hour of play.
+ * hour of play. Of a match that was migrated, it verifies the part that this version played.
  * @example
  * ```ts
  * import { verifyReplay } from "hostless/core"

@@ -2,13 +2,12 @@
 import { Args, Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import * as Diff from "../../core/replay/Diff.ts"
-import type { Replay } from "../../core/replay/Replay.ts"
-import * as Verify from "../../core/replay/Verify.ts"
 import type { Event } from "../../protocol/Event.ts"
 import { readable } from "../../protocol/Ids.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as Figures from "../Figures.ts"
 import * as Files from "./Files.ts"
+import { type Verdict, verifyAll } from "./Versions.ts"
 
 const { file, game, json } = Files
 
@@ -23,28 +22,40 @@ const options = {
   )
 }
 
-const successMessage = ({ segments }: Replay, allowGaps: boolean): string => {
-  const from = segments[0]!.from!
-  return `OK: ticks ${from.clock} to ${segments.at(-1)!.clock} and the outcome match the recorded inputs${
-    allowGaps ? ", apart from gaps" : ""
-  }.`
-    + (Verify.isOpening(from)
-      ? ""
-      : " The recording started after the room opened, so its first state cannot be verified.")
+const wordsOf = ({ flaw, migratedFrom, start, ticks }: Verdict, allowGaps: boolean): string => {
+  if (flaw !== null) return readable(flaw.detail) + (flaw.kind === "gap" ? " Add --allow-gaps to check the rest." : "")
+  const first = start === "opening"
+    ? ""
+    : start === "migration"
+    ? ` So does the migration from version ${migratedFrom}.`
+    : migratedFrom === null
+    ? " The recording started after the room opened, so its first state cannot be verified."
+    : ` Its first state was migrated from version ${migratedFrom}, and cannot be verified without that part.`
+  const gaps = allowGaps ? ", apart from gaps" : ""
+  return `OK: ticks ${ticks![0]} to ${ticks![1]} and the outcome match the recorded inputs${gaps}.${first}`
 }
 
-export const verify = Command.make("verify", { file, game, ...options, json }, (given) =>
-  Effect.gen(function*() {
-    const { game, replay } = yield* Files.read(given.file, given.game)
-    const flaw = Verify.verify(game, replay, given)
-    const advice = flaw?.kind === "gap" ? " Add --allow-gaps to check the rest." : ""
-    const words = flaw === null ? successMessage(replay, given.allowGaps) : readable(flaw.detail) + advice
-    yield* Figures.tell(given, () => words, () => flaw === null)({ flaw })
-  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription(
-      "Runs a replay's inputs through the rules and reports the first tick that differs from the recording."
-    )
+const headingOf = (name: string, { ticks, version }: Verdict): string =>
+  `${ticks === null ? "A part needs" : `Ticks ${ticks[0]} to ${ticks[1]} need`} version ${version} of ${name}.`
+
+export const verify = Command.make(
+  "verify",
+  { file, game: Files.gameFiles, ...options, json },
+  (given) =>
+    Effect.gen(function*() {
+      const { game, games, parts } = yield* Files.readParts(given.file, given.game)
+      const verdicts = verifyAll(games, parts, given)
+      const flaw = verdicts.find((verdict) => verdict.flaw !== null)?.flaw ?? null
+      const words = verdicts.map((verdict) =>
+        (parts.length === 1 ? "" : `${headingOf(game.name, verdict)}\n  `) + wordsOf(verdict, given.allowGaps)
+      )
+      yield* Figures.tell(given, () => words.join("\n"), () => flaw === null)({ flaw, parts: verdicts })
+    }).pipe(Effect.catchAll(ExitCode.complain))
+).pipe(
+  Command.withDescription(
+    "Runs a replay's inputs through the rules and reports the first tick that differs from the recording."
   )
+)
 
 const brief = (value: unknown): string => readable(JSON.stringify(value) ?? "–").slice(0, 60)
 

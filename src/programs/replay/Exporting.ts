@@ -2,9 +2,11 @@
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { join } from "node:path"
+import { versionsOf } from "../../core/replay/Parts.ts"
 import * as AsideRetention from "../../layers/group/AsideRetention.ts"
 import { expandHome } from "../../layers/identity/UserPath.ts"
 import { roomOf } from "../../layers/journal/Disk.ts"
+import * as History from "../../layers/journal/History.ts"
 import * as JournalFiles from "../../layers/journal/JournalFiles.ts"
 import * as Reading from "../../layers/journal/Reading.ts"
 import { roomIdOf } from "../../protocol/RoomName.ts"
@@ -94,7 +96,7 @@ const match = Args.text({ name: "match" }).pipe(
 
 export const exportOne = Command.make(
   "export",
-  { match, dataDir, out: Files.out, force: Files.force, game: Files.game },
+  { match, dataDir, out: Files.out, force: Files.force, game: Files.gameFiles },
   (given) =>
     Effect.gen(function*() {
       yield* Files.checkTarget(given)
@@ -115,7 +117,19 @@ export const exportOne = Command.make(
           detail: `There is no match ${wanted}. Run "hostless replay list" to see the stored matches.`
         })
       }
-      const game = yield* Files.gameFor(given.game, found.game)
-      yield* Files.write(game, found.id, yield* Reading.read(found.disk, game, found.id), given)
+      const { missing, parts } = yield* History.read(
+        found.disk,
+        yield* Files.gamesFor(given.game, found.game),
+        found.id
+      )
+      if (missing.length > 0) {
+        const played = `was played by ${versionsOf(missing)} of ${found.game}`
+        const advice = `Add --game with ${missing.length === 1 ? "that version's file" : "each version's file"}.`
+        if (parts.length === 0) {
+          return yield* new Files.ReplayError({ detail: `Match ${found.id} ${played}. ${advice}` })
+        }
+        yield* Console.error(`Part of the match ${played}, and is left out. ${advice}`)
+      }
+      yield* Files.write(found.id, parts, given)
     }).pipe(Effect.catchAll(ExitCode.complain))
 ).pipe(Command.withDescription("Saves a match from a node's journal as a replay file."))

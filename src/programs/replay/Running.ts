@@ -54,7 +54,7 @@ export const record = Command.make("record", recordOptions, (given) =>
       yield* Console.error("Recording. Press Ctrl-C to stop and save the file.")
       yield* Effect.addFinalizer(() =>
         journal.read(idOf(last)).pipe(
-          Effect.flatMap((segments) => Files.write(game, idOf(last), segments, given)),
+          Effect.flatMap((segments) => Files.write(idOf(last), [{ game, segments }], given)),
           Effect.catchAll(ExitCode.complain)
         )
       )

@@ -375,7 +375,8 @@ export class ConnectedRoom implements Room {
     this.refresh()
   }
 
-  private readonly tabChanged = ({ failure, stage }: TabStatus): void => {
+  private readonly tabChanged = ({ failure, mustReload, stage }: TabStatus): void => {
+    if (mustReload) return this.end(refusalError("outdated", "The game was updated. Reload the page to continue."))
     if (stage === "refused") return this.end(new ClientError("removed", failure!))
     // A node that is about to restart must confirm nothing more.
     if (stage === "starting") this.client.connection.hangUp()

@@ -22,6 +22,8 @@ export const Introduction = Schema.Struct({
   cluster: Name,
   game: Name,
   gameVersion: Schema.Int,
+  /** The oldest version whose matches this one continues. Set if the game has migrations. */
+  migratesFrom: Schema.optionalWith(Count, { exact: true }),
   /** A hash of the game's schemas, which catches changes made without a new game version. */
   gameShape: Count,
   /** A hash of the rules' code. Only pages that `hostless build` has written have one. */

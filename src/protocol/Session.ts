@@ -133,6 +133,10 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   missing: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
     exact: true
   }),
+  /** The nodes or players whose older version of the game may have a newer match. Play begins once they have updated. */
+  updating: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
+    exact: true
+  }),
   /** The total number of voters. Set only while members are missing. */
   voters: Schema.optionalWith(Count, { exact: true }),
   /** Nodes that announce themselves but do not answer when dialled. */

@@ -101,7 +101,8 @@ const run = Effect.fnUntraced(
       takeChoice: () => hasChosen && !(hasChosen = false),
       onWait: learn,
       visitor: () => visitor,
-      onParty: ({ party, standing }) => learn({ party, standing: standing === "waiting" ? withoutRooms : standing }),
+      onParty: ({ standing, ...rest }) =>
+        learn({ ...rest, standing: standing === "waiting" ? withoutRooms : standing }),
       onMove: (invitation) => post({ _tag: "move", invitation: Redacted.value(invitation) }),
       store,
       transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn, probe })

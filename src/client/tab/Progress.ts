@@ -65,6 +65,8 @@ export class Progress {
         ? { id: other.match, players: other.players, join: () => switchTo(other.match) }
         : null,
       outdated,
+      // Without a migration the match would end, so its players decide when to reload.
+      ...(outdated === "here" && facts.isSuperseded === true && { mustReload: true }),
       isReconnecting,
       failure: null,
       isSaved: run.isSaved,

@@ -44,6 +44,8 @@ export interface TabStatus {
   readonly otherMatch?: OtherMatch | null
   /** Set while a player has another version of the game: whose page is older than the site, as far as can be told. */
   readonly outdated?: "here" | "there" | "unknown" | null
+  /** Set if a newer version is published that continues this match, and a player has it. The room is then `outdated`. */
+  readonly mustReload?: true
   /** Whether the tab was frozen and has not caught up yet. */
   readonly isReconnecting?: boolean
   /** Why the node has stopped, unless it was closed. */

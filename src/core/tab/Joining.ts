@@ -61,6 +61,8 @@ export interface Facts {
   readonly absent: ReadonlyArray<string | null> | null
   /** Whether the tab was frozen and has not caught up yet. */
   readonly isReconnecting: boolean
+  /** Whether a player has a newer version of the game, which can continue this match. */
+  readonly isSuperseded?: boolean
   readonly diagnoses: ReadonlyArray<Diagnosis>
   readonly routes: RoutesStatus | null
 }

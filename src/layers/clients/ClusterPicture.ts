@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { type AnyGame, seatsMax } from "../../games/Game.ts"
+import { nameOf } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { NodeView, RoomSummary } from "../../protocol/Session.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
@@ -58,7 +59,7 @@ export const make = Effect.gen(function*() {
     const { index, term, voters } = yield* election.status
     const health = yield* detector.health
     const states = yield* nodeStates
-    const { broker, missing } = yield* waitedFor.now
+    const { broker, missing, updating } = yield* waitedFor.now
     const tooSlow = yield* detector.tooSlow
     const peers = yield* links.peers
     const unanswered = links.unanswered === undefined ? [] : yield* links.unanswered
@@ -107,6 +108,7 @@ export const make = Effect.gen(function*() {
       },
       ...(broker === null ? {} : { waitsFor: broker }),
       ...(missing.length === 0 ? {} : { missing, voters: voters.length }),
+      ...(updating.length === 0 ? {} : { updating: updating.slice(0, membersMax).map((name) => nameOf(name, 48)) }),
       ...(unanswered.length === 0 ? {} : { unanswered }),
       ...(diagnoses.length === 0 ? {} : { diagnoses }),
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),

@@ -25,6 +25,7 @@ import { HeldBack, waking } from "./HeldBack.ts"
 import * as Overtaking from "./Overtaking.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
+import * as Updating from "./Updating.ts"
 
 /** An entry in the election fiber's mailbox. */
 interface Mail {
@@ -47,12 +48,16 @@ const standingOf = (state: Bully.State): Standing => ({
 const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _tag: "received", from, message } })
 
 /** The failure detector's part of a `Moment`. */
-const healthOf = ({ cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector, hasJustWoken: boolean) =>
+const healthOf = (
+  { cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector,
+  hasJustWoken: boolean,
+  isUpdating: boolean
+) =>
   Effect.map(Effect.all([cutOffMs, health, tooSlow, well, HeldBack]), ([waitMs, peers, tooSlow, well, isHeldBack]) => ({
     silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
     allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
     isCutOff: waitMs > 0 || hasJustWoken,
-    isHeldBack: isHeldBack(peers),
+    isHeldBack: isHeldBack(peers) || isUpdating,
     tooSlow,
     well
   }))
@@ -104,7 +109,7 @@ export const layer = Layer.scoped(
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const detector = yield* FailureDetector
-    const [stalls, woken] = [yield* Stalls, yield* waking]
+    const [stalls, woken, updating] = [yield* Stalls, yield* waking, yield* Updating.awaited]
     const medium = yield* Medium
     const { check } = yield* Invariants
     const [inspector, logSent] = [yield* Inspector, yield* makeLogSent]
@@ -150,7 +155,7 @@ export const layer = Layer.scoped(
     }
 
     const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
-      const health = yield* healthOf(detector, woken.isRecent())
+      const health = yield* healthOf(detector, woken.isRecent(), updating() !== null)
       const now = Number(clock.unsafeCurrentTimeNanos()) / 1e6
       const result = step(state, input, { now, weight: weigh(), ...health })
       state = result.state
@@ -187,6 +192,7 @@ export const layer = Layer.scoped(
       "election stall watcher",
       Stream.runForEach(stalls.changes, () => mailbox.offer({ input: null }))
     )
+    yield* Updating.watch(standings.service)
     yield* post({ _tag: "start" })
 
     return {

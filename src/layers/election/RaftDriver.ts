@@ -24,6 +24,7 @@ import * as ReignNotes from "../group/ReignNotes.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import * as Preempting from "./Preempting.ts"
 import { Standings } from "./Standings.ts"
+import * as Updating from "./Updating.ts"
 
 type Mail =
   /** Only re-check the current state. `seen` completes once the resulting standing is published. */
@@ -162,6 +163,8 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
     Stream.runForEach(stalls.changes, () => post({ _tag: "look" }))
   )
   yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
+
+  yield* Updating.watch(standings.service)
 
   const wishes = by === "bully" && config.preempt ? yield* Preempting.wishes(standings.service) : Stream.empty
   const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost }

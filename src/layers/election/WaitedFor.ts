@@ -1,4 +1,4 @@
-/** Explains why there is no host: the broker is unavailable, or members needed for a majority are missing. */
+/** Explains why there is no host: the broker is unavailable, nodes run an older version, or a majority is missing. */
 import { Effect } from "effect"
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -7,6 +7,7 @@ import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Medium } from "../../services/Medium.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { inline } from "../queues/Subscribers.ts"
+import * as Updating from "./Updating.ts"
 
 /** How many node names are remembered, including those of nodes that have left. */
 const namesMax = 256
@@ -15,6 +16,8 @@ export interface WaitedFor {
   readonly broker: string | null
   /** The names of the missing members. */
   readonly missing: ReadonlyArray<string>
+  /** The names of the nodes that must restart with this version of the game. */
+  readonly updating: ReadonlyArray<string>
 }
 
 export const make = Effect.gen(function*() {
@@ -41,6 +44,10 @@ export const make = Effect.gen(function*() {
     const away = voters.filter((voter) => voter !== peerId && health.get(voter)?.state !== "up")
     return voters.length - away.length >= majority(voters.length) ? [] : away.map(nameOf)
   })
-  const now: Effect.Effect<WaitedFor> = Effect.map(missing, (missing) => ({ broker: medium.away(), missing }))
+  const updating = yield* Updating.awaited
+  const now = Effect.map(
+    missing,
+    (missing): WaitedFor => ({ broker: medium.away(), missing, updating: updating() ?? [] })
+  )
   return { nameOf, now }
 })

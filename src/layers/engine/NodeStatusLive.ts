@@ -24,6 +24,7 @@ import { ProgramTimes } from "../../services/ProgramTimes.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as NodeStates from "../election/NodeStates.ts"
+import * as Updating from "../election/Updating.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
@@ -126,7 +127,7 @@ export const layer = Layer.scoped(
       const { reign } = yield* election.standing
       const states = yield* nodeStates
       const health = yield* detector.health
-      const { broker, missing } = yield* waitedFor.now
+      const { broker, missing, updating } = yield* waitedFor.now
       const rooms = yield* replica.rooms
       const main = rooms.find((state) => state.room === mainRoom) ?? rooms[0]
       const { framesIn, framesOut, framesRejected } = yield* linkCounters
@@ -161,7 +162,9 @@ export const layer = Layer.scoped(
         host: states.role === "electing" ? null : reign?.host ?? null,
         election: yield* election.status,
         waitsFor: broker ??
-          (missing.length > 0
+          (updating.length > 0
+            ? Updating.describe(updating)
+            : missing.length > 0
             ? missing.join(", ")
             : isUnanswered
             ? "a node that runs the game with this invitation"

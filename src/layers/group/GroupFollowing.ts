@@ -20,7 +20,8 @@ const forgottenMs = 3_000
 export const make = (
   state: GroupState,
   { found, freshId, join, leave, recover, resume }: GroupLifecycle,
-  { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">
+  { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">,
+  isUpdating: () => boolean
 ) => {
   const { peers, nowMs, options, self } = state
 
@@ -47,7 +48,7 @@ export const make = (
         case "wait":
           return Effect.void
         case "found":
-          return guest === true && state.guard.seq() === 0 ? Effect.void : found
+          return (guest === true && state.guard.seq() === 0) || isUpdating() ? Effect.void : found
         case "ask":
           return state.ask(step.leader, step.group, "fresh")
       }

@@ -13,6 +13,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
+import * as Updating from "../election/Updating.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
 import * as GroupFollowing from "./GroupFollowing.ts"
@@ -55,7 +56,8 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const state = new GroupState(self, options, links, nowMs, look)
   const { peers } = state
   const lifecycle = yield* GroupLifecycle.make(state, Effect.suspend(() => announce))
-  const following = GroupFollowing.make(state, lifecycle, config)
+  const updating = yield* Updating.awaited
+  const following = GroupFollowing.make(state, lifecycle, config, () => updating() !== null)
   const lead = GroupLeading.make(state)
   const rejoin = GroupRejoining.make(state, lifecycle)
 

@@ -94,6 +94,12 @@ export const otherProtocolOf = ({ detail, reason }: Refusal, ours: boolean): num
   return versions && Number(versions[ours ? 2 : 1])
 }
 
+/** The same for the version of the game. Every release words this refusal in the same way too. */
+export const otherVersionOf = ({ detail, reason }: Refusal, ours: boolean): number | null => {
+  const versions = reason === "game" ? /^version of \S+ (\d{1,9}) here, (\d{1,9}) there$/.exec(detail) : null
+  return versions && Number(versions[ours ? 2 : 1])
+}
+
 const onOff = (is: boolean): string => is ? "on" : "off"
 
 /** Checks that two nodes are compatible, judging by their introductions. Returns null if they are. */
@@ -154,6 +160,8 @@ export class Handshake {
   private awaited: Stage | "none"
   /** The peer's introduction, once it has arrived. */
   other: Introduction | null = null
+  /** The introduction of a peer that is not compatible. */
+  stranger: Introduction | null = null
 
   constructor(
     readonly role: Role,
@@ -204,7 +212,10 @@ export class Handshake {
   private introduce(other: Introduction, stage: "hello" | "welcome"): Refusal | null {
     if (this.awaited !== stage) return { reason: "invalid", detail: `unexpected ${stage}` }
     const foreign = compareIntroductions(this.me, other)
-    if (foreign !== null) return foreign
+    if (foreign !== null) {
+      this.stranger = other
+      return foreign
+    }
     const refusal = this.judge(other, stage)
     // Keep it even on refusal: a dialer that is already linked to this peer must learn that the address belongs to it.
     this.other = other

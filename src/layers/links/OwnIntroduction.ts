@@ -1,5 +1,5 @@
 /** The part of a node's introduction that is the same on all its links. */
-import { Effect } from "effect"
+import { Effect, Option } from "effect"
 import { processOf } from "../../core/Twins.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
@@ -8,6 +8,7 @@ import { Application } from "../../services/Application.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 
@@ -19,11 +20,13 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
   const config = yield* ClusterConfig
   const application = yield* Application
   const clock = yield* Effect.clock
+  const olderVersions = Object.keys(Option.getOrNull(yield* Effect.serviceOption(CurrentGame))?.migrations ?? {})
   const me: OwnIntroduction = {
     version: protocolVersion,
     cluster: config.cluster,
     game: application.name,
     gameVersion: application.version,
+    ...(olderVersions.length > 0 && { migratesFrom: Math.min(...olderVersions.map(Number)) }),
     gameShape: application.shape ?? 0,
     // A quorum runs on Raft. Earlier releases had another protocol for it, and must not link with this one.
     election: config.quorum ? "raft" : config.election,

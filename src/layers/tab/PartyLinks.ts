@@ -12,12 +12,13 @@ import { every, organ, runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica } from "../../services/Replica.ts"
 import { Calls } from "../links/Calls.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 
 export interface Options {
   /** What this tab says of its player. */
   readonly visitor?: (() => Visitor) | undefined
-  /** Called whenever either value changes. `standing` is `waiting` while the node has no room. */
-  readonly onParty?: ((facts: Pick<Facts, "party" | "standing">) => void) | undefined
+  /** Called whenever a value changes. `standing` is `waiting` while the node has no room. */
+  readonly onParty?: ((facts: Pick<Facts, "isSuperseded" | "party" | "standing">) => void) | undefined
   /** Called when the moderator asks this tab to continue under a new invitation. */
   readonly onMove?: ((invitation: Invitation.Invitation) => void) | undefined
 }
@@ -41,6 +42,7 @@ const hasPlay = (room: RoomState): boolean =>
 
 const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) {
   const [calls, links, members, replica] = yield* Effect.all([Calls, PeerLinks, ClusterMembers, Replica])
+  const { update } = yield* OtherProtocols.ofNode
   const run = yield* runner("party calls")
   const visitors = new Map<PeerId, Visitor>()
   /** What each linked peer has been sent. */
@@ -86,7 +88,8 @@ const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) 
         return { id, node, name, queued: isOnline ? told?.queued ?? null : null, isSelf, isOnline, isModerator }
       })
     }
-    const facts = { party, standing: rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting" } as const
+    const standing = rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting"
+    const facts = { party, standing, isSuperseded: update.isSuperseded } as const
     if (reported !== (reported = JSON.stringify(facts))) onParty?.(facts)
   })
   yield* organ("party", every(lookEveryMs, look))

@@ -132,10 +132,10 @@ export const ofLink = (around: NodeContext, nowMs: number): Halt | null =>
 
 /** The halt for a cluster that cannot make progress. Null if it can, or has only been waiting briefly. */
 export const ofCluster = (
-  { behind, diagnoses: [diagnosis] = [], epoch, host, missing, servers, voters = 0, waitsFor }:
+  { behind, diagnoses: [diagnosis] = [], epoch, host, missing, servers, updating, voters = 0, waitsFor }:
     & Pick<
       Cluster,
-      "behind" | "diagnoses" | "host" | "missing" | "servers" | "voters" | "waitsFor"
+      "behind" | "diagnoses" | "host" | "missing" | "servers" | "updating" | "voters" | "waitsFor"
     >
     & Partial<Pick<Cluster, "epoch">>,
   nameOf: (node: string) => string = (node) => node
@@ -154,6 +154,9 @@ export const ofCluster = (
       words.halt.brokerBecause,
       words.halt.brokerTodo
     )
+  }
+  if (updating !== undefined) {
+    return halt(words.halt.missing(listed(updating.map(nameOf))), words.halt.updatingBecause, words.halt.updatingTodo)
   }
   if (missing !== undefined) {
     const here = voters - missing.length

@@ -356,6 +356,8 @@ export const english = {
     broker: "The message broker is unreachable",
     brokerBecause: "All nodes communicate through it, so the game is paused.",
     brokerTodo: "Nothing has been lost. The game resumes when the broker is back.",
+    updatingBecause: "The match may have gone on there with the previous version.",
+    updatingTodo: "It continues here once they have restarted with the new one.",
     missing: (names: string) => `Waiting for ${names}`,
     missingBecause: (needed: number, of: number, here: number) =>
       `The game needs ${needed} of its ${of} nodes, but only ${here} ${here === 1 ? "is" : "are"} online.`,

@@ -362,6 +362,8 @@ export const german: Words = {
     broker: "Der Message-Broker ist nicht erreichbar",
     brokerBecause: "Alle Knoten kommunizieren über ihn, daher ist das Spiel pausiert.",
     brokerTodo: "Es ist nichts verloren gegangen. Das Spiel geht weiter, sobald der Broker wieder da ist.",
+    updatingBecause: "Die Partie ist dort vielleicht mit der vorigen Version weitergegangen.",
+    updatingTodo: "Sie geht hier weiter, sobald dort die neue Version läuft.",
     missing: (names) => `Warten auf ${names}`,
     missingBecause: (needed, of, here) =>
       `Das Spiel braucht ${needed} von ${of} Knoten, aber nur ${here} ${here === 1 ? "ist" : "sind"} online.`,

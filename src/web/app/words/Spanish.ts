@@ -358,6 +358,8 @@ export const spanish: Words = {
     broker: "No hay conexión con el bróker de mensajes",
     brokerBecause: "Todos los nodos se comunican a través de él, así que la partida está en pausa.",
     brokerTodo: "No se ha perdido nada. La partida continuará cuando vuelva el bróker.",
+    updatingBecause: "Puede que la partida haya seguido allí con la versión anterior.",
+    updatingTodo: "Continuará aquí cuando reinicien con la nueva.",
     missing: (names) => `Esperando a ${names}`,
     missingBecause: (needed, of, here) =>
       `La partida necesita ${needed} de sus ${of} nodos, pero solo hay ${here} en línea.`,

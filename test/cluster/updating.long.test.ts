@@ -1,0 +1,225 @@
+// @duration 45 s
+/** Nodes with journals restart one by one with a newer version of their game. */
+import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
+import { assert, describe, it } from "vitest"
+import * as Room from "../../src/core/Room.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import * as RaftGroupStorageMemory from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
+import * as JournalMemory from "../../src/layers/journal/JournalMemory.ts"
+import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
+import type { Reign } from "../../src/protocol/Reign.ts"
+import { Election } from "../../src/services/Election.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
+import { GameServer } from "../../src/services/GameServer.ts"
+import { NodeStatus } from "../../src/services/NodeStatus.ts"
+import { Replica } from "../../src/services/Replica.ts"
+import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { advance, idOf } from "./cluster.ts"
+import { tallyAt, tallyOf } from "./tally.ts"
+
+const modes = { bully: {}, quorum: { settings: { quorum: true } }, raft: { election: "raft" } } as const
+type Mode = keyof typeof modes
+const [v1, v2, v3] = [tallyOf(), tallyAt(2), tallyAt(3)]
+
+/** A player's machine, whose disk outlives its node. */
+const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = true) => {
+  const [peerId, groups] = [idOf(n), RaftGroupStorageMemory.layerOf(new RaftGroupStorageMemory.GroupDisk())]
+  let [disk, incarnation, acceptedBefore] = [new JournalMemory.MemoryDisk(), 0, null as Reign | null]
+  let running: { readonly scope: Scope.CloseableScope; readonly context: Context.Context<VirtualNode.TickServices> }
+  let isRunning = false
+  const losses: Array<unknown> = []
+  const state = Effect.suspend(() => Context.get(running.context, Replica).state(mainRoom))
+  const end = Effect.fnUntraced(function*(isClean: boolean) {
+    if (!isRunning) return null
+    isRunning = false
+    if (isClean) yield* Context.get(running.context, GameServer).retire
+    const [last, before] = [yield* state, new JournalMemory.MemoryDisk()]
+    for (const [name, file] of disk.files) before.files.set(name, { ...file, writes: [...file.writes] })
+    acceptedBefore = Context.get(running.context, Election).now().reign
+    // A page does not give up its seat when its node stops.
+    yield* lan.crash(peerId)
+    yield* Scope.close(running.scope, Exit.void)
+    if (!isClean) disk = before
+    return last
+  })
+  const start = Effect.fnUntraced(function*(game: AnyGame) {
+    const identity = NodeIdentityFixed.layer({
+      peerId,
+      name: `node ${n}`,
+      acceptedBefore,
+      incarnation: saves ? ++incarnation : 0
+    })
+    const journal = saves ? JournalMemory.layer({ disk }) : undefined
+    const [scope, seating] = [yield* Scope.make(), yield* Scope.make()]
+    const context = yield* Layer.buildWithScope(
+      VirtualNode.layerOf(lan, { ...modes[mode], game, groups, identity, journal }),
+      scope
+    )
+    ;[running, isRunning] = [{ scope, context }, true]
+    const client = Context.get(context, GameClient)
+    const player = { token: `${n}`.repeat(32) as SeatToken, profile: { name: `player ${n}`, color: `#${n}00000` } }
+    yield* Effect.forkIn(Scope.extend(client.take(mainRoom, player), seating), scope)
+    yield* Effect.forkIn(
+      Stream.runForEach(client.notices, (one) => Effect.sync(() => "lost" in one && losses.push(one))),
+      scope
+    )
+  })
+  return {
+    losses,
+    start,
+    state,
+    status: Effect.suspend(() => Context.get(running.context, NodeStatus).status),
+    stop: end(true),
+    kill: end(false)
+  }
+}
+type Machine = ReturnType<typeof machineOn>
+
+const test = (
+  name: string,
+  mode: Mode,
+  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine) => Generator<any, void, any>
+) =>
+  it(name, () =>
+    VirtualTime.runSync(
+      Effect.gen(function*() {
+        const lan = yield* VirtualLan.make()
+        const all = [1, 2, 3].map((n) => machineOn(lan, mode, n))
+        yield* Effect.addFinalizer(() => Effect.forEach(all, ({ kill }) => kill))
+        for (const { start } of all) yield* Effect.zipRight(start(v1), advance(1_500))
+        yield* advance(5_000)
+        yield* body([...all] as never, (saves) => all[all.push(machineOn(lan, mode, all.length + 1, saves)) - 1]!)
+      }).pipe(Effect.scoped, Logger.withMinimumLogLevel(LogLevel.None)) as Effect.Effect<void>
+    ))
+
+/** Checks that all play on from this state, each on its own seat. */
+const continues = Effect.fnUntraced(function*(all: ReadonlyArray<Machine>, last: Room.RoomState, upgrades = 1) {
+  for (const { losses, state } of all) {
+    const now = (yield* state)!
+    assert.isTrue(now.seed === last.seed && Room.contains(now, last) && now.seq > last.seq, "the match continues")
+    assert.equal((now.game as { upgrades?: number }).upgrades ?? 0, upgrades)
+    const present = now.seats.filter(({ awaySince }) => awaySince === null)
+    assert.lengthOf(present, all.length)
+    for (const { profile, seat, tokenHash } of last.seats) {
+      assert.equal(now.seats.find((one) => one.tokenHash === tokenHash)?.seat, seat, profile.name)
+    }
+    assert.isEmpty(losses)
+  }
+})
+
+const orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]] as const
+
+describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) => {
+  for (const order of mode === "bully" ? orders : [orders[0], orders[mode === "raft" ? 3 : 5]]) {
+    test(`continues from the last node to restart, in the order ${order}`, mode, function*(all) {
+      const [first, second, last] = order.map((at) => all[at]) as typeof all
+      for (const machine of [first, second]) {
+        const { seq } = yield* machine.stop
+        yield* machine.start(v3)
+        yield* advance(4_000)
+        assert.isAtMost((yield* machine.state).seq, seq)
+        assert.match((yield* machine.status).waitsFor, RegExp(`node ${order[2] + 1}.* to restart with this version`))
+      }
+      const newest = yield* last.stop
+      assert.isAbove(newest.seq, (yield* second.state).seq + 20)
+      yield* advance(20_000)
+      yield* last.start(v3)
+      yield* advance(5_000)
+      yield* continues(all, newest, 2)
+      assert.isNull((yield* first.status).waitsFor)
+    })
+  }
+
+  test("waits for a player who played on and stopped before anybody started again", mode, function*(all) {
+    let newest!: Room.RoomState
+    for (const { stop } of all) newest = yield* Effect.zipLeft(stop, advance(1_000))
+    for (const { start } of all) yield* Effect.zipRight(start(v2), advance(8_000))
+    yield* continues(all, newest)
+  })
+
+  for (const crashed of [0, 1, 2]) {
+    test(
+      `takes the match from the others if node ${crashed + 1} had crashed, though it starts first`,
+      mode,
+      function*(all) {
+        yield* all[crashed]!.kill
+        yield* advance(3_000)
+        const others = all.filter((_, at) => at !== crashed)
+        const [, newest] = yield* Effect.forEach(others, ({ stop }) => Effect.zipLeft(stop, advance(500)))
+        for (const { start } of [all[crashed]!, ...others]) yield* Effect.zipRight(start(v2), advance(5_000))
+        yield* continues(all, newest)
+      }
+    )
+  }
+
+  test("keeps a newcomer from starting another match meanwhile", mode, function*(all, spare) {
+    const newcomer = spare()
+    yield* newcomer.start(v2)
+    yield* advance(70_000)
+    assert.isNull(yield* newcomer.state)
+    let newest!: Room.RoomState
+    for (const { start, stop } of all) newest = yield* Effect.zipLeft(stop, Effect.zipRight(start(v2), advance(1_000)))
+    yield* advance(5_000)
+    yield* continues([...all, newcomer], newest)
+  })
+
+  test("is undone by starting the old version everywhere", mode, function*(all) {
+    const restart = Effect.fnUntraced(function*(game: AnyGame) {
+      const states = yield* Effect.forEach(all, ({ stop }) => stop)
+      for (const { start } of all) yield* start(game)
+      yield* advance(6_000)
+      return states.at(-1)!
+    })
+    const before = yield* restart(v2)
+    yield* continues(all, before)
+    yield* restart(v1)
+    yield* continues(all, before, 0)
+    yield* continues(all, yield* restart(v3), 2)
+  })
+
+  test("is over once it has played, whatever old node turns up", mode, function*(all, spare) {
+    const [, , newest] = yield* Effect.forEach(all, ({ stop }) => stop)
+    for (const { start } of all) yield* start(v2)
+    yield* advance(6_000)
+    yield* spare().start(v1)
+    yield* advance(3_000)
+    const statuses = yield* Effect.forEach(all, ({ status }) => status)
+    const host = all[statuses.findIndex(({ role }: { role: string }) => role === "host")]!
+    yield* host.kill
+    yield* advance(3_000)
+    yield* continues(all.filter((one) => one !== host), newest)
+  })
+})
+
+test("an update goes on without a node that has not returned after a minute", "bully", function*([first, ...others]) {
+  const own = yield* first.stop
+  yield* first.start(v2)
+  yield* advance(3_000)
+  for (const { stop } of others) yield* stop
+  yield* advance(55_000)
+  assert.isNull((yield* first.status).host)
+  yield* advance(10_000)
+  yield* continues([first], own)
+})
+
+test("an update does not wait for a stopped node that had no journal", "bully", function*(all, spare) {
+  const [, , newest] = yield* Effect.forEach(all, ({ stop }) => stop)
+  const guest = spare(false)
+  yield* guest.start(v1)
+  for (const { start } of all) yield* start(v2)
+  yield* advance(10_000)
+  assert.isNull((yield* all[0].status).host)
+  yield* guest.stop
+  yield* advance(8_000)
+  yield* continues(all, newest)
+})
+
+test("a version without a migration starts a new match beside the old one", "bully", function*([first]) {
+  const own = yield* first.stop
+  yield* first.start({ ...v1, version: 2 })
+  yield* advance(1_000)
+  assert.notEqual((yield* first.state).seed, own.seed)
+})

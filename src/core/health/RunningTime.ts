@@ -8,7 +8,7 @@ export class RunningTime {
   private ranAtWake = 0
 
   /** `wokeAt` and every `now` come from a monotonic clock. */
-  constructor(private wokeAt: number, private readonly countedMs: number) {}
+  constructor(private wokeAt: number, public countedMs: number) {}
 
   /** The node's total running time at `now`. */
   at(now: number): number {

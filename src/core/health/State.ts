@@ -125,6 +125,8 @@ export interface State<P extends Linked> {
   sent: number
   /** When the peers were last checked for silence. */
   lookedAt: number
+  /** Whether this node's last heartbeats allowed its peers to slow down, so that their silence means nothing. */
+  isPatient?: boolean
   /** Until when this node assumes that its own network has failed (see `CutOff`). */
   cutOffUntil: number
 }

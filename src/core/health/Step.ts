@@ -54,6 +54,7 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
     case "heard": {
       const entry = state.peers.get(input.from)
       if (entry === undefined) return nothing
+      if (state.isPatient) excuse(entry, input.now)
       if (input.way === "datagram") entry.direct = input.beat.number
       return [
         ...onHeard(state, entry, input.from, input.beat, input.now),
@@ -63,6 +64,11 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
     case "tick":
       return onTick(state, input)
   }
+}
+
+/** Restarts a peer's timeouts, because it is allowed to be silent. */
+const excuse = <P extends Linked>(entry: Watched<P>, now: number): void => {
+  entry.heardAt = entry.echoedAt = entry.streamedAt = now
 }
 
 const slackOf = <P extends Linked>({ options }: State<P>, path: Path.Path): number =>
@@ -212,7 +218,8 @@ const measure = <P extends Linked>(
   if (beat.echo === 0 || sentAt === undefined) return
   const sample = Math.max(0, now - sentAt - beat.echoAgeMs)
   entry.rttMs = entry.rttMs === null ? sample : entry.rttMs + (sample - entry.rttMs) * rttGain
-  if (!isNewEcho) return
+  // Idle processes all wake at the same moment, which makes a short path look long.
+  if (!isNewEcho || state.isPatient) return
   Path.sample(entry.path, sample)
   const wasLong = entry.slackMs !== 0
   entry.slackMs = slackOf(state, entry.path)
@@ -228,7 +235,7 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
   const mayRest = Resting.mayRest(state, now)
   for (const entry of peers.values()) {
     entry.offeredSince = mayRest && Resting.offersRest(state, entry, now) ? entry.offeredSince ?? state.sent + 1 : null
-    if (isAtRest(entry)) entry.heardAt = entry.echoedAt = entry.streamedAt = now
+    if (state.isPatient || isAtRest(entry)) excuse(entry, now)
   }
   const outputs = [...look(state, sight)]
   state.sent++

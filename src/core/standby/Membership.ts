@@ -106,6 +106,12 @@ export class Membership {
       this.others.every((other) => nowMs - this.echoedAtMs(other) < leaseMs)
   }
 
+  /** Whether this runner holds its lease and hears all members, and none is being challenged. */
+  isUndisturbed(nowMs: number): boolean {
+    return this.hasLease(nowMs) && this.missing().length === 0
+      && this.registry.members.every(({ challenged }) => challenged === 0)
+  }
+
   heard(from: PeerId, pulse: Pulse): void {
     if (this.others.some(({ number, peerId }) => number === pulse.by && peerId === from)) {
       this.pulses.set(pulse.by, pulse)

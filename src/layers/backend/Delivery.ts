@@ -12,7 +12,8 @@ import { failureLengthMax, type Pending, type Settlement } from "../../protocol/
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Attempt, EffectError, EffectHandler, type EffectHandlerService } from "../../services/EffectHandler.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
-import { every, organ, runner } from "../../services/Organs.ts"
+import { organ, runner } from "../../services/Organs.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 
 /** The rooms of one kind of host. */
 export interface Source {
@@ -162,7 +163,7 @@ export const start = Effect.fnUntraced(
       metrics.paused.unsafeUpdate(paused.size, labels)
     }
 
-    yield* organ("effect queue", every(lookEveryMs, Effect.map(source.hosted, look)))
+    yield* organ("effect queue", paced(lookEveryMs, idleMs, Effect.map(source.hosted, look)))
     const logAbandoned = Effect.suspend(() =>
       Effect.forEach(
         hosted.flatMap((state) => Outbox.pendingIn(state).map((pending) => described(state.room, pending))),

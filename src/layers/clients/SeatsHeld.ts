@@ -21,8 +21,9 @@ import {
 } from "../../services/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, every, organ } from "../../services/Organs.ts"
+import { errand, organ } from "../../services/Organs.ts"
 import type { Replica } from "../../services/Replica.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
 import { randomToken } from "./Tokens.ts"
@@ -311,7 +312,7 @@ export const make = Effect.fnUntraced(
         if (wanted !== Effect.void) yield* wanted
       }
     })
-    yield* organ("seat monitor", every(config.repeatMs, lookAtAll))
+    yield* organ("seat monitor", paced(config.repeatMs, idleMs, lookAtAll))
 
     /**
      * Releases seats that have no player. A player's departure is sent only once, so it can be lost in a failover or

@@ -9,6 +9,7 @@ import * as FailureDetectorBeats from "../health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../health/StallsWatch.ts"
 import { Calls } from "../links/Calls.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
+import * as ClusterActivity from "./ClusterActivity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import { Routes } from "./Routes.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
@@ -26,7 +27,7 @@ export const below = (game: AnyGame) =>
     KnownVoters.layer,
     MessageQueuesBounded.layer,
     Rejections.layer,
-    Organs.layer
+    Layer.provideMerge(ClusterActivity.layer, Organs.layer)
   )
 
 /** Layers that depend on the links. */

@@ -8,9 +8,12 @@ import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { whileIdle } from "../health/Activity.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
 const dialEveryMs = 500
+/** With `dialEveryMs`, this must stay below the time after which the dialer forgets an address. */
+const idleMs = 6_000
 
 export const emptied = () =>
   new ClusterStorageError({
@@ -63,7 +66,7 @@ export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")
     Discovery,
     Effect.map(Effect.all([Discovery, KnownRegistry, KnownVoters, NodeIdentity]), ([found, known, voters, self]) => {
       const places = Stream.mapConcat(
-        Stream.tick(dialEveryMs),
+        Stream.tap(Stream.tick(dialEveryMs), () => whileIdle(idleMs)),
         () =>
           [
             ...known.now.members.map((one) => ({ ...one, place: one })),

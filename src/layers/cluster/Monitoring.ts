@@ -9,7 +9,8 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import * as OperatorLog from "./OperatorLog.ts"
 import { Routes } from "./Routes.ts"
@@ -97,7 +98,7 @@ export const cluster = (role: Role) =>
       set("tolerated", status.survives)
     }
     look()
-    yield* organ("cluster monitor", every(lookEveryMs, Effect.sync(look)))
+    yield* organ("cluster monitor", paced(lookEveryMs, idleMs, Effect.sync(look)))
   }))
 
 /** Reports whether the process is ready, and why not. */
@@ -118,5 +119,5 @@ export const readiness = (role: Role) =>
       log({ level: "info", text: "ready", notes: { role } })
     })
     yield* look
-    yield* organ("readiness monitor", every(lookEveryMs, look))
+    yield* organ("readiness monitor", paced(lookEveryMs, idleMs, look))
   }))

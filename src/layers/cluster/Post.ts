@@ -6,6 +6,7 @@ import type { ShardMessage } from "../../protocol/Shards.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { queued } from "../queues/HandleEach.ts"
+import * as ClusterActivity from "./ClusterActivity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
 const waitingMax = 65_536
@@ -17,6 +18,8 @@ export const make = Effect.gen(function*() {
   const detector = yield* FailureDetector
   const known = yield* KnownRegistry
   const clock = yield* Effect.clock
+  const activity = yield* ClusterActivity.service
+  known.watch(activity.stir)
   const run = yield* queued("shard message sender", waitingMax)
   const health = new Map<PeerId, "up" | "suspect">()
   /** The registry version that each peer is known to have, reset with each new link. */
@@ -25,6 +28,7 @@ export const make = Effect.gen(function*() {
   return {
     health: health as ReadonlyMap<PeerId, "up" | "suspect">,
     versions,
+    activity,
     /** Monotonic time. */
     nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
     /** Milliseconds since 1970. */

@@ -7,8 +7,9 @@ import { type CutChange, Cuts, type Sighting } from "../../core/standby/Cuts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import * as LinkWays from "../links/LinkWays.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
@@ -37,7 +38,7 @@ const make = Effect.gen(function*() {
     const changes = cuts.look(sightings, Number(clock.unsafeCurrentTimeNanos()) / 1e6, clock.unsafeCurrentTimeMillis())
     for (const change of changes) for (const listener of listeners) listener(change)
   })
-  yield* organ("cut detection", every(lookEveryMs, look))
+  yield* organ("cut detection", paced(lookEveryMs, idleMs, look))
 
   return {
     /** The peers that this process cannot reach directly. */

@@ -19,6 +19,7 @@ import { Deferred, Duration, Effect, Layer, Option, Random, Schema } from "effec
 import type { PeerId } from "../../protocol/Ids.ts"
 import { jsonReader } from "../../protocol/Reading.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
+import { idleMs, whileIdle } from "../health/Activity.ts"
 import { Calls } from "../links/Calls.ts"
 import * as Ring from "./Ring.ts"
 
@@ -84,7 +85,8 @@ export const listing = (registry: () => Registry, group: string, self: Self | nu
     [Runner.make({ address: Ring.addressOf(member), groups: [group], weight: 1 }), isHealthy] as const
   let last: { readonly members: Registry["members"]; readonly list: Array<ReturnType<typeof entry>> } | undefined
   return {
-    getRunners: Effect.sync(() => {
+    // `Sharding` polls this, and gives each poll 5 s. A new registry ends the wait.
+    getRunners: Effect.map(whileIdle(idleMs), () => {
       const { members } = registry()
       if (last?.members === members) return last.list
       const healthy = Ring.eligible(Ring.membersOf(registry(), group))

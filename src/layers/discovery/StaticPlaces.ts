@@ -6,9 +6,12 @@ import { lookup } from "node:dns/promises"
 import { isIPv6 } from "node:net"
 import type { Place } from "../../services/Discovery.ts"
 import { Told } from "../../services/Told.ts"
+import { whileIdle } from "../health/Activity.ts"
 
 /** The maximum number of addresses. Names that resolve to more are truncated to fit. */
 export const placesMax = 64
+/** How much longer an idle cluster waits between lookups. */
+const idleMs = 6_000
 
 /** An address is malformed, or there are too many. `detail` says what is wrong. */
 export class PlaceError extends Told<PlaceError>()("PlaceError", {}) {}
@@ -76,7 +79,10 @@ export const stream = (
     (places) =>
       places.length === 0 ? Stream.empty : Stream.repeatEffectWithSchedule(
         Effect.map(
-          Effect.forEach(places, (place) => resolve(place, usualPort), { concurrency: 8 }),
+          Effect.zipRight(
+            whileIdle(idleMs),
+            Effect.forEach(places, (place) => resolve(place, usualPort), { concurrency: 8 })
+          ),
           (found) => found.flat().slice(0, placesMax)
         ),
         Schedule.jittered(Schedule.spaced(everyMs))

@@ -85,6 +85,7 @@ export class AttachedRooms {
         last: null
       }
       this.all.set(room, attached)
+      this.ground.post.activity.stir()
       this.watch(room)
     }
     attached.usedAtMs = usedAtMs

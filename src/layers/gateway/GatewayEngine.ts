@@ -8,7 +8,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
-import { every, organ, repeatedly } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/Organs.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
@@ -22,6 +22,7 @@ import * as Post from "../cluster/Post.ts"
 import * as Ring from "../cluster/Ring.ts"
 import * as RoomEntity from "../cluster/RoomEntity.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import * as Attaching from "./Attaching.ts"
 import * as GatewayFinder from "./GatewayFinder.ts"
 import * as GatewayOwnRooms from "./GatewayOwnRooms.ts"
@@ -44,6 +45,11 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   })
   const { client, giveUpOrphans } = yield* OverReplica.make(replica, wishes, view.nameOf)
 
+  const hasRunners = (): boolean => {
+    const members = Ring.membersOf(known.now, group)
+    return members.length > 0 && members.every(({ peerId }) => view.problemOf(peerId) === null)
+  }
+  post.activity.busyWhile(() => rooms.all.size > 0 || !hasRunners())
   known.watch(() => rooms.look())
   yield* post.watch((peer, isFresh) => {
     if (!post.health.has(peer)) rooms.expectTakeover(peer)
@@ -70,13 +76,14 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     "shard message handler",
     repeatedly(Effect.map(queues.take("shards"), (all) => all.forEach(({ from, message }) => handle(from, message))))
   )
-  yield* organ("room subscriptions", every(lookEveryMs, Effect.sync(() => rooms.look())))
+  yield* organ("room subscriptions", paced(lookEveryMs, idleMs, Effect.sync(() => rooms.look())))
 
   const cluster = yield* SubscriptionRef.make(yield* view.current)
   let received = new Map<PeerId, number>()
   yield* organ(
     "cluster view",
-    every(
+    paced(
+      clusterEveryMs,
       clusterEveryMs,
       Effect.gen(function*() {
         const before = received

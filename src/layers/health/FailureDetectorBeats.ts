@@ -7,7 +7,7 @@ import * as Path from "../../core/health/Path.ts"
 import * as Health from "../../core/health/State.ts"
 import { reachOf, step } from "../../core/health/Step.ts"
 import { TooSlow } from "../../core/health/TooSlow.ts"
-import type { Beat } from "../../protocol/Beat.ts"
+import type { Beat, IdleStep } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { BeatChannel, type Beats } from "../../services/BeatChannel.ts"
@@ -23,6 +23,7 @@ import { TabPresence } from "../../services/TabPresence.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
+import { Activity } from "./Activity.ts"
 import { Awaited } from "./Awaited.ts"
 
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
@@ -102,13 +103,14 @@ export const layer = Layer.scoped(
     const [config, identity] = [yield* ClusterConfig, yield* NodeIdentity]
     const [links, queues, channel] = [yield* PeerLinks, yield* MessageQueues, yield* usableChannel]
     const { ranMs } = yield* Stalls
-    const [presence, awaited] = [yield* TabPresence, yield* Awaited]
+    const [presence, awaited, activity] = [yield* TabPresence, yield* Awaited, yield* Activity]
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
     const clock = yield* Clock.clockWith(Effect.succeed)
     const tooSlow = new TooSlow(config.beatEveryMs)
     let held = () => 0
+    let idle: IdleStep | undefined
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
     const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
@@ -119,6 +121,7 @@ export const layer = Layer.scoped(
         from: identity.peerId,
         to: to.peerId,
         ...beat,
+        ...(idle && { idle }),
         ...(tab && { tab }),
         ...(awaits.length > 0 && { awaits: awaits.slice(0, 4) }),
         mac: null
@@ -145,7 +148,7 @@ export const layer = Layer.scoped(
         case "abandon":
           return links.disconnect(output.peerId, "abandoned")
         case "wake":
-          return clock.sleep(Duration.millis(output.afterMs))
+          return activity?.rest(output.afterMs, activity.slowMs()) ?? clock.sleep(Duration.millis(output.afterMs))
         case "recovered":
         case "reported":
         case "leaving":
@@ -165,8 +168,11 @@ export const layer = Layer.scoped(
       const outputs = take(input)
       return outputs.length === 0 ? Effect.void : Effect.forEach(outputs, carryOut, { discard: true })
     }
-    const hear = (from: PeerId, beat: Beat, way: "datagram" | "link"): Effect.Effect<unknown> =>
-      from === beat.from ? advance({ _tag: "heard", now: ranMs(), from, beat, way }) : Effect.void
+    const hear = (from: PeerId, beat: Beat, way: "datagram" | "link"): Effect.Effect<unknown> => {
+      if (from !== beat.from) return Effect.void
+      activity?.heard(from, beat.idle)
+      return advance({ _tag: "heard", now: ranMs(), from, beat, way })
+    }
 
     function* present(): Generator<HealthChange> {
       for (const [peerId, { eventsBehind: behind, heardAt, leaving, peer, reign, suspect }] of state.peers) {
@@ -180,6 +186,7 @@ export const layer = Layer.scoped(
 
     yield* links.watch((change) =>
       Effect.sync(() => {
+        activity?.linked(change._tag === "up" ? change.peer.peerId : change.peerId, change._tag === "up")
         take(inputOf(change, links, ranMs()))
         changes.publish(change)
       })
@@ -190,7 +197,11 @@ export const layer = Layer.scoped(
       "failure detector",
       repeatedly(Effect.suspend(() => {
         tooSlow.look(Number(clock.unsafeCurrentTimeNanos()) / 1e6, () => beatsOf(identity.peerId, state))
-        return advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received ?? (() => 0) })
+        idle = activity?.announce()
+        const beats = advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received ?? (() => 0) })
+        // Set afterwards: the tick that ends this node's patience still excuses the silence before it.
+        state.isPatient = idle === "patient"
+        return beats
       }))
     )
 

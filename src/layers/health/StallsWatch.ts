@@ -6,8 +6,9 @@ import { Clock, Duration, Effect, Layer, PubSub, Stream } from "effect"
 import { RunningTime } from "../../core/health/RunningTime.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Medium } from "../../services/Medium.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import { Activity } from "./Activity.ts"
 
 const wakesPerStall = 6
 /** An interval up to this many times its intended length still counts fully as running time. */
@@ -19,7 +20,7 @@ export const layer = Layer.scoped(
   Stalls,
   Effect.gen(function*() {
     const { stallMs } = yield* ClusterConfig
-    const medium = yield* Medium
+    const [medium, activity] = [yield* Medium, yield* Activity]
     const clock = yield* Clock.clockWith(Effect.succeed)
     const everyMs = stallMs / wakesPerStall
     const monotonicMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -31,6 +32,8 @@ export const layer = Layer.scoped(
     let wall = clock.unsafeCurrentTimeMillis()
     let lastEnd = -Infinity
     let cutOffAt: number | null = null
+    /** The length of the current pause if the node is idle, and otherwise 0. */
+    let slowMs = 0
     /** Checks for a stall. Each stall is reported once, by whichever caller notices it first. */
     const look = Effect.suspend(() => {
       const nowMonotonic = monotonicMs()
@@ -44,21 +47,24 @@ export const layer = Layer.scoped(
         return Effect.succeed(lastEnd)
       }
       const lost = cutOffAt === null ? gap : nowMonotonic - cutOffAt
-      if (cutOffAt === null && gap < stallMs) return Effect.succeed(lastEnd)
+      if (cutOffAt === null && gap < stallMs + slowMs) return Effect.succeed(lastEnd)
       cutOffAt = null
       lastEnd = nowMonotonic
       return Effect.as(PubSub.publish(stalled, lost), lastEnd)
     })
 
+    const sleep = clock.sleep(Duration.millis(everyMs))
+    const pause = Effect.suspend(() => {
+      slowMs = activity?.slowMs() ?? 0
+      running.countedMs = everyMs * lateFactor + slowMs
+      return activity?.rest(everyMs, slowMs) ?? sleep
+    })
     yield* organ(
       "stall detector",
-      every(
-        everyMs,
-        Effect.suspend(() => {
-          running.wake(monotonicMs(), medium.away() === null)
-          return look
-        })
-      )
+      repeatedly(Effect.flatMap(pause, () => {
+        running.wake(monotonicMs(), medium.away() === null)
+        return look
+      }))
     )
 
     const runUntil = (endMs: number): Effect.Effect<void> =>

@@ -10,11 +10,12 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { commandBytesMax, type RaftMessage } from "../../protocol/Raft.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { every, organ, repeatedly } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/Organs.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { type Leadership, RaftLog, RaftLogError, type RaftLogService } from "../../services/RaftLog.ts"
 import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
 import { StateMachine, type StateMachineService } from "../../services/StateMachine.ts"
+import { Activity, paced } from "../health/Activity.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { defaults, type Options } from "./RaftLogOptions.ts"
@@ -25,6 +26,8 @@ export { defaults, type Options } from "./RaftLogOptions.ts"
 
 /** Maximum leader changes buffered per subscriber. */
 const changesMax = 64
+
+const idleTickMs = 1_000
 
 const words = 0x1_0000_0000
 const word = Random.nextIntBetween(0, words)
@@ -192,7 +195,12 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
   yield* orStop(turns)
   yield* orStop(writer(node, storage, disk))
   yield* orStop(repeatedly(Effect.flatMap(channel.take, receive)))
-  yield* orStop(every(options.tickMs, Effect.suspend(() => turnAfter(() => node.tick()))))
+  // The leader of an idle cluster sends few heartbeats, so its followers stop their election timers.
+  const activity = yield* Activity
+  activity?.busyWhile(() => stopped === null && node.raft.leader === null)
+  const isExcused = (): boolean => activity?.isPatient() === true && node.raft.role === "follower"
+  const tick = Effect.suspend(() => isExcused() ? Effect.void : turnAfter(() => node.tick()))
+  yield* orStop(paced(options.tickMs, idleTickMs, tick))
   // Links are watched because messages in flight are lost with them, not to detect failures: a log also runs without a
   // failure detector.
   yield* links.watch((change) => {

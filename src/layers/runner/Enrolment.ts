@@ -1,7 +1,8 @@
 /** Drives `core/standby/Membership`: reads the registry, sends heartbeats (pulses) and commits joins and removals. */
 import { Effect } from "effect"
 import type { Command } from "../../protocol/Registry.ts"
-import { every, organ, runner } from "../../services/Organs.ts"
+import { organ, runner } from "../../services/Organs.ts"
+import { paced } from "../health/Activity.ts"
 import type { RunnerContext } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
@@ -23,11 +24,13 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
   const look = (): void => {
     membership.hearsGateway([...gateways].some((gateway) => post.health.get(gateway) === "up"))
     const command = hasRead ? membership.next(post.nowMs(), Math.round(clock.unsafeCurrentTimeMillis())) : null
+    if (command !== null) post.activity.stir()
     if (command === null || inFlight.has(command._tag)) return
     if (post.nowMs() - changedAtMs < (calmMs[command._tag] ?? 0)) return
     inFlight.add(command._tag)
     run(storing.commit(command)).addObserver(() => inFlight.delete(command._tag))
   }
+  post.activity.busyWhile(() => !membership.isUndisturbed(post.nowMs()))
   // Each read runs in its own fiber, so that one that hangs cannot cost the lease.
   const read = Effect.map(storing.read, (isAnswered) => hasRead ||= isAnswered)
   const pulse = (): void => {
@@ -43,8 +46,8 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
       look()
     },
     start: Effect.zipRight(
-      organ("runner heartbeats", every(renewEveryMs, Effect.sync(pulse))),
-      organ("lease renewal", every(renewEveryMs, Effect.sync(() => run(read))))
+      organ("runner heartbeats", paced(renewEveryMs, renewEveryMs, Effect.sync(pulse))),
+      organ("lease renewal", paced(renewEveryMs, renewEveryMs, Effect.sync(() => run(read))))
     )
   }
 })

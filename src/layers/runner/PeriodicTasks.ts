@@ -6,6 +6,7 @@ import type { JournalRow } from "../../protocol/Registry.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { summaryOf } from "../clients/ClusterPicture.ts"
+import { idleMs } from "../health/Activity.ts"
 import { Pace } from "../ticking/Pace.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { ticksBehindMax } from "../ticking/TickLoop.ts"
@@ -23,11 +24,16 @@ const writeBytesMax = 256 * 1024
  * not depend on this.
  */
 export const ticking = Effect.fnUntraced(
-  function*({ game, nowMs }: RunnerContext, shards: Shards, afterwards: () => void) {
+  function*({ game, nowMs, post }: RunnerContext, shards: Shards, afterwards: () => void) {
     const periodMs = 1_000 / game.tickRate
     const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
     const clock = yield* Effect.clock
-    for (let dueMs = nowMs() - clock.unsafeCurrentTimeMillis() % periodMs;; dueMs += periodMs) {
+    const lastDueMs = (): number => nowMs() - clock.unsafeCurrentTimeMillis() % periodMs
+    for (let dueMs = lastDueMs();; dueMs += periodMs) {
+      for (let rest; (rest = post.activity.rest(0, idleMs)) !== null; dueMs = lastDueMs() + periodMs) {
+        pace.paused()
+        yield* rest
+      }
       yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
       if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs += Math.floor((nowMs() - dueMs) / periodMs) * periodMs
       pace.ticked(nowMs())

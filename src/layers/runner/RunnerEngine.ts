@@ -14,7 +14,7 @@ import { EffectHandler } from "../../services/EffectHandler.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
-import { apart, every, organ, Organs, repeatedly } from "../../services/Organs.ts"
+import { apart, organ, Organs, repeatedly } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as ClusterMetrics from "../cluster/ClusterMetrics.ts"
 import * as ClusterStatus from "../cluster/ClusterStatus.ts"
@@ -22,6 +22,7 @@ import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Post from "../cluster/Post.ts"
 import { groupOf } from "../cluster/Ring.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import { nonce } from "../links/LinkPlace.ts"
 import { saltOf } from "../ticking/Seeds.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
@@ -174,10 +175,10 @@ const listen = Effect.fnUntraced(
     )
     yield* organ(
       "membership check",
-      every(lookEveryMs, Effect.sync(enrolment.look))
+      paced(lookEveryMs, idleMs, Effect.sync(enrolment.look))
     )
-    yield* organ("lobby publisher", every(1_000, PeriodicTasks.publishLobby(ground, shards, storing)))
-    yield* organ("state audit", every(1_000, PeriodicTasks.auditing(ground, shards)))
+    yield* organ("lobby publisher", paced(1_000, 1_000, PeriodicTasks.publishLobby(ground, shards, storing)))
+    yield* organ("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(ground, shards)))
     yield* enrolment.start
   }
 )
@@ -185,10 +186,16 @@ const listen = Effect.fnUntraced(
 const until = (holds: () => boolean, withinMs: number) =>
   Effect.timeoutOption(Effect.repeat(Effect.sleep(lookEveryMs), { until: holds }), withinMs)
 
+const drain = ({ membership, post }: RunnerContext): void => {
+  membership.wantsToDrain = true
+  post.activity.stir()
+}
+
 /** Hands over what other runners can take, writes the rest to the journal and leaves the cluster. */
 const retire = Effect.fnUntraced(
-  function*({ membership }: RunnerContext, shards: Shards, isRelieved: () => boolean, storing: Storing.Storing) {
-    membership.wantsToDrain = true
+  function*(ground: RunnerContext, shards: Shards, isRelieved: () => boolean, storing: Storing.Storing) {
+    const { membership } = ground
+    drain(ground)
     yield* until(() => isRelieved() || storing.trouble() !== null, drainWithinMs)
     shards.isStopped = true
     yield* until(
@@ -214,13 +221,17 @@ export const layer = (options: Options = {}) =>
     const shards = new Shards(ground)
     const storing = yield* Storing.make(membership, nowMs, measure)
     const placing = yield* Placing.make(ground, shards, storing)
+    ground.post.activity.busyWhile(() => shards.rooms.size > 0 || !placing.isReady() || storing.trouble() !== null)
     yield* listen(ground, shards, placing, storing)
     yield* organ("room ticker", PeriodicTasks.ticking(ground, shards, placing.look))
     const index = yield* RunnerEffects.start(ground, shards, storing)
     const stored = yield* StoredRooms.start(ground, shards, storing, index)
     const isRelieved = () => placing.isRelieved() && stored.hasSentAll()
     const writeEveryMs = waitsForJournal ? 250 / game.tickRate : Number(options.journalSync ?? 100)
-    yield* organ("journal writer", every(writeEveryMs, PeriodicTasks.journaling(ground, shards, storing, index)))
+    yield* organ(
+      "journal writer",
+      paced(writeEveryMs, idleMs, PeriodicTasks.journaling(ground, shards, storing, index))
+    )
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
         Layer.provide(Opening.layer(ground, shards, stored.wake)),
@@ -258,7 +269,7 @@ export const layer = (options: Options = {}) =>
       stored.answer
     )
     return Context.make(NodeStatus, status).pipe(
-      Context.add(Drain, { begin: Effect.sync(() => void (membership.wantsToDrain = true)) }),
+      Context.add(Drain, { begin: Effect.sync(() => drain(ground)) }),
       Context.add(RunnerStorage, placing.storage)
     )
   }))

@@ -118,6 +118,7 @@ export class Shards {
   host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>): HostedRoom {
     const room = new HostedRoom(this.ground, shard, this.reignOf(shard), state)
     this.rooms.set(state.room, room)
+    this.ground.post.activity.stir()
     this.ground.membership.isUsed = true
     this.order(room, isWornOut(state) ? [...first, { _tag: "ended", why: "numbers" }] : first)
     return room

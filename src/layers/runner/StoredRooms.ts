@@ -7,10 +7,11 @@ import { migrate, migratesFrom } from "../../games/Migrate.ts"
 import { ownRoomsMax } from "../../protocol/Listing.ts"
 import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
-import { every, organ, repeatedly } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/Organs.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { later } from "../cluster/RoomCalling.ts"
 import type { Answering } from "../cluster/RoomList.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import * as Alarms from "./Alarms.ts"
 import * as Arrivals from "./Arrivals.ts"
 import * as Departures from "./Departures.ts"
@@ -79,11 +80,20 @@ export const start = Effect.fnUntraced(
     const wake = yield* Waking.make(ground, shards, storing, yield* Arrivals.make(ground, storing, versions, index))
     const departures = yield* Departures.make(ground, shards, storing, { index, versions, wake })
 
-    if (index !== null) yield* organ("outbox index", every(indexEveryMs, Effect.suspend(() => index.look(wake))))
+    if (index !== null) {
+      yield* organ(
+        "outbox index",
+        paced(
+          indexEveryMs,
+          idleMs,
+          Effect.suspend(() => index.look(wake))
+        )
+      )
+    }
     if (keepsTime(game) || (game.migrations ?? undoVersion) !== undefined) {
       yield* organ(
         "room alarms",
-        every(Alarms.everyMs, Alarms.make(ground, shards, storing, { index, versions, wake }))
+        paced(Alarms.everyMs, Alarms.everyMs, Alarms.make(ground, shards, storing, { index, versions, wake }))
       )
     }
     const retiring = Effect.unsafeMakeLatch()

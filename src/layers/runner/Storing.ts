@@ -15,15 +15,20 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { Command, JournalRow, Registry } from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type StoredRooms } from "../../services/ClusterStorage.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
+import * as ClusterActivity from "../cluster/ClusterActivity.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { emptied, KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { groupOf } from "../cluster/Ring.ts"
+import { paced } from "../health/Activity.ts"
 
 const answerWithinMs = 2_000
 const probeEveryMs = 750
 /** Pause between journal writes while they fail. Each retry has to encode a snapshot of every room. */
 const retryEveryMs = 500
+
+/** A request that takes longer than this wakes an idle cluster, whose storage may need a new leader. */
+const slowAfterMs = 200
 
 const late = new ClusterStorageError({
   reason: "away",
@@ -57,14 +62,22 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
   const [storage, known, game] = yield* Effect.all([ClusterStorage, KnownRegistry, CurrentGame])
   const health = new StorageHealth()
   const report = reporter(health, nowMs, measure)
+  const activity = yield* ClusterActivity.service
+  const pending = new Set<{ readonly askedMs: number }>()
+  activity.busyWhile(() => [...pending].some(({ askedMs }) => nowMs() - askedMs > slowAfterMs))
 
   /** Returns null if the request fails. A refusal stops the runner. */
   const ask = <A>(operation: Operation, request: Effect.Effect<A, ClusterStorageError>): Effect.Effect<A | null> =>
     Effect.suspend(() => {
       const askedMs = nowMs()
+      const asked = { askedMs }
+      pending.add(asked)
       health.asked(operation)
       return Effect.timeoutFail(request, { duration: answerWithinMs, onTimeout: () => late }).pipe(
-        Effect.ensuring(Effect.sync(() => health.settled(operation))),
+        Effect.ensuring(Effect.sync(() => {
+          pending.delete(asked)
+          health.settled(operation)
+        })),
         Effect.matchEffect({
           onSuccess: (answer) => {
             health.succeeded(operation, askedMs, nowMs())
@@ -72,6 +85,7 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
           },
           onFailure: (error) => {
             if (error.reason === "refused") return Effect.die(error)
+            activity.stir()
             health.failed(operation, askedMs, nowMs(), error.detail)
             return Effect.as(report(accessOf[operation]), null)
           }
@@ -93,12 +107,13 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
     })
 
   // Without this, an idle runner would only notice that it cannot write when it has to take over.
-  const probe = Effect.suspend(() => {
+  let probedAtMs = nowMs()
+  const probe = Effect.suspend((): Effect.Effect<unknown> => {
     if (storage.probe !== undefined) return ask("probe", storage.probe)
-    const isIdle = nowMs() - health.answeredAtMs("write") >= probeEveryMs
-    return isIdle ? ask("append", storage.append(groupOf(game), [])) : Effect.void
-  })
-  yield* organ("storage probe", every(probeEveryMs, probe))
+    const hasWritten = health.answeredAtMs("write") > probedAtMs
+    return hasWritten ? Effect.void : ask("append", storage.append(groupOf(game), []))
+  }).pipe(Effect.map(() => probedAtMs = nowMs()))
+  yield* organ("storage probe", paced(probeEveryMs, probeEveryMs, probe))
 
   return {
     problems: (): StorageProblems => ({ read: health.problem("read"), write: health.problem("write") }),

@@ -3,13 +3,14 @@
  * reserves it, even after its player disconnects, and a room for as long as it exists. Reconnecting therefore does not
  * reset a quota.
  */
-import { Effect, Schedule } from "effect"
+import { Effect } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { organ } from "../../services/Organs.ts"
+import { paced } from "../health/Activity.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
 const seatsPerScreen = 16
@@ -53,7 +54,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   const tidy = Effect.sync(() => {
     for (const [name, seat] of seats) if (seat.freeAtMs !== null && seat.freeAtMs <= now()) free(name, seat)
   })
-  yield* organ("seat quota cleanup", Effect.repeat(tidy, Schedule.spaced(lookEveryMs)))
+  yield* organ("seat quota cleanup", paced(lookEveryMs, lookEveryMs, tidy))
 
   return {
     /** Charges a seat to an address. Returns false if its quota is used up. */

@@ -4,7 +4,8 @@ import { renewInMs, verified, withoutToken } from "../../core/SignIn.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { type AccountsService, AuthError } from "../../services/Accounts.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
+import { paced } from "../health/Activity.ts"
 import type { Desk } from "./Gate.ts"
 import { encode, type Screen } from "./Screen.ts"
 
@@ -71,7 +72,7 @@ export const make = Effect.fnUntraced(function*({ authenticate }: AccountsServic
       screen.send(encode({ _tag: "signed-out", reason: "expired", detail: expired }))
     }
   }
-  yield* organ("token expiry", every(lookEveryMs, Effect.map(Clock.currentTimeMillis, expire)))
+  yield* organ("token expiry", paced(lookEveryMs, lookEveryMs, Effect.map(Clock.currentTimeMillis, expire)))
 
   return {
     signIn: (screen: Screen, message: SignIn): Effect.Effect<void> =>

@@ -54,6 +54,7 @@ const requestMs = 5_000
  * How often timeouts are checked. Expired connections are closed in one batch, so a short interval keeps batches small.
  */
 const lookEveryMs = 20
+const unconnectedLookEveryMs = 60_000
 /** A connection that makes no progress for this long is closed. */
 const stuckMs = 15_000
 
@@ -75,10 +76,29 @@ const callBackOnClose = (_request: Http.IncomingMessage, response: Http.ServerRe
   }
 }
 
+/**
+ * Node checks timeouts even without a connection, which would be most of an idle process's wake-ups. Its own listener for
+ * "listening" restarts that timer with the server's current interval.
+ */
+const lookOnlyWhileConnected = (server: Http.Server & { connectionsCheckingInterval?: number }): void => {
+  const restarts = server.listeners("listening")
+  let [connections, isListening] = [0, false]
+  const lookEvery = (ms: number): void => {
+    server.connectionsCheckingInterval = ms
+    if (isListening) restarts.forEach((restart) => restart.call(server))
+  }
+  lookEvery(unconnectedLookEveryMs)
+  server.on("listening", () => isListening = true).on("close", () => isListening = false)
+  server.on("connection", (socket) => {
+    if (connections++ === 0) lookEvery(lookEveryMs)
+    socket.once("close", () => --connections === 0 && lookEvery(unconnectedLookEveryMs))
+  })
+}
+
 /** An HTTP server that silently closes connections that are too slow or do not speak HTTP. */
 export const httpServer = (answer: Http.RequestListener): Http.Server => {
-  const limits = { headersTimeout: headersMs, requestTimeout: requestMs, connectionsCheckingInterval: lookEveryMs }
-  const server = guarded(Http.createServer(limits, answer))
+  const server = guarded(Http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
+  lookOnlyWhileConnected(server)
   server.timeout = stuckMs
   server.prependListener("request", callBackOnClose)
   return server.prependListener("connection", guarded).on("clientError", (_error, socket) => socket.destroy())

@@ -1,6 +1,7 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
-import { Effect, Either, Schedule, type Scope } from "effect"
-import { periodic } from "../../services/Organs.ts"
+import { Effect, Either, type Scope } from "effect"
+import { organ } from "../../services/Organs.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
 /** How often a watcher checks the cached interfaces, in milliseconds. */
@@ -118,5 +119,5 @@ export const watch = (
   })
   return isLoopback(address)
     ? Effect.void
-    : periodic("network watcher", Schedule.spaced(lookEveryMs), look)
+    : organ("network watcher", paced(lookEveryMs, idleMs, look))
 }

@@ -8,7 +8,7 @@ const view = "layers/gateway/GatewayView.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "an idle runner's test write",
-    edits: [edit(storing, "return isIdle ?", "return false ?")],
+    edits: [edit(storing, "return hasWritten ?", "return true ?")],
     scenario: "failing writes of an idle runner",
     caughtBy: /^shown: the log/
   },

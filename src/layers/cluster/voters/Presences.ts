@@ -5,10 +5,12 @@ import type { PeerId } from "../../../protocol/Ids.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { type Presence, VotersMessage } from "../../../protocol/Voters.ts"
 import { FailureDetector } from "../../../services/FailureDetector.ts"
-import { every, organ } from "../../../services/Organs.ts"
+import { organ } from "../../../services/Organs.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
+import { paced } from "../../health/Activity.ts"
 import { Calls } from "../../links/Calls.ts"
 import { queued } from "../../queues/HandleEach.ts"
+import * as ClusterActivity from "../ClusterActivity.ts"
 import { emptied } from "../KnownRegistry.ts"
 import { KnownVoters } from "./KnownVoters.ts"
 
@@ -18,6 +20,7 @@ const readMessage = bodyReader(VotersMessage)
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [known, links, calls] = yield* Effect.all([KnownVoters, PeerLinks, Calls])
+  const activity = yield* ClusterActivity.service
   const run = yield* queued("presence sender", waitingMax)
 
   /** Peers whose link was too busy to take a message. */
@@ -34,6 +37,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
 
   let sent: Presence | null = null
   known.watch(() => {
+    activity.stir()
     const { cluster, health, older, own, peers } = known
     for (const [peer, { cluster: theirs }] of peers) {
       if (cluster === null || theirs === null || theirs.id === cluster.id) continue
@@ -76,12 +80,13 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     missed.clear()
     peers.forEach(exchange)
   })
-  yield* organ("presence retry", every(checkEveryMs, retry))
+  yield* organ("presence retry", paced(checkEveryMs, checkEveryMs, retry))
 
   // A node without a log has nothing to lose: if its cluster has been founded again, it must restart to join that one.
   yield* organ(
     "cluster check",
-    every(
+    paced(
+      checkEveryMs,
       checkEveryMs,
       Effect.suspend(() => {
         const isSuperseded = !known.reachesLog() && known.log !== null

@@ -7,9 +7,10 @@ import type { Origin, Runner } from "../../../protocol/Voters.ts"
 import type { Place } from "../../../services/Discovery.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/NodeIdentity.ts"
-import { every, organ } from "../../../services/Organs.ts"
+import { organ } from "../../../services/Organs.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { RaftStorageError, type RaftStorageService } from "../../../services/RaftStorage.ts"
+import { idleMs, paced } from "../../health/Activity.ts"
 import type * as RaftLogLinks from "../../raft/RaftLogLinks.ts"
 import type { Known } from "./KnownVoters.ts"
 import * as VoterDisk from "./VoterDisk.ts"
@@ -147,7 +148,7 @@ export const make = Effect.fnUntraced(
     if (stored === null) report()
     else yield* start(stored)
     known.watch(() => running?.log.relink())
-    yield* organ("voter membership", every(stepEveryMs, step))
+    yield* organ("voter membership", paced(stepEveryMs, idleMs, step))
     return { log: (): VoterLog.VoterLog | null => running?.log ?? null, obstacle: () => Joining.obstacle(situation()) }
   }
 )

@@ -1,0 +1,58 @@
+/**
+ * Decides when a cluster without rooms may slow down. Times are monotonic milliseconds.
+ *
+ * A process that slows down looks dead to a peer that expects the full rate, so it takes three steps. Heartbeats
+ * announce the first two.
+ *
+ * 1. *Idle*: the process has had no work for a while, and it hears all its peers.
+ * 2. *Patient*: its peers are idle too. It promises not to suspect them, and not to start a Raft election.
+ * 3. *Slow*: its peers are patient too. Its periodic tasks share one wake-up per `slowEveryMs`.
+ *
+ * Work, or a missed heartbeat, ends all three at once, and the next heartbeat ends the peers' patience. Timeouts then
+ * count from that moment. A release that predates this announces nothing, so its peers never become patient.
+ */
+import type { IdleStep } from "../../protocol/Beat.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+
+export const slowEveryMs = 250
+const idleAfterMs = 2_000
+const missedAfterMs = 1.5 * slowEveryMs
+
+export class Idleness {
+  /** The step that this process last announced, unless it has been withdrawn since. */
+  step: IdleStep | undefined
+  private readonly peers = new Map<PeerId, { readonly step: IdleStep | undefined; readonly heardAtMs: number }>()
+
+  constructor(private workedAtMs: number) {}
+
+  get isSlow(): boolean {
+    if (this.step !== "patient") return false
+    for (const { step } of this.peers.values()) if (step !== "patient") return false
+    return true
+  }
+
+  worked(nowMs: number): void {
+    this.workedAtMs = nowMs
+    this.step = undefined
+  }
+
+  heard(peer: PeerId, step: IdleStep | undefined, nowMs: number): void {
+    if (!this.peers.has(peer)) return
+    this.peers.set(peer, { step, heardAtMs: nowMs })
+    if (step === undefined && this.step === "patient") this.step = "idle"
+  }
+
+  linked(peer: PeerId, isUp: boolean, nowMs: number): void {
+    if (isUp) this.peers.set(peer, { step: undefined, heardAtMs: nowMs })
+    else this.peers.delete(peer)
+    this.worked(nowMs)
+  }
+
+  /** Returns the step to announce in the next heartbeats. */
+  announce(nowMs: number): IdleStep | undefined {
+    const peers = [...this.peers.values()]
+    const isMissing = peers.some(({ heardAtMs }) => nowMs - heardAtMs >= missedAfterMs)
+    if (isMissing || nowMs - this.workedAtMs < idleAfterMs) return this.step = undefined
+    return this.step = peers.every(({ step }) => step !== undefined) ? "patient" : "idle"
+  }
+}

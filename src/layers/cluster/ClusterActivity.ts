@@ -1,0 +1,85 @@
+/**
+ * Drives `core/standby/Idleness`. Most of an idle process's CPU time goes to waking up, so its tasks share one timer. The
+ * timer is aligned to the wall clock, so that the peers' messages arrive together too; correctness does not depend on this.
+ */
+import { Duration, Effect, Layer } from "effect"
+import { Idleness, slowEveryMs } from "../../core/standby/Idleness.ts"
+import { organ, repeatedly } from "../../services/Organs.ts"
+import { Activity, type ActivityService } from "../health/Activity.ts"
+
+/** A timer may fire this much too early by the wall clock. */
+const earlyMs = 5
+
+interface Resting {
+  readonly periodMs: number
+  /** The period of the wall clock in which the rest began. */
+  readonly since: number
+  readonly endsOnWaking: boolean
+  readonly resume: (effect: Effect.Effect<void>) => void
+}
+
+const make = Effect.gen(function*() {
+  const clock = yield* Effect.clock
+  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const wallMs = () => clock.unsafeCurrentTimeMillis() + earlyMs
+  const idleness = new Idleness(nowMs())
+  const conditions: Array<() => boolean> = []
+  const resting = new Set<Resting>()
+  const anyResting = Effect.unsafeMakeLatch(false)
+  let isSlow = false
+
+  const resume = (isOver: (one: Resting) => boolean): void => {
+    for (const one of resting) if (isOver(one) && resting.delete(one)) one.resume(Effect.void)
+  }
+  const changed = (): void => {
+    const wasSlow = isSlow
+    isSlow = idleness.isSlow
+    if (wasSlow && !isSlow) resume(({ endsOnWaking }) => endsOnWaking)
+  }
+
+  const untilWakeUp = Effect.suspend(() => clock.sleep(Duration.millis(slowEveryMs + earlyMs - wallMs() % slowEveryMs)))
+  const wakeUp = Effect.sync(() => {
+    const atMs = wallMs()
+    resume(({ periodMs, since }) => Math.floor(atMs / periodMs) !== since)
+    if (resting.size === 0) anyResting.unsafeClose()
+  })
+  yield* organ("idle timer", repeatedly(Effect.zipRight(anyResting.whenOpen(untilWakeUp), wakeUp)))
+
+  return {
+    stir: () => {
+      idleness.worked(nowMs())
+      changed()
+    },
+    busyWhile: (isBusy) => void conditions.push(isBusy),
+    isPatient: () => idleness.step === "patient",
+    slowMs: () => isSlow ? slowEveryMs : 0,
+    rest: (pauseMs, restMs) =>
+      !isSlow ? null : Effect.async((resume) => {
+        if (!isSlow && pauseMs < restMs) return resume(Effect.void)
+        const periodMs = Math.ceil(restMs / slowEveryMs) * slowEveryMs
+        const one = { periodMs, since: Math.floor(wallMs() / periodMs), endsOnWaking: pauseMs < restMs, resume }
+        resting.add(one)
+        anyResting.unsafeOpen()
+        return Effect.sync(() => resting.delete(one))
+      }),
+    announce: () => {
+      if (conditions.some((isBusy) => isBusy())) idleness.worked(nowMs())
+      const step = idleness.announce(nowMs())
+      changed()
+      return step
+    },
+    heard: (peer, step) => {
+      idleness.heard(peer, step, nowMs())
+      changed()
+    },
+    linked: (peer, isUp) => {
+      idleness.linked(peer, isUp, nowMs())
+      changed()
+    }
+  } satisfies ActivityService as ActivityService
+})
+
+export const layer: Layer.Layer<never> = Layer.scoped(Activity, make)
+
+/** For the layers of runners and gateways, which are always built on `layer`. */
+export const service: Effect.Effect<ActivityService> = Effect.map(Activity, (activity) => activity!)

@@ -26,6 +26,7 @@ export const promises = {
   "order": "committed rooms are linearizable: inputs have one order, which respects real time",
   "actions": "a player's actions are never applied twice or out of order",
   "effects": "an effect is delivered only once its event is safe, none is lost, and no key has two meanings",
+  "upgrade": "a match continues in a new version with its seats, from its newest state, which is migrated once",
   "alive": "no part of a node stops unexpectedly",
   "invariant": "the invariants of each core state machine hold after every step",
   "rules": "the game's rules are pure and deterministic, and their states match the State schema",

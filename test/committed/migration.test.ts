@@ -24,7 +24,7 @@ const roomOf = (node: TestNode) => Context.get(node.context, Replica).now(mainRo
 const playing = Effect.fnUntraced(function*(ns: ReadonlyArray<number>, first = v1) {
   const cluster = yield* makeCluster({
     game: first,
-    settings: { seatKeptMs: 600_000 },
+    settings: { seatKeptMs: 2_500 },
     log: { raft: { snapshotEvery: 8 } }
   })
   const disks = new Map<number, GroupDisk>()
@@ -84,7 +84,7 @@ inTime(
       yield* kill(a)
       yield* start(a, v3)
       for (let i = 0; i < 10; i++) yield* tap(b)
-      yield* advance(2_000)
+      yield* advance(4_000)
       assert.isNull(roomOf(cluster.node(a)))
       yield* kill(b)
       yield* start(b, v3)

@@ -15,6 +15,7 @@ import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import * as Succession from "../ticking/Succession.ts"
 import { ClientRequests } from "./ClientRequests.ts"
@@ -45,6 +46,7 @@ export const layer = Layer.scoped(
     const detector = yield* FailureDetector
     const group = yield* RaftGroup
     const rooms = yield* Rooms
+    const { update } = yield* OtherProtocols.ofNode
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
@@ -118,7 +120,8 @@ export const layer = Layer.scoped(
         rooms: rooms.present(),
         health,
         nowMs: nowMs(),
-        opening: yield* opening
+        opening: yield* opening,
+        isSuperseded: update.isSuperseded
       })
       for (const wish of wanted) queue.add(wish)
       if (wanted.length > 0) yield* work.open

@@ -27,9 +27,14 @@ export interface LeaderView {
   readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect" }>
   readonly nowMs: number
   readonly opening: Opening
+  /** Whether some nodes have restarted with a newer version, and wait there for this match. */
+  readonly isSuperseded: boolean
 }
 
 type Operation = Exclude<Wish, { readonly _tag: "inputs" }>
+
+/** A player whose node has been updated cannot return before the others are. */
+const seatKeptForUpdateMs = 600_000
 
 export class Housekeeping {
   /** When each tracked condition first became true. */
@@ -84,12 +89,16 @@ export class Housekeeping {
     }).map((node) => ({ _tag: "absent", reign, node }))
   }
 
-  private over({ nowMs, reign, rooms }: LeaderView, age: (what: string) => number): ReadonlyArray<Operation> {
+  private over(
+    { isSuperseded, nowMs, reign, rooms }: LeaderView,
+    age: (what: string) => number
+  ): ReadonlyArray<Operation> {
     const wishes: Array<Operation> = []
+    const seatKeptMs = Math.max(this.config.seatKeptMs, isSuperseded ? seatKeptForUpdateMs : 0)
     for (const state of rooms.values()) {
       const { room, seats } = state
       for (const { awaySince, seat } of seats) {
-        if (awaySince === null || age(`away ${room} ${seat}`) < this.config.seatKeptMs) continue
+        if (awaySince === null || age(`away ${room} ${seat}`) < seatKeptMs) continue
         if (nowMs >= this.seatsKeptUntilMs) wishes.push({ _tag: "release", reign, room, seat })
       }
       if (room === mainRoom || seats.length + pendingIn(state).length > 0 || age(`empty ${room}`) < emptyRoomMs) {

@@ -29,6 +29,8 @@ class Process extends SimulatedProcess {
 export class Machine {
   peerId: PeerId
   starts = 0
+  /** The version of the game that its next process runs. */
+  version = 1
   /** Set while a fault controls the process, to keep other faults away. */
   hasFault = false
   process!: Process

@@ -1,5 +1,6 @@
 /** The oracle of a runner cluster. It checks every state that any runner releases to clients. */
 import { contains, type RoomState } from "../../core/Room.ts"
+import { locksOf } from "../../core/standby/Registry.ts"
 import { shardOf } from "../../layers/cluster/Ring.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Registry } from "../../protocol/Registry.ts"
@@ -19,6 +20,9 @@ export class Owners {
   /** For each shard, the epochs that started without a standby. */
   private readonly coldStarts = new Map<number, Set<number>>()
 
+  /** For each shard, the last registry version in which it had no owner. */
+  private readonly vacantAt = new Map<number, number>()
+
   /** `losesNothing` is true if clients see only states that are in the journal. */
   constructor(
     private readonly group: string,
@@ -26,8 +30,9 @@ export class Owners {
     private readonly fail: (what: string) => void
   ) {}
 
-  learned({ locks }: Registry): void {
-    for (const [shard, lock] of (locks[this.group] ?? []).entries()) {
+  learned(registry: Registry): void {
+    for (const [shard, lock] of locksOf(registry, this.group).entries()) {
+      if (lock === null) this.vacantAt.set(shard, Math.max(registry.version, this.vacantAt.get(shard) ?? 0))
       if (lock?.cause === "start") {
         this.coldStarts.set(shard, (this.coldStarts.get(shard) ?? new Set<number>()).add(lock.epoch))
       }
@@ -62,6 +67,12 @@ export class Owners {
     if (last === undefined || last.seq < seq || (last.seq === seq && last.game !== game)) {
       this.fail(`same state: a gateway and the owner in epoch ${epoch} disagree on event ${seq} of ${room}`)
     }
+  }
+
+  /** Whether the room has been without an owner since it had this state, and may have lost it. */
+  mayHaveLost({ reign: { epoch }, room }: RoomState): boolean {
+    const wasVacant = (this.vacantAt.get(shardOf(this.group, room)) ?? 0) > epoch
+    return !this.losesNothing && (wasVacant || this.isColdBetween(room, epoch, Infinity))
   }
 
   private isColdBetween(room: RoomId, from: number, to: number): boolean {

@@ -8,11 +8,12 @@ import { Deferred, Effect, Fiber } from "effect"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Chance } from "../time/Chance.ts"
 import * as VirtualTime from "../time/VirtualTime.ts"
+import * as Deploys from "./Deploys.ts"
 import * as Faults from "./Faults.ts"
 import * as Partition from "./Partition.ts"
 import { inject, type Script } from "./Script.ts"
 import { servesThrough, settles } from "./Settling.ts"
-import { type Setup, type World, worldOf } from "./World.ts"
+import { type Setup, versionsMax, type World, worldOf } from "./World.ts"
 
 export interface Outcome {
   readonly seed: number
@@ -49,11 +50,12 @@ interface Plan {
   readonly partition: (world: World, count: (kind: string) => void) => Partition.Partition | undefined
   readonly durationMs: number
   readonly settlesWithinMs: number
+  readonly deploysWithinMs?: number
 }
 
 const simulate = (seed: number, plan: Plan, trace: ((line: string) => void) | undefined): Outcome => {
   const { durationMs, settlesWithinMs } = plan
-  const limitMs = durationMs + 3 * settlesWithinMs + 140_000
+  const limitMs = durationMs + 3 * settlesWithinMs + 140_000 + (plan.deploysWithinMs ?? 0)
   const body = Effect.gen(function*() {
     const chance = new Chance(BigInt(seed)).stream("cluster")
     const broken = yield* Deferred.make<string | null>()
@@ -63,7 +65,7 @@ const simulate = (seed: number, plan: Plan, trace: ((line: string) => void) | un
     const life = Effect.gen(function*() {
       const count = (kind: string) => counts[kind] = (counts[kind] ?? 0) + 1
       yield* plan.disturb(world, count)
-      const unsettled = yield* settles(world, settlesWithinMs)
+      const unsettled = (yield* settles(world, settlesWithinMs)) ?? (yield* Deploys.keepsTime(world))
       const partition = unsettled === null ? plan.partition(world, count) : undefined
       return partition === undefined ? unsettled : yield* servesThrough(world, partition, settlesWithinMs)
     })
@@ -75,30 +77,28 @@ const simulate = (seed: number, plan: Plan, trace: ((line: string) => void) | un
         () => Effect.succeed("settles: a runner did not shut down, or a voter was not replaced")
       )
     )
-    const { deliveries, owners, runners, setup, time } = world
+    const { deliveries, lives, pools, runners, setup, time } = world
+    const resumed = (how: "hot" | "cold"): number => pools.reduce((sum, { owners }) => sum + owners.counts[how], 0)
     return {
       seed,
       storage: setup.isRaft ? "raft" : "database",
       runners: runners.length,
       finding,
       simulatedMs: Math.round(time.elapsedMs),
-      counts: { ...counts, ...owners.counts, ...(setup.hasEffects === true && { effects: deliveries.count }) }
+      counts: {
+        ...counts,
+        hot: resumed("hot"),
+        cold: resumed("cold"),
+        ...(setup.hasEffects === true && { effects: deliveries.count }),
+        ...(setup.versions !== undefined && lives.counts)
+      }
     } as const
   })
   return VirtualTime.runSync(body, { seed, timeLimit: limitMs + 60_000 })
 }
 
-/**
- * Runs one simulation. Faults start during the first `durationMs`. `trace` receives a line for each event. With
- * `hasEffects`, the game emits effects to a simulated backend.
- *
- * @example
- * ```ts
- * const { finding } = ShardedSimulation.run(1, 60_000, console.log)
- * ```
- */
-export const run = (seed: number, durationMs: number, trace?: (line: string) => void, hasEffects = false): Outcome => {
-  const disturb: Plan["disturb"] = Effect.fnUntraced(function*(world, count) {
+const randomFaults = (durationMs: number): Plan["disturb"] =>
+  Effect.fnUntraced(function*(world, count) {
     const { chance, gateways, runners, time } = world
     for (const machine of [...runners, ...gateways]) machine.start()
     const faults: Array<Fiber.Fiber<unknown>> = []
@@ -111,6 +111,18 @@ export const run = (seed: number, durationMs: number, trace?: (line: string) => 
     }
     yield* Effect.forEach(faults, Fiber.join)
   })
+
+/**
+ * Runs one simulation. Faults start during the first `durationMs`. `trace` receives a line for each event. With
+ * `hasEffects`, the game emits effects to a simulated backend.
+ *
+ * @example
+ * ```ts
+ * const { finding } = ShardedSimulation.run(1, 60_000, console.log)
+ * ```
+ */
+export const run = (seed: number, durationMs: number, trace?: (line: string) => void, hasEffects = false): Outcome => {
+  const disturb = randomFaults(durationMs)
   const partition: Plan["partition"] = ({ chance, sizes }, count) => {
     const [shape, chosen] = Partition.random(chance, sizes)
     count(`lasting ${shape}`)
@@ -119,6 +131,27 @@ export const run = (seed: number, durationMs: number, trace?: (line: string) => 
   const setup = (chance: Chance): Setup => ({ ...randomSetup(chance), hasEffects })
   const plan = { setup, disturb, partition, durationMs, settlesWithinMs: usualSettlesWithinMs }
   return simulate(seed, plan, trace)
+}
+
+/**
+ * Like `run`, but two new versions of the game are deployed during the faults. In most runs the game has deadlines, and
+ * some of its rooms sleep.
+ */
+export const runWithDeploys = (seed: number, durationMs: number, trace?: (line: string) => void): Outcome => {
+  const disturb: Plan["disturb"] = Effect.fnUntraced(function*(world, count) {
+    const deploys = Effect.forEach(
+      Array.from({ length: versionsMax - 1 }, (_, at) => at + 2),
+      (version) => Effect.delay(Deploys.deploy(world, version), 3_000 + world.chance.below(durationMs / 2))
+    )
+    yield* Effect.all([randomFaults(durationMs)(world, count), deploys], { concurrency: 2 })
+    yield* Deploys.finish(world, count)
+  })
+  const setup = (chance: Chance): Setup => {
+    const usual = { ...randomSetup(chance), closesRooms: false }
+    return { ...usual, versions: usual.ordering === "tick" && chance.happens(0.8) ? "sleeping" : "awake" }
+  }
+  const times = { durationMs, settlesWithinMs: usualSettlesWithinMs, deploysWithinMs: 400_000 }
+  return simulate(seed, { setup, disturb, partition: () => undefined, ...times }, trace)
 }
 
 /** Runs a hand-written scenario. The seed still decides the order of fibers, the clocks' drift and the rooms' names. */

@@ -1,5 +1,6 @@
 /** Builds a simulated runner cluster: its network, storage, machines, players and safety oracles. */
 import { Context, Effect, FiberRef, Layer, Random, Schedule } from "effect"
+import type { AnyGame } from "../../games/Game.ts"
 import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
 import * as ClusterStorageRaft from "../../layers/cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../../layers/cluster/KnownRegistry.ts"
@@ -9,11 +10,11 @@ import * as RaftStorageMemory from "../../layers/raft/RaftStorageMemory.ts"
 import * as VirtualCluster from "../../layers/virtual/VirtualCluster.ts"
 import * as VirtualLan from "../../layers/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../layers/virtual/VirtualNode.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import { RoomId } from "../../protocol/Ids.ts"
 import { EffectHandler } from "../../services/EffectHandler.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
-import { handlerOf } from "../SimulatedBackend.ts"
+import { type BackendObserver, handlerOf } from "../SimulatedBackend.ts"
 import type { Chance } from "../time/Chance.ts"
 import { MachineClock } from "../time/VirtualClock.ts"
 import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.ts"
@@ -21,15 +22,19 @@ import * as VirtualTime from "../time/VirtualTime.ts"
 import { Deliveries } from "./Deliveries.ts"
 import type * as Faults from "./Faults.ts"
 import { Leaders } from "./Leaders.ts"
+import { Lives } from "./Lives.ts"
 import { Machine, type Program } from "./Machine.ts"
 import { Owners } from "./Owners.ts"
 import { Registries } from "./Registries.ts"
 import { sumsOf, withEffects } from "./Sums.ts"
+import { versionOf } from "./Versions.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"
 import { founderCount } from "./Voters.ts"
 
 /** Heartbeats dominate the cost of a run, so they are sent less often than usual. */
 const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, repeatMs: 400 }
+
+export const versionsMax = 3
 
 /** Plays a bot in each room. Occasionally a room is closed. */
 const play = ({ closesRooms, rooms }: Setup, owners: Owners, played: Set<RoomId>) =>
@@ -50,6 +55,17 @@ const play = ({ closesRooms, rooms }: Setup, owners: Owners, played: Set<RoomId>
     })
   )
 
+/** Plays for a moment in rooms that then sleep. */
+const visit = Effect.forEach(
+  ["attic", "cellar"],
+  (name) =>
+    BotsPlaying.play({ room: RoomId.make(name), profile: { name: "Bo", color: "#3f9bdc" } }).pipe(
+      Effect.retry(Schedule.spaced(500)),
+      Effect.timeoutOption(6_000),
+      Effect.forkScoped
+    )
+)
+
 export interface Setup {
   readonly isRaft: boolean
   readonly size: number
@@ -59,6 +75,8 @@ export interface Setup {
   readonly rooms: ReadonlyArray<RoomId>
   readonly closesRooms: boolean
   readonly hasEffects?: boolean
+  /** Set if machines run different versions of the game. With `sleeping`, it has a lifetime and deadlines. */
+  readonly versions?: "awake" | "sleeping" | undefined
 }
 
 export const worldOf = Effect.fnUntraced(
@@ -73,15 +91,37 @@ export const worldOf = Effect.fnUntraced(
     const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
     const { isRaft, journalSync, ordering, size } = setup
     const founders = Array.from({ length: founderCount }, (_, slot) => peerIdOf(slot))
-    const game = setup.hasEffects === true ? withEffects(sumsOf(ordering)) : sumsOf(ordering)
+    const [base, sleeps] = [sumsOf(ordering), setup.versions === "sleeping"]
+    const gameOf = (version: number): AnyGame =>
+      setup.versions !== undefined
+        ? versionOf(base, version, sleeps, (what) => fail(`old rules: ${what}`))
+        : setup.hasEffects === true
+        ? withEffects(base)
+        : base
+    const pools: Array<{ readonly game: AnyGame; readonly owners: Owners }> = Array.from(
+      { length: setup.versions === undefined ? 1 : versionsMax },
+      (_, at) => {
+        const game = gameOf(at + 1)
+        return { game, owners: new Owners(groupOf(game), journalSync === "ack" || ordering === "committed", fail) }
+      }
+    )
+    const lives = new Lives((version, state) => pools[version - 1]!.owners.mayHaveLost(state), fail)
     const deliveries = new Deliveries(() => time.elapsedMs, fail)
-    const handler = setup.hasEffects === true ? handlerOf(game, chance.stream("backend"), deliveries) : null
-    const owners = new Owners(groupOf(game), journalSync === "ack" || game.ordering === "committed", fail)
+    const backend: BackendObserver = {
+      concluded: deliveries.concluded,
+      attempted: (content, attempt) => {
+        deliveries.attempted(content, attempt)
+        if (sleeps) lives.attempted(attempt.key, content as number, time.elapsedMs)
+      }
+    }
+    const handler = setup.hasEffects === true || sleeps ? handlerOf(base, chance.stream("backend"), backend) : null
+    /** How often a runner has reported a room that it cannot migrate. */
+    const refusals = { count: 0 }
     const storage = { slowMs: 0 }
     const latencyMs = () => 1 + storage.slowMs * chance.float()
     const database = new VirtualDatabase(time, latencyMs)
-    const identityOf = ({ options: { name }, peerId, starts }: Machine) => ({
-      game,
+    const identityOf = ({ options: { name }, peerId, starts, version }: Machine) => ({
+      game: pools[version - 1]!.game,
       settings,
       name,
       peerId,
@@ -94,12 +134,13 @@ export const worldOf = Effect.fnUntraced(
         RaftStorageMemory.layerOf(machine.disk)
       )
     const [registries, leaders] = [new Registries(fail), new Leaders(fail)]
-    const runner: Program = (machine) =>
+    const runner: Program = (machine, { game, owners } = pools[machine.version - 1]!) =>
       Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
         ...identityOf(machine),
         journalSync,
         released: (state, ageMs) => {
-          owners.released(state, ageMs, time.elapsedMs)
+          owners.released({ ...state, game: game.view(state.game) }, ageMs, time.elapsedMs)
+          if (setup.versions !== undefined) lives.released(state, ageMs, time.elapsedMs)
           deliveries.shown(state)
         }
       })).pipe(
@@ -108,7 +149,7 @@ export const worldOf = Effect.fnUntraced(
           const [voters, { disk }] = [Context.unsafeGet(services, KnownVoters), machine]
           voters.watch(() => voters.own && leaders.reported(voters.own, disk))
           Context.get(services, KnownRegistry).watch((registry) => {
-            owners.learned(registry)
+            for (const pool of pools) pool.owners.learned(registry)
             if (!registries.learned(registry, time.elapsedMs)) return
             log(
               `version ${registry.version}: ${
@@ -120,19 +161,25 @@ export const worldOf = Effect.fnUntraced(
       )
     /** For each gateway, the rooms in which an input was acknowledged. */
     const played = Array.from({ length: setup.gatewayCount }, () => new Set<RoomId>())
-    const gateway = (own: Set<RoomId>): Program => (machine) =>
-      Effect.tap(
+    const gateway = (own: Set<RoomId>): Program => (machine) => {
+      const playing = play(setup, pools[machine.version - 1]!.owners, own)
+      const life = sleeps && machine.starts === 1 ? Effect.zipLeft(playing, visit) : playing
+      return Effect.tap(
         Layer.build(VirtualCluster.gatewayLayer(lan, identityOf(machine))),
-        (services) => Effect.provide(play(setup, owners, own), services)
+        (services) => Effect.provide(life, services)
       )
+    }
 
     let ranks = 0
     const newDisk = () => new RaftStorageMemory.Disk({ sync: Effect.suspend(() => Effect.sleep(latencyMs())) })
     const broke = ({ name }: { readonly name: string }, what: string) => fail(`nothing dies: ${name}: ${what}`)
     const machineOf = (kind: string, program: Program) => {
       const slot = ranks++
-      const said = ({ name }: { readonly name: string }, words: string) =>
-        words.includes("disputes") ? fail(`exactly once: ${words}`) : log(`${name}: ${words}`)
+      const said = ({ name }: { readonly name: string }, words: string): void => {
+        if (words === "migration failed") refusals.count++
+        if (words.includes("disputes")) fail(`exactly once: ${words}`)
+        else log(`${name}: ${words}`)
+      }
       const observer = { noticed: () => {}, played: () => {}, died: broke, broke, said }
       const clock = new MachineClock(time, chance.between(-20_000, 20_000))
       const options = {
@@ -172,7 +219,7 @@ export const worldOf = Effect.fnUntraced(
       nextId,
       log
     }
-    return { ...faulty, setup, deliveries, owners, registries, played, time }
+    return { ...faulty, setup, deliveries, lives, pools, refusals, registries, played, time }
   }
 )
 

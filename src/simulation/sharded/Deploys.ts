@@ -1,0 +1,54 @@
+/** The operator of a simulated cluster, who deploys new versions of its game while faults go on. */
+import { Effect } from "effect"
+import type { Machine } from "./Machine.ts"
+import { turnMs } from "./Versions.ts"
+import type { World } from "./World.ts"
+
+const waitFor = (holds: () => boolean): Effect.Effect<unknown> => Effect.repeat(Effect.sleep(100), { until: holds })
+
+const replace = Effect.fnUntraced(function*(world: World, machine: Machine, version: number, isKilled = false) {
+  if (machine.hasFault) yield* waitFor(() => !machine.hasFault && (machine.hasFault = true))
+  machine.hasFault = true
+  world.log(`deploy version ${version} on ${machine.options.name}${isKilled ? " by force" : ""}`)
+  if (isKilled) machine.kill()
+  else {
+    machine.process.leave()
+    yield* waitFor(() => machine.process.state === "ended")
+  }
+  machine.version = version
+  machine.peerId = world.nextId(machine)
+  machine.start()
+  machine.hasFault = false
+})
+
+/** Restarts every machine with the version: one at a time, or sometimes all at once. */
+export const deploy = (world: World, version: number): Effect.Effect<unknown> => {
+  const { chance, gateways, runners } = world
+  return Effect.forEach(
+    chance.shuffled([...runners, ...gateways]),
+    (machine) => Effect.delay(replace(world, machine, version, chance.happens(0.1)), chance.below(3_000)),
+    { concurrency: chance.happens(0.2) ? "unbounded" : 1 }
+  )
+}
+
+/** Does what the log asks for if all runners of a version have crashed: starts one again, to hand its rooms over. */
+export const finish = Effect.fnUntraced(function*(world: World, count: (kind: string) => void) {
+  const { refusals, runners: [machine] } = world
+  const newest = machine!.version
+  yield* Effect.sleep(turnMs + 3_000)
+  if (refusals.count === 0) return
+  count("old runner needed")
+  for (let version = 1; version <= newest; version++) {
+    yield* replace(world, machine!, version)
+    if (version < newest) yield* Effect.sleep(turnMs)
+  }
+})
+
+/** Every room's deadlines continue to fire. One that was refused is tried again after 30 s. Returns the finding, or null. */
+export const keepsTime = Effect.fnUntraced(function*({ lives }: World) {
+  const before = lives.progress()
+  if (before.size === 0) return null
+  const stuck = () => [...before].filter(([room, fired]) => lives.progress().get(room) === fired).map(([room]) => room)
+  yield* Effect.timeoutOption(waitFor(() => stuck().length === 0), 30_000 + turnMs)
+  return stuck().length === 0 ? null : `deadlines fire: nothing wakes ${stuck()}`
+})

@@ -1,0 +1,165 @@
+import { Schema } from "effect"
+import { assert, describe, it } from "vitest"
+import * as Room from "../../src/core/Room.ts"
+import { Sequencer } from "../../src/core/sequencer/Sequencer.ts"
+import * as Sleep from "../../src/core/sequencer/Sleep.ts"
+import { type AnyGame, define, setDeadline } from "../../src/games/index.ts"
+import { migrate } from "../../src/games/Migrate.ts"
+import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { dayMs, lettersOf, sleeping } from "../sharded/letters.ts"
+import { reignOf, room } from "./logs.ts"
+
+const node = reignOf(1).host
+
+/** A host with one seated player and a clock that the test moves. */
+const hosting = (game: AnyGame = lettersOf(1, sleeping)) => {
+  const host = {
+    wallMs: 1e12,
+    state: null as unknown as Room.RoomState,
+    order: (...drafts: ReadonlyArray<object>) => {
+      for (const draft of drafts) {
+        host.state = Room.apply(game, host.state, Room.numbered(draft as never, host.state), reignOf(1)) as never
+      }
+    },
+    move: (afterMs: unknown) => host.order({ _tag: "actions", by: 1, actions: [{ points: 1, afterMs }] }),
+    ticks: (count: number) => {
+      for (let done = 0; done < count; done++) {
+        host.wallMs += 1_000 / game.tickRate
+        host.order(...sequencer.tick(host.state, 0, (thrown) => assert.fail(String(thrown))))
+      }
+    },
+    game: () => host.state.game as any
+  }
+  const sequencer = new Sequencer(game, ClusterConfig.defaults, () => host.wallMs)
+  const profile = { name: "Ada", color: "#123456" }
+  host.order({ _tag: "opened", room, seed: 1, options: game.match?.defaults }, {
+    _tag: "seated",
+    seat: 1,
+    tokenHash: "1".repeat(64),
+    profile,
+    node
+  })
+  host.ticks(1)
+  return Object.assign(host, { sequencer, rules: game })
+}
+
+const matches = {
+  Options: Schema.Struct({ words: Schema.Int }),
+  defaults: { words: 3 },
+  players: () => ({ min: 1, max: 4 }),
+  absence: () => "forfeit" as const,
+  pauseWhenAway: false
+}
+
+describe("real time", () => {
+  it.each([1, 7, 60])("at %i ticks a second, a deadline fires once, in its tick", (tickRate) => {
+    const host = hosting(lettersOf(1, { ...sleeping, tickRate }))
+    host.move(3_000)
+    host.ticks(3 * tickRate - 1)
+    assert.strictEqual(host.game().missed, 0)
+    host.ticks(1)
+    assert.strictEqual(host.game().missed, 1)
+    host.ticks(5 * tickRate)
+    assert.deepInclude(host.game(), { missed: 1, sleptMs: 0 })
+  })
+
+  it("a deadline that has passed comes before a late move", () => {
+    const host = hosting()
+    host.move(dayMs)
+    host.wallMs += 2 * dayMs
+    const request = { _tag: "actions", by: 1, actions: [{ points: 1 }], sender: "1".repeat(64), number: 1 }
+    host.order(...host.sequencer.request(host.state, node, request as never) as ReadonlyArray<object>)
+    assert.deepEqual(host.game(), { points1: { 1: 1 }, missed: 1, sleptMs: 2 * dayMs })
+  })
+
+  it("does not run backwards under a host whose clock is behind", () => {
+    const host = hosting()
+    host.move(1_000)
+    host.wallMs -= dayMs
+    host.order({ _tag: "timed", atMs: host.wallMs })
+    host.ticks(5)
+    assert.deepInclude(host.game(), { missed: 1, sleptMs: 0 })
+  })
+
+  it("the end of a match cancels its deadline", () => {
+    const outcome = (state: any) => ({ standings: [], winner: null, over: state.points1[1] === 2 })
+    const host = hosting(lettersOf(1, { ...sleeping, match: matches, outcome }))
+    host.order({ _tag: "acted", seat: 1, act: "ready", ballot: 0 }, { _tag: "acted", seat: 1, act: "vote", ballot: 1 })
+    host.ticks(20)
+    host.move(1_000)
+    host.move(1_000)
+    host.ticks(20)
+    assert.deepEqual([host.state.match!.stage, host.game().missed], ["over", 0])
+  })
+
+  it("a room sleeps until its seat runs out, and then until it expires", () => {
+    const host = hosting()
+    assert.isFalse(Sleep.maySleep(host.rules, host.state, host.wallMs))
+    host.order({ _tag: "away", seat: 1 })
+    const leftMs = host.wallMs
+    for (const [days, seats] of [[30, 1], [60, 0]]) {
+      assert.isTrue(Sleep.maySleep(host.rules, host.state, host.wallMs))
+      assert.lengthOf(host.state.seats, seats)
+      host.wallMs = Sleep.wakeAtMs(host.rules, host.state)!
+      assert.strictEqual(host.wallMs, leftMs + days * dayMs)
+      host.ticks(2)
+    }
+    assert.deepInclude(host.state, { ended: true, why: "expired" })
+  })
+
+  it.each([-1, NaN, 400 * dayMs, "5"])("setDeadline refuses %s", (afterMs) => {
+    const host = hosting(lettersOf(1, { ...sleeping, onAction: (state) => setDeadline(state, afterMs as number) }))
+    assert.throws(() => host.move(1), /setDeadline takes null or up to a year/)
+  })
+})
+
+describe("a migration", () => {
+  const old = Object.freeze(hosting(lettersOf(1)).state)
+
+  it("crosses several versions and keeps the room's place in its log", () => {
+    const game = { points3: { 1: 0 }, missed: 0, sleptMs: 0 }
+    assert.deepEqual(migrate(lettersOf(3), 1, old), { ...old, game, migrated: { from: 1, seq: old.seq } })
+  })
+
+  it.each<[(state: any) => unknown, RegExp]>([
+    [() => assert.fail("oops"), /migrations\[1\] threw .*oops/],
+    [(state) => state, /points2: is missing/],
+    [(state) => ({ ...state, points2: {} }), /points1: is unexpected/],
+    [(state) => void delete state.missed, /must return the new state itself/],
+    [async (state) => state, /must return the new state itself/],
+    [() => ({ points2: new Map(), missed: 0, sleptMs: 0 }), /points2 is .*Map.*not plain data/]
+  ])("that is wrong names the room and the cause, and leaves the old state (%#)", (step, cause) => {
+    const before = structuredClone(old)
+    const problem = migrate(lettersOf(2, { migrations: { 1: step } }), 1, old) as string
+    assert.match(problem, /^Room "main" cannot be migrated from version 1 to 2 of letters: /)
+    assert.match(problem, cause)
+    assert.deepEqual(old, before)
+  })
+
+  it("converts options, and gives new ones their defaults", () => {
+    const { state } = hosting(lettersOf(1, { match: matches }))
+    const match = {
+      ...matches,
+      Options: Schema.Struct({ turns: Schema.Int, hints: Schema.Boolean }),
+      defaults: { turns: 1, hints: true }
+    }
+    const step = { state: lettersOf(2).migrations![1] as never, options: ({ words }: any) => ({ turns: 2 * words }) }
+    assert.deepInclude(migrate(lettersOf(2, { match, migrations: { 1: step } }), 1, state) as never, {
+      options: { turns: 6, hints: true }
+    })
+  })
+})
+
+it.each<[object, RegExp]>([
+  [{ migrations: { 3: () => 0 } }, /key 3, but each key is the version that it migrates from/],
+  [{ migrations: { 1: () => 0 } }, /none from version 2/],
+  [{ migrations: { 2: { State: () => 0 } } }, /must be a function, or an object with state/],
+  [{ lifetime: { roomMs: 30 } }, /from a second to a year/],
+  [{ lifetime: { roomMs: dayMs, seatsMs: 1 } }, /no seatsMs/],
+  [{ lifetime: { roomMs: dayMs, seatMs: 2 * dayMs } }, /from a second to roomMs/],
+  [{ lifetime: { roomMs: dayMs }, ordering: "committed" }, /need ordering: "tick"/],
+  [{ lifetime: { roomMs: dayMs }, match: { ...matches, pauseWhenAway: true } }, /requires match.pauseWhenAway: false/]
+])(
+  "define refuses %j",
+  (wrong, message) => assert.throws(() => define({ ...lettersOf(3), ...wrong } as never), message)
+)

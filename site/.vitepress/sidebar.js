@@ -29,6 +29,8 @@ const sidebars = {
       "hidden-information",
       "finding-rooms",
       "server-file",
+      "long-matches",
+      "updates",
       "ship-a-game",
       "rules",
       "from-scratch",

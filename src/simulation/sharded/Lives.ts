@@ -62,8 +62,9 @@ export class Lives {
   /** For each room with a stored deadline, the deadlines that all rooms of its name have fired. */
   progress(): ReadonlyMap<RoomId, number> {
     const sums = new Map<RoomId, number>()
-    for (const { delivered, last: { room } } of this.lives.values()) {
-      if (delivered > 0) sums.set(room, (sums.get(room) ?? 0) + delivered)
+    for (const { delivered, last } of this.lives.values()) {
+      const isStored = delivered > 0 || (gameOf(last).armed > 0 && !this.mayHaveLost(gameOf(last).version, last))
+      if (isStored) sums.set(last.room, (sums.get(last.room) ?? 0) + delivered)
     }
     return sums
   }

@@ -1,5 +1,6 @@
 /** A hand-written scenario for `ShardedSimulation.run`, which replaces the cluster and faults that a seed would generate. */
 import { Effect } from "effect"
+import { replace } from "./Deploys.ts"
 import { divide, isolate, type World } from "./Faults.ts"
 import type { Partition } from "./Partition.ts"
 import { loseDisk } from "./Voters.ts"
@@ -21,12 +22,16 @@ export type ScriptedFault =
     | { readonly kind: "only"; readonly runner: number; readonly peer: number }
     /** Nothing arrives in these directions. */
     | { readonly kind: "cut"; readonly directions: Partition["directions"] }
+    /** The machine shuts down, and restarts after `forMs` with this version. Gateways follow the runners. */
+    | { readonly kind: "deploy"; readonly machine: number; readonly version: number }
     /** Messages from one runner to another are held back and then delivered. */
     | { readonly kind: "stuck"; readonly from: number; readonly to: number }
   )
 
 /** The cluster plays a ticking game. */
 export interface Script {
+  /** Whether the game has versions, a lifetime and deadlines. Every machine starts with version 1. */
+  readonly hasVersions?: boolean
   /**
    * Whether the first three runners are Raft voters. Otherwise the cluster has a database.
    * @default false
@@ -52,12 +57,18 @@ export const inject = (world: World, fault: ScriptedFault): Effect.Effect<unknow
     if (fault.kind === "wipe" || fault.kind === "replace") {
       return loseDisk(world, fault.kind, world.runners[fault.runner]!, fault.forMs)
     }
+    if (fault.kind === "deploy") {
+      return replace(world, [...world.runners, ...world.gateways][fault.machine]!, fault.version, false, fault.forMs)
+    }
     world.log(JSON.stringify(fault))
     return Effect.delay(Effect.sync(begin(world, fault)), fault.forMs)
   })
 
 /** Returns a function that ends the fault. */
-const begin = (world: World, fault: Exclude<ScriptedFault, { readonly kind: "wipe" | "replace" }>): () => void => {
+const begin = (
+  world: World,
+  fault: Exclude<ScriptedFault, { readonly kind: "wipe" | "replace" | "deploy" }>
+): () => void => {
   const { gateways, lan, newId, runners } = world
   const idOf = (runner: number) => runners[runner]!.peerId
   const cutOff = (side: ReadonlyArray<number>, except: ReadonlyArray<number>) => {

@@ -158,8 +158,9 @@ export const runWithDeploys = (seed: number, durationMs: number, trace?: (line: 
 export const runScript = (seed: number, script: Script, trace?: (line: string) => void): Outcome => {
   const { faults, gateways = 1, isRaft = false, journalSync, partition, settlesWithinMs, startsMs } = script
   const rooms = Array.from({ length: script.rooms }, (_, index) => RoomId.make(`room-${seed}-${index}`))
+  const versions = script.hasVersions === true ? "sleeping" : undefined
   const fixed = { isRaft, ordering: "tick", gatewayCount: gateways, closesRooms: false } as const
-  const setup = (): Setup => ({ ...fixed, size: startsMs.length, journalSync, rooms })
+  const setup = (): Setup => ({ ...fixed, size: startsMs.length, journalSync, rooms, versions })
   const disturb: Plan["disturb"] = (world, count) => {
     const starts = [...world.runners, ...world.gateways].map((machine, index) =>
       Effect.delay(Effect.sync(() => machine.start()), startsMs[index] ?? 0)

@@ -2,6 +2,7 @@
 import { between, type Partition } from "../../../src/simulation/sharded/Partition.ts"
 import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import { mutants as ofVersions } from "./versions.ts"
 
 const membership = "core/standby/Membership.ts"
 const owned = "core/standby/OwnedShard.ts"
@@ -158,5 +159,6 @@ export const mutants: ReadonlyArray<Mutant<Script>> = [
     edits: [edit(membership, "suspects.push(me.number)", "void 0")],
     scenario: divided(3, { directions: [], fromDatabase: [A], outside: [A] }),
     caughtBy: /^registry settles:/
-  }
+  },
+  ...ofVersions
 ]

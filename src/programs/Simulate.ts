@@ -5,9 +5,11 @@
 import { Command, Options } from "@effect/cli"
 import { Clock, Console, Duration, Effect, Option, Random, type Scope } from "effect"
 import { availableParallelism } from "node:os"
+import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
 import { Told } from "../services/Told.ts"
 import { type FaultKind, faultKinds } from "../simulation/faults/Fault.ts"
+import * as Rollout from "../simulation/Rollout.ts"
 import { seedMax } from "../simulation/time/Chance.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Figures from "./Figures.ts"
@@ -57,6 +59,11 @@ const options = {
     Options.withDescription("the game to play, or your own game's file, such as ./game.js (default: gather)"),
     Options.withDefault("gather"),
     Options.map((name): Chosen => ({ game: games[name]! }))
+  ),
+  upgrade: OptionChecks.optional(
+    Options.text("upgrade"),
+    "FILE",
+    "a later version of the game, with which every machine restarts in the middle of each run"
   ),
   set: RoomSet.set,
   faults: OptionChecks.parsed("faults", `all, none, or some of ${faultKinds.join(",")}`, parseFaults).pipe(
@@ -149,6 +156,12 @@ const traceFile: OutputFile.Kind = {
   startsLike: (start) => /^ *\d+\.\d{6} {2}/.test(start.toString())
 }
 
+const checkUpgrade = Effect.fnUntraced(function*(game: AnyGame, file: string) {
+  const { load } = yield* Effect.promise(() => import("./OwnGame.ts"))
+  const detail = yield* Effect.merge(Effect.map(load(file), (next) => Rollout.problemOf(game, next)))
+  if (detail !== null) return yield* new Broken({ detail })
+})
+
 const simulate = (given: Given) =>
   Effect.gen(function*() {
     const { file, game } = given.game
@@ -157,6 +170,8 @@ const simulate = (given: Given) =>
         detail: `Simulated players are bots, but ${game.name} has none. Add a bot to the game.`
       })
     }
+    const upgrade = Option.getOrUndefined(given.upgrade)
+    if (upgrade !== undefined) yield* checkUpgrade(game, upgrade)
     const chosen = Option.isSome(given.seed) ? given.seed.value : yield* seedByChance
     if (Option.isNone(given.seed)) yield* Console.error(`seed ${chosen}`)
     const isMesh = given.shape === "mesh"
@@ -180,6 +195,7 @@ const simulate = (given: Given) =>
       durationMs: Duration.toMillis(given.duration),
       game: game.name,
       ...(file !== undefined && { file, checkRules: true, results: true }),
+      ...(upgrade !== undefined && { upgrade }),
       room: yield* RoomSet.check(game, given.set),
       kinds: given.faults.kinds.filter((kind) => !(given.private && kind === "lies")),
       every: given.faults.every,

@@ -27,6 +27,7 @@ const playForMs = 1_000
 /** The minimum fraction of the expected ticks that must be applied. */
 const ticksShareMin = 0.9
 const recoverEveryMs = 2_000
+const updateWithinMs = 61_000
 const endWithinMs = 8_000
 
 interface Start {
@@ -42,10 +43,12 @@ export class Liveness {
     private readonly fail: (promise: PromiseName, detail: string) => void
   ) {}
 
-  demand(): Effect.Effect<void> {
+  /** `settled` is called before the nodes shut down. */
+  demand(settled: () => void = () => {}): Effect.Effect<void> {
     return Effect.gen(this, function*() {
       // The twin oracle limits this wait.
       while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(lookEveryMs))
+      yield* this.awaitUpdate()
       if (this.cluster.hasWiped) yield* this.recover()
       if (!(yield* this.settle())) return
       let before = yield* this.play()
@@ -55,6 +58,7 @@ export class Liveness {
         if (cause === "handover" && reign!.host !== before[0]!.state.reign.host) before = yield* this.play()
       }
       this.checkPlay(before)
+      settled()
       yield* this.end()
     })
   }
@@ -70,7 +74,19 @@ export class Liveness {
   }
 
   private ticksOf(ms: number): number {
-    return ms * this.cluster.options.game.tickRate / 1_000
+    return ms * this.cluster.game.tickRate / 1_000
+  }
+
+  /** A node with a new version waits for the nodes of its old match, even for those that will never return. */
+  private awaitUpdate() {
+    return Effect.gen(this, function*() {
+      if (this.cluster.options.upgrade === undefined) return
+      for (let ms = 0; ms < updateWithinMs; ms += lookEveryMs) {
+        yield* Effect.sleep(Duration.millis(lookEveryMs))
+        const isStarting = this.cluster.latestNodes().some(({ state }) => state !== "running")
+        if (!isStarting && !this.cluster.nodes().some((node) => node.awaitsUpdate())) return
+      }
+    })
   }
 
   /** Wiped nodes never return as members. If a quorum needs them, an operator has to run `hostless recover`. */
@@ -218,7 +234,7 @@ export class Liveness {
   }
 
   private checkPlay(before: ReadonlyArray<Start>): void {
-    const { ordering, tickRate } = this.cluster.options.game
+    const { ordering, tickRate } = this.cluster.game
     // A committed game does not tick by itself.
     const due = ordering === "committed" ? 0 : playForMs * tickRate / 1_000
     const states = new Map<number, Set<number>>()

@@ -29,6 +29,8 @@ export interface Options {
    */
   readonly players: number
   readonly game: AnyGame
+  /** The version that each machine runs once it has been upgraded. */
+  readonly upgrade?: AnyGame | undefined
   /** Whether a player may send an input that makes the rules throw. */
   readonly mayThrow: boolean
   readonly settings: Partial<ClusterSettings>
@@ -58,6 +60,7 @@ interface Slot {
   disk: SimulatedDisk | null
   process: SimulatedProcess | null
   starts: number
+  game: AnyGame
   /** Whether the machine is out of the cluster, so that nothing starts on it. */
   isVacant: boolean
   /** How many faults are pausing the process, and since when. */
@@ -71,7 +74,6 @@ const lookAgainMs = 10
 export class SimulatedCluster {
   readonly cables: Cables
   private readonly slots: ReadonlyArray<Slot>
-  private readonly game: AnyGame
   /** Makes the game's rules throw on demand. */
   readonly rules = new FaultyRules()
   private readonly liars = new Map<PeerId, number>()
@@ -93,13 +95,14 @@ export class SimulatedCluster {
     },
     readonly options: Options
   ) {
-    this.game = options.mayThrow ? this.rules.of(options.game) : options.game
+    const game = this.faulty(options.game)
     this.slots = Array.from({ length: options.nodes + options.players }, (_, index) => ({
       index,
       clock: new MachineClock(time, options.driftPpm[index] ?? 0),
       disk: null,
       process: null,
       starts: 0,
+      game,
       isVacant: false,
       pauses: 0,
       pausedAtMs: 0
@@ -117,6 +120,15 @@ export class SimulatedCluster {
     )
   }
 
+  private faulty(game: AnyGame): AnyGame {
+    return this.options.mayThrow ? this.rules.of(game) : game
+  }
+
+  /** The version that the run ends with. */
+  get game(): AnyGame {
+    return this.options.upgrade ?? this.options.game
+  }
+
   /** The number of machines. */
   get size(): number {
     return this.slots.length
@@ -124,13 +136,18 @@ export class SimulatedCluster {
 
   /** The maximum number of players in a room. */
   seatsMax(options: RoomState["options"]): number {
-    const { match, seats } = this.options.game
+    const { match, seats } = this.game
     return match?.players(options).max ?? seats.max
+  }
+
+  /** Each machine's latest node, even if it has stopped. */
+  latestNodes(): ReadonlyArray<SimulatedNode> {
+    return this.slots.flatMap(({ process }) => process instanceof SimulatedNode ? [process] : [])
   }
 
   /** Nodes that are starting or running. */
   nodes(): ReadonlyArray<SimulatedNode> {
-    return this.slots.flatMap(({ process }) => process instanceof SimulatedNode && process.isUp ? [process] : [])
+    return this.latestNodes().filter(({ isUp }) => isUp)
   }
 
   /** Whether some of the nodes can only reach each other through a node that is down. */
@@ -160,7 +177,8 @@ export class SimulatedCluster {
   start(index: number): void {
     const slot = this.slots[index]!
     if (slot.isVacant || hasProcess(slot)) return
-    slot.starts++
+    // The players of an upgraded process return under the same names.
+    if (slot.process?.keepsSeats !== true) slot.starts++
     slot.process = index < this.options.nodes ? this.newNode(slot) : this.newPlayer(slot)
     slot.pauses = 0
     slot.process.mayEnd = slot.disk?.isFull === true
@@ -182,7 +200,6 @@ export class SimulatedCluster {
     const peerId = slot.disk?.peerId ?? this.freshId(slot)
     return new SimulatedNode({
       ...this.shell(slot, name, peerId),
-      game: this.game,
       bots,
       serves: players > 0,
       isFar: this.options.paths !== undefined,
@@ -216,7 +233,6 @@ export class SimulatedCluster {
     this.twin = new SimulatedNode({
       ...this.shell(slot, name, machine),
       observer,
-      game: this.game,
       bots: 0,
       serves: false,
       settings: { ...settings, ...this.arrival() },
@@ -269,14 +285,16 @@ export class SimulatedCluster {
     const name = `P${slot.index - nodes + 1}.${slot.starts}`
     const cluster = settings.cluster ?? ClusterConfig.defaults.cluster
     const { invitation } = settings
-    return new SimulatedPlayer({ ...this.shell(slot, name, this.freshId(slot)), game: this.game, cluster, invitation })
+    return new SimulatedPlayer({ ...this.shell(slot, name, this.freshId(slot)), cluster, invitation })
   }
 
-  private shell({ clock, index }: Slot, name: string, peerId: PeerId) {
+  private shell({ clock, game, index }: Slot, name: string, peerId: PeerId) {
     return {
       slot: index,
       peerId,
       name,
+      game,
+      mayReturn: this.options.upgrade !== undefined,
       lan: this.lan,
       process: new VirtualProcess(this.scheduler),
       clock,
@@ -309,6 +327,18 @@ export class SimulatedCluster {
       if (process.isUp && this.crash(index, torn)) then()
     })
     return process !== null
+  }
+
+  /** Installs the new version and stops the process, which must then be started again. False if there is none. */
+  upgrade(index: number, isKilled: boolean): boolean {
+    this.slots[index]!.game = this.faulty(this.game)
+    const process = this.at(index)
+    if (process !== null) process.keepsSeats = true
+    return isKilled ? this.crash(index, true) : this.leave(index)
+  }
+
+  isStopping(index: number): boolean {
+    return this.slots[index]!.process?.state === "leaving"
   }
 
   /** Shuts the process down gracefully. */

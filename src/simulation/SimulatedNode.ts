@@ -1,6 +1,8 @@
 /** A node of a simulated cluster: the real services on a virtual LAN, with bots as its players. */
 import { Context, Effect, FiberId, Layer, Runtime, type Scope, Stream } from "effect"
 import type { RoomState } from "../core/Room.ts"
+import type { AnyGame } from "../games/Game.ts"
+import * as Updating from "../layers/election/Updating.ts"
 import * as AtEnd from "../layers/engine/AtEnd.ts"
 import * as HostPlacement from "../layers/engine/HostPlacement.ts"
 import { twinCheck } from "../layers/links/TwinCheck.ts"
@@ -19,11 +21,11 @@ import { PeerLinks } from "../services/PeerLinks.ts"
 import { Replica } from "../services/Replica.ts"
 import { RoomOrdering } from "../services/RoomOrdering.ts"
 import type { SimulatedDisk } from "./SimulatedDisk.ts"
-import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
+import { type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
 export interface NodeObserver extends ProcessObserver {
   /** Called with each state that a server releases to its clients. */
-  readonly served: (state: RoomState) => void
+  readonly served: (state: RoomState, node: SimulatedNode) => void
   /** Called once the node's layers are built and its journal is recovered. */
   readonly restored: (node: SimulatedNode, journal: JournalService) => void
   readonly stood: (node: SimulatedNode, standing: Standing) => void
@@ -67,6 +69,8 @@ export class SimulatedNode extends SimulatedProcess {
   hadForgotten = false
   /** Continues without the missing members if the node waits for them, as `hostless recover` does. False if not. */
   recover = (): boolean => false
+  /** Whether it waits for other nodes to restart with its version of the game. */
+  awaitsUpdate = (): boolean => false
   /** If the node hosts, offers that role to the follower selected by 0 ≤ `which` < 1. False if it has no follower. */
   handOver = (_which: number): boolean => false
   /** The main room's state when the node last made such an offer. */
@@ -77,6 +81,10 @@ export class SimulatedNode extends SimulatedProcess {
 
   constructor(private readonly options: Options) {
     super(options)
+  }
+
+  get game(): AnyGame {
+    return this.options.game
   }
 
   get disk(): SimulatedDisk | null {
@@ -117,12 +125,14 @@ export class SimulatedNode extends SimulatedProcess {
       const built = game.ordering === "committed" ? committed : ticking
       const handler = this.options.handler?.(() => this)
       const context = yield* handler === undefined ? built : Effect.provideService(built, EffectHandler, handler)
+      const awaited = yield* Effect.provide(Updating.awaited, context)
+      this.awaitsUpdate = () => awaited() !== null
       this.organs = Context.get(context, Organs)
       this.recover = () => Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)
       this.detector = Context.get(context, FailureDetector)
       if (serves) {
-        yield* Context.get(context, Replica).follow(mainRoom, ({ state }) => this.options.observer.served(state))
+        yield* Context.get(context, Replica).follow(mainRoom, ({ state }) => this.options.observer.served(state, this))
       }
       this.handOver = yield* this.handingOver(Context.get(context, GameServer))
       this.runs()
@@ -181,12 +191,7 @@ export class SimulatedNode extends SimulatedProcess {
   }
 
   private life() {
-    const { bots, name, observer, peerId } = this.options
-    const bot = (number: number) =>
-      play({
-        profile: { name: `${name}-${number}`, color: `#${peerId.slice(0, 6)}` },
-        record: (record) => observer.played(this, number, record)
-      }, () => observer.unseated?.(this, number))
+    const { bots, observer } = this.options
     return Effect.gen(this, function*() {
       yield* (yield* Election).watch((standing) => Effect.sync(() => observer.stood(this, standing)))
       yield* (yield* PeerLinks).watch((change) =>
@@ -200,7 +205,7 @@ export class SimulatedNode extends SimulatedProcess {
       )
       // The players leave before the node hands over.
       yield* Effect.scoped(Effect.gen(this, function*() {
-        for (let number = 0; number < bots; number++) yield* Effect.forkScoped(bot(number))
+        for (let number = 0; number < bots; number++) yield* Effect.forkScoped(this.play(number))
         yield* Effect.raceFirst(
           this.asksToLeave,
           Effect.catchAll(

@@ -5,7 +5,7 @@ import * as VirtualClients from "../layers/virtual/VirtualClients.ts"
 import { mainRoom } from "../protocol/Ids.ts"
 import * as Invitation from "../protocol/Invitation.ts"
 import { GameClient, type ShownView } from "../services/GameClient.ts"
-import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
+import { type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
 export interface PlayerObserver extends ProcessObserver {
   readonly showed: (player: SimulatedPlayer, shown: ShownView) => void
@@ -24,6 +24,10 @@ export interface Options extends ProcessOptions {
 export class SimulatedPlayer extends SimulatedProcess {
   constructor(private readonly options: Options) {
     super(options)
+  }
+
+  get game(): AnyGame {
+    return this.options.game
   }
 
   /** Every second client extrapolates and is sent only what it cannot predict, like a browser page. */
@@ -56,7 +60,7 @@ export class SimulatedPlayer extends SimulatedProcess {
   }
 
   private life() {
-    const { name, observer, peerId } = this.options
+    const { observer } = this.options
     return Effect.gen(this, function*() {
       this.runs()
       const client = yield* GameClient
@@ -67,10 +71,7 @@ export class SimulatedPlayer extends SimulatedProcess {
         Stream.runForEach(client.watch(mainRoom), (shown) => Effect.sync(() => observer.showed(this, shown)))
       )
       yield* client.follow(mainRoom, (shown) => observer.confirmed(this, shown))
-      yield* play({
-        profile: { name: `${name}-0`, color: `#${peerId.slice(0, 6)}` },
-        record: (record) => observer.played(this, 0, record)
-      }, () => observer.unseated?.(this, 0))
+      yield* this.play(0)
     })
   }
 }

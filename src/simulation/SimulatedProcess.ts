@@ -12,10 +12,11 @@ import {
   type Scope,
   Supervisor
 } from "effect"
+import { digest } from "../core/SeatTokens.ts"
 import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import type { VirtualLan } from "../layers/virtual/VirtualLan.ts"
-import { mainRoom, type PeerId } from "../protocol/Ids.ts"
-import type { Notice } from "../services/GameClient.ts"
+import { mainRoom, type PeerId, type SeatToken } from "../protocol/Ids.ts"
+import { type Client, GameClient, type Notice } from "../services/GameClient.ts"
 import { Invariants } from "../services/Invariants.ts"
 import { SecureRandom } from "../services/SecureRandom.ts"
 import type { Chance } from "./time/Chance.ts"
@@ -44,6 +45,8 @@ export interface ProcessOptions {
   /** The machine's id on the network. For a node, this is its peer id. */
   readonly peerId: PeerId
   readonly name: string
+  /** Whether its players have tokens that follow from their names, with which a later process can return. */
+  readonly mayReturn?: boolean
   readonly lan: VirtualLan
   readonly process: VirtualProcess
   readonly clock: MachineClock
@@ -52,13 +55,6 @@ export interface ProcessOptions {
   /** Whether to log at debug level. */
   readonly verbose: boolean
 }
-
-/** Plays a bot in the main room forever. Retries while the room is full or a match is in progress. */
-export const play = (options: Omit<BotsPlaying.BotOptions, "room">, unseated: () => void) =>
-  Effect.retry(Effect.tapError(BotsPlaying.play({ room: mainRoom, ...options }), () => Effect.sync(unseated)), {
-    schedule: Schedule.spaced(askAgainMs),
-    while: (error) => error._tag === "SeatError"
-  })
 
 /** A seeded replacement for `SecureRandom`. */
 export const bytesOf = (chance: Chance) => (length: number): Uint8Array =>
@@ -98,6 +94,8 @@ export abstract class SimulatedProcess {
   readonly name: string
   readonly process: VirtualProcess
   readonly clock: MachineClock
+  /** Set if its players will return, so that they do not give up their seats when it shuts down. */
+  keepsSeats = false
   state: "starting" | "running" | "leaving" | "ended" | "crashed" = "starting"
   /** When the last pause ended and how long it lasted, in virtual milliseconds. */
   lastStop: { readonly endedAtMs: number; readonly forMs: number } | null = null
@@ -123,6 +121,10 @@ export abstract class SimulatedProcess {
     return this.state === "starting" || this.state === "running"
   }
 
+  get hasStoppedCleanly(): boolean {
+    return this.state === "ended" && !this.mayEnd
+  }
+
   /** The number of running fibers. */
   get fiberCount(): number {
     return this.fibers.running.size
@@ -134,6 +136,30 @@ export abstract class SimulatedProcess {
   /** Completes when the process is asked to shut down. */
   protected get asksToLeave(): Effect.Effect<void> {
     return this.asked.await
+  }
+
+  /** Plays a bot in the main room forever. Retries while the room is full or a match is in progress. */
+  protected play(number: number) {
+    const { mayReturn, name, observer, peerId } = this.shell
+    const profile = { name: `${name}-${number}`, color: `#${peerId.slice(0, 6)}` }
+    const bot = BotsPlaying.play({
+      room: mainRoom,
+      profile,
+      record: (record) => observer.played(this, number, record),
+      ...(mayReturn === true && { token: digest(profile.name).slice(0, 32) as SeatToken })
+    })
+    const staying = (client: Client): Client => ({
+      ...client,
+      take: (...all) =>
+        Effect.map(
+          client.take(...all),
+          (held) => ({ ...held, leave: Effect.unless(held.leave, () => this.keepsSeats) })
+        )
+    })
+    return (mayReturn === true ? Effect.updateService(bot, GameClient, staying) : bot).pipe(
+      Effect.tapError(() => Effect.sync(() => observer.unseated?.(this, number))),
+      Effect.retry({ schedule: Schedule.spaced(askAgainMs), while: (error) => error._tag === "SeatError" })
+    )
   }
 
   protected runs(): void {

@@ -22,8 +22,10 @@ import { JournalOracle } from "./oracles/Journals.ts"
 import { Oracles } from "./oracles/Oracles.ts"
 import * as RulesOracle from "./oracles/Rules.ts"
 import { UndoneOracle } from "./oracles/Undone.ts"
+import { UpgradeOracle } from "./oracles/Upgrades.ts"
 import type { World } from "./oracles/World.ts"
 import * as Paths from "./Paths.ts"
+import * as Rollout from "./Rollout.ts"
 import { handlerOf } from "./SimulatedBackend.ts"
 import { type Options as ClusterOptions, SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
@@ -92,6 +94,11 @@ export interface Settings {
    * @default false
    */
   readonly results?: boolean
+  /**
+   * A later version of `game`, with a migration from it. Each machine restarts with it during the run, and its player
+   * returns to the same seat.
+   */
+  readonly upgrade?: AnyGame | undefined
 }
 
 /** Five nodes play for a minute, with every kind of fault enabled. */
@@ -129,6 +136,8 @@ export interface Outcome {
   readonly hadImpersonation?: boolean
   /** The number of effects and results that the simulated backend has handled. */
   readonly effects?: number
+  /** Whether the new version has continued a match of the old one. */
+  readonly hasMigrated?: boolean
   readonly trace: Trace
 }
 
@@ -150,6 +159,8 @@ const scriptedNetwork: Conditions = { ...wholeCable, latencyMs: 1, jitterMs: 0.1
  * ```
  */
 export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write: null }): Outcome => {
+  const problem = settings.upgrade === undefined ? null : Rollout.problemOf(settings.game, settings.upgrade)
+  if (problem !== null) throw new RangeError(problem)
   const chance = new Chance(settings.seed)
   const { only, script } = settings
   const plan = planOf(settings, chance).filter(({ index }) => only === null || only.includes(index))
@@ -164,7 +175,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
   /** Whether nodes are, or ever were, without a relay between them, which is a partition. */
   let [isSplit, wasSplit] = [false, false]
   let look = (): void => {}
-  let effects = (): number => 0
+  let results = (): Pick<Outcome, "effects" | "hasMigrated"> => ({ effects: 0 })
 
   const body = Effect.gen(function*() {
     const time = yield* VirtualTime.clock
@@ -181,10 +192,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       violation ??= new Violation(promise, detail, time.elapsedMs)
     }
     const disturbances = new Disturbances(() => time.elapsedMs)
-    const game = settings.checkRules === true
-      ? RulesOracle.checked(settings.game, (detail) => fail("rules", detail))
-      : settings.game
-    const options = clusterOptionsOf({ ...settings, game }, plan, chance, verbose)
+    const options = clusterOptionsOf(withCheckedRules(settings, fail), plan, chance, verbose)
     const oracles: Oracles = new Oracles({
       nowMs: () => time.elapsedMs,
       election,
@@ -200,7 +208,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     const named = (id: string): string => names.get(id) ?? id
     const note = (who: string | null, words: string): void => trace.note(time.elapsedMs, who, words)
     const world = { cables: () => cables!, disturbances, fail, quorum, nowMs: () => time.elapsedMs }
-    const { observer, undone } = observerOf(settings, world, oracles, {
+    const { observer, undone, upgrades } = observerOf(settings, world, oracles, {
       names,
       note,
       verbose,
@@ -209,7 +217,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     })
     const withBackend = { ...options, handler: backendOf(settings, chance, oracles) }
     const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, withBackend)
-    effects = () => oracles.effects.count
+    results = () => ({ effects: oracles.effects.count, ...(upgrades && { hasMigrated: upgrades.hasMigrated }) })
     lan.network.onDelivery = (delivery) =>
       trace.delivered(time.elapsedMs, named(delivery.from), named(delivery.to), delivery)
     cables = cluster.cables
@@ -224,6 +232,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
         wasSplit = true
         disturbances.happen("rest")
       }
+      upgrades?.look(cluster)
       oracles.look()
       undone.look(cluster.twin)
       twins!.look()
@@ -235,10 +244,11 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       time.at(startMs * 1e6, () => cluster.start(slot))
     }
     injector.plan(plan)
+    if (upgrades !== null) Rollout.start(restartsOf(settings, chance), cluster, time, disturbances, noteFault)
     yield* Effect.sleep(Duration.millis(settings.durationMs))
     if (settings.mode === "liveness") {
       injector.stop()
-      yield* new Liveness(cluster, oracles, time, fail).demand()
+      yield* new Liveness(cluster, oracles, time, fail).demand(() => upgrades?.settled(cluster))
     }
   })
 
@@ -261,15 +271,28 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     simulatedMs: nowMs,
     fingerprint: trace.fingerprint,
     hadImpersonation: (twins as Twins | null)?.hasImpersonated === true,
-    effects: effects(),
+    ...results(),
     trace
   }
 }
 
-const backendOf = ({ game, results }: Settings, chance: Chance, { effects }: Oracles): ClusterOptions["handler"] => {
-  if (game.Effect === undefined && (results !== true || game.match === undefined)) return undefined
+const withCheckedRules = (settings: Settings, fail: World["fail"]): Settings => {
+  const checked = (game: AnyGame): AnyGame => RulesOracle.checked(game, (detail) => fail("rules", detail))
+  const { checkRules, game, upgrade } = settings
+  return checkRules === true ? { ...settings, game: checked(game), upgrade: upgrade && checked(upgrade) } : settings
+}
+
+const restartsOf = ({ durationMs, game, nodes, players, script }: Settings, chance: Chance) =>
+  script?.restarts ?? Rollout.draw(chance.stream("upgrade"), nodes + players, durationMs, game.ordering === "committed")
+
+const backendOf = (
+  { game, results, upgrade }: Settings,
+  chance: Chance,
+  { effects }: Oracles
+): ClusterOptions["handler"] => {
+  if ((game.Effect ?? upgrade?.Effect) === undefined && (results !== true || game.match === undefined)) return undefined
   const own = chance.stream("backend")
-  return (node) => handlerOf(game, own, effects.observerOf(node))
+  return (node) => handlerOf(node().game, own, effects.observerOf(node))
 }
 
 interface Run {
@@ -290,19 +313,23 @@ const observerOf = (
 ) => {
   const { fail } = world
   const named = (id: string): string => names.get(id) ?? id
-  const { confirmed, served } = new ExactnessOracle(settings.game, world)
+  const { game: old, upgrade: next } = settings
+  const exactness = new Map([old, next ?? old].map((game) => [game.version, new ExactnessOracle(game, world)]))
+  const upgrades = next === undefined
+    ? null
+    : new UpgradeOracle({ ...rulesOf(settings), fail, old, next, silenced: () => injector()!.silenced })
   const journals = new JournalOracle(world)
   const { tickRate } = settings.game
   const undone = new UndoneOracle({ ...world, tickRate, mustStoredWin: settings.script !== undefined })
   const observer: ConstructorParameters<typeof SimulatedCluster>[4] = {
-    confirmed,
+    confirmed: (player, shown) => exactness.get(player.game.version)!.confirmed(player, shown),
     restored: (node, journal) => {
       journals.restored(node, journal)
       undone.restored(node)
     },
     stopsAsTwin: (node) => twins().stopsAsTwin(node),
     linked: (node, name) => twins().linked(node, name),
-    served,
+    served: (state, { game }) => exactness.get(game.version)!.served(state),
     started: (process: SimulatedProcess) => {
       names.set(process.peerId, process.name)
       note(process.name, `starts as ${process.peerId}`)
@@ -324,10 +351,11 @@ const observerOf = (
     broke: ({ name }: SimulatedProcess, what: string) => fail("invariant", `${name}: ${what}`),
     said: (process, words) => {
       undone.said(process, words)
+      upgrades?.said(process, words)
       if (verbose) note(process.name, words)
     }
   }
-  return { observer, undone }
+  return { observer, undone, upgrades }
 }
 
 const planOf = (
@@ -359,6 +387,7 @@ const clusterOptionsOf = (
     nodes,
     players,
     game: gameOf(settings),
+    upgrade: settings.upgrade,
     mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
     settings: {
       quorum,
@@ -409,6 +438,7 @@ const needsJournals = (plan: ReadonlyArray<PlannedFault>): boolean =>
 
 /** Selects what survives a restart: at random, unless the run needs it. */
 const disksOf = (settings: Settings, plan: ReadonlyArray<PlannedFault>, chance: Chance): Required<Script>["disks"] => {
+  if (settings.upgrade !== undefined) return chance.stream("journal").pick(["100ms", "ack"] as const)
   if (!chance.happens(0.5) && !needsDisks(settings, rulesOf(settings).quorum, plan)) return "none"
   const journal = chance.stream("journal")
   const sync = journal.pick(["100ms", "ack"] as const)

@@ -4,11 +4,13 @@ import type * as Simulation from "../../simulation/Simulation.ts"
 import type { Violation } from "../../simulation/Violation.ts"
 
 /** The settings shared by all runs of a command. A worker receives them once. */
-export interface Setup extends Omit<Simulation.Settings, "seed" | "game"> {
+export interface Setup extends Omit<Simulation.Settings, "seed" | "game" | "upgrade"> {
   /** The game's name. */
   readonly game: string
   /** The game's file, if it is the user's own. */
   readonly file?: string
+  /** The file of the version to upgrade to. */
+  readonly upgrade?: string
 }
 
 export type Task =
@@ -23,6 +25,7 @@ export interface Ran {
   readonly fired: Partial<Record<FaultKind, number>>
   readonly simulatedMs: number
   readonly fingerprint: string
+  readonly hasMigrated?: boolean | undefined
 }
 
 export interface Explained {

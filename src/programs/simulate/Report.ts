@@ -35,6 +35,7 @@ const commandOf = ({ setup }: Report, seed: string, only: ReadonlyArray<number> 
     `--transport ${setup.transport}`,
     `--duration ${setup.durationMs / 1_000}s`,
     `--game ${setup.file === undefined ? setup.game : quoted(setup.file)}`,
+    ...(setup.upgrade === undefined ? [] : [`--upgrade ${quoted(setup.upgrade)}`]),
     ...Object.entries(setup.room ?? {}).map(([name, value]) => `--set ${name}=${value}`),
     `--mode ${setup.mode}`,
     ...(setup.every ? [`--faults ${setup.kinds.length === 0 ? "none" : setup.kinds.join(",")}`] : []),
@@ -63,6 +64,11 @@ export const describe = (report: Report, ink: Ink): string => {
     }${setup.preempt ? "" : " without preemption"}, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${
       report.speed.toFixed(1)
     } times real time`,
+    ...(totals.migrated === undefined
+      ? []
+      : [
+        `${setup.upgrade} continued the old version's match in ${totals.migrated} of ${counted(totals.runs, "run")}.`
+      ]),
     "",
     ...Table.format(
       [

@@ -25,7 +25,9 @@ const Kept = Schema.Struct({
   /** Real time spent, summed over all invocations. */
   wallMs: Schema.Number,
   fired: Schema.Record({ key: Schema.String, value: Schema.Number }),
-  findings: Schema.Array(Finding)
+  findings: Schema.Array(Finding),
+  /** With an upgrade: the runs in which the new version continued the old one's match. */
+  migrated: Schema.optionalWith(Schema.NonNegativeInt, { exact: true })
 })
 
 /** Covers consecutive seeds, starting at `firstSeed`. */
@@ -49,6 +51,7 @@ export const add = (totals: Totals, ran: Ran): Totals => {
     runs: totals.runs + 1,
     simulatedMs: totals.simulatedMs + ran.simulatedMs,
     fired,
+    ...(ran.hasMigrated !== undefined && { migrated: (totals.migrated ?? 0) + Number(ran.hasMigrated) }),
     findings: ran.finding === null ? totals.findings : [...totals.findings, { seed: ran.seed, ...ran.finding }]
   }
 }

@@ -68,11 +68,15 @@ const run = (seed: string, settings: Simulation.Settings, trace: string | null):
     dueMs = Math.min(2 * dueMs, dueMs + progressEveryMsMax)
   }
   try {
-    const { fingerprint, fired, simulatedMs, violation } = Simulation.run(settings, { kept: 0, write, progress })
+    const { fingerprint, fired, hasMigrated, simulatedMs, violation } = Simulation.run(settings, {
+      kept: 0,
+      write,
+      progress
+    })
     const finding = violation === null
       ? null
       : { promise: violation.promise, detail: violation.detail, atMs: violation.atMs }
-    return { _tag: "ran", seed, finding, fired: Object.fromEntries(fired), simulatedMs, fingerprint }
+    return { _tag: "ran", seed, finding, fired: Object.fromEntries(fired), simulatedMs, fingerprint, hasMigrated }
   } finally {
     close()
   }
@@ -101,11 +105,11 @@ const explain = (seed: string, settings: Simulation.Settings): Explained => {
   }
 }
 
-const serve = (game: AnyGame): void => {
+const serve = ([game, upgrade]: readonly [AnyGame, AnyGame | undefined]): void => {
   createInterface({ input: process.stdin }).on("line", (line) => {
     const task: Task = JSON.parse(line)
     try {
-      const settings: Simulation.Settings = { ...setup, seed: BigInt(task.seed), game }
+      const settings: Simulation.Settings = { ...setup, seed: BigInt(task.seed), game, upgrade }
       send(task._tag === "run" ? run(task.seed, settings, task.trace) : explain(task.seed, settings))
     } catch (error) {
       send({
@@ -117,5 +121,7 @@ const serve = (game: AnyGame): void => {
   })
 }
 
-void Effect.runPromise(setup.file === undefined ? Effect.succeed(games[setup.game]!) : OwnGame.load(setup.file))
-  .then(serve)
+void Effect.runPromise(Effect.all([
+  setup.file === undefined ? Effect.succeed(games[setup.game]!) : OwnGame.load(setup.file),
+  setup.upgrade === undefined ? Effect.succeed(undefined) : OwnGame.load(setup.upgrade)
+])).then(serve)

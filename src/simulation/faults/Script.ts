@@ -2,6 +2,7 @@
 import type { Conditions } from "../../layers/virtual/VirtualNetwork.ts"
 import type { Standing } from "../../services/Election.ts"
 import type { Paths } from "../Paths.ts"
+import type { Restart } from "../Rollout.ts"
 import type { Fault } from "./Fault.ts"
 
 export interface ScriptedFault {
@@ -44,4 +45,9 @@ export interface Script {
    * @default 0 for every machine
    */
   readonly startsMs?: ReadonlyArray<number>
+  /**
+   * With `upgrade`: when each machine gets the new version, by slot.
+   * @default times that the seed selects
+   */
+  readonly restarts?: ReadonlyArray<Restart>
 }

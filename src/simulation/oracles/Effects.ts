@@ -61,9 +61,11 @@ export class EffectOracle {
     const { fail, isCommitted } = this.world
     this.shown(isCommitted ? stateOf(node) : shownOf(node))
     if (!this.safe.has(key)) fail("effects", `${node.name} delivered the effect ${key} before its event was safe`)
-    if ((this.meanings.get(key) ?? meaning) !== meaning) {
+    // A migration may convert an effect.
+    const use = `${key} ${node.game.version}`
+    if ((this.meanings.get(use) ?? meaning) !== meaning) {
       fail("effects", `${node.name} used the key ${key} for another effect`)
     }
-    this.meanings.set(key, meaning)
+    this.meanings.set(use, meaning)
   }
 }

@@ -24,7 +24,9 @@ export class JournalOracle {
     const [shown, folded] = before === undefined ? [null, null] : [shownOf(before), stateOf(before)]
     const state = found.rooms.find(({ room }) => room === mainRoom)
     const wasImpatient = disk.sync !== "ack" && !this.world.quorum && (disk.wasSlow || before?.lastStop !== null)
-    const isExcused = wasImpatient || disk.lostUnsynced || (disk.wasHarmed && !found.isWhole)
+    // Only the old rules can apply the last events of a node that did not stop cleanly.
+    const isUnfinished = before !== undefined && before.game.version !== node.game.version && !before.hasStoppedCleanly
+    const isExcused = isUnfinished || wasImpatient || disk.lostUnsynced || (disk.wasHarmed && !found.isWhole)
     if (trouble()?.what !== "stopped") disk.looked()
     // A room that ended, or whose log was replaced by another, need not be recovered.
     if (isExcused || shown === null || folded === null || folded.ended) return

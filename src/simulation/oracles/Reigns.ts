@@ -98,6 +98,7 @@ export class ReignOracle {
     // A node that is waiting for its disk at startup cannot run an election.
     const isLoading = known.standing === null && disturbances.calmMs((scope) => scope === slot) < wholeMs
     const hindered = !process.isRunning || broken || disturbances.lasts(slot) || isLoading || this.isHeldUp()
+      || known.node.awaitsUpdate()
     if (
       !isUp || hindered || awaitsGame || isCutOff || (known.standing !== null && known.standing.role !== "electing")
     ) {

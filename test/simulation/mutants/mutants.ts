@@ -8,6 +8,7 @@ import { paths } from "./paths.ts"
 import { replication } from "./replication.ts"
 import { secrets } from "./secrets.ts"
 import { stored } from "./stored.ts"
+import { upgrades } from "./upgrades.ts"
 
 export const mutants = [
   ...elections,
@@ -18,5 +19,6 @@ export const mutants = [
   ...secrets,
   ...journal,
   ...stored,
+  ...upgrades,
   ...paths
 ]

@@ -5,6 +5,7 @@ import { scribbling } from "../../actions/notebook.ts"
 import { market } from "../../backend/shop.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { showdown } from "../../secrets/showdown.ts"
+import { tallies } from "../upgraded.ts"
 import { playCatchUp } from "./catchUp.ts"
 import { rules } from "./rules.ts"
 import type { CatchUp, Rule, Scenario } from "./scenario.ts"
@@ -27,6 +28,7 @@ export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace
     ...scenario,
     seed: BigInt(variation + 1),
     game: testGames[game]?.("tick") ?? games[game]!,
+    ...(scenario.upgraded && tallies(scenario.upgraded)),
     durationMs: durationMs + shift,
     script: { ...scenario, faults: shifted }
   }, { kept: 0, write: trace ?? null })

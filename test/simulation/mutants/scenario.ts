@@ -9,6 +9,8 @@ type Options = Pick<Settings, "nodes" | "players" | "transport" | "mode" | "elec
 export interface Scenario extends Script, Partial<Options> {
   readonly durationMs: number
   readonly game?: string
+  /** Plays the tally with this ordering instead, and upgrades it at `restarts`. */
+  readonly upgraded?: "tick" | "committed"
 }
 
 /** A new host with a quorum sends its log to each follower in turn. See `catchUp.ts`. */

@@ -1,5 +1,5 @@
-// @duration 30 s
-/** `hostless replay` with a match that two versions of a game have played. */
+// @duration 45 s
+/** `hostless replay` and `hostless simulate` with two versions of a game. */
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, test } from "vitest"
@@ -58,4 +58,23 @@ test("verify names the version that each part needs, and passes with both files"
     assert.include((await verify(3)).stderr, "was saved by versions 1 and 2 of counting, but this is version 3")
     assert.include((await verify()).stderr, "The replay needs versions 1 and 2.")
     assert.include((await verify(1, 1)).stderr, "both have version 1")
+  }))
+
+test("simulate upgrades from one file to the other, and refuses a file without a migration", () =>
+  inDirectory(async (directory) => {
+    const pathOf = (version: number): string => join(directory, `v${version}.mjs`)
+    for (const version of [1, 2, 3]) writeFileSync(pathOf(version), source(version))
+    const simulate = (to: number) =>
+      run([
+        "simulate",
+        "--game",
+        pathOf(1),
+        "--upgrade",
+        pathOf(to),
+        ..."--seed 1 --nodes 3 --duration 5s --faults loss".split(" ")
+      ])
+    const [good, bad] = [await simulate(2), await simulate(3)]
+    assert.include(good.stdout, "continued the old version's match in 1 of 1 run.")
+    assert.include(bad.stderr, "Version 3 of counting has no migration from version 1.")
+    assert.deepStrictEqual([good.code, bad.code], [0, 1])
   }))

@@ -1,0 +1,38 @@
+// @duration 40 s
+/** Every kind of cluster is upgraded in the middle of random faults. */
+import { assert, it } from "vitest"
+import * as Simulation from "../../src/simulation/Simulation.ts"
+import { tallyAt } from "../cluster/tally.ts"
+import { settings } from "./settings.ts"
+import { tallies } from "./upgraded.ts"
+
+const setups: Record<string, Partial<Simulation.Settings>> = {
+  "bully elections": tallies("tick"),
+  "Raft elections": { ...tallies("tick"), election: "raft" },
+  "a quorum": { ...tallies("tick"), quorum: true },
+  "thin clients": { ...tallies("tick"), players: 2, transport: "udp" },
+  "a committed game": tallies("committed")
+}
+
+for (const [name, setup] of Object.entries(setups)) {
+  it(`with ${name}, the match continues in the new version`, () => {
+    const { hasMigrated, violation } = Simulation.run(settings({ ...setup, seed: 7_102n, durationMs: 12_000 }))
+    assert.isNull(violation, violation?.message)
+    assert.isTrue(hasMigrated)
+  })
+}
+
+it.each(["tick", "committed"] as const)("a migration that fails is reported with its field (%s)", (ordering) => {
+  const upgrade = { ...tallyAt(2, (state) => ({ ...state, upgrades: "one" })), ordering }
+  const { violation } = Simulation.run(settings({ ...tallies(ordering), upgrade, kinds: [], durationMs: 5_000 }))
+  assert.equal(violation?.promise, "upgrade")
+  assert.match(violation!.detail, /Room "main" cannot be migrated .* upgrades: /)
+})
+
+it("an upgrade without a migration is refused", () => {
+  const { game, upgrade } = tallies("tick")
+  assert.throws(
+    () => Simulation.run(settings({ game, upgrade: { ...upgrade, migrations: {} } })),
+    /no migration from version 1/
+  )
+})

@@ -56,7 +56,7 @@ export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^upgrade: .*another value of .*game/
   },
   {
-    lacks: "keeping the seats in a migration",
+    lacks: "keeping the seats in a migration on a node",
     edits: [edit("games/Migrate.ts", "migrated: { from, seq },", "migrated: { from, seq }, seats: [],")],
     scenario: ticking(1_000, 1_000, 1_000),
     caughtBy: /^upgrade: .*another value of .*seats/
@@ -74,6 +74,12 @@ export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "waiting for the nodes that still play the old version",
     edits: [edit("core/sync/Update.ts", "if (this.isOver) return null", "return null")],
     scenario: ticking(1_000, 1_000, 4_000),
+    caughtBy: /^3: .*was acknowledged but/
+  },
+  {
+    lacks: "continuing the committed log of an earlier version",
+    edits: [edit("layers/committed/MatchStorage.ts", "OldMatch.choose(game, peerId, logs)", "null")],
+    scenario: { ...committed(1_000), nodes: 1 },
     caughtBy: /^upgrade: .*does not continue/
   }
 ]

@@ -92,7 +92,7 @@ const floors = [
   ["election", "ticking", "backend"],
   ["committed"],
   ["clients"],
-  ["screens"],
+  ["screens", "sleeping"],
   ["engine", "eventrelay", "meet"],
   ["cluster"],
   ["runner", "gateway"],

@@ -130,19 +130,23 @@ export class RoomStore {
     return this.rooms.get(room)?.state ?? this.ends.get(room) ?? null
   }
 
+  /** Discards a room's state. */
+  evict(room: RoomId): void {
+    this.rooms.delete(room)
+    this.sorted = null
+  }
+
   /** Removes an ended room, keeping only its head. */
   remove(room: RoomId): void {
     const state = this.rooms.get(room)?.state
-    this.rooms.delete(room)
-    this.sorted = null
+    this.evict(room)
     if (state !== undefined && !isWornOut(state)) this.conclude(headOf(state))
   }
 
   /** Records that a room ended at `end`, which is at or beyond its last event here, and discards its state. */
   conclude(end: Head): void {
     const { room } = end
-    this.rooms.delete(room)
-    this.sorted = null
+    this.evict(room)
     this.ends.delete(room)
     this.ends.set(room, { ...end, ended: true })
     if (this.ends.size > roomsMax) this.ends.delete(this.ends.keys().next().value!)

@@ -34,6 +34,8 @@ export const SyncAnswer = Schema.TaggedStruct("sync-answer", {
    * `events`.
    */
   codec: Schema.optionalWith(Count, { exact: true }),
+  /** Set if the node stores sleeping rooms, which `heads` does not list. */
+  sleeps: Schema.optionalWith(Schema.Literal(true), { exact: true }),
   heads: Schema.Array(Head).pipe(Schema.maxItems(roomsMax))
 })
 
@@ -67,7 +69,10 @@ export const Differs = Schema.TaggedStruct("differs", {
   hashes: Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(eventsPerFrameMax)), { exact: true })
 })
 
-export const ProgressMessage = Schema.Union(SyncAnswer, SyncState, Held, Holds, Missing, Differs)
+/** An encoded `SleepMessage`, between a host and a peer that both store sleeping rooms. */
+const Sleep = Schema.TaggedStruct("sleep", { reign: ReignRef, body: bytesUpTo(bodyBytesMax) })
+
+export const ProgressMessage = Schema.Union(SyncAnswer, SyncState, Held, Holds, Missing, Differs, Sleep)
 export type ProgressMessage = typeof ProgressMessage.Type
 
 /** The hash of a room's state after event `seq`, sent periodically. */

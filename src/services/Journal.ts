@@ -20,7 +20,12 @@ export interface JournalService {
    * missing. If the node last ran an older version that the game migrates from, `before` has that version's rooms,
    * including those that could not be migrated.
    */
-  readonly found: Held & { readonly isWhole: boolean; readonly before?: ReadonlyArray<RoomState> }
+  readonly found: Held & {
+    readonly isWhole: boolean
+    readonly before?: ReadonlyArray<RoomState>
+    /** The rooms that wait in an older version's log. Without `problem`, that version did not stop cleanly. */
+    readonly unmigrated?: ReadonlyArray<{ readonly old: RoomState; readonly problem?: string }>
+  }
   /**
    * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the
    * earlier state. Never blocks: once 4,800 of a room's events are queued for the disk, a snapshot replaces them, which
@@ -29,6 +34,8 @@ export interface JournalService {
   readonly append: (state: RoomState, event: Event | null) => void
   /** Records that a room ended at `end` while this node was not following it. */
   readonly conclude: (end: Head) => void
+  /** Leaves a room out of later checkpoints, because it is stored elsewhere. A restart may still find it. */
+  readonly release?: (room: RoomId) => void
   /**
    * Call this before appending a snapshot that undoes play. It keeps the room's history so far as a recording of its own
    * and returns that recording's id, or null if there is no history. `seed` is the snapshot's.

@@ -29,6 +29,8 @@ export interface RoomOrderingService {
   readonly adopt: (snapshot: RoomState, reign: ReignRef) => boolean
   /** Discards a room that a peer reports as having ended at `end`. */
   readonly conclude: (end: Head) => void
+  /** Takes a room out of memory without ending it, because it sleeps. */
+  readonly evict?: (room: RoomId) => void
   /**
    * Lets this node's clients see the room up to `seq` once the journal has stored it, unless a newer reign is accepted
    * first.

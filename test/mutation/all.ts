@@ -12,6 +12,7 @@ import { mutants as runners } from "../sharded/mutants/mutants.ts"
 import { mutants as signals } from "../sharded/signals/mutants.ts"
 import { mutants as voters } from "../sharded/voters/mutants.ts"
 import { mutants as cluster } from "../simulation/mutants/mutants.ts"
+import { mutants as sleep } from "../sleep/mutants.ts"
 import type { Mutant } from "./Mutant.ts"
 
 const suites = {
@@ -26,6 +27,7 @@ const suites = {
   raft,
   actions,
   effects,
+  sleep,
   webrtc,
   evenings
 }

@@ -12,6 +12,7 @@ import { play as runners } from "../sharded/mutants/play.ts"
 import { play as signals } from "../sharded/signals/play.ts"
 import { play as voters } from "../sharded/voters/play.ts"
 import { play as cluster } from "../simulation/mutants/play.ts"
+import { play as sleep } from "../sleep/stories.ts"
 import { all, type Suite } from "./all.ts"
 import type { Play } from "./Mutant.ts"
 import { judge, type Run, survey, type Verdict } from "./verdict.ts"
@@ -36,6 +37,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   raft,
   actions,
   effects: cluster,
+  sleep,
   webrtc,
   evenings
 }

@@ -44,6 +44,8 @@ export class WriteAhead {
   /** The rooms as of the last `take`. */
   private readonly rooms = new Map<RoomId, RoomState>()
   private readonly ends = new Map<RoomId, Head>()
+  /** Rooms that leave the log once their waiting changes have been taken. */
+  private readonly released = new Set<RoomId>()
   private unarchived = new Map<RoomId, Array<Stretch>>()
 
   get hasWaiting(): boolean {
@@ -55,6 +57,7 @@ export class WriteAhead {
    */
   append(state: RoomState, event: Event | null): void {
     const before = this.newest.get(state.room)
+    if (before === undefined) this.released.delete(state.room)
     if (state.ended) this.newest.delete(state.room)
     else this.newest.set(state.room, state)
     const changes = this.changesOf(state.room)
@@ -90,6 +93,13 @@ export class WriteAhead {
     this.changesOf(end.room).push(end)
   }
 
+  /** Leaves the room out of later checkpoints. */
+  release(room: RoomId): void {
+    this.newest.delete(room)
+    if (this.waiting.has(room)) this.released.add(room)
+    else this.rooms.delete(room)
+  }
+
   /** The seq up to which the room's log is written, or Infinity if all of it is. */
   keptUpTo(room: RoomId): number {
     return Math.min(keptBefore(this.onItsWay?.get(room)), keptBefore(this.waiting.get(room)))
@@ -118,6 +128,7 @@ export class WriteAhead {
         if (isStretch) this.advance(change)
         else this.end(change)
       }
+      if (this.released.delete(room)) this.rooms.delete(room)
     }
     this.onItsWay = this.waiting
     this.waiting = new Map()

@@ -142,6 +142,11 @@ export class Folding {
     this.store.remove(room)
   }
 
+  /** Drops a room that has not ended, and may be adopted again. */
+  evict(room: RoomId): void {
+    this.store.evict(room)
+  }
+
   /** Lets clients see a room up to this event. A room is dropped once its end has been shown. */
   show(room: RoomId, seq: Seq): void {
     const before = this.store.get(room)?.shown ?? null

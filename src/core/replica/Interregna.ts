@@ -5,6 +5,7 @@
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Clock, RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
+import { restMs } from "../sequencer/Sleep.ts"
 import { type ReignChange, ReignHistory } from "./ReignHistory.ts"
 
 interface Lineage {
@@ -32,8 +33,8 @@ export class Interregna extends ReignHistory {
     if (this.of(reign) === undefined) this.add(reign, cause, null)
   }
 
-  /** An event or snapshot of this reign brought a room to this clock at `nowMs`. */
-  folded(room: RoomId, reign: ReignRef, clock: Clock, nowMs: number): void {
+  /** An event or snapshot of this reign brought a room to this clock at `nowMs`. `mayRest`: it may have skipped ticks. */
+  folded(room: RoomId, reign: ReignRef, clock: Clock, nowMs: number, mayRest = false): void {
     const lineage = this.rooms.get(room)
     if (lineage === undefined) {
       this.rooms.set(room, { clock, reign, at: nowMs, parted: false })
@@ -48,6 +49,8 @@ export class Interregna extends ReignHistory {
       lineage.at = nowMs
       return
     }
+    // A room that was resting has not waited for the new host, unless others were ticking just now.
+    if (mayRest && clock === lineage.clock) lineage.at = nowMs - this.lastTickAt! < restMs ? this.lastTickAt! : nowMs
     // The first events of a new reign may not advance the clock. The failover lasts until one does.
     if (clock === lineage.clock) return
     const entry = this.of(reign)

@@ -18,7 +18,7 @@ const lookAfterMs = 60_000
 export const isBehind = ({ elapsedMs, originMs }: RoomTime, wallMs: number): boolean =>
   originMs === null || wallMs - originMs - elapsedMs >= behindMaxMs
 
-const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)
+export const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)
 
 /** The room's time at which an absent player's seat runs out. A seat that a bot plays lasts as long as the match. */
 const seatEndMs = ({ lifetime }: AnyRules, { match, time }: RoomState, seat: SeatId): number =>

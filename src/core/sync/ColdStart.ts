@@ -9,7 +9,7 @@ import { compare, type ReignCause, type ReignRef } from "../../protocol/Reign.ts
 /** How long a restarted node waits for the nodes that it last played with. */
 export const othersAwaitedMs = 2_000
 /** A late log with a smaller lead than this many events is not worth a jump for the players. */
-const leadMin = 60
+export const leadMin = 60
 
 /** A match that has run for at most this long has only just begun, and yields to a longer stored one. */
 export const justBegunMs = 120_000

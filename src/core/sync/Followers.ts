@@ -98,6 +98,12 @@ export class Followers {
     if (rooms !== undefined && seq > (rooms.get(room) ?? 0)) rooms.set(room, seq)
   }
 
+  /** The room has left the host's memory. */
+  forget(room: RoomId): void {
+    this.beganWith.delete(room)
+    for (const rooms of this.held.values()) rooms.delete(room)
+  }
+
   /** Records the room's first event in this reign. */
   began(room: RoomId, seq: Seq): void {
     this.beganWith.set(room, seq)

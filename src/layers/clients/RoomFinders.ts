@@ -9,6 +9,7 @@ import { GameServer } from "../../services/GameServer.ts"
 import { errand } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
 import { RoomFinder, type RoomFinderService } from "../../services/RoomFinder.ts"
+import { Sleeping } from "../../services/Sleeping.ts"
 import * as QuickMatching from "./QuickMatching.ts"
 import type { Rooms, Wishes } from "./SeatsHeld.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
@@ -42,7 +43,8 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const [client, election, server] = yield* Effect.all([GameClient, Election, GameServer])
     const replica = ServiceDefaults.ofReplica(yield* Replica)
-    const isThere = (room: RoomId): boolean => replica.now(room)?.ended === false
+    const sleeping = yield* Sleeping
+    const isThere = (room: RoomId): boolean => replica.now(room)?.ended === false || sleeping?.has(room) === true
     const pause = Effect.sleep(Duration.millis(lookEveryMs))
 
     const exists = Effect.fnUntraced(function*(room: RoomId) {

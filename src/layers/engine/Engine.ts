@@ -6,16 +6,27 @@
 import { Layer } from "effect"
 import type { ElectionStatus } from "../../protocol/Status.ts"
 import { labelled } from "../../services/NodeLabels.ts"
+import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as ElectionBully from "../election/ElectionBully.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
+import * as SleepingRooms from "../sleeping/SleepingRooms.ts"
+import * as GameServerSequencing from "../ticking/GameServerSequencing.ts"
+import * as ReplicaFolding from "../ticking/ReplicaFolding.ts"
 import { backend } from "./EngineBackend.ts"
-import * as EngineBully from "./EngineBully.ts"
 import { aroundPlaced, health } from "./EngineParts.ts"
+import * as NodeStatusLive from "./NodeStatusLive.ts"
 
 export { around, health } from "./EngineParts.ts"
 
-const game = Layer.provideMerge(backend, EngineBully.game)
+/** `EngineBully.game`, with a backend and sleeping rooms. */
+const game = backend.pipe(
+  Layer.provideMerge(NodeStatusLive.layer),
+  Layer.provideMerge(Layer.provide(GameClientLocal.layer, SleepingRooms.replica)),
+  Layer.provideMerge(GameServerSequencing.layer),
+  Layer.provideMerge(Layer.provide(ReplicaFolding.layer, SleepingRooms.journal)),
+  Layer.provideMerge(SleepingRooms.layer)
+)
 
 /** The same engines without the handover on release, so that they stop like a crashed process. */
 export const abrupt = {

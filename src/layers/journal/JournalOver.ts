@@ -56,7 +56,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
   const { cluster, guest, invitation } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
-  const { before, files: present, isWhole, log, plan } = yield* Recovery.recover(disk, game, owner, guest)
+  const { before, files: present, isWhole, log, open, plan } = yield* Recovery.recover(disk, game, owner, guest)
   const files = LogFiles.make(disk, game, keep, present, plan, states)
   /** Writes snapshots of all rooms as they are now. */
   const restart = Effect.suspend(() => {
@@ -64,7 +64,13 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
     log.kept()
     return files.restart(log)
   })
-  return { game, log, files, restart, found: { ...log.held, isWhole, ...(before && { before }) } }
+  return {
+    game,
+    log,
+    files,
+    restart,
+    found: { ...log.held, isWhole, ...(before && { before }), ...(open.length > 0 && { unmigrated: open }) }
+  }
 })
 
 /** Repeats each task in a fiber of its own. When one fails, the others are interrupted. */
@@ -97,8 +103,7 @@ export const make = Effect.fnUntraced(function*(
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
   let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
   let hasApplied = false
-  let writingSinceMs: number | null = null
-  let stopped: Trouble | null = null
+  let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
 
   const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
   const notifyKept = () =>
@@ -175,6 +180,7 @@ export const make = Effect.fnUntraced(function*(
       log.conclude(end)
       work.unsafeOpen()
     },
+    release: (room) => log.release(room),
     keepUndone: (room, seed) => {
       const state = log.newestOf(room)
       if (state === undefined) return null

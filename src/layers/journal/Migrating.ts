@@ -97,6 +97,7 @@ export const into = Effect.fnUntraced(
     const open = decisions.filter(Carrying.isOpen)
     return {
       notes,
+      open,
       /** The logs that still have rooms to migrate. */
       spared: open.map(({ source }) => source.name),
       /** The rooms of the running version that a migrated one has replaced. */

@@ -31,7 +31,7 @@ interface Unusable {
 }
 
 /** A founder may take its matches to a new invitation. A guest may not bring them into the cluster that it joins. */
-const foreignTo = (own: Owner.Owner, stored: Owner.Owner, isGuest: boolean): Unusable | null =>
+export const foreignTo = (own: Owner.Owner, stored: Owner.Owner, isGuest: boolean): Unusable | null =>
   stored.cluster !== own.cluster
     ? {
       why: `was saved in cluster "${stored.cluster}", but this node is in cluster "${own.cluster}"`,
@@ -163,8 +163,15 @@ export const recover = Effect.fnUntraced(
       const noted = Migrating.notedIn(name)
       return noted !== null && !files.some(({ number }) => number === noted)
     })
-    const { before, notes, spared } = migration
+    const { before, notes, open, spared } = migration
     const logs = [...orphans, ...empty, ...used].map(({ name }) => name)
-    return { log, isWhole, plan: { writes: [...kept, ...writes], logs, notes, spared } satisfies Plan, files, before }
+    return {
+      log,
+      isWhole,
+      plan: { writes: [...kept, ...writes], logs, notes, spared } satisfies Plan,
+      files,
+      before,
+      open
+    }
   }
 )

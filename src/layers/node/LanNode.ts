@@ -32,6 +32,7 @@ import * as PageServerHttp from "../screens/PageServerHttp.ts"
 import * as PageStoreFile from "../screens/PageStoreFile.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as WebGatewayHttp from "../screens/WebGatewayHttp.ts"
+import * as SleepDiskFiles from "../sleeping/SleepDiskFiles.ts"
 import * as NodeTransport from "./NodeTransport.ts"
 import * as Rehearsal from "./Rehearsal.ts"
 
@@ -210,7 +211,10 @@ const membersOf = ({ dataDir }: Options) => dataDir === undefined ? Layer.empty 
 /** The node's identity, configuration, game and journal. */
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
-    journalOf(options),
+    Layer.provideMerge(
+      SleepDiskFiles.layer({ dataDir: options.dataDir, isServer: capacity === ofServer }),
+      journalOf(options)
+    ),
     Layer.mergeAll(
       ClusterConfig.layer({
         preemptAfterMs,

@@ -10,6 +10,7 @@ import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { organ } from "../../services/Organs.ts"
+import { Sleeping } from "../../services/Sleeping.ts"
 import { paced } from "../health/Activity.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
@@ -38,6 +39,7 @@ const nameOf = (room: RoomId, token: SeatToken): string => `${token} ${room}`
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
   const limits = yield* AddressLimits
   const capacity = yield* Capacity
+  const sleeping = yield* Sleeping
   const seatQuota = new Quota({ each: limits.seats, strangers: capacity.screens * seatsPerScreen, here: Infinity })
   const roomQuota = new Quota({
     each: limits.rooms,
@@ -74,7 +76,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     },
     /** Returns null if the room exists or the address may open it, and otherwise the reason for refusing. */
     enter: (room: RoomId, source: Source): "address" | "too-many-rooms" | null => {
-      if (there.has(room) || opened.has(room)) return null
+      if (there.has(room) || opened.has(room) || sleeping?.has(room)) return null
       if (there.size >= capacity.rooms || roomQuota.refusal(source) === "all") return "too-many-rooms"
       if (!roomQuota.take(source)) return "address"
       opened.set(room, { source, atMs: now(), wasThere: false })

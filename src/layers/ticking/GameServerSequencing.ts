@@ -22,6 +22,7 @@ import * as HostContext from "./HostContext.ts"
 import { Hosting } from "./Hosting.ts"
 import * as Ordering from "./Ordering.ts"
 import * as Seating from "./Seating.ts"
+import { SleepHooks } from "./SleepHooks.ts"
 import * as Succession from "./Succession.ts"
 import * as Syncing from "./Syncing.ts"
 import * as TickLoop from "./TickLoop.ts"
@@ -33,6 +34,8 @@ export {
 
 /** How many messages are handled before the host's other work gets a turn. */
 const atATime = 64
+
+const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, repeatedly(effect))
 
 /** Reacts to this node gaining, claiming or losing a reign. `stallEnd` is when its last stall ended. */
 const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, stallEnd: Effect.Effect<number>) => {
@@ -84,9 +87,7 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const context = yield* HostContext.make
     const election = yield* Election
-    const queues = yield* MessageQueues
-    const stalls = yield* Stalls
-    const medium = yield* Medium
+    const [queues, stalls, medium] = yield* Effect.all([MessageQueues, Stalls, Medium])
     const { config, detector, links, rooms, self, store } = context
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
     /** Open while there may be rooms to tick. */
@@ -96,11 +97,12 @@ export const layer = Layer.scoped(
     /** Works in batches, so that a tick waits for one batch at most. */
     const inTurn = <A>(all: ReadonlyArray<A>, one: (each: A) => Effect.Effect<unknown>) =>
       inOrder(Arr.chunksOf(all, atATime), (some) => alone(Effect.suspend(() => inOrder(some, one))))
-    const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, repeatedly(effect))
 
     const ordering = Ordering.make(context, yield* Moderator)
     const syncing = Syncing.make(context, ordering, running)
     const seating = Seating.make(context, ordering, election, stalls.lastEnd, refusals)
+    const sleep = yield* SleepHooks
+    context.sleep = sleep && (yield* sleep({ context, ordering, syncing, alone, isSure: seating.isSure }))
     const onStanding = follow(context, syncing, stalls.lastEnd)
     const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 

@@ -20,6 +20,7 @@ export const handOverTo = (
   return Effect.fnUntraced(function*(to: PeerId) {
     const mine = context.hosting
     if (mine === null || !mine.running || !mine.followers.inStep(store).includes(to)) return false
+    if (context.sleep?.owes(mine, to)) return false
     yield* step(mine, { _tag: "suspended" })
     const cuts = store.ids().map((room) => ({ room, seq: store.get(room)!.state.seq }))
     if (!(yield* election.handOver(to, cuts))) {

@@ -1,12 +1,15 @@
 /** The services and the mutable host state that the parts of the game server share. */
 import { Clock, Effect } from "effect"
 import type { InputBuffer } from "../../core/InputBuffer.ts"
+import type { RoomState } from "../../core/Room.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
+import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import type { ProgressMessage, SyncAnswer } from "../../protocol/Replication.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -18,6 +21,27 @@ import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
 import type { Hosting } from "./Hosting.ts"
 
+/** The host's steps that involve sleeping rooms. All are called with the host's lock held. */
+export interface Hooks {
+  /** After each tick. */
+  readonly ticked: (mine: Hosting) => void
+  /** Whether the room skips this tick. It may leave the store. */
+  readonly rests: (mine: Hosting, state: RoomState) => boolean
+  /** Whether a request may be decided now. If not, its client repeats it. */
+  readonly prepare: (mine: Hosting, request: InputMessage) => Effect.Effect<boolean>
+  /** Whether a peer's answer counts. If not, the peer is asked again once both have the same sleeping rooms. */
+  readonly admits: (mine: Hosting, peer: PeerId, answer: typeof SyncAnswer.Type) => boolean
+  /** Whether a stored copy of the room replaces this one. */
+  readonly outranks: (state: RoomState) => boolean
+  /** Whether the peer may lack a sleeping room. */
+  readonly owes: (mine: Hosting, peer: PeerId) => boolean
+  readonly gone: (peer: PeerId) => void
+  readonly received: (
+    from: PeerId,
+    message: Extract<ProgressMessage, { readonly _tag: "sleep" }>
+  ) => Effect.Effect<unknown>
+}
+
 /** The parts change it one at a time: an event must be sent before the next one is numbered. */
 export class HostContext {
   /** The state of this node's reign, while it hosts or claims to. */
@@ -26,6 +50,8 @@ export class HostContext {
   offered: ReignRef | null = null
   /** This node's last reign whose sync completed. */
   synced: ReignRef | null = null
+  /** Null where rooms cannot sleep. */
+  sleep: Hooks | null = null
   readonly sequencer: Sequencer
 
   constructor(

@@ -130,6 +130,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       buffers.delete(room)
       return append(mine, room, [{ _tag: "ended" }])
     }
+    if (context.sleep?.rests(mine, state)) return null
     const keepsSeats = game.lifetime === undefined && rooms.restart !== null
       && rooms.restart.ranMs() < config.seatKeptAfterRestartMs
     const threw = (thrown: unknown): void => void faults.push({ room, thrown })
@@ -157,6 +158,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       )
     }
     yield* keepMainRoom(mine, now)
+    context.sleep?.ticked(mine)
   })
 
   /** Restarts the time after which an empty room ends. */

@@ -8,6 +8,7 @@ import { Folding } from "../../core/replica/Folding.ts"
 import { Interregna } from "../../core/replica/Interregna.ts"
 import { weigh } from "../../core/replica/Weighing.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
+import { hasPlayers } from "../../core/sequencer/Sleep.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import { ref } from "../../protocol/Reign.ts"
 import { guard } from "../../protocol/Validation.ts"
@@ -24,6 +25,7 @@ import * as Following from "./Following.ts"
 import * as Keeping from "./Keeping.ts"
 import * as RoomEnds from "./RoomEnds.ts"
 import { ShownRooms } from "./ShownRooms.ts"
+import { SleepHooks } from "./SleepHooks.ts"
 import * as SyncAnswers from "./SyncAnswers.ts"
 import * as UndonePlay from "./UndonePlay.ts"
 
@@ -69,8 +71,9 @@ export const layer = Layer.scopedContext(
       tell(Effect.delay(notices.offer({ _tag: "host-changed", change }), tellAfterMs))
     )
     const reached = new Reached()
-    const folded: Following.Dependencies["restored"] = ({ clock: ticks, room }, reign) => {
-      interregna.folded(room, reign, ticks, Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+    const folded: Following.Dependencies["restored"] = (state, reign) => {
+      const mayRest = game.lifetime !== undefined && !hasPlayers(state)
+      interregna.folded(state.room, reign, state.clock, Number(clock.unsafeCurrentTimeNanos()) / 1e6, mayRest)
       reached.look(rooms)
     }
     const undone = yield* UndonePlay.make(notices)
@@ -108,7 +111,8 @@ export const layer = Layer.scopedContext(
         inspector?.fenced(message, sent)
       }
     })
-    const answers = SyncAnswers.make({ rooms, election, links, keeping, fenced, codec: logsCodec(game.Input).hash })
+    const [codec, sleeps] = [logsCodec(game.Input).hash, (yield* SleepHooks) !== null]
+    const answers = SyncAnswers.make({ rooms, election, links, keeping, fenced, codec, sleeps })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(
       "sync requests",
@@ -152,6 +156,7 @@ export const layer = Layer.scopedContext(
         folded(state, reign)
       },
       ...Struct.pick(keeping, "adopt", "conclude", "forgot", "restart", "show"),
+      evict: (room) => folding.evict(room),
       lastTickAt: () => interregna.lastTickAt,
       reached: (cuts) => reached.wait(rooms, cuts)
     }

@@ -53,6 +53,7 @@ export const make = (
     if (message._tag === "inputs") return onInputs(from, message)
     const mine = context.hosting
     if (!counts(message) || mine === null || !mine.running || !(yield* isSure(mine))) return
+    if (context.sleep !== null && !(yield* context.sleep.prepare(mine, message))) return
     const { room } = message
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
@@ -75,5 +76,5 @@ export const make = (
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
   })
 
-  return { onInput, takeOwn, counters }
+  return { onInput, takeOwn, counters, isSure }
 }

@@ -15,11 +15,13 @@ export interface Dependencies {
   /** The hash of this node's codec for packed events. */
   readonly codec: number
   readonly keeping: Keeping
+  /** Whether this node stores sleeping rooms. */
+  readonly sleeps: boolean
   /** A message from another reign was ignored. */
   readonly fenced: () => void
 }
 
-export const make = ({ codec, election, fenced, keeping, links, rooms }: Dependencies) => {
+export const make = ({ codec, election, fenced, keeping, links, rooms, sleeps }: Dependencies) => {
   /** Sync requests of reigns that this node has not accepted yet, the newest per peer. */
   const early = new Map<PeerId, ReignRef>()
 
@@ -29,6 +31,7 @@ export const make = ({ codec, election, fenced, keeping, links, rooms }: Depende
       reign,
       forgot: keeping.forgot(),
       heads: keeping.heads(),
+      ...(sleeps && { sleeps }),
       ...(links.isReadable !== true && { codec })
     }))
 

@@ -49,8 +49,21 @@ const dropping = (context: HostContext, { showWhatIsHeld }: Ordering) =>
     mine.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs ?? Effect.succeed(0))
     mine.followers.remove(peer)
     mine.late.delete(peer)
+    context.sleep?.gone(peer)
     for (const room of store.ids()) showWhatIsHeld(mine, room)
   })
+
+/** Returns null if a peer's snapshot may be adopted, and otherwise the effect that reports why not. */
+const refusing = (context: HostContext) => {
+  const isState = guard(context.game.State)
+  const logRefusal = StateAudit.refusals(context.game)
+  return (from: PeerId, snapshot: Room.RoomState): Effect.Effect<unknown> | null => {
+    if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
+      return Effect.zipRight(logRefusal(snapshot), context.links.reject(from, "invalid room state"))
+    }
+    return context.sleep?.outranks(snapshot) ? Effect.void : null
+  }
+}
 
 /** Warns once per reign if lost logs have blocked the sync for a while. */
 const reportBlock = (mine: Hosting, nowMs: number): Effect.Effect<void> => {
@@ -73,8 +86,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
   const { open, order } = ordering
   const drop = dropping(context, ordering)
   const { detector, game, links, nowMs, periodMs, rooms, store } = context
-  const isState = guard(game.State)
-  const logRefusal = StateAudit.refusals(game)
+  const refusal = refusing(context)
   const { activate, counters, differs, missing } = CatchingUp.make(context, ordering)
   const { held, kept, showEnds } = Holding.make(context, ordering)
   const continueRoom = continuing(context, ordering)
@@ -136,11 +148,8 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     // A running host only adopts rooms from the other side of a partition, or from a late journal.
     const wins = mine.running && late.wins(mine, from, snapshot)
     if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
-    if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
-      yield* logRefusal(snapshot)
-      yield* links.reject(from, "invalid room state")
-      return yield* step(mine, { _tag: "unusable", from })
-    }
+    const refused = refusal(from, snapshot)
+    if (refused !== null) return yield* Effect.zipRight(refused, step(mine, { _tag: "unusable", from }))
     const { reign, room, seq } = snapshot
     const own = store.head(room)
     if (wins || own === undefined || Room.compareHeads(snapshot, own) > 0) {
@@ -158,26 +167,30 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
   return {
     counters,
     step,
+    continueRoom,
     onKept: whileHosting(kept),
 
     onProgress: (from: PeerId, message: ProgressMessage) =>
-      whileHosting((mine) => {
-        if (message._tag !== "holds" && !equals(mine.reign, message.reign)) return Effect.void
-        switch (message._tag) {
-          case "sync-answer":
-            mine.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
-            return step(mine, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })
-          case "sync-state":
-            return Effect.flatMap(onSyncState(mine, from, message), () => late.came(mine, from, message.snapshot))
-          case "held":
-          case "holds":
-            return held(mine, from, message)
-          case "missing":
-            return missing(mine, from, message)
-          case "differs":
-            return differs(mine, from, message)
-        }
-      }),
+      message._tag === "sleep" ?
+        context.sleep?.received(from, message) ?? Effect.void :
+        whileHosting((mine) => {
+          if (message._tag !== "holds" && !equals(mine.reign, message.reign)) return Effect.void
+          switch (message._tag) {
+            case "sync-answer":
+              if (context.sleep?.admits(mine, from, message) === false) return Effect.void
+              mine.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
+              return step(mine, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })
+            case "sync-state":
+              return Effect.flatMap(onSyncState(mine, from, message), () => late.came(mine, from, message.snapshot))
+            case "held":
+            case "holds":
+              return held(mine, from, message)
+            case "missing":
+              return missing(mine, from, message)
+            case "differs":
+              return differs(mine, from, message)
+          }
+        }),
 
     peerGone: (peer: PeerId) =>
       whileHosting((mine) => Effect.andThen(drop(mine, peer), () => step(mine, { _tag: "gone", peer }))),

@@ -17,9 +17,11 @@ import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
 import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
+import type { Disk } from "../journal/Disk.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
+import * as SleepDisk from "../sleeping/SleepDisk.ts"
 import * as VirtualClients from "./VirtualClients.ts"
 import type { VirtualLan } from "./VirtualLan.ts"
 
@@ -61,15 +63,20 @@ interface Basics {
   readonly game: AnyGame
   readonly settings?: Partial<ClusterSettings> | undefined
   readonly journal?: JournalLayer | undefined
+  /** Where the rooms of a game with a `lifetime` sleep. Without it, they stay awake. */
+  readonly sleeping?: Disk | undefined
 }
 
 /** The services that an engine requires. */
-const groundOf = (lan: VirtualLan, { game, identity, journal, settings }: Basics) =>
+const groundOf = (lan: VirtualLan, { game, identity, journal, settings, sleeping }: Basics) =>
   lan.links.pipe(
     Layer.provideMerge(lan.discovery),
     Layer.provideMerge(lan.beats),
     Layer.provideMerge(MessageQueuesBounded.layer),
-    // Never inherit the journal of a real node that is running this one.
+    // Never inherit the storage of a real node that is running this one.
+    Layer.provideMerge(
+      sleeping === undefined ? SleepDisk.none : Layer.orDie(SleepDisk.layer({ disk: sleeping, isStored: true }))
+    ),
     Layer.provideMerge(journal ?? Layer.succeed(Journal, noJournal)),
     Layer.provideMerge(identity),
     Layer.provideMerge(ClusterConfig.layer(settings)),

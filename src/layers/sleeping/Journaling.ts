@@ -1,0 +1,64 @@
+/** Keeps a node's journal and its sleeping rooms consistent: at start-up, and when a room ends. */
+import { Effect, Schedule } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
+import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
+import type { Head } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Mark } from "../../protocol/Sleeper.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Journal, type JournalService } from "../../services/Journal.ts"
+import { runner } from "../../services/Organs.ts"
+import type { SleepStore } from "./SleepStore.ts"
+
+const retryEveryMs = 2_000
+
+/**
+ * `mayBeStale`: other nodes may have continued the restored rooms, and there is no quorum to wait for them. Those rooms
+ * then sleep as they are, because any event of a new epoch would make them the newer copies.
+ */
+export const make = Effect.fnUntraced(
+  function*(stored: SleepStore, mayBeStale: boolean, onEnd: (room: RoomId) => void) {
+    const [game, journal, clock] = yield* Effect.all([CurrentGame, Journal, Effect.clock])
+    const run = yield* runner("ends of sleeping rooms")
+    const { index, outranks } = stored
+
+    const end = (mark: Mark): void => {
+      const file = stored.end(mark)
+      if (file === null) return
+      run(Effect.retry(stored.keep(file), Schedule.spaced(retryEveryMs)))
+      onEnd(mark.room)
+    }
+    /** For an end whose state this node does not have. */
+    const ended = ({ reign, room, seed, seq, why }: Head): void => {
+      const last = index.get(room)
+      if (last === undefined || last.seed !== seed) return
+      const { isSuccessor, openedAtMs, version } = last
+      end({ room, reign, seq, seed, ...(why && { why }), version, openedAtMs, isSuccessor })
+    }
+
+    journal.found.ends.forEach(ended)
+    const rooms: Array<RoomState> = []
+    for (const state of journal.found.rooms) {
+      const file = mayBeStale && wasPlayed(state) && SleeperFile.ofState(game, state, clock.unsafeCurrentTimeMillis())
+      if (file) yield* Effect.ignore(stored.keep(file))
+      const latest = index.get(state.room)
+      if (latest === undefined || outranks(markOf(game.version, state), latest)) rooms.push(state)
+      else journal.release?.(state.room)
+    }
+
+    const replicas: JournalService = {
+      ...journal,
+      found: { ...journal.found, rooms, isWhole: journal.found.isWhole && stored.isWhole },
+      append: (state, event) => {
+        journal.append(state, event)
+        if (state.ended && wasPlayed(state)) end(markOf(game.version, state))
+      },
+      conclude: (head) => {
+        journal.conclude(head)
+        ended(head)
+      }
+    }
+    return { ended, journal: replicas }
+  }
+)

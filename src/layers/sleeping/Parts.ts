@@ -1,0 +1,56 @@
+/** What the modules of this directory share, and the steps that a host and its peers both take. */
+import { Effect, type Fiber } from "effect"
+import { markOf } from "../../core/sleep/Marks.ts"
+import { reopened } from "../../core/sleep/Reopening.ts"
+import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
+import type { Mark } from "../../protocol/Sleeper.ts"
+import type { Host } from "../ticking/SleepHooks.ts"
+import type { Calls, Failed } from "./Calls.ts"
+import type { KnownPeers } from "./KnownPeers.ts"
+import type { Options } from "./SleepDisk.ts"
+import type { SleepStore } from "./SleepStore.ts"
+
+export interface Parts extends Host, Omit<Options, "disk"> {
+  readonly stored: SleepStore
+  readonly known: KnownPeers
+  readonly calls: Calls
+  /** Starts a task that ends with the node. */
+  readonly run: (task: Effect.Effect<unknown>) => Fiber.RuntimeFiber<unknown>
+}
+
+/** Decodes a file from a peer. */
+export const received = (game: AnyGame, bytes: Uint8Array): Effect.Effect<SleeperFile.SleeperFile, Failed> => {
+  const file = SleeperFile.decode(bytes)
+  return typeof file !== "string" && SleeperFile.isRelated(game, file.sleeper)
+    ? Effect.succeed(file)
+    : Effect.fail({ detail: "a file is invalid, or is of a version that this one has no migration from" })
+}
+
+export const headOf = ({ reign, room, seed, seq, why }: Mark) => ({ room, reign, seq, seed, ...(why && { why }) })
+
+/** Takes a room out of memory and out of the journal. */
+export const evict = ({ context }: Host, room: RoomId): void => {
+  context.rooms.evict!(room)
+  context.journal.release?.(room)
+  context.buffers.delete(room)
+  context.hosting?.followers.forget(room)
+}
+
+/** Call it with the lock held, after the file was stored. Drops the awake copy of its room, unless that is newer. */
+export const giveWay = (parts: Parts, { sleeper, state }: SleeperFile.SleeperFile, reign: ReignRef): void => {
+  const { context: { game, rooms, store }, stored: { index, outranks } } = parts
+  const [latest, awake] = [index.get(sleeper.room), store.get(sleeper.room)?.state]
+  if (latest === undefined || awake === undefined) return
+  const mark = markOf(game.version, awake)
+  const isReplaced = outranks(latest, mark)
+  // An end stays until clients have seen it.
+  if (outranks(mark, latest) || (awake.ended && !isReplaced)) return
+  if (latest.ended === true) return rooms.conclude(headOf(latest))
+  const next = isReplaced && state !== null && !outranks(latest, sleeper) && reopened(game, sleeper.version, state)
+  // This notifies the clients if it undoes play.
+  if (next !== false && "seq" in next) rooms.adopt(next, reign)
+  evict(parts, sleeper.room)
+}

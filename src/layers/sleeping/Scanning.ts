@@ -1,0 +1,79 @@
+/** Reads the files of sleeping rooms at start-up, and finds each room's latest. It removes only what a crash left behind. */
+import { Effect } from "effect"
+import type { Outranks } from "../../core/sleep/Marks.ts"
+import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { migratesFrom } from "../../games/Migrate.ts"
+import { type Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"
+import { tooNew } from "../../protocol/StoredFormat.ts"
+import { JournalError } from "../../services/Journal.ts"
+import type { Disk } from "../journal/Disk.ts"
+
+/** A room's files. */
+export interface Files {
+  /** Null if the latest file cannot be read. */
+  readonly sleeper: Sleeper | null
+  readonly name: string
+  /** The last file of each other version of the game, with which an update can be undone. */
+  readonly others: ReadonlyArray<string>
+}
+
+const readsAtOnce = 16
+
+export const damaged = (disk: Disk, name: string): string =>
+  `${name} in ${disk.place} is damaged. Its room stays closed until another node supplies it, or you remove the file.`
+
+/** `journaled` are the keys of the rooms that the journal knows. */
+export const scan = Effect.fnUntraced(
+  function*(disk: Disk, game: AnyGame, outranks: Outranks, journaled: ReadonlySet<string>) {
+    const names = (yield* disk.list).map(({ name }) => name)
+    const all = names.flatMap((name) => SleeperFile.parseName(name) ?? []).sort((a, b) => a.number - b.number)
+    const read = yield* Effect.forEach(all, (file) =>
+      Effect.flatMap(disk.read(file.name), (bytes) => {
+        const found = SleeperFile.decode(bytes)
+        if (typeof found !== "string") return Effect.succeed(found.sleeper)
+        const detail = tooNew(`${file.name} in ${disk.place}`, SleeperFile.formatOf(bytes), sleeperFormat)
+        return detail === null
+          ? Effect.succeed<Sleeper | typeof found>(found)
+          : new JournalError({ reason: "format", detail })
+      }), { concurrency: readsAtOnce })
+
+    const files = new Map<string, Files>()
+    const aside = new Map<number, number>()
+    for (const [at, { key, name, version }] of all.entries()) {
+      const [found, before] = [read[at]!, files.get(key)]
+      const isRelated = typeof found === "string"
+        ? version === game.version || migratesFrom(game, version)
+        : SleeperFile.isRelated(game, found)
+      if (!isRelated) {
+        if (typeof found !== "string" && found.ended !== true) aside.set(version, (aside.get(version) ?? 0) + 1)
+        continue
+      }
+      // A room leaves the journal, and its previous file is removed, only once the next file is complete.
+      if (found === "torn" && (before !== undefined || journaled.has(key))) {
+        yield* disk.remove(name)
+        continue
+      }
+      const sleeper = typeof found === "string" ? null : found
+      if (before === undefined) files.set(key, { sleeper, name, others: [] })
+      else if (before.sleeper?.version === version && sleeper !== null) {
+        yield* disk.remove(before.name)
+        files.set(key, { ...before, sleeper, name })
+      } else if (before.sleeper !== null && sleeper !== null && outranks(before.sleeper, sleeper)) {
+        files.set(key, { ...before, others: [...before.others, name] })
+      } else files.set(key, { sleeper, name, others: [...before.others, before.name] })
+    }
+
+    for (const { name, sleeper } of files.values()) if (sleeper === null) yield* Effect.logError(damaged(disk, name))
+    for (const [version, rooms] of aside) {
+      yield* Effect.logWarning(
+        `${disk.place} holds ${rooms} sleeping ${
+          rooms === 1 ? "room" : "rooms"
+        } of version ${version} of ${game.name}, `
+          + `which this version ${game.version} cannot continue. The files *.v${version}.* are kept. `
+          + `Start version ${version}, or one with migrations from it, to continue them.`
+      )
+    }
+    return { files, names, lastNumber: all.at(-1)?.number ?? 0 }
+  }
+)

@@ -1,0 +1,31 @@
+/** A node's storage for sleeping rooms. It is opened before the node links to any other. */
+import { Context, Effect, Layer } from "effect"
+import { outranksIn } from "../../core/sleep/Marks.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Journal } from "../../services/Journal.ts"
+import type { Disk } from "../journal/Disk.ts"
+import * as SleepStore from "./SleepStore.ts"
+
+export interface Options {
+  readonly disk: Disk
+  /** Whether the files survive the process. If not, the node only holds copies of other nodes' sleeping rooms. */
+  readonly isStored: boolean
+  /** Set if no further room may fall asleep. Those that sleep already still wake. */
+  readonly staysAwake?: boolean
+}
+
+/** Null keeps all rooms awake. */
+export class SleepDisk extends Context.Reference<SleepDisk>()("hostless/SleepDisk", {
+  defaultValue: (): Options & { readonly stored: SleepStore.SleepStore } | null => null
+}) {}
+
+/** Fails if the disk cannot be read, or holds a file in a newer format. */
+export const open = Effect.fnUntraced(function*(options: Options) {
+  const [game, { quorum }, { found }] = yield* Effect.all([CurrentGame, ClusterConfig, Journal])
+  return { ...options, stored: yield* SleepStore.open(options.disk, game, outranksIn(game.tickRate, quorum), found) }
+})
+
+export const layer = (options: Options) => Layer.effect(SleepDisk, open(options))
+
+export const none = Layer.succeed(SleepDisk, null)

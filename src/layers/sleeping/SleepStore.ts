@@ -1,0 +1,143 @@
+/**
+ * A node's sleeping rooms: one file each, and an index in memory. A room's entry is only ever replaced by one that
+ * outranks it, so copies may arrive from any node, in any order and any number of times.
+ */
+import { Effect } from "effect"
+import { compareHeads } from "../../core/Room.ts"
+import { eventsLost, type Outranks, wasPlayed } from "../../core/sleep/Marks.ts"
+import type { Barred } from "../../core/sleep/Reopening.ts"
+import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
+import { SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Mark, Sleeper } from "../../protocol/Sleeper.ts"
+import type { JournalError, JournalService } from "../../services/Journal.ts"
+import { appendSynced, type Disk } from "../journal/Disk.ts"
+import { undoneMessage } from "../ticking/UndonePlay.ts"
+import * as Scanning from "./Scanning.ts"
+
+type File = SleeperFile.SleeperFile
+
+export type SleepStore = Effect.Effect.Success<ReturnType<typeof open>>
+
+/** One room's files change one at a time. Rooms share this many locks. */
+const lockCount = 16
+
+/** Deals with a file that a newer one has replaced. Returns whether it stays. */
+const retiring = (disk: Disk, game: AnyGame) =>
+  Effect.fnUntraced(function*({ name, sleeper: old }: Scanning.Files, { sleeper, state }: File) {
+    const lost = old === null || old.ended === true ? 0 : eventsLost(old, sleeper, state)
+    // Most crashes of a host leave a few events that nobody saw.
+    const isUndone = lost > game.tickRate || (lost > 0 && old?.seed !== sleeper.seed)
+    const stays = old !== null && old.version !== sleeper.version
+    const copy = stays ? name : `${name}.${old === null ? "damaged" : "undone"}`
+    if (!stays && (old === null || isUndone)) {
+      yield* disk.remove(copy)
+      yield* appendSynced(disk, copy, yield* disk.read(name))
+    }
+    if (isUndone) {
+      yield* Effect.annotateLogs(Effect.logWarning(undoneMessage), { room: sleeper.room, events: lost, file: copy })
+    }
+    if (!stays) yield* disk.remove(name)
+    return stays
+  })
+
+export const open = Effect.fnUntraced(
+  function*(disk: Disk, game: AnyGame, outranks: Outranks, journal: JournalService["found"]) {
+    const clock = yield* Effect.clock
+    const journaled = [...journal.rooms, ...journal.ends].map(({ room }) => room)
+    const unmigrated = new Map(
+      journal.unmigrated?.filter(({ old }) => wasPlayed(old)).map((one) => [one.old.room, one])
+    )
+    const { files, names, ...found } = yield* Scanning.scan(
+      disk,
+      game,
+      outranks,
+      new Set(journaled.map(SleeperFile.keyOf))
+    )
+    const index = new SleeperIndex()
+    for (const { sleeper } of files.values()) if (sleeper !== null) index.set(sleeper)
+    const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
+    const retire = retiring(disk, game)
+    let number = found.lastNumber
+
+    const withFiles = <A>(room: RoomId, use: (key: string) => Effect.Effect<A, JournalError>) => {
+      const key = SleeperFile.keyOf(room)
+      return locks[parseInt(key.slice(0, 4), 16) % lockCount]!.withPermits(1)(Effect.suspend(() => use(key)))
+    }
+    const wins = (mark: Mark, other: Mark | null | undefined): boolean => other == null || outranks(mark, other)
+
+    const write = Effect.fnUntraced(function*(key: string, file: File) {
+      const { sleeper } = file
+      const before = files.get(key)
+      if (!wins(sleeper, before?.sleeper)) return
+      const { name } = SleeperFile.named(key, sleeper.version, ++number)
+      yield* Effect.tapError(appendSynced(disk, name, file.bytes), () => Effect.ignore(disk.remove(name)))
+      const others = before?.others ?? []
+      files.set(key, { sleeper, name, others })
+      if (wins(sleeper, index.get(sleeper.room))) index.set(sleeper)
+      if (before !== undefined && (yield* retire(before, file))) {
+        files.set(key, { sleeper, name, others: [...others, before.name] })
+      }
+    })
+
+    const read = Effect.fnUntraced(function*(room: RoomId, key: string) {
+      const [sleeper, stored] = [index.get(room), files.get(key)]
+      if (sleeper?.ended === true) return SleeperFile.ofEnd(sleeper)
+      if (sleeper === undefined || stored === undefined) return null
+      const file = SleeperFile.decode(yield* disk.read(stored.name))
+      if (typeof file !== "string") return { ...file, sleeper }
+      files.set(key, { ...stored, sleeper: null })
+      if (index.get(room) === sleeper) index.delete(room)
+      return yield* Effect.as(Effect.logError(Scanning.damaged(disk, stored.name)), null)
+    })
+
+    const forget = Effect.fnUntraced(function*(sleeper: Sleeper, key: string) {
+      const stored = files.get(key)
+      if (stored?.sleeper !== sleeper || sleeper.version > game.version) return
+      for (const name of [...stored.others, stored.name]) {
+        if (SleeperFile.parseName(name)!.version <= game.version) yield* disk.remove(name)
+      }
+      files.delete(key)
+      if (index.get(sleeper.room) === sleeper) index.delete(sleeper.room)
+    })
+
+    return {
+      index,
+      outranks,
+      /** The names of the directory's other files at start-up. */
+      strays: names.filter((name) => SleeperFile.parseName(name) === null),
+      isWhole: [...files.values()].every(({ sleeper }) => sleeper !== null),
+      /** Set if this node knows of a later state of the room than it can open. The room must then stay closed. */
+      gapIn: (room: RoomId): Barred | null => {
+        const [sleeper, waiting] = [index.get(room), unmigrated.get(room)]
+        if (waiting !== undefined && (sleeper === undefined || compareHeads(waiting.old, sleeper) >= 0)) {
+          const unfinished = `Room "${room}" cannot be migrated, because the previous version did not stop cleanly.`
+          return { reason: "migration", detail: waiting.problem ?? unfinished }
+        }
+        return sleeper === undefined && files.get(SleeperFile.keyOf(room))?.sleeper === null
+          ? { reason: "no-room", detail: `The saved state of room "${room}" is damaged.` }
+          : null
+      },
+      /** Stores the file durably, unless this node has one that is as new. */
+      keep: (file: File) => withFiles(file.sleeper.room, (key) => write(key, file)),
+      /** The room's file, whose `sleeper` is the index entry that it was read for. Null if it is missing or damaged. */
+      read: (room: RoomId): Effect.Effect<File | null, JournalError> => withFiles(room, (key) => read(room, key)),
+      /** Enters a room's end into the index at once. The caller must `keep` the result, which is null if it is no news. */
+      end: (mark: Mark): File | null => {
+        const sleeper = SleeperFile.endOf(game, mark, clock.unsafeCurrentTimeMillis())
+        if (!wins(sleeper, index.get(mark.room))) return null
+        index.set(sleeper)
+        return SleeperFile.ofEnd(sleeper)
+      },
+      /** Removes what is left of the rooms that ended long ago. */
+      tidy: Effect.suspend(() =>
+        Effect.forEach(
+          index.forgotten(clock.unsafeCurrentTimeMillis()),
+          (sleeper) => withFiles(sleeper.room, (key) => forget(sleeper, key)),
+          { discard: true }
+        )
+      )
+    }
+  }
+)

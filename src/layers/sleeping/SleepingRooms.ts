@@ -1,0 +1,126 @@
+/**
+ * Adds sleeping rooms to the layers of a ticking game. Every node stores every sleeping room, as it holds every room that
+ * is awake. A room's log is then the newer of its file and its copy in memory.
+ */
+import { Array as Arr, Context, Effect, Layer, Schedule } from "effect"
+import { markOf } from "../../core/sleep/Marks.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { equals, ref } from "../../protocol/Reign.ts"
+import { SleepMessage } from "../../protocol/Sleeper.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Election, type ElectionService } from "../../services/Election.ts"
+import { Journal } from "../../services/Journal.ts"
+import { every, organ, runner } from "../../services/Organs.ts"
+import { Replica, type ReplicaService } from "../../services/Replica.ts"
+import { Sleeping } from "../../services/Sleeping.ts"
+import type { Hooks } from "../ticking/HostContext.ts"
+import { SleepHooks } from "../ticking/SleepHooks.ts"
+import * as Answering from "./Answering.ts"
+import { Calls } from "./Calls.ts"
+import * as Copying from "./Copying.ts"
+import * as Journaling from "./Journaling.ts"
+import * as KnownPeers from "./KnownPeers.ts"
+import type { Parts } from "./Parts.ts"
+import * as Resting from "./Resting.ts"
+import { SleepDisk } from "./SleepDisk.ts"
+import * as Waking from "./Waking.ts"
+import { Watchers } from "./Watchers.ts"
+
+const announceEveryMs = 1_000
+const tidyEveryMs = 3_600_000
+const decode = bodyReader(SleepMessage)
+
+const hooksOf = Effect.fnUntraced(
+  function*(parts: Parts, copying: Copying.Copying, watchers: Watchers, election: ElectionService) {
+    const { calls, context, known, run, stored } = parts
+    const resting = Resting.make(parts, copying)
+    const waking = Waking.make(parts, copying, resting)
+    const answer = Answering.make(parts, election)
+
+    const watched = (rooms: ReadonlyArray<RoomId>): void => {
+      const mine = context.hosting
+      if (mine?.running === true) { for (const room of rooms) waking.want(mine, room) }
+    }
+    const announce = (rooms: ReadonlyArray<RoomId>): Effect.Effect<unknown> => {
+      const { reign, role } = election.now()
+      if (role === "host") watched(rooms)
+      if (role !== "peer" || reign === null) return Effect.void
+      if (equals(context.store.get(mainRoom)?.state.reign ?? null, reign)) known.followed()
+      const send = (rooms: ReadonlyArray<RoomId>) => calls.send(reign.host, ref(reign), { _tag: "watched", rooms })
+      return Effect.forEach(Arr.chunksOf(rooms, roomsMax), send)
+    }
+    watchers.added = (room) => void run(Effect.suspend(() => announce([room])))
+    yield* organ("watched rooms", every(announceEveryMs, Effect.suspend(() => announce(watchers.rooms))))
+
+    return {
+      admits: (mine, peer, answer) => {
+        // A follower shows a room only after its next event.
+        resting.used(mine, mainRoom)
+        return copying.admits(mine, peer, answer)
+      },
+      owes: copying.owes,
+      gone: copying.gone,
+      prepare: waking.prepare,
+      rests: resting.rests,
+      ticked: (mine) => {
+        resting.tidy(mine)
+        waking.wakeDue(mine)
+      },
+      outranks: (state) => {
+        const latest = stored.index.get(state.room)
+        return latest !== undefined && stored.outranks(latest, markOf(context.game.version, state))
+      },
+      received: (from, { body, reign }) => {
+        const message = decode(body)
+        if (message === null) return context.links.reject(from, "invalid message about sleeping rooms")
+        if (message._tag === "request") answer(from, reign, message.id, message.request)
+        else if (message._tag === "reply") calls.replied(from, message.id, message.reply)
+        else watched(message.rooms)
+        return Effect.void
+      }
+    } satisfies Hooks as Hooks
+  }
+)
+
+/** The journal that the replica uses, and the replica that clients use. */
+class Decorated extends Context.Tag("hostless/SleepingRooms/Decorated")<Decorated, {
+  readonly journal: Journal["Type"]
+  readonly replica: (replica: ReplicaService) => ReplicaService
+}>() {}
+
+const make = Effect.gen(function*() {
+  const [options, game, election] = yield* Effect.all([SleepDisk, CurrentGame, Election])
+  const none = Context.make(Decorated, { journal: yield* Journal, replica: (replica) => replica })
+  if (options === null) return none.pipe(Context.add(Sleeping, null), Context.add(SleepHooks, null))
+  const { disk, stored, ...rest } = options
+  const known = yield* KnownPeers.make(disk, stored.strays)
+  const watchers = new Watchers(game, stored)
+  let copying: Copying.Copying | null = null
+  const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
+  const { ended, journal } = yield* Journaling.make(stored, mayBeStale, (room) => copying?.changed(room))
+  yield* organ("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(tidyEveryMs)))
+
+  return Context.make(Decorated, { journal, replica: (replica) => watchers.replica(replica) }).pipe(
+    Context.add(Sleeping, {
+      has: (room) => stored.index.get(room)?.listing != null || stored.gapIn(room) !== null,
+      all: () => stored.index.all()
+    }),
+    Context.add(SleepHooks, (host) =>
+      Effect.flatMap(runner("sleeping rooms"), (fork) => {
+        const run: Parts["run"] = (task) => fork(task, { immediate: false })
+        const parts: Parts = { ...host, ...rest, stored, known, run, calls: new Calls(host.context.links) }
+        return hooksOf(parts, copying = Copying.make(parts, ended), watchers, election)
+      }))
+  )
+})
+
+/** Provides `Sleeping`, and what the game server and the two layers below need. */
+export const layer = Layer.scopedContext(make)
+
+/** Provide it to the replica alone. */
+export const journal = Layer.effect(Journal, Effect.map(Decorated, (decorated) => decorated.journal))
+
+/** Provide it to the game client alone. */
+export const replica = Layer.effect(Replica, Effect.zipWith(Decorated, Replica, ({ replica }, own) => replica(own)))

@@ -1,0 +1,166 @@
+/** Mutants of the sleeping rooms of servers. */
+import { edit, type Mutant } from "../mutation/Mutant.ts"
+import type { Scenario } from "./stories.ts"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "storing a room before it leaves the memory",
+    edits: [
+      edit(
+        "layers/sleeping/Resting.ts",
+        "if (latest === undefined || outranks(markOf(game.version, state), latest)) write(state)",
+        "if (!writing.has(room)) write(state)"
+      )
+    ],
+    scenario: { name: "a full disk keeps a room in memory until it can be stored" },
+    caughtBy: /^storing/
+  },
+  {
+    lacks: "discarding an unfinished file",
+    edits: [
+      edit("layers/sleeping/Scanning.ts", "found === \"torn\" && (before !== undefined || journaled.has(key))", "false")
+    ],
+    scenario: { name: "a crash during a migration loses nothing" },
+    caughtBy: /damaged/
+  },
+  {
+    lacks: "preferring a room's file to an older journal",
+    edits: [
+      edit(
+        "layers/sleeping/Journaling.ts",
+        "latest === undefined || outranks(markOf(game.version, state), latest)",
+        "true"
+      )
+    ],
+    scenario: { name: "a room sleeps, and keeps its seats and its deadline across a long downtime" },
+    caughtBy: /^sleep/
+  },
+  {
+    lacks: "keeping a sleeping room's name taken",
+    edits: [edit("layers/sleeping/Waking.ts", "sleeper?.listing == null && stored.gapIn(room) === null", "true")],
+    scenario: { name: "a failed migration harms no room" },
+    caughtBy: /^(refusal|moves)/
+  },
+  {
+    lacks: "keeping an absent player's seat for its lifetime",
+    edits: [edit("core/Seats.ts", "keepsAbsent = hasLifetime ||", "keepsAbsent =")],
+    scenario: { name: "a room sleeps, and keeps its seats and its deadline across a long downtime" },
+    caughtBy: /^refusal/
+  },
+  {
+    lacks: "storing a room as soon as it is migrated",
+    edits: [
+      edit(
+        "layers/sleeping/Waking.ts",
+        "if (sleeper.version === game.version) return { sleeper, state }",
+        "if (true) return { sleeper, state }"
+      )
+    ],
+    scenario: { name: "an older version does not reopen a room that was awake in a newer one" },
+    caughtBy: /^refusal/
+  },
+  {
+    lacks: "keeping the file from before a migration",
+    edits: [edit("layers/sleeping/SleepStore.ts", "old !== null && old.version !== sleeper.version", "false")],
+    scenario: { name: "an update migrates a room for its deadline, and can be undone" },
+    caughtBy: /^moves/
+  },
+  {
+    lacks: "refusing a newer version's room",
+    edits: [edit("core/sleep/Reopening.ts", "if (version > game.version)", "if (false)")],
+    scenario: { name: "an older version does not reopen a room that was awake in a newer one" },
+    caughtBy: /^refusal/
+  },
+  {
+    lacks: "continuing the numbering after a stored end",
+    edits: [edit("layers/sleeping/Waking.ts", "rooms.conclude(headOf(sleeper))", "void 0")],
+    scenario: { name: "the next room of a name outlives the end of the last" },
+    caughtBy: /^moves/
+  },
+  {
+    lacks: "telling the host of spectators",
+    edits: [
+      edit(
+        "layers/sleeping/SleepingRooms.ts",
+        "Effect.suspend(() => announce(watchers.rooms))",
+        "Effect.suspend(() => announce([]))"
+      )
+    ],
+    scenario: { name: "a spectator at a follower wakes a room and keeps it awake" },
+    caughtBy: /^spectators/
+  },
+  {
+    lacks: "sending a room's file to the followers",
+    edits: [edit("layers/sleeping/Resting.ts", "copying.changed(room)", "void 0")],
+    scenario: { name: "a sleeping room and its deadline survive the host" },
+    caughtBy: /^sleep/
+  },
+  {
+    lacks: "comparing sleeping rooms before a sync",
+    edits: [
+      edit("layers/sleeping/Copying.ts", "exchange.isAdmitted ||= exchange.isInStep", "exchange.isAdmitted = true")
+    ],
+    scenario: { name: "a server that was down revives no old state", mode: "quorum" },
+    caughtBy: /^(moves|deadlines)/
+  },
+  {
+    lacks: "fetching a peer's newer files",
+    edits: [edit("layers/sleeping/Copying.ts", "return own === undefined || outranks(mark, own)", "return false")],
+    scenario: { name: "a server that was down revives no old state" },
+    caughtBy: /^(moves|deadlines)/
+  },
+  {
+    lacks: "sending a new server the files that it lacks",
+    edits: [edit("layers/sleeping/Copying.ts", "for (const room of lacking) exchange.owe(room)", "")],
+    scenario: { name: "servers with empty disks replace all others" },
+    caughtBy: /^moves/
+  },
+  {
+    lacks: "waiting for a peer that is still copying",
+    edits: [
+      edit(
+        "layers/sleeping/Copying.ts",
+        "if (!mine.running) mine.sync = { ...mine.sync, sinceMs: context.nowMs() }",
+        ""
+      )
+    ],
+    scenario: { name: "a host that dies while a new server is copying loses nothing" },
+    caughtBy: /^(moves|sync)/
+  },
+  {
+    lacks: "remembering the end of a room",
+    edits: [edit("layers/sleeping/Journaling.ts", "const file = stored.end(mark)", "const file = null as never")],
+    scenario: { name: "seats and rooms expire in their sleep" },
+    caughtBy: /^files/
+  },
+  {
+    lacks: "waiting for known servers before a deadline",
+    edits: [edit("layers/sleeping/Waking.ts", "known.areAwaited() || ", "")],
+    scenario: { name: "a server that was down and returns first waits for the others" },
+    caughtBy: /^deadlines/
+  },
+  {
+    lacks: "letting restored rooms sleep while servers are missing",
+    edits: [edit("layers/sleeping/Journaling.ts", "mayBeStale && wasPlayed(state)", "false && wasPlayed(state)")],
+    scenario: { name: "a server that was down and returns first waits for the others" },
+    caughtBy: /^deadlines/
+  },
+  {
+    lacks: "preferring a much longer log without a quorum",
+    edits: [edit("core/sleep/Marks.ts", "!quorum && older.seq >= newer.seq + leadMin", "false")],
+    scenario: { name: "an old state that a lone server woke yields to the longer log" },
+    caughtBy: /^moves/
+  },
+  {
+    lacks: "telling an unrelated room from a successor",
+    edits: [edit("core/sleep/Marks.ts", "if (newer.isSuccessor && newer.seq > older.seq)", "if (true)")],
+    scenario: { name: "a room that an empty server opened alone yields to the sleeping one" },
+    caughtBy: /^moves/
+  },
+  {
+    lacks: "handing over only to a server that has every room",
+    edits: [edit("layers/ticking/HandingOver.ts", "if (context.sleep?.owes(mine, to)) return false", "")],
+    scenario: { name: "a host hands over only to a server that has every room" },
+    caughtBy: /^handover/
+  }
+]

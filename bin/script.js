@@ -1,4 +1,12 @@
 /** The client, the API for games and Effect's schemas, for a page without a bundler. They are built into one file. */
-export { ClientError, connect, host, openSession, showNetworkSliders, simulateNetwork } from "../src/client/index.ts"
+export {
+  ClientError,
+  connect,
+  host,
+  openSession,
+  reloadForUpdate,
+  showNetworkSliders,
+  simulateNetwork
+} from "../src/client/index.ts"
 export * from "../src/games/index.ts"
 export * from "../src/games/RulesEffect.ts"

@@ -24,6 +24,7 @@ export {
 } from "./NetworkSimulator.ts"
 export { openSession, type SessionOptions } from "./openSession.ts"
 export type { Motion } from "./Play.ts"
+export { type Reload, reloadForUpdate } from "./reloadForUpdate.ts"
 export type {
   ActionOf,
   ConnectionState,

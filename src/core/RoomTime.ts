@@ -53,10 +53,13 @@ export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number |
 const hasEnded = ({ match: before }: RoomState, { match }: RoomState): boolean =>
   before !== null && isOn(before) && !isOn(match!)
 
-/** Calls `onDeadline` if the event has brought its time. Sums of tick periods are inexact, hence the margin. */
+/** Sums of tick periods are inexact, hence the margin. */
+export const isDue = ({ deadlineMs, elapsedMs }: RoomTime): boolean =>
+  deadlineMs !== null && deadlineMs <= elapsedMs + 0.01
+
+/** Calls `onDeadline` if the event has brought its time. */
 export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
-  const { deadlineMs, elapsedMs } = state.time!
-  if (deadlineMs === null || deadlineMs > elapsedMs + 0.01 || (_tag !== "tick" && _tag !== "timed")) return state
+  if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "timed")) return state
   if (hasEnded(before, state)) return state
   return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), rules.onDeadline!(state.game)))
 }

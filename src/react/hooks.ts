@@ -2,6 +2,7 @@
 import * as React from "react"
 import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
+import { type Reload, reloadForUpdate } from "../client/reloadForUpdate.ts"
 import type { ActionOf, ConnectionState, Frame, HostChange, Rollback, Room, RoomState, ViewOf } from "../client/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 
@@ -56,6 +57,17 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
     }
   }, [latest, options.game, target])
   return result
+}
+
+const noRoom = (): () => void => () => {}
+
+/** Reloads the page if the game has been updated, while connecting or later. Null until then. See `reloadForUpdate`. */
+export const useReload = <G extends AnyGame>({ error, room }: RoomResult<G>): Reload | null => {
+  const read = (): boolean => (room?.connection.error ?? error)?.isOutdated === true
+  const isOutdated = useSyncExternalStore(room?.subscribe ?? noRoom, read, read)
+  const [reload, setReload] = useState<Reload | null>(null)
+  useEffect(() => setReload(isOutdated ? reloadForUpdate() : null), [isOutdated])
+  return isOutdated ? reload ?? "reloading" : null
 }
 
 /** What most hooks need of a room, so that a test's stand-in need not have the rest. */

@@ -23,6 +23,7 @@ export {
   useModeration,
   usePlayers,
   usePrivateView,
+  useReload,
   useRollback,
   useRoom,
   useRooms,

@@ -1,9 +1,11 @@
 /** Calls a game's rules as a node would, and throws at the mistakes that would end a room. */
 import type { Schema } from "effect"
+import type { Applying } from "../core/Applying.ts"
 import { check } from "../core/ClientValues.ts"
 import { type Command, commandsOf, stateOf } from "../core/Commands.ts"
 import { playerColors } from "../core/PlayerColors.ts"
 import * as Random from "../core/Random.ts"
+import * as RoomTime from "../core/RoomTime.ts"
 import { type Answer, reasonOf, type SeatInput } from "../core/Rules.ts"
 import * as SecretRandom from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
@@ -11,6 +13,7 @@ import type { AnyGame, Outcome } from "../games/Game.ts"
 import { copyOf, differenceOf } from "../games/Mutations.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import { migrated, type SavedMatch } from "./Saved.ts"
 
 type StateOf<G extends AnyGame> = G["State"]["Type"]
 type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
@@ -24,9 +27,11 @@ export interface TestRoomOptions {
   readonly options?: RoomOptions
   /** The actions that seats send in the lobby, before the match begins. One that is refused throws. */
   readonly lobby?: ReadonlyArray<readonly [seat: number, action: unknown]>
+  /** Continues a match of an older version through `migrations`. The `players` are in it already, so they do not join. */
+  readonly saved?: SavedMatch
 }
 
-/** A match that is under way. Time passes only in `tick`. */
+/** A match that is under way. Time passes only in `tick` and `sleep`. */
 export interface TestRoom<G extends AnyGame> {
   /** Assign to it to set up a position. */
   state: StateOf<G>
@@ -38,6 +43,8 @@ export interface TestRoom<G extends AnyGame> {
   /** The seats that are taken. */
   readonly seats: ReadonlyArray<number>
   readonly isLocked: boolean
+  /** The time until `onDeadline` is called, or null. */
+  readonly deadlineInMs: number | null
   /** Ends the oldest effect, as the server file would. */
   answer(answer: Answer<NonNullable<G["Answer"]>["Type"]>): void
   /** What only this seat sees. */
@@ -55,7 +62,15 @@ export interface TestRoom<G extends AnyGame> {
   addBot(seat: number): void
   /** Advances by this many ticks, or until the match is over. */
   tick(count?: number): void
+  /**
+   * Lets real time pass while the room is asleep. It wakes at each deadline and at the end, and calls `onWake` before
+   * `onDeadline`. Less than a second passes in ticks instead. Seats and the room do not expire.
+   */
+  sleep(ms: number): void
 }
+
+/** A room does not skip a shorter time. */
+const sleptMsMin = 1_000
 
 const valid = (...given: Parameters<typeof check>): unknown => {
   const [what, , schema] = given
@@ -78,14 +93,22 @@ class Room implements TestRoom<AnyGame> {
   private options: RoomOptions | undefined
   private now: unknown
   private lastSeat = 0
+  private time = RoomTime.begun
   private readonly names = new Map<number, string>()
   private readonly memories = new Map<number, unknown>()
   private readonly inputs: Array<SeatInput<unknown>> = []
   private readonly random: () => number
 
-  constructor(private readonly game: AnyGame, { lobby = [], options, players = [], seed = 1 }: TestRoomOptions) {
-    this.choose({ ...game.match?.defaults, ...options })
+  constructor(private readonly game: AnyGame, { lobby = [], options, players = [], saved, seed = 1 }: TestRoomOptions) {
     this.random = Random.source(seed)
+    if (saved !== undefined) {
+      if (options !== undefined || lobby.length > 0) {
+        throw new TypeError("A saved match has its own options, and no lobby.")
+      }
+      this.resume(saved, players)
+      return
+    }
+    this.choose({ ...game.match?.defaults, ...options })
     const secret = hasSecrets(game) ? SecretRandom.forTest(seed) : undefined
     this.state = game.initial(seed, this.options, secret)
     if (game.onLobbyAction === undefined && lobby.length > 0) throw new TypeError("This game defines no onLobbyAction.")
@@ -94,7 +117,13 @@ class Room implements TestRoom<AnyGame> {
       if (reason !== null) throw new Error(`The lobby has refused an action of seat ${seat}: ${reason}`)
     }
     if (game.onLobbyAction !== undefined) this.state = game.initial(seed, this.options, secret, this.now)
+    this.time = RoomTime.begun
     for (const name of players) this.join(name)
+  }
+
+  get deadlineInMs(): number | null {
+    const { deadlineMs, elapsedMs } = this.time
+    return deadlineMs === null ? null : Math.max(0, Math.round(deadlineMs - elapsedMs))
   }
 
   get seats(): ReadonlyArray<number> {
@@ -172,7 +201,7 @@ class Room implements TestRoom<AnyGame> {
     if (typeof from === "number") {
       const seat = this.taken(from)
       // After a match, its players are in the lobby, or else count as spectators.
-      const isPlaying = this.game.match === undefined || !this.outcome.over
+      const isPlaying = !this.isOver
       if (!isPlaying && this.game.onLobbyAction !== undefined) return this.inLobby(action, seat, this.seats)
       return isPlaying ? this.apply("onAction", action, seat) : this.send(this.names.get(seat)!, action)
     }
@@ -187,9 +216,9 @@ class Room implements TestRoom<AnyGame> {
   }
 
   tick(count = 1): void {
-    const { bot, match, ordering, privateView } = this.game
+    const { bot, ordering, privateView } = this.game
     for (let tick = 0; tick < count; tick++) {
-      if (match !== undefined && this.outcome.over) return
+      if (this.isOver) return
       for (const [seat, before] of this.memories) {
         const own = privateView && this.privateView(seat)
         const { action, input, memory } = bot!.think(this.view, seat, before, this.random, own)
@@ -197,8 +226,40 @@ class Room implements TestRoom<AnyGame> {
         if (input !== null) this.input(seat, input)
         if (action !== undefined) this.send(seat, action)
       }
-      if (ordering === "tick") this.step()
+      if (ordering === "tick") this.pass(null)
     }
+  }
+
+  sleep(ms: number): void {
+    if (!(typeof ms === "number" && ms >= 0 && ms <= RoomTime.spanMaxMs)) {
+      throw new RangeError(`sleep takes up to a year in milliseconds, but got ${ms}.`)
+    }
+    if (!RoomTime.keepsTime(this.game)) throw new TypeError("This game defines no lifetime, onDeadline or onWake.")
+    for (const endMs = this.time.elapsedMs + ms; endMs - this.time.elapsedMs >= 0.5;) {
+      const sleptMs = Math.ceil(Math.min(endMs, this.time.deadlineMs ?? Infinity) - this.time.elapsedMs - 0.01)
+      this.pass(sleptMs < sleptMsMin ? null : sleptMs)
+    }
+  }
+
+  /** Lets this time pass, or with null one tick. The rule's own `setDeadline` replaces a deadline that has come. */
+  private pass(sleptMs: number | null): void {
+    this.time = { ...this.time, elapsedMs: this.time.elapsedMs + (sleptMs ?? 1_000 / this.game.tickRate) }
+    if (!this.isOver) void (sleptMs === null ? this.step() : this.apply("onWake", sleptMs))
+    if (!RoomTime.isDue(this.time)) return
+    this.time = { ...this.time, deadlineMs: null }
+    this.apply("onDeadline")
+  }
+
+  private get isOver(): boolean {
+    return this.game.match !== undefined && this.outcome.over
+  }
+
+  private resume(saved: SavedMatch, players: ReadonlyArray<string>): void {
+    const { effects, options, state } = migrated(this.game, saved, players)
+    this.options = options ?? undefined
+    this.now = state
+    this.effects.push(...effects)
+    for (const name of players) this.names.set(++this.lastSeat, name)
   }
 
   private action(given: unknown): unknown {
@@ -217,8 +278,9 @@ class Room implements TestRoom<AnyGame> {
     if (command._tag === "emit") this.effects.push(valid("effect", command.effect, this.game.Effect))
     else if (command._tag === "lock") this.isLocked = command.on
     else if (command._tag === "remove") void (this.names.has(command.seat) && this.leave(command.seat))
-    else if (command._tag === "deadline") throw new TypeError("A test room has no deadlines.")
-    else if (rule === "onLobbyAction") this.choose({ ...this.options, ...command.options })
+    else if (command._tag === "deadline") {
+      this.time = RoomTime.withDeadline(this.game, { time: this.time } as Applying, command.afterMs).time!
+    } else if (rule === "onLobbyAction") this.choose({ ...this.options, ...command.options })
     else throw new TypeError("Only onLobbyAction can return setOptions.")
   }
 
@@ -238,12 +300,14 @@ class Room implements TestRoom<AnyGame> {
     const rule = this.game[name] as ((...all: ReadonlyArray<unknown>) => unknown) | undefined
     if (rule === undefined) return null
     const copy = copyOf(this.now)
+    const isTimed = this.game.onDeadline !== undefined && !this.isOver
     const next = rule.call(this.game, this.now, ...rest)
     const changed = differenceOf(copy, this.now)
     if (changed !== null) throw new TypeError(`${name} has changed ${changed} in place. Return a new state instead.`)
     const reason = reasonOf(next)
     if (reason === null) this.now = matching(`The state after ${name}`, stateOf(next), this.game.State)
     for (const command of commandsOf(next)) this.carryOut(name, command)
+    if (isTimed && this.isOver) this.time = { ...this.time, deadlineMs: null }
     return reason
   }
 }

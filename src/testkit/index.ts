@@ -10,4 +10,5 @@
  * console.log(room.view)
  * ```
  */
+export type { SavedMatch } from "./Saved.ts"
 export { type TestRoom, testRoom, type TestRoomOptions } from "./TestRoom.ts"

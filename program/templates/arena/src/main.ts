@@ -1,10 +1,10 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
-import { connect, type Room, showNetworkSliders } from "hostless/client"
+import { type ClientError, connect, type Room, showNetworkSliders } from "hostless/client"
 import game, { winnerOf } from "../game.ts"
 import { isFlying, rules } from "../physics.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
-import { showNotices } from "./notices.ts"
+import { handleError, showNotices } from "./notices.ts"
 
 type Arena = Room<typeof game>
 
@@ -12,8 +12,8 @@ const [canvas, form] = [document.querySelector("canvas")!, document.querySelecto
 const [status, notice, scores, banner, goal] = ["status", "notice", "scores", "banner", "goal"]
   .map((id) => document.getElementById(id)!)
 
-const showError = (error: Error) => {
-  status.textContent = error.message
+const showError = (error: ClientError) => {
+  status.textContent = handleError(error)
 }
 
 /** Lists the five best players, and always your own. */

@@ -1,7 +1,14 @@
 /** Tells the player what the network has done to the match. */
+import type { Reload } from "hostless/client"
 import { useConnection, useRollback } from "hostless/react"
 import { useState } from "react"
 import type { RoomProps } from "./props.ts"
+
+export const updates: Record<Reload, string> = {
+  reloading: "The game was updated. Reloading…",
+  waiting: "The game was updated. Waiting for the new version to load…",
+  stopped: "The game was updated, but the new version did not load. Reload this page in a few minutes."
+}
 
 export const Status = ({ room }: RoomProps) => {
   const { error, host, hostPlayer, status } = useConnection(room)

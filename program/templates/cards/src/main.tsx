@@ -1,12 +1,12 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
 import { showNetworkSliders } from "hostless/client"
-import { useMatch, useRoom } from "hostless/react"
+import { useMatch, useReload, useRoom } from "hostless/react"
 import { StrictMode, useEffect, useState } from "react"
 import { createRoot } from "react-dom/client"
 import game from "../game.ts"
 import { Chat } from "./Chat.tsx"
 import { Lobby, Welcome } from "./Lobby.tsx"
-import { Notices, Status } from "./Notices.tsx"
+import { Notices, Status, updates } from "./Notices.tsx"
 import type { RoomProps } from "./props.ts"
 import { Table } from "./Table.tsx"
 
@@ -29,6 +29,8 @@ const Room = ({ room }: RoomProps) => {
 /** A player who arrives during a match, or at a full table, watches until there is a seat. */
 const Connect = ({ name }: { name: string }) => {
   const { error, room } = useRoom({ game, name, spectate: "if-full" })
+  const reload = useReload({ error, room })
+  if (reload !== null) return <p id="updated" className="sheet" role="status">{updates[reload]}</p>
   return room === null ? <p className="sheet" role="status">{error?.message ?? "Connecting…"}</p> : <Room room={room} />
 }
 

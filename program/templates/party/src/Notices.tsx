@@ -1,5 +1,5 @@
 /** Tells players what the network has done to their game, in their words. */
-import type { ClientError, ClientErrorReason } from "hostless/client"
+import type { ClientError, ClientErrorReason, Reload } from "hostless/client"
 import { useConnection, useRollback } from "hostless/react"
 import type { RoomProps } from "./props.ts"
 
@@ -13,7 +13,14 @@ const problems: Partial<Record<ClientErrorReason, string>> = {
   token: "You are now playing on another screen.",
   busy: "The game is busy. Try again in a moment.",
   unreachable: "Cannot reach the game. Check your connection and try again.",
-  version: "The game has been updated. Reload this page."
+  version: "The game is being updated. Try again in a moment.",
+  expired: "This game has ended, because nobody played for too long."
+}
+
+export const updates: Record<Reload, string> = {
+  reloading: "The game was updated. Reloading…",
+  waiting: "The game was updated. Waiting for the new version to load…",
+  stopped: "The game was updated, but the new version did not load. Reload this page in a few minutes."
 }
 
 export const explain = (error: ClientError): string => problems[error.reason] ?? error.message

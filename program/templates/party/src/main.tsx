@@ -1,13 +1,13 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
 import type { ClientError } from "hostless/client"
-import { useMatch, useRoom, useSeat } from "hostless/react"
+import { useMatch, useReload, useRoom, useSeat } from "hostless/react"
 import { StrictMode, useEffect, useState } from "react"
 import { createRoot } from "react-dom/client"
 import game from "../game.ts"
 import { type Entry, isInvited, savedEntry, saveEntry, startOver, token } from "./entry.ts"
 import { Invite } from "./Invite.tsx"
 import { Lobby } from "./Lobby.tsx"
-import { explain, Notices } from "./Notices.tsx"
+import { explain, Notices, updates } from "./Notices.tsx"
 import type { RoomProps } from "./props.ts"
 import { Turn } from "./Turn.tsx"
 import { Logo, Welcome } from "./Welcome.tsx"
@@ -62,13 +62,14 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
     token,
     key: import.meta.env.VITE_GAME_KEY
   })
-  useEffect(() => void (error && onEnd(explain(error))), [error, onEnd])
-  if (room !== null) return <Room room={room} isTv={isTv} />
+  const reload = useReload({ error, room })
+  useEffect(() => void (error && !error.isOutdated && onEnd(explain(error))), [error, onEnd])
+  if (room !== null && reload === null) return <Room room={room} isTv={isTv} />
   return (
     <main className="welcome">
       <Logo />
       <div className="card" role="status">
-        {check === null ? <p>Connecting…</p> : (
+        {reload !== null ? <p id="updated">{updates[reload]}</p> : check === null ? <p>Connecting…</p> : (
           <>
             <p className="check">{check}</p>
             <p>If the TV shows the same three pictures, ask someone to let you in there.</p>

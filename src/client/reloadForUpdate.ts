@@ -1,0 +1,46 @@
+/** Reloads an outdated page, without looping while the old one is still being served. */
+import { TabStore } from "./TabStore.ts"
+
+/**
+ * - `reloading`: the page reloads now.
+ * - `waiting`: the last reload brought the old version again, so the next one follows after a pause.
+ * - `stopped`: reloading has not helped, or the tab has no storage in which to count. Ask the player to try later.
+ */
+export type Reload = "reloading" | "waiting" | "stopped"
+
+const pausesMs = [0, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000]
+/** A page that has lasted this long was not a failed attempt. */
+const forgottenAfterMs = 120_000
+
+/** `page` tells apart the loads of a tab. It is stored because the shell has its own copy of this module. */
+type Attempt = readonly [count: number, atMs: number, page: number]
+
+const isAttempt = (value: unknown): value is Attempt => Array.isArray(value) && value.every(Number.isFinite)
+const lastAttempt = (): Attempt | null => new TabStore("hostless").readJson("reload", isAttempt)
+
+/**
+ * Call this when an error has `isOutdated`, or the connection's status is `outdated`. The reloaded page returns to the same
+ * seat. Calling it again in the same page only returns the same result.
+ * @example
+ * ```ts
+ * import { connect, reloadForUpdate } from "hostless/client"
+ * import { Pong } from "hostless/games"
+ *
+ * const room = await connect({ game: Pong })
+ * room.onError((error) => console.log(error.isOutdated ? reloadForUpdate() : error.message))
+ * ```
+ */
+export const reloadForUpdate = (): Reload => {
+  const [nowMs, page] = [Date.now(), performance.timeOrigin]
+  const [before, atMs, by] = lastAttempt() ?? [0, -Infinity, 0]
+  const count = by === page ? before : nowMs - atMs < forgottenAfterMs ? before + 1 : 0
+  const pauseMs = pausesMs[count]
+  if (pauseMs === undefined) return "stopped"
+  if (by !== page) {
+    new TabStore("hostless").write("reload", JSON.stringify([count, nowMs + pauseMs, page]))
+    if (lastAttempt()?.[2] !== page) return "stopped"
+    // The players of a server would otherwise all come back at the same moment.
+    setTimeout(() => location.reload(), pauseMs * (1 + Math.random() / 4))
+  }
+  return count === 0 ? "reloading" : "waiting"
+}

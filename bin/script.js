@@ -3,6 +3,7 @@ export {
   ClientError,
   connect,
   host,
+  listOwnRooms,
   openSession,
   reloadForUpdate,
   showNetworkSliders,

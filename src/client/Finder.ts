@@ -10,13 +10,14 @@ import { randomToken } from "./TabStore.ts"
 
 type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>
+type Found = Exclude<Result["result"], { readonly reason: string }>
 
 /** The refusals after which quick match tries another room. */
 const passing = /^(?:full|started|locked|removed|no-room)$/
 
 export class Finder {
   private lastId = 0
-  private pending: { readonly message: Find; readonly settle: (result: RoomId | ClientError) => void } | null = null
+  private pending: { readonly message: Find; readonly settle: (result: Found | ClientError) => void } | null = null
 
   /** `go` enters the room that its argument chooses. */
   constructor(
@@ -71,9 +72,8 @@ export class Finder {
 
   found({ id, result }: Result): void {
     if (id !== this.pending?.message.id) return
-    this.pending.settle(
-      typeof result === "string" ? result : refusalError(result.cause ?? result.reason, result.detail)
-    )
+    const isProblem = typeof result === "object" && "reason" in result
+    this.pending.settle(isProblem ? refusalError(result.cause ?? result.reason, result.detail) : result)
   }
 
   /** Returns whether a request was pending. */
@@ -83,13 +83,15 @@ export class Finder {
     return pending !== null
   }
 
-  private find(wanted: Find["wanted"]): Promise<RoomId> {
+  find(wanted: { readonly _tag: "own" }): Promise<Exclude<Found, RoomId>>
+  find(wanted: Find["wanted"]): Promise<RoomId>
+  find(wanted: Find["wanted"]): Promise<Found> {
     this.cancel(replaced())
     return new Promise((resolve, reject) => {
-      const settle = (result: RoomId | ClientError): void => {
+      const settle = (result: Found | ClientError): void => {
         this.pending = null
-        if (typeof result === "string") resolve(result)
-        else reject(result)
+        if (result instanceof ClientError) reject(result)
+        else resolve(result)
       }
       this.pending = { message: { _tag: "find", id: ++this.lastId, wanted }, settle }
       this.ask()

@@ -74,25 +74,24 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   return connectIn(options, await Opening.tabOfSite(options), systemClock)
 }
 
-/** Connects with this clock, and through the tab's own node if there is one. */
-export const connectIn = async <G extends AnyGame>(
-  options: ConnectOptions<G>,
+/** Finds a node and runs `begin` within the timeout. If that fails, the room is closed. */
+export const reach = async <A>(
+  options: ConnectOptions,
   tab: Opening.Tab | null,
-  clock: Clock
-): Promise<Room<G>> => {
-  const { autoJoin = true, signal, spectate, timeoutMs = Opening.usualTimeoutMs } = options
-  if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
-    throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")
-  }
+  clock: Clock,
+  begin: (room: ConnectedRoom, opening: Opening.Opening) => Promise<A>,
+  awaited = "view"
+): Promise<A> => {
+  const { signal, timeoutMs = Opening.usualTimeoutMs } = options
   const endMs = clock.nowMs() + timeoutMs
   const opening = await Opening.open(options, tab, clock)
   const found = await opening.nodes.find(timeoutMs)
   if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
   if (found instanceof ClientError) throw found
 
-  const room = new ConnectedRoom(options as ConnectOptions, opening)
+  const room = new ConnectedRoom(options, opening)
   signal?.addEventListener("abort", room.close)
-  const late = `${found.address} answers, but sent no view within ${timeoutMs} ms. `
+  const late = `${found.address} answers, but sent no ${awaited} within ${timeoutMs} ms. `
     + "Its cluster may have no host, or a proxy may be blocking WebSockets."
   // A tab's own node is always there, and reports by itself why it has no host.
   const cancel = tab === null
@@ -102,21 +101,36 @@ export const connectIn = async <G extends AnyGame>(
     )
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   try {
-    // The start screen asks for a name if the app has not.
-    const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
-    // A game between tabs is unlisted as a whole, and its code has been used by now.
-    const asked = tab === null ? options : { ...options, code: undefined, unlisted: false }
-    const invited = asked.code !== undefined || asked.unlisted || asked.quickMatch ? null : opening.invitedRoom
-    const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
     room.start(found)
-    await room.finder.enter(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume", true)
-    opening.useLink()
-    room.news.handedOver()
-    return room as Room as Room<G>
+    return await begin(room, opening)
   } catch (error) {
     room.close()
     throw error
   } finally {
     cancel()
   }
+}
+
+/** Connects with this clock, and through the tab's own node if there is one. */
+export const connectIn = async <G extends AnyGame>(
+  options: ConnectOptions<G>,
+  tab: Opening.Tab | null,
+  clock: Clock
+): Promise<Room<G>> => {
+  const { autoJoin = true, spectate } = options
+  if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
+    throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")
+  }
+  return reach(options as ConnectOptions, tab, clock, async (room, opening) => {
+    // The start screen asks for a name if the app has not.
+    const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
+    // A game between tabs is unlisted as a whole, and its code has been used by now.
+    const asked = tab === null ? options : { ...options, code: undefined, unlisted: false }
+    const invited = asked.code !== undefined || asked.unlisted || asked.quickMatch ? null : opening.invitedRoom
+    const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
+    await room.finder.enter(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume", true)
+    opening.useLink()
+    room.news.handedOver()
+    return room as Room as Room<G>
+  })
 }

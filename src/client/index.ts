@@ -15,6 +15,7 @@ export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
 export { connect, type ConnectOptions } from "./connect.ts"
 export { host, type HostOptions, type TabRoom } from "./host.ts"
+export { type ListOptions, listOwnRooms, type OwnRoom } from "./listOwnRooms.ts"
 export {
   type NetworkConditions,
   type NetworkSimulator,

@@ -90,13 +90,17 @@ const SignIn = Schema.TaggedStruct("sign-in", {
   room: Schema.NullOr(RoomId)
 })
 
-/** Asks for a room to join: an existing one by its name, a new one with a code, or one that quick match chooses. */
+/**
+ * Asks for a room to join: an existing one by its name, a new one with a code, or one that quick match chooses. `own` asks
+ * for all rooms in which the client's account has a seat.
+ */
 const Find = Schema.TaggedStruct("find", {
   id: Count,
   wanted: Schema.Union(
     Schema.TaggedStruct("existing", { room: RoomId }),
     Schema.TaggedStruct("unlisted", { options: RoomOptions }),
-    Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) })
+    Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) }),
+    Schema.TaggedStruct("own", {})
   )
 })
 

@@ -2,6 +2,7 @@
 import { Context, Effect, Layer, Scope } from "effect"
 import { connectIn, type ConnectOptions } from "../../src/client/connect.ts"
 import type { ClientError, Endpoint } from "../../src/client/index.ts"
+import { listIn, type ListOptions } from "../../src/client/listOwnRooms.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as ServerFile from "../../src/layers/backend/ServerFile.ts"
@@ -103,6 +104,10 @@ const start = async (world: World, shape: Shape, game: AnyGame, hooks: ServerHoo
       const transport = { endpoints: async () => [all[door % all.length]!, ...all] }
       const given = { game, transport, storage: new WebStorage(), ...options }
       return connectIn(given, null, new Thread(world).clock)
+    },
+    list: (options: Partial<ListOptions> = {}) => {
+      const transport = { endpoints: async () => doors.map((one) => endpointOf(one, "127.0.0.1")) }
+      return listIn({ game, transport, ...options }, new Thread(world).clock)
     },
     /** A hand-written client. */
     raw: () => {

@@ -1,5 +1,5 @@
 /** Answers clients that look for a room, and limits how fast an address can guess the codes of unlisted ones. */
-import { Clock, Duration, Effect } from "effect"
+import { Clock, Duration, Effect, Option } from "effect"
 import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
@@ -9,13 +9,15 @@ import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
 import { codeOfRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
+import { OwnRooms } from "../../services/OwnRooms.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
 import type { Holdings } from "./Holdings.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
-type Problem = Exclude<Extract<NodeMessage, { readonly _tag: "found" }>["result"], string>
+type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]
+type Problem = Extract<Result, { readonly reason: string }>
 
 /** Wrong codes per address. The burst lets all of its clients reconnect at once, since a right code is refunded. */
 const guesses = { perSecond: 0.2, atOnce: 20 }
@@ -26,6 +28,11 @@ const tooMany: Problem = {
   detail: "Too many wrong codes have been tried from your network. Wait a moment."
 }
 const badOptions: Problem = { reason: "invalid", detail: "The game on the server does not accept these options." }
+const noAccounts: Problem = {
+  reason: "invalid",
+  detail: "Listing a player's rooms needs accounts, but the server file has no onAuth."
+}
+const noList: Problem = { reason: "invalid", detail: "This server cannot list a player's rooms." }
 
 const missing = (room: RoomId): Problem => ({
   reason: "no-room",
@@ -45,6 +52,7 @@ const seatErrorOf = ({ cause, detail }: Problem): SeatError =>
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdings: Holdings) {
   const game = yield* CurrentGame
   const client = yield* GameClient
+  const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
   const buckets = new SourceBuckets(guesses.perSecond, guesses.atOnce)
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */
@@ -67,7 +75,15 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdi
   const unlessBarred = (finding: Effect.Effect<RoomId>): Effect.Effect<RoomId, Problem> =>
     Effect.raceFirst(finding, Effect.flip(Effect.map(client.barred?.(mainRoom) ?? Effect.never, problemOf)))
 
-  const roomFor = (screen: Screen, wanted: Find["wanted"]): Effect.Effect<RoomId, Problem> => {
+  const own = ({ access }: Screen): Effect.Effect<Result, Problem> =>
+    access === null
+      ? Effect.fail(noAccounts)
+      : ownRooms === null
+      ? Effect.fail(noList)
+      : Effect.mapError(ownRooms.of(access.account.id), problemOf)
+
+  const roomFor = (screen: Screen, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
+    if (wanted._tag === "own") return own(screen)
     if (wanted._tag === "existing") return existing(screen, wanted.room)
     const options = Boundary.options(game, { ...game.match?.defaults, ...wanted.options })
     if (options === null) return Effect.fail(badOptions)

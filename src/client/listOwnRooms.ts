@@ -1,0 +1,54 @@
+/** Lists a signed-in player's rooms without entering one. */
+import type { Stage } from "../protocol/Match.ts"
+import { codeOfRoom } from "../protocol/Unlisted.ts"
+import { type Clock, systemClock } from "../webrtc/Clock.ts"
+import { type ConnectOptions, reach } from "./connect.ts"
+import { invalid } from "./Seating.ts"
+import { siteFolder } from "./tab/SiteFolder.ts"
+
+/** The options of `listOwnRooms`, which mean the same as for `connect`. */
+export type ListOptions = Pick<
+  ConnectOptions,
+  "game" | "token" | "url" | "key" | "WebSocket" | "transport" | "storage" | "timeoutMs" | "signal"
+>
+
+/** A room in which the player's account has a seat. */
+export interface OwnRoom {
+  /** Pass it to `connect` as `room`. */
+  readonly id: string
+  /** The short code of an unlisted room, or null. */
+  readonly code: string | null
+  readonly seat: number
+  readonly players: ReadonlyArray<{ readonly seat: number; readonly name: string }>
+  /** Null for games without matches. */
+  readonly stage: Stage | null
+  /** When the rules' deadline is due, in milliseconds since 1970. Null if there is none. */
+  readonly deadlineAtMs: number | null
+}
+
+/**
+ * The rooms in which the account behind `token` has a seat, asleep or not: up to 200, ordered by `id`. It wakes none of
+ * them. It needs a server with `onAuth`, and rejects with a `ClientError` as `connect` does.
+ * @example
+ * ```ts
+ * import { connect, listOwnRooms } from "hostless/client"
+ * import { Pong } from "hostless/games"
+ *
+ * const [first] = await listOwnRooms({ game: Pong, token: "…" })
+ * if (first) await connect({ game: Pong, token: "…", room: first.id, create: false })
+ * ```
+ */
+export const listOwnRooms = (options: ListOptions): Promise<ReadonlyArray<OwnRoom>> => listIn(options, systemClock)
+
+/** Lists with this clock. */
+export const listIn = async (options: ListOptions, clock: Clock): Promise<ReadonlyArray<OwnRoom>> => {
+  if (typeof options.game?.view !== "function") invalid("listOwnRooms() needs the game from define().")
+  if (options.url === undefined && options.transport === undefined && siteFolder() !== null) {
+    invalid("Listing a player's rooms needs a server with accounts, but this game runs between tabs.")
+  }
+  return reach(options, null, clock, async ({ close, finder }) => {
+    const rooms = await finder.find({ _tag: "own" })
+    close()
+    return rooms.map(({ room, ...rest }) => ({ id: room, code: codeOfRoom(room), ...rest }))
+  }, "list")
+}

@@ -1,0 +1,60 @@
+// @longDuration 10 s
+/** A signed-in player's list of rooms. */
+import { assert, it, onTestFinished, vi } from "vitest"
+import { listOwnRooms } from "../../src/client/index.ts"
+import { define, setDeadline } from "../../src/games/index.ts"
+import { type AuthRequest, refuse } from "../../src/server/index.ts"
+import { notebook } from "../actions/notebook.ts"
+import { slow } from "../setup/often.ts"
+import { failureOf, story } from "./clusters.ts"
+
+const dayMs = 86_400_000
+const game = define({
+  ...notebook("tick"),
+  lifetime: { roomMs: 30 * dayMs },
+  onAction: (notes, { note }) => setDeadline({ ...notes, all: [note] }, dayMs),
+  onDeadline: (notes) => notes
+})
+const onAuth = ({ token }: AuthRequest) => token === null ? refuse("Members only.") : { id: token, name: token }
+
+for (const [shape, test] of [["servers", it], ["runners", slow(it)]] as const) {
+  test(`lists an account's rooms on ${shape}, and each can be joined`, () =>
+    story(shape, game, () => ({ onAuth }), async (cluster, world) => {
+      await cluster.join({ token: "bo", room: "den" })
+      await cluster.join({ token: "bo", room: "hall" })
+      const ids: Array<string> = []
+      for (const where of [{ unlisted: true }, { room: "den" }, { quickMatch: true }]) {
+        const room = await cluster.join({ token: "ada", ...where })
+        await room.send({ note: ids.push(room.id) })
+        room.close()
+      }
+      await world.sleep(12_000)
+      const rooms = await cluster.list({ token: "ada" })
+      assert.deepEqual(rooms.map(({ code, id }) => [id, code !== null]), ids.map((id, at) => [id, at === 0]))
+      assert.deepEqual(rooms[1]!.players, [{ seat: 1, name: "bo" }, { seat: 2, name: "ada" }])
+      for (const [at, { deadlineAtMs, id, seat }] of rooms.entries()) {
+        assert.closeTo(deadlineAtMs! - Date.now(), dayMs, 30_000)
+        const room = await cluster.join({ token: "ada", room: id, create: false })
+        assert.deepEqual([room.seat, room.view], [seat, { all: [at + 1] }])
+      }
+      assert.deepEqual(await cluster.list({ token: "cy" }), [])
+      assert.equal(await failureOf(cluster.list()), "auth: Members only.")
+
+      const stranger = cluster.raw()
+      stranger.send({ _tag: "find", id: 1, wanted: { _tag: "own" } })
+      await world.sleep(100)
+      assert.equal(stranger.heard.at(-1)!.result!.reason, "auth")
+    }))
+}
+
+slow(it)("says that the list needs accounts", () =>
+  story("servers", game, null, async (cluster) => {
+    assert.match(await failureOf(cluster.list({ token: "ada" })), /^invalid: .* has no onAuth/)
+  }))
+
+it("says that the list needs a server", async () => {
+  vi.stubGlobal("location", { href: "https://game.example/" })
+  vi.stubGlobal("document", { querySelector: () => ({ content: "hostless-0/" }) })
+  onTestFinished(() => void vi.unstubAllGlobals())
+  assert.match(await failureOf(listOwnRooms({ game })), /^invalid: .* between tabs/)
+})

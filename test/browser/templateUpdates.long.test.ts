@@ -1,0 +1,131 @@
+// @duration 80 s
+/** The templates' pages while their server is restarted with version 2 of the game. */
+import { strict as assert } from "node:assert"
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import type { Page } from "playwright-core"
+import { describe, test } from "vitest"
+import { complete } from "../process/commands.ts"
+import { eventually, Lan, node, RealNode, temporaryDirectory } from "../process/nodes.ts"
+import { browsing, comes, join as joinAs, until } from "./browsing.ts"
+import { findChromium } from "./chromium.ts"
+import { newProject } from "./party.ts"
+import { enter } from "./partyTemplate.ts"
+import { press } from "./tabs.ts"
+import { copyTemplate, handOf, sitDown } from "./templatePages.ts"
+
+const desktop = { viewport: { width: 1280, height: 720 } }
+const phone = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true }
+const updated = ["version: 1,", "version: 2, migrations: { 1: (state) => state },"] as const
+
+/** Returns a function that starts the server, or restarts it with the files as they are now. */
+const server = (...files: ReadonlyArray<string>) => {
+  const [lan, data] = [new Lan(), temporaryDirectory()]
+  const address = lan.nextAddress()
+  const place = ["--ip", address, "--http-port", "8080", "--cluster", lan.cluster, "--data-dir", data]
+  const args = ["serve", ...files, ...place, "--discovery-port", `${lan.discoveryPort}`, "--share"]
+  let running: RealNode | undefined
+  return async (): Promise<RealNode> => {
+    running?.signal("SIGTERM")
+    await running?.end()
+    return running = await new RealNode("one", address, args, { GAME_KEY: "0123456789abcdef".repeat(2) }).up()
+  }
+}
+
+const seatsAt = (at: RealNode, count: number) =>
+  eventually(`${count} players`, async () => {
+    const present = (await at.status()).players.filter(({ away }) => !away)
+    return present.length === count ? present.map(({ name, room, seat }) => [room, seat, name]) : null
+  })
+
+/** Photographs a page in both themes, if `PICTURES` names a directory. */
+const photograph = async (page: Page, name: string): Promise<void> => {
+  const directory = process.env["PICTURES"]
+  for (const colorScheme of directory === undefined ? [] : ["dark", "light"] as const) {
+    await page.emulateMedia({ colorScheme })
+    await page.screenshot({ path: join(directory!, `${name}-${colorScheme}.png`) })
+  }
+}
+
+/** Seats Ada and Bo. Returns a function that reads what must be the same after the update. */
+type Play = (ada: Page, bo: Page) => Promise<() => Promise<unknown>>
+
+const plays: Record<string, Play> = {
+  arena: async (ada, bo) => {
+    await sitDown(ada, "Ada")
+    await sitDown(bo, "Bo")
+    return () => Promise.all([ada, bo].map((page) => page.locator("#scores .self").getAttribute("data-seat")))
+  },
+  cards: async (ada, bo) => {
+    await sitDown(ada, "Ada")
+    await sitDown(bo, "Bo")
+    for (const page of [ada, bo]) await page.getByRole("button", { name: /ready/i }).click()
+    return () => Promise.all([ada, bo].map(handOf))
+  },
+  party: async (ada, bo) => {
+    const tv = await ada.context().newPage()
+    await tv.goto(ada.url())
+    await press(tv, "Start a game on this TV")
+    const code = () => tv.locator(".invite .code", { hasText: "-" }).textContent()
+    await enter(ada, "Ada", (await code())!)
+    await enter(bo, "Bo", (await code())!)
+    return code
+  }
+}
+
+describe.skipIf(findChromium() === null)("an update of the server (needs Chromium)", () => {
+  const browser = browsing({ webgl: false })
+
+  test.each(Object.keys(plays))("%s returns to its seats, although the old page is served once more", async (name) => {
+    const project = copyTemplate(name)
+    const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
+    writeFileSync(join(project, ".env.production"), `VITE_GAME_KEY=${"0123456789abcdef".repeat(2)}\n`)
+    const build = () => complete(project, node, "node_modules/vite/bin/vite.js", "build", "--no-emptyOutDir")
+    await build()
+    const restart = server("--game", rules, "--app", app)
+    const first = await restart()
+    const [{ page: ada }, { page: bo }] = [
+      await browser.open(first.page, desktop),
+      await browser.open(first.page, phone)
+    ]
+    const kept = await plays[name]!(ada, bo)
+    const [seats, before] = [await seatsAt(first, 2), await kept()]
+
+    const oldPage = await (await fetch(first.url)).text()
+    const stale = async (page: Page, times: number) =>
+      page.route(`${first.url}/`, (route) => route.fulfill({ contentType: "text/html", body: oldPage }), { times })
+    let loads = 0
+    bo.on("domcontentloaded", () => loads++)
+    await stale(bo, 1)
+    writeFileSync(rules, readFileSync(rules, "utf8").replace(...updated))
+    await build()
+    const waiting = bo.getByText("Waiting for the new version to load").waitFor()
+    const second = await restart()
+    await waiting
+    await comes("the second reload", () => loads === 2)
+    assert.deepEqual(await seatsAt(second, 2), seats)
+    assert.deepEqual(await kept(), before)
+    assert.equal(loads, 2)
+
+    for (const [size, page] of [["desktop", ada], ["phone", bo]] as const) {
+      await stale(page, 1)
+      await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now(), 0])))
+      await page.reload()
+      await page.getByText("the new version did not load").waitFor()
+      await photograph(page, `${name}-${size}`)
+    }
+  })
+
+  test("the built-in page returns to its seat", async () => {
+    const edit = await newProject()
+    const restart = server("--game", edit())
+    const first = await restart()
+    const { page } = await browser.open(first.page, desktop)
+    const seat = await joinAs(page, "Ada")
+    const seats = await seatsAt(first, 1)
+    edit(...updated)
+    const [second] = await Promise.all([restart(), page.waitForEvent("domcontentloaded")])
+    await until(page, (shown, own) => shown.seat === own, seat)
+    assert.deepEqual(await seatsAt(second, 1), seats)
+  })
+})

@@ -188,11 +188,21 @@ const SignedOut = Schema.TaggedStruct("signed-out", {
  */
 const cause = Schema.optionalWith(Schema.Literal("outdated", "migration", "expired"), { exact: true })
 
+/** An `OwnRoom`. Importing that schema would add those of a room's events to every page. */
+const Listed = Schema.Struct({
+  room: RoomId,
+  seat: SeatId,
+  deadlineAtMs: Schema.NullOr(Count),
+  stage: Schema.NullOr(Stage),
+  players: Schema.Array(Schema.Struct({ seat: SeatId, name: Profile.fields.name }))
+})
+
 /** The answer to `find`. */
 const Found = Schema.TaggedStruct("found", {
   id: Count,
   result: Schema.Union(
     RoomId,
+    Schema.Array(Listed),
     Schema.Struct({
       reason: Schema.Literal("no-room", "too-many-rooms", "address", "busy", "invalid", "auth", "unreachable"),
       cause,

@@ -1,7 +1,7 @@
 // @duration 80 s
 /** The templates' pages while their server is restarted with version 2 of the game. */
 import { strict as assert } from "node:assert"
-import { readFileSync, writeFileSync } from "node:fs"
+import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
@@ -91,12 +91,12 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     const kept = await plays[name]!(ada, bo)
     const [seats, before] = [await seatsAt(first, 2), await kept()]
 
-    const oldPage = await (await fetch(first.url)).text()
-    const stale = async (page: Page, times: number) =>
-      page.route(`${first.url}/`, (route) => route.fulfill({ contentType: "text/html", body: oldPage }), { times })
+    cpSync(join(app, "index.html"), join(app, "old.html"))
+    const stale = (page: Page) =>
+      page.route(`${first.url}/`, (route) => route.continue({ url: `${first.url}/old.html` }), { times: 1 })
     let loads = 0
     bo.on("domcontentloaded", () => loads++)
-    await stale(bo, 1)
+    await stale(bo)
     writeFileSync(rules, readFileSync(rules, "utf8").replace(...updated))
     await build()
     const waiting = bo.getByText("Waiting for the new version to load").waitFor()
@@ -108,7 +108,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     assert.equal(loads, 2)
 
     for (const [size, page] of [["desktop", ada], ["phone", bo]] as const) {
-      await stale(page, 1)
+      await stale(page)
       await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now(), 0])))
       await page.reload()
       await page.getByText("the new version did not load").waitFor()
@@ -127,5 +127,15 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     const [second] = await Promise.all([restart(), page.waitForEvent("domcontentloaded")])
     await until(page, (shown, own) => shown.seat === own, seat)
     assert.deepEqual(await seatsAt(second, 1), seats)
+
+    await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now() + 60_000, 0])))
+    // Without this, the page would notice the other rules and reload anyway.
+    await page.route("**/game", (route) => route.abort())
+    edit(updated[1], "version: 3,")
+    await restart()
+    await page.getByText("The new version did not load").waitFor()
+    await photograph(page, "page-desktop")
+    await page.setViewportSize(phone.viewport)
+    await photograph(page, "page-phone")
   })
 })

@@ -1,9 +1,10 @@
 /** Applies committed entries to the state machine, deduplicated by a session table, and snapshots both together. */
 import { Schema } from "effect"
-import { Packr } from "msgpackr/pack"
 import type { Entry, Snapshot } from "../../core/raft/Entry.ts"
 import { type Bounds, Sessions } from "../../core/raft/Sessions.ts"
+import { pack } from "../../protocol/Frame.ts"
 import { Count } from "../../protocol/Ids.ts"
+import { unpack } from "../../protocol/Unpack.ts"
 import { guard } from "../../protocol/Validation.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { parse } from "./Command.ts"
@@ -23,8 +24,6 @@ const nothing = new Uint8Array(0)
 /** For a log that has no notes. */
 const noNotes: Notes = { apply: () => {}, snapshot: () => nothing, restore: () => {} }
 
-const packr = new Packr({ useRecords: false, copyBuffers: true })
-
 const Bytes = Schema.Uint8ArrayFromSelf
 const Session = Schema.Tuple(Schema.String, Count, Schema.Array(Schema.Tuple(Count, Bytes)))
 /** The sessions, the state machine's snapshot and the notes' snapshot. */
@@ -36,7 +35,7 @@ const isState = guard(Schema.Tuple(Schema.Array(Session), Bytes, Bytes))
  */
 export const decodeState = (bytes: Uint8Array) => {
   try {
-    const state: unknown = packr.unpack(bytes)
+    const state: unknown = unpack(bytes)
     return isState(state) ? state : null
   } catch {
     return null
@@ -102,7 +101,7 @@ export class Applied {
 
   snapshot(): Uint8Array {
     this.bytes = 0
-    return packr.pack([this.sessions.plain(), this.machine.snapshot(), this.notes.snapshot()])
+    return pack([this.sessions.plain(), this.machine.snapshot(), this.notes.snapshot()])
   }
 
   restore({ data, index }: Snapshot): void {

@@ -4,7 +4,13 @@
  */
 import type { Atom, Registry } from "@effect-atom/atom-react"
 import { Effect } from "effect"
-import { ClientError, type RoomSession, type SavedSeat, type SessionDetails } from "../../client/index.ts"
+import {
+  ClientError,
+  reloadForUpdate,
+  type RoomSession,
+  type SavedSeat,
+  type SessionDetails
+} from "../../client/index.ts"
 import { isOpen } from "../../core/Match.ts"
 import { mainRoom, type Profile, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -300,6 +306,7 @@ export class Controller {
   private readonly failed = (error: unknown): void => {
     const reason = error instanceof ClientError ? error.reason : "invalid"
     if (reason === "game") location.reload()
+    else if (error instanceof ClientError && error.isOutdated) this.notices.reload = reloadForUpdate()
     else if (reason in words.refusals) this.refused(reason as keyof typeof words.refusals)
     else if (reason !== "cancelled") this.field.report(error)
   }

@@ -1,6 +1,6 @@
 /** Explains interruptions to the player: the banner, the halt card, and what a page shows after moving to another node. */
 import type { Registry } from "@effect-atom/atom-react"
-import type { Rollback, RoomSession } from "../../client/index.ts"
+import type { Reload, Rollback, RoomSession } from "../../client/index.ts"
 import type { Epoch } from "../../protocol/Ids.ts"
 import type { HostChanged } from "../../protocol/Session.ts"
 import type { Carried } from "./net/Carried.ts"
@@ -27,6 +27,8 @@ export class Notices {
   told = false
   /** Whether this page can resume after its node restarts. */
   resumes = false
+  /** Set once the game has been updated. */
+  reload: Reload | null = null
   private changed: Situation["changed"] = null
   private moved: Required<Situation>["moved"] = null
   /** The state from before a move, until the game is visible again and the banner can explain it. */
@@ -130,6 +132,7 @@ export class Notices {
   }
 
   private halt(nowMs: number): Halt.Halt | null {
+    if (this.reload !== null) return Halt.ofUpdate(this.reload)
     const { link } = this.session.details
     const cluster = this.registry.get(state.cluster)
     const node = this.registry.get(state.node)

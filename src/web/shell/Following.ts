@@ -1,4 +1,5 @@
 /** Keeps the overlay in step with the node. A game that is under way explains its own short interruptions. */
+import { reloadForUpdate } from "../../client/reloadForUpdate.ts"
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
 import type { Absence, TabStatus } from "../../client/tab/TabStatus.ts"
@@ -51,11 +52,15 @@ export class Following {
     this.overlay.show(this.shown.card)
   }
 
-  private choose({ diagnoses, failure, majority, otherMatch, outdated, stage, waiting }: TabStatus): Choice {
+  private choose(
+    { diagnoses, failure, majority, mustReload, otherMatch, outdated, stage, waiting }: TabStatus
+  ): Choice {
     const { absence, hasPlayed, inviting: { card }, node } = this
     const hasRelay = this.place.relays.length > 0
     if (stage === "stopped") return failure === null ? null : [stage, () => cards.stopped(failure)]
     if (stage === "refused") return [stage, () => cards.unusable(stage)]
+    // A page that has a room reloads by itself.
+    if (mustReload && !hasPlayed) return ["reload", () => cards.updated(reloadForUpdate())]
     if (otherMatch != null && !this.declined.has(otherMatch.id) && card?.name !== "code") {
       const stay = (): void => {
         this.declined.add(otherMatch.id)

@@ -1,4 +1,5 @@
 /** The shell's screens for the progress of joining, and for whatever keeps a player from playing. */
+import type { Reload } from "../../client/reloadForUpdate.ts"
 import { absenceWords } from "../../client/tab/AbsenceWords.ts"
 import * as Link from "../../client/tab/Link.ts"
 import { browserPage } from "../../client/tab/Page.ts"
@@ -59,7 +60,7 @@ export const otherMatch = ({ join, players }: OtherMatch, stay: () => void): Car
   ]
 })
 
-export const updated = (outdated: NonNullable<TabStatus["outdated"]>): Card => ({
+export const updated = (outdated: NonNullable<TabStatus["outdated"]> | Reload): Card => ({
   name: "updated",
   title: words.updated.title,
   content: [

@@ -2,7 +2,7 @@
  * Explains why play is blocked and what to do about it. A halt lasts until someone acts or something comes back online.
  * Interruptions of a few seconds are shown as a `Banner` instead.
  */
-import type { SessionDetails } from "../../../client/index.ts"
+import type { Reload, SessionDetails } from "../../../client/index.ts"
 import { explain } from "../../../core/diagnosis/Explain.ts"
 import { majority } from "../../../core/raft/Quorum.ts"
 import type { Cluster } from "../../../protocol/Session.ts"
@@ -129,6 +129,9 @@ const ended = (
 /** The halt for a lost connection. Null while connected or still reconnecting. */
 export const ofLink = (around: NodeContext, nowMs: number): Halt | null =>
   around.link.standing._tag === "ended" ? ended(around.link.standing.why, around, nowMs) : null
+
+export const ofUpdate = (reload: Reload): Halt =>
+  halt(words.halt.updated, words.halt.updatedBecause, words.halt.updatedTodo[reload])
 
 /** The halt for a cluster that cannot make progress. Null if it can, or has only been waiting briefly. */
 export const ofCluster = (

@@ -357,6 +357,13 @@ export const english = {
     brokerBecause: "All nodes communicate through it, so the game is paused.",
     brokerTodo: "Nothing has been lost. The game resumes when the broker is back.",
     updatingBecause: "The match may have gone on there with the previous version.",
+    updated: "The game was updated",
+    updatedBecause: "This page has an older version.",
+    updatedTodo: {
+      reloading: "Reloading…",
+      waiting: "Waiting for the new version to load…",
+      stopped: "The new version did not load. Reload this page in a few minutes."
+    },
     updatingTodo: "It continues here once they have restarted with the new one.",
     missing: (names: string) => `Waiting for ${names}`,
     missingBecause: (needed: number, of: number, here: number) =>

@@ -363,6 +363,13 @@ export const german: Words = {
     brokerBecause: "Alle Knoten kommunizieren über ihn, daher ist das Spiel pausiert.",
     brokerTodo: "Es ist nichts verloren gegangen. Das Spiel geht weiter, sobald der Broker wieder da ist.",
     updatingBecause: "Die Partie ist dort vielleicht mit der vorigen Version weitergegangen.",
+    updated: "Das Spiel wurde aktualisiert",
+    updatedBecause: "Diese Seite hat eine ältere Version.",
+    updatedTodo: {
+      reloading: "Die Seite wird neu geladen…",
+      waiting: "Warten auf die neue Version…",
+      stopped: "Die neue Version ließ sich nicht laden. Lade die Seite in ein paar Minuten neu."
+    },
     updatingTodo: "Sie geht hier weiter, sobald dort die neue Version läuft.",
     missing: (names) => `Warten auf ${names}`,
     missingBecause: (needed, of, here) =>

@@ -359,6 +359,13 @@ export const spanish: Words = {
     brokerBecause: "Todos los nodos se comunican a través de él, así que la partida está en pausa.",
     brokerTodo: "No se ha perdido nada. La partida continuará cuando vuelva el bróker.",
     updatingBecause: "Puede que la partida haya seguido allí con la versión anterior.",
+    updated: "El juego se ha actualizado",
+    updatedBecause: "Esta página tiene una versión anterior.",
+    updatedTodo: {
+      reloading: "Recargando…",
+      waiting: "Esperando a que se cargue la nueva versión…",
+      stopped: "No se pudo cargar la nueva versión. Recarga la página dentro de unos minutos."
+    },
     updatingTodo: "Continuará aquí cuando reinicien con la nueva.",
     missing: (names) => `Esperando a ${names}`,
     missingBecause: (needed, of, here) =>

@@ -89,6 +89,9 @@ export const english = {
     title: "The game was updated",
     here: "Another player has the new version. Reload to play together.",
     there: "You have the new version. Ask the other players to reload, and you will join automatically.",
+    reloading: "Reloading…",
+    waiting: "Waiting for the new version to load…",
+    stopped: "The new version did not load. Reload this page in a few minutes.",
     thereWhilePlaying: "A player has an older version of the game, and must reload to join.",
     unknown: "Not all players have the same version. Everybody needs to reload."
   },

@@ -97,6 +97,9 @@ export const german: Words = {
     title: "Das Spiel wurde aktualisiert",
     here: "Jemand hat schon die neue Version. Lade neu, um zusammen zu spielen.",
     there: "Du hast die neue Version. Bitte die anderen, neu zu laden. Dann trittst du automatisch bei.",
+    reloading: "Die Seite wird neu geladen…",
+    waiting: "Warten auf die neue Version…",
+    stopped: "Die neue Version ließ sich nicht laden. Lade die Seite in ein paar Minuten neu.",
     thereWhilePlaying: "Jemand hat eine ältere Version des Spiels und muss neu laden, um beizutreten.",
     unknown: "Nicht alle haben dieselbe Version. Alle müssen neu laden."
   },

@@ -97,6 +97,9 @@ export const spanish: Words = {
     title: "El juego se ha actualizado",
     here: "Otro jugador tiene la nueva versión. Recarga para jugar juntos.",
     there: "Tienes la nueva versión. Pide a los demás que recarguen y entrarás automáticamente.",
+    reloading: "Recargando…",
+    waiting: "Esperando a que se cargue la nueva versión…",
+    stopped: "No se pudo cargar la nueva versión. Recarga la página dentro de unos minutos.",
     thereWhilePlaying: "Un jugador tiene una versión anterior del juego y debe recargar para unirse.",
     unknown: "No todos tienen la misma versión. Todos deben recargar."
   },

@@ -20,7 +20,7 @@ const onAuth = ({ token }: AuthRequest) => token === null ? refuse("Members only
 for (const [shape, test] of [["servers", it], ["runners", slow(it)]] as const) {
   test(`lists an account's rooms on ${shape}, and each can be joined`, () =>
     story(shape, game, () => ({ onAuth }), async (cluster, world) => {
-      await cluster.join({ token: "bo", room: "den" })
+      const bo = await cluster.join({ token: "bo", room: "den" })
       await cluster.join({ token: "bo", room: "hall" })
       const ids: Array<string> = []
       for (const where of [{ unlisted: true }, { room: "den" }, { quickMatch: true }]) {
@@ -28,15 +28,20 @@ for (const [shape, test] of [["servers", it], ["runners", slow(it)]] as const) {
         await room.send({ note: ids.push(room.id) })
         room.close()
       }
-      await world.sleep(12_000)
+      await world.sleep(shape === "runners" ? 12_000 : 500)
       const rooms = await cluster.list({ token: "ada" })
       assert.deepEqual(rooms.map(({ code, id }) => [id, code !== null]), ids.map((id, at) => [id, at === 0]))
       assert.deepEqual(rooms[1]!.players, [{ seat: 1, name: "bo" }, { seat: 2, name: "ada" }])
+      const open = []
       for (const [at, { deadlineAtMs, id, seat }] of rooms.entries()) {
         assert.closeTo(deadlineAtMs! - Date.now(), dayMs, 30_000)
-        const room = await cluster.join({ token: "ada", room: id, create: false })
+        const room = await cluster.join({ token: "ada", room: id, create: false, door: 0 })
+        open.push(room)
         assert.deepEqual([room.seat, room.view], [seat, { all: [at + 1] }])
       }
+      open[1]!.close()
+      await world.sleep(200)
+      assert.deepEqual([open.map(({ seat }) => seat), bo.players[1]!.away], [[1, 2, 1], true])
       assert.deepEqual(await cluster.list({ token: "cy" }), [])
       assert.equal(await failureOf(cluster.list()), "auth: Members only.")
 

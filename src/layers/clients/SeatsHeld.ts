@@ -42,6 +42,9 @@ export interface Wishes extends Pick<GameServer["Type"], "submit"> {
   >
 }
 
+/** An account has the same token in every room. */
+const keyOf = (room: RoomId, tokenHash: TokenHash): string => `${tokenHash} ${room}`
+
 const standingAt = (self: PeerId, claim: Claim, record: SeatRecord | undefined): HeldSeats.Standing => {
   if (record === undefined) return { _tag: "missing" }
   const { awaySince, seat } = record
@@ -69,8 +72,8 @@ interface SeatDeps {
   readonly refused: Refused
   readonly acting: Dependencies
   readonly layerScope: Scope.Scope
-  /** The number of local holders of each token. */
-  readonly holders: Map<TokenHash, number>
+  /** The number of local holders of each seat, by `keyOf`. */
+  readonly holders: Map<string, number>
   /** One function per held seat, which checks the seat and takes any action that is needed. */
   readonly looks: Set<() => Effect.Effect<void>>
   /** The room state behind one of this node's views. */
@@ -96,12 +99,12 @@ const refusals = Effect.fnUntraced(function*({ refusals }: Wishes) {
     "seat refusal router",
     Stream.runForEach(refusals, ({ reason, room, tokenHash }) =>
       Effect.sync(() => {
-        for (const tell of Array.from(waiting.get(`${tokenHash} ${room}`) ?? [])) tell(new SeatError({ reason }))
+        for (const tell of Array.from(waiting.get(keyOf(room, tokenHash)) ?? [])) tell(new SeatError({ reason }))
       }))
   )
   const refused: Refused = (room, tokenHash) =>
     Effect.async((resume) => {
-      const key = `${tokenHash} ${room}`
+      const key = keyOf(room, tokenHash)
       const tell = (error: SeatError) => resume(Effect.fail(error))
       const all = (waiting.get(key) ?? new Set()).add(tell)
       waiting.set(key, all)
@@ -121,9 +124,10 @@ const countHolder = (
   quit: Effect.Effect<void>,
   hasLeft: () => boolean
 ): Effect.Effect<unknown, never, Scope.Scope> => {
+  const key = keyOf(room, tokenHash)
   // An absent player pauses a match, so report the absence only if the player does not return soon, here or
   // elsewhere.
-  const unlessBack = Effect.suspend(() => holders.has(tokenHash) ? Effect.void : quit)
+  const unlessBack = Effect.suspend(() => holders.has(key) ? Effect.void : quit)
   const goAway = Effect.flatMap(replica.state(room), (state) =>
     hasLeft()
       ? Effect.void
@@ -137,12 +141,12 @@ const countHolder = (
         layerScope
       ))
   return Effect.acquireRelease(
-    Effect.sync(() => holders.set(tokenHash, (holders.get(tokenHash) ?? 0) + 1)),
+    Effect.sync(() => holders.set(key, (holders.get(key) ?? 0) + 1)),
     () =>
       Effect.suspend(() => {
-        const others = holders.get(tokenHash)! - 1
-        if (others === 0) holders.delete(tokenHash)
-        else holders.set(tokenHash, others)
+        const others = holders.get(key)! - 1
+        if (others === 0) holders.delete(key)
+        else holders.set(key, others)
         return goAway
       })
   )
@@ -297,12 +301,12 @@ export const make = Effect.fnUntraced(
     const { peerId } = yield* NodeIdentity
     const layerScope = yield* Effect.scope
     const refused = yield* refusals(server)
-    /** The number of local holders of each token. */
-    const holders = new Map<TokenHash, number>()
+    /** The number of local holders of each seat, by `keyOf`. */
+    const holders = new Map<string, number>()
     /**
      * Seats that the log assigns to this node but that have no local player, with the time when each was first noticed.
      */
-    const orphans = new Map<TokenHash, number>()
+    const orphans = new Map<string, number>()
 
     const looks: SeatDeps["looks"] = new Set()
     const lookAtAll = Effect.gen(function*() {
@@ -320,18 +324,20 @@ export const make = Effect.fnUntraced(
      */
     const giveUpOrphans = Effect.gen(function*() {
       const nowMs = yield* Clock.currentTimeMillis
-      const found = new Set<TokenHash>()
+      const found = new Set<string>()
       for (const { room, seats } of yield* replica.rooms) {
         for (const { awaySince, node, seat, tokenHash } of seats) {
-          if (node !== peerId || awaySince !== null || holders.has(tokenHash)) continue
-          found.add(tokenHash)
-          const since = orphans.get(tokenHash) ?? nowMs
-          orphans.set(tokenHash, since)
+          if (node !== peerId || awaySince !== null) continue
+          const key = keyOf(room, tokenHash)
+          if (holders.has(key)) continue
+          found.add(key)
+          const since = orphans.get(key) ?? nowMs
+          orphans.set(key, since)
           if (nowMs - since < config.freezeAfterMs) continue
           yield* server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat, for: "away" }))
         }
       }
-      for (const tokenHash of orphans.keys()) if (!found.has(tokenHash)) orphans.delete(tokenHash)
+      for (const key of orphans.keys()) if (!found.has(key)) orphans.delete(key)
     })
 
     return {

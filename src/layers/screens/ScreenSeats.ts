@@ -83,7 +83,9 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
   /** If another client is using the token, the new client takes over its seat. */
   const takeSeat = (screen: Screen, join: SeatJoin): void => {
     const { room, seat, subscription } = join
-    const other = playing.get(seat.token)
+    // An account has the same token in every room, and may play in several at once.
+    const token = seat.account === undefined ? seat.token : `${seat.token} ${room}`
+    const other = playing.get(token)
     const { viewer } = screen.views.own
     let released = releaseSeat(screen)
     // A replaced token must not even interrupt the client that has the seat.
@@ -102,9 +104,9 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
       return refuse(screen, subscription, shut ?? "address")
     }
     joined.set(screen, join)
-    screen.token = seat.token
+    screen.token = token
     screen.views.own.viewer = viewer
-    playing.set(seat.token, screen)
+    playing.set(token, screen)
     // The release is uninterruptible, so with several joins in quick succession each one ends before the next begins.
     seatFibers.set(screen, run(Effect.zipRight(Effect.uninterruptible(released), holdSeat(screen, join))))
   }

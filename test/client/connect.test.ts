@@ -176,7 +176,7 @@ describe("a connected room", () => {
   it("explains why it cannot connect", async () => {
     const { host, open } = await cluster(game)
     await expect(open({ game: { ...game, name: "other" } })).rejects.toMatchObject({ reason: "game" })
-    await expect(open({ game: { ...game, version: 2 } })).rejects.toMatchObject({ reason: "version" })
+    await expect(open({ game: { ...game, version: 2 }, timeoutMs: 500 })).rejects.toMatchObject({ reason: "version" })
     await expect(open({ color: "red" })).rejects.toMatchObject({ reason: "invalid" })
     for (const [admission, reason] of [["key", "key"], ["origin", "origin"], [null, "unreachable"]] as const) {
       const transport = { endpoints: async () => [{ ...endpointOf(host), probe: async () => admission }] }

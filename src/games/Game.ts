@@ -84,6 +84,15 @@ export type Migration = ((state: any) => unknown) | {
   readonly effect?: (effect: any) => unknown
 }
 
+export interface PredictionOptions {
+  /**
+   * Every input counts at least this many ticks after it was made, also for the host's own player. Response is slower, but
+   * there are fewer corrections, and hosting is no advantage.
+   * @default 0
+   */
+  readonly inputDelayTicks?: number
+}
+
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
 export interface Game<
   State = any,
@@ -153,6 +162,12 @@ export interface Game<
    * It must agree with `step` as long as no other player interferes.
    */
   readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
+  /**
+   * Lets clients run the rules ahead of the host, and roll back when they guessed wrong. Clients then receive the whole
+   * state, so a game with secrets cannot use it. It takes the place of `predict` and `ahead`.
+   * @default false
+   */
+  readonly prediction?: boolean | PredictionOptions
   readonly bot?: Bot<Input, View, any, NoInfer<Action>, NoInfer<PrivateView>>
 }
 

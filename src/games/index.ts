@@ -23,6 +23,7 @@ export {
   type MatchRules,
   type Migration,
   type Outcome,
+  type PredictionOptions,
   type Refusal,
   refuse,
   type SeatInput,

@@ -85,7 +85,7 @@ const hooksOf = Effect.fnUntraced(
 )
 
 /** The journal that the replica uses, and the replica that clients use. */
-class Decorated extends Context.Tag("hostless/SleepingRooms/Decorated")<Decorated, {
+export class Decorated extends Context.Tag("hostless/SleepingRooms/Decorated")<Decorated, {
   readonly journal: Journal["Type"]
   readonly replica: (replica: ReplicaService) => ReplicaService
 }>() {}

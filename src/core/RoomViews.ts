@@ -27,6 +27,8 @@ export const view = (rules: AnyRules, state: RoomState, previous?: { state: Room
       : state.match && matchView(state.match),
     ended: state.ended || state.closing === true,
     game: Secrets.sharedView(rules, state.game),
+    ...(state.events && { events: state.events }),
+    ...(state.seatEvents && !Secrets.hasSecrets(rules) && { seatEvents: state.seatEvents }),
     ...moderationView(state, previous),
     ...(rules.onLobbyAction !== undefined && state.options !== null && { options: state.options })
   }

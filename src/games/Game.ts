@@ -18,71 +18,10 @@ import type { SecretRandom } from "../core/SecretRandom.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { problemOf } from "./GameChecks.ts"
+import type { Bot, MatchRules, Migration, Outcome } from "./GameParts.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
-
-/**
- * The scores and result of a game. `winner` is set while a win is being shown, and `over` once the game has finished.
- */
-export interface Outcome {
-  readonly standings: ReadonlyArray<{ readonly seat: SeatId; readonly score: number; readonly gamesWon: number }>
-  readonly winner: SeatId | null
-  readonly over: boolean
-}
-
-/**
- * A computer player. `think` is called once per tick with the latest view and returns the next input, or `null` to keep
- * the previous one. `start` is its initial `memory`. Bots run on the client side and need not be deterministic across
- * machines, but should take random numbers from `random` (0 ≤ r < 1). If `think` returns an `action`, it is not called
- * again until that action has been applied or refused. If the game has private views, `think` also receives its own
- * seat's.
- */
-export interface Bot<Input, View, Memory = any, Action = any, PrivateView = any> {
-  readonly start: Memory
-  readonly think: (
-    view: View,
-    seat: SeatId,
-    memory: Memory,
-    random: () => number,
-    ...own: unknown extends PrivateView ? [privateView?: PrivateView] : [privateView: PrivateView]
-  ) => { readonly input: Input | null; readonly memory: Memory; readonly action?: Action | undefined }
-}
-
-/** How a game's matches begin, and what happens to absent players. */
-export interface MatchRules<Options = any> {
-  /**
-   * The schema of the options that a room's creator can choose. They must be plain data and are passed to `initial`.
-   */
-  readonly Options: Schema.Schema<Options>
-  readonly defaults: RoomOptions
-  /** Options that rooms played over WebRTC get unless their creator sets them, such as lag compensation. */
-  readonly internetDefaults?: RoomOptions
-  /** The number of players in a match. `max` is also the room's number of seats. */
-  readonly players: (options: NoInfer<Options>) => { readonly min: number; readonly max: number }
-  /** What happens when a player stays away: a bot takes over (`bot`), or the player loses the seat (`forfeit`). */
-  readonly absence: (options: NoInfer<Options>) => "bot" | "forfeit"
-  /**
-   * Whether the match pauses for everyone while a player is away. Turn-based games usually turn it off. `absence`
-   * applies either way.
-   * @default true
-   */
-  readonly pauseWhenAway?: boolean
-  /**
-   * Whether players can join a match that is under way, while it has a free seat. `join` is then called at once.
-   * @default false
-   */
-  readonly lateJoin?: boolean
-}
-
-/**
- * Converts a room from one version of a game to the next. It must be as deterministic as the rules. The plain function
- * converts the state. The object can also convert a room's `options`, and each `effect` that is still waiting.
- */
-export type Migration = ((state: any) => unknown) | {
-  readonly state: (state: any) => unknown
-  readonly options?: (options: any) => RoomOptions
-  readonly effect?: (effect: any) => unknown
-}
+export type { Bot, MatchRules, Migration, Outcome }
 
 export interface PredictionOptions {
   /**
@@ -100,8 +39,11 @@ export interface Game<
   View = any,
   Action = any,
   PrivateView = any,
-  Types extends Backend = Backend
+  Types extends Backend = Backend,
+  Event = any
 > extends Rules<State, Input, Action> {
+  /** The events that the rules `announce` to clients, for sounds and particles. They must be plain data. */
+  readonly Event?: Schema.Schema<Event>
   readonly Effect?: NonNullable<Types["Effect"]>
   readonly Answer?: NonNullable<Types["Answer"]>
   readonly AccountData?: NonNullable<Types["AccountData"]>
@@ -163,6 +105,24 @@ export interface Game<
    */
   readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
   /**
+   * Shows the player's own action at once, before the host has applied it: returns the views as they will probably be.
+   * It is called again for every new view until the action is confirmed or refused, so it must be pure. To show nothing
+   * yet, return the same view.
+   * @example
+   * ```ts
+   * predictAction: (view, { card }, seat, hand) => ({
+   *   view: { ...view, top: card },
+   *   privateView: hand.filter((other) => other !== card)
+   * })
+   * ```
+   */
+  readonly predictAction?: (
+    view: View,
+    action: Action,
+    seat: SeatId,
+    privateView: PrivateView
+  ) => { readonly view: View; readonly privateView?: PrivateView }
+  /**
    * Lets clients run the rules ahead of the host, and roll back when they guessed wrong. Clients then receive the whole
    * state, so a game with secrets cannot use it. It takes the place of `predict` and `ahead`.
    * @default false
@@ -195,10 +155,11 @@ export interface Definition<
   Effect = never,
   Value = null,
   Data = unknown,
-  Commanded = never
+  Commanded = never,
+  Event = any
 > extends
   Omit<
-    Game<State, Input, View, Action, PrivateView>,
+    Game<State, Input, View, Action, PrivateView, Backend, Event>,
     "initial" | "join" | "leave" | "step" | Exclude<Optional, "privateView" | "predict" | "ahead"> | keyof Backend
   >,
   Backend<Effect, Value, Data>
@@ -259,6 +220,13 @@ export interface Definition<
   readonly onDeadline?: (state: NoInfer<State>) => Next<State, Hint, Commanded>
   /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
   readonly onWake?: (state: NoInfer<State>, sleptMs: number) => Next<State, Hint, Commanded>
+  /** Shows the player's own action at once: returns the views as they will probably be once the host has applied it. */
+  readonly predictAction?: (
+    view: NoInfer<View>,
+    action: NoInfer<Action>,
+    seat: SeatId,
+    privateView: NoInfer<PrivateView>
+  ) => { readonly view: Result<View, Hint>; readonly privateView?: Result<PrivateView, Hint> }
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
   readonly match?: MatchRules<Options>
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
@@ -286,6 +254,7 @@ type Optional =
   | "onWake"
   | "privateView"
   | "predict"
+  | "predictAction"
   | "ahead"
   | "bot"
   | "match"
@@ -344,7 +313,8 @@ export const define = <
   Hint extends Literals = never,
   Effect = never,
   Value = null,
-  Data = unknown
+  Data = unknown,
+  Event = never
 >(
   definition:
     & Definition<
@@ -358,10 +328,22 @@ export const define = <
       Effect,
       Value,
       Data,
-      WithCommands<State, Effect>
+      WithCommands<State, Effect, Event>,
+      Event
     >
     & { readonly [Name in Given]?: unknown }
-): Defined<Game<State, Input, View, Action, PrivateView, BackendOf<Given, Effect, Value, Data>>, Given> => {
+): Defined<
+  Game<
+    State,
+    Input,
+    View,
+    Action,
+    PrivateView,
+    BackendOf<Given, Effect, Value, Data>,
+    "Event" extends Given ? Event : any
+  >,
+  Given
+> => {
   const game = definition as AnyGame
   const wrong = problemOf(game)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)

@@ -1,5 +1,5 @@
 /** Checks the parts of a game's contract that types cannot express. */
-import { Either, ParseResult, type Schema } from "effect"
+import { Either, ParseResult, Schema } from "effect"
 import { actionBytesCeiling } from "../core/ClientValues.ts"
 import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
@@ -62,6 +62,11 @@ const checkFeatures = (game: AnyGame): string | null => {
   const { Action, actionBytesMax = 1, Answer, Effect, match, onAnswer, onLobbyAction } = game
   if (onLobbyAction !== undefined && (Action === undefined || match === undefined)) {
     return "onLobbyAction requires Action and match"
+  }
+  if (game.Event !== undefined && !Schema.isSchema(game.Event)) return "Event must be a schema"
+  if (game.predictAction !== undefined && Action === undefined) return "predictAction requires Action"
+  if (game.predictAction !== undefined && game.prediction) {
+    return "with prediction, clients run onAction itself, so remove predictAction"
   }
   if (onAnswer !== undefined && Effect === undefined) return "onAnswer requires Effect"
   if (Answer !== undefined && onAnswer === undefined) return "Answer requires onAnswer"

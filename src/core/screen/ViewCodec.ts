@@ -79,11 +79,12 @@ const checksumOf = (game: Viewed): (view: SharedView) => number => {
 const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewCodec => {
   const checksum = checksumOf(game)
   const next = (before: SharedView): SharedView => {
-    const { ended, lineage, match, moderation, options, room, seats } = before
+    const { ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
     const [seq, clock] = [before.seq + 1 as SharedView["seq"], before.clock + 1 as SharedView["clock"]]
     const game = match === null || match.stage === "playing" ? ahead(before) : before.game
     const rare = { ...(moderation && { moderation }), ...(options && { options }) }
-    return codec.held({ room, seq, clock, lineage, seats, match, ended, game, ...rare })
+    const announced = { ...(events && { events }), ...(seatEvents && { seatEvents }) }
+    return codec.held({ room, seq, clock, lineage, seats, match, ended, game, ...rare, ...announced })
   }
   const after = (view: SharedView, ticks: number): SharedView => ticks === 0 ? view : after(next(view), ticks - 1)
   const writerFrom: ViewCodec["writerFrom"] = (base) => {

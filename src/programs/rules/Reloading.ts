@@ -17,7 +17,7 @@ const settledMs = 100
 const fixedParts = (game: AnyGame): string => {
   const { Action, Input, match, name, ordering, PrivateView, seats, tickRate, version, View } = game
   const schemas = [Input, Action, ...hasSecrets(game) ? [View, PrivateView] : []].map((schema) => String(schema?.ast))
-  const features = [game.Effect, game.Answer, game.AccountData].map((schema) => String(schema?.ast))
+  const features = [game.Effect, game.Answer, game.AccountData, game.Event].map((schema) => String(schema?.ast))
     .concat(`${game.actionBytesMax} ${match?.lateJoin} ${!game.onLobbyAction} ${!game.onAnswer}`)
   return JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, schemas, features])
 }

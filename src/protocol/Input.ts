@@ -17,13 +17,22 @@ export { inputsPerMessageMax }
 export const NumberedInput = Schema.Tuple(InputNumber, Schema.Unknown)
 export type NumberedInput = typeof NumberedInput.Type
 
+/**
+ * In a game with `prediction`, the tick at which each input of a message should count. The ticks are hints to the host,
+ * and enter neither the log nor the input hash.
+ */
+export const inputTicks = Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(inputsPerMessageMax)), {
+  exact: true
+})
+
 const ofRoom = { reign: ReignRef, room: RoomId }
 const ofSeat = { ...ofRoom, seat: SeatId }
 
 /** All inputs of a seat that no view has acknowledged yet, oldest first, without gaps. */
 export const SeatInputs = Schema.TaggedStruct("inputs", {
   ...ofSeat,
-  inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax))
+  inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
+  ticks: inputTicks
 })
 
 /**

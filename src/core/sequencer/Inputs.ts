@@ -32,6 +32,28 @@ export const valid = (
   return copies
 }
 
+/** The parts of a game that decide when its inputs count. */
+export interface Timed {
+  readonly tickRate: number
+  readonly prediction?: boolean | { readonly inputDelayTicks?: number }
+}
+
+/** How far from the room's clock an input may aim, besides the input delay. */
+export const aimMsMax = 1_000
+
+/**
+ * The tick at which an input counts that arrives at `clock` and names the tick `named`. An early input waits, and a late
+ * one counts at once. If it names no plausible tick, it counts as made now, and so waits for the whole input delay.
+ */
+export const tickOf = ({ prediction, tickRate }: Timed, clock: number, named: number | undefined): number => {
+  const delayTicks = typeof prediction === "object" ? prediction.inputDelayTicks ?? 0 : 0
+  const aimTicks = Math.ceil(aimMsMax * tickRate / 1_000)
+  const next = clock + 1
+  const isPlausible = named !== undefined && Number.isInteger(named) && named > Math.max(0, clock - aimTicks)
+    && named <= next + delayTicks + aimTicks
+  return isPlausible ? Math.max(next, named) : next + delayTicks
+}
+
 /**
  * The inputs that a committed game applies: those that are next in sequence for a present seat of `node` (null for any
  * node). Inputs of a seat that is away stay unacknowledged, so its client resends them.

@@ -4,20 +4,23 @@
  */
 import type { Effect } from "effect"
 
-type Effectful<A> = (argument: A) => Effect.Effect<void>
+type Effectful<A extends Array<unknown>> = (...args: A) => Effect.Effect<void>
 
 /** Does the function's work and returns true, or does nothing and returns false. */
-export type Shortcut<A> = (argument: A) => boolean
+export type Shortcut<A extends Array<unknown>> = (...args: A) => boolean
 
 const shortcuts = new WeakMap<object, Shortcut<never>>()
 
 const none = (): boolean => false
 
 /** Registers a shortcut, and returns the function. */
-export const withShortcut = <A>(effectful: Effectful<A>, shortcut: Shortcut<NoInfer<A>>): Effectful<A> => {
+export const withShortcut = <A extends Array<unknown>>(
+  effectful: Effectful<A>,
+  shortcut: Shortcut<NoInfer<A>>
+): Effectful<A> => {
   shortcuts.set(effectful, shortcut)
   return effectful
 }
 
-export const shortcutOf = <A>(effectful: Effectful<A>): Shortcut<A> =>
+export const shortcutOf = <A extends Array<unknown>>(effectful: Effectful<A>): Shortcut<A> =>
   shortcuts.get(effectful) as Shortcut<A> | undefined ?? none

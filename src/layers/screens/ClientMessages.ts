@@ -7,7 +7,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { type BotLevel, type Ping, ScreenMessage } from "../../protocol/Session.ts"
+import { type BotLevel, type Inputs, type Ping, ScreenMessage } from "../../protocol/Session.ts"
 import { isShowing } from "../../protocol/Showing.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
@@ -101,13 +101,13 @@ export const make = Effect.fnUntraced(function*(
     }
   }
 
-  const sendInputs = (screen: Screen, epoch: number, inputs: ReadonlyArray<NumberedInput>): void => {
+  const sendInputs = (screen: Screen, { epoch, inputs, ticks }: typeof Inputs.Type): void => {
     const { feed, seating } = screen
     if (seating === null) return
     // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
     // the new epoch.
     if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
-    if (!areConsecutive(inputs)) return reject(screen)
+    if (!areConsecutive(inputs) || (ticks ?? inputs).length !== inputs.length) return reject(screen)
     const { refusal, valid } = sifted(game.Input, inputs)
     // A mistake in the game's own client causes this, so the client learns the field and stays connected.
     if (refusal !== null) {
@@ -117,8 +117,10 @@ export const make = Effect.fnUntraced(function*(
     }
     if (valid.length === 0) return
     if (!seating.audit.sent(valid)) return reject(screen)
+    // Other games may share a cluster with older releases, which refuse a message with ticks.
+    const named = game.prediction ? ticks?.slice(0, valid.length) : undefined
     // An input must not overtake the same client's earlier requests.
-    if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid)) submit(seating.held.input(valid))
+    if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
@@ -142,7 +144,7 @@ export const make = Effect.fnUntraced(function*(
     switch (message._tag) {
       case "inputs":
         if (message.at !== undefined) screen.pongLater(message.at)
-        return sendInputs(screen, message.epoch, message.inputs)
+        return sendInputs(screen, message)
       case "actions":
         screen.actions ??= new ScreenActions(screen, game, client, submit)
         return screen.actions.receive(message) ? undefined : reject(screen)

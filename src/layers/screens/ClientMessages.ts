@@ -2,6 +2,7 @@
 import { Effect, type Schema } from "effect"
 import { fingerprintOf } from "../../core/InputLedger.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
+import { notBeforeSeen } from "../../core/sequencer/Inputs.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
@@ -118,7 +119,9 @@ export const make = Effect.fnUntraced(function*(
     if (valid.length === 0) return
     if (!seating.audit.sent(valid)) return reject(screen)
     // Other games may share a cluster with older releases, which refuse a message with ticks.
-    const named = game.prediction ? ticks?.slice(0, valid.length) : undefined
+    const named = game.prediction
+      ? ticks?.slice(0, valid.length).map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, screen.roundTripMs))
+      : undefined
     // An input must not overtake the same client's earlier requests.
     if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
   }

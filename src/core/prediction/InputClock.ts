@@ -6,6 +6,7 @@
  * and the delay that no ping sees, such as the wait for a standby. That part is learnt from inputs that land late. The
  * clock follows a changed estimate by running faster or slower, so the picture does not jump.
  */
+import { UnseenDelay } from "./UnseenDelay.ts"
 
 export interface InputClockSettings {
   readonly tickRate: number
@@ -13,9 +14,16 @@ export interface InputClockSettings {
   readonly inputDelayTicks?: number | undefined
 }
 
+interface Seen {
+  readonly clock: number
+  readonly epoch: number
+  /** Counts the views that the node has made, whether or not it has sent them. */
+  readonly number?: number | undefined
+}
+
 /** The clock stops after this long without a view. */
-export const silenceMsMax = 500
-/** The lead and the silence together stay within what a host accepts. */
+const silenceMsMax = 500
+/** On a longer path, inputs land late. */
 const leadMsMax = 750
 /** A larger error is not a change of delay but another clock, so the time jumps. */
 const jumpMs = 1_000
@@ -29,16 +37,16 @@ const quantile = (values: ReadonlyArray<number>, share: number): number =>
 export class InputClock {
   private readonly tickMs: number
   private readonly delayTicks: number
-  private newest: { readonly clock: number; readonly epoch: number } | null = null
+  private newest: Seen | null = null
+  /** How many ticks just before the latest view may have been merged into it. */
+  private skippedTicks = 0
   /** For the latest views, the time of arrival minus the room's time. */
   private offsetsMs: ReadonlyArray<number> = []
   private offsetMs = 0
   private jitterMs = 0
   private roundTripsMs: ReadonlyArray<number> = []
   private roundTripMs = 0
-  private unseenMs = 0
-  /** By how many ticks the previous input was late. */
-  private lateTicks = 0
+  private unseen = new UnseenDelay()
   /** Inputs up to this tick were named under an older estimate, so they say nothing about the current one. */
   private staleUntil = -Infinity
   private time = 0
@@ -50,17 +58,20 @@ export class InputClock {
   }
 
   /** Call it for every view that arrives, but not for extrapolated ones. */
-  viewed({ clock, epoch }: { readonly clock: number; readonly epoch: number }, nowMs: number): void {
+  viewed(seen: Seen, nowMs: number): void {
+    const { clock, epoch, number = clock } = seen
     const { newest } = this
     const time = this.timeAt(nowMs)
     const offsetMs = nowMs - clock * this.tickMs
-    const isSetBack = newest === null || clock < newest.clock
     // The tick count stands still during a failover, so the earlier views no longer say where it is.
-    if (isSetBack || epoch !== newest.epoch || Math.abs(offsetMs - this.offsetMs) > jumpMs) {
+    if (epoch !== newest?.epoch || clock < newest.clock || Math.abs(offsetMs - this.offsetMs) > jumpMs) {
       this.offsetsMs = []
       this.staleUntil = newest === null ? -Infinity : time + 1 + this.delayTicks
     }
-    this.newest = { clock, epoch }
+    if (epoch !== newest?.epoch) this.unseen = new UnseenDelay()
+    const [ticks, views] = newest === null ? [0, 0] : [clock - newest.clock, number - (newest.number ?? newest.clock)]
+    this.skippedTicks = Math.max(0, ticks - Math.max(1, views))
+    this.newest = seen
     this.offsetsMs = [...this.offsetsMs.slice(-40), offsetMs]
     this.offsetMs = quantile(this.offsetsMs, 0.5)
     if (this.offsetsMs.length > 8) this.jitterMs = this.offsetMs - quantile(this.offsetsMs, 0.1)
@@ -72,20 +83,20 @@ export class InputClock {
     if (!(roundTripMs >= 0)) return
     if (this.roundTripsMs.length === 0) this.timeAtMs = -Infinity
     this.roundTripsMs = [...this.roundTripsMs.slice(-6), roundTripMs]
-    this.roundTripMs = quantile(this.roundTripsMs, 0.5)
+    const riseMs = quantile(this.roundTripsMs, 0.49) - this.roundTripMs
+    this.roundTripMs += riseMs
+    // Late inputs reveal a longer path before the pings do, and it must not count twice.
+    if (riseMs > this.tickMs + 2 * this.jitterMs) {
+      this.unseen.ticks = Math.max(0, this.unseen.ticks - riseMs / this.tickMs)
+    }
   }
 
-  /** Takes the fate of an input. `appliedTick` is the clock of the first view that acknowledges it. */
+  /** Takes the fate of an input. `appliedTick` is the clock of the latest view, which is the first to acknowledge it. */
   landed(namedTick: number, appliedTick: number): void {
     if (namedTick <= this.staleUntil) return
-    const lateTicks = Math.max(0, appliedTick - namedTick)
-    // A single late input was probably lost on its way, which a longer lead would not have prevented.
-    const shortTicks = Math.min(lateTicks, this.lateTicks)
-    this.lateTicks = shortTicks > 0 ? 0 : lateTicks
-    if (lateTicks === 0) this.unseenMs = Math.max(0, this.unseenMs * 0.998 - 0.02)
-    if (shortTicks === 0) return
-    this.unseenMs = Math.min(leadMsMax, this.unseenMs + shortTicks * this.tickMs)
-    this.staleUntil = this.time + this.delayTicks + 2 * (shortTicks + settleMs / this.tickMs)
+    const raisedTicks = this.unseen.landed(namedTick, appliedTick - this.skippedTicks)
+    this.unseen.ticks = Math.min(this.unseen.ticks, leadMsMax / this.tickMs)
+    if (raisedTicks >= 1) this.staleUntil = this.time + this.delayTicks + 2 * (raisedTicks + settleMs / this.tickMs)
   }
 
   /** The predicted time, in fractional ticks of the room's clock. It is never behind the latest view, and 0 before it. */
@@ -93,7 +104,7 @@ export class InputClock {
     const { newest, tickMs } = this
     if (newest === null) return 0
     const passedMs = Math.max(0, nowMs - this.timeAtMs)
-    const pathMs = this.roundTripMs + this.unseenMs + 2 * this.jitterMs + 4
+    const pathMs = this.roundTripMs + this.unseen.ticks * tickMs + 2 * this.jitterMs + 4
     const leadMs = Math.max(this.jitterMs, Math.min(leadMsMax, pathMs - this.delayTicks * tickMs))
     const targetMs = nowMs - this.offsetMs + leadMs
     const errorMs = targetMs - (this.time * tickMs + passedMs)

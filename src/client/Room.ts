@@ -12,6 +12,8 @@ export type ViewOf<G extends AnyGame> = ReturnType<G["view"]>
 export type InputOf<G extends AnyGame> = G["Input"]["Type"]
 /** The type of a game's actions. */
 export type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
+/** The type of a game's events. */
+export type EventOf<G extends AnyGame> = NonNullable<G["Event"]>["Type"]
 /** The type of a game's private views. */
 export type PrivateViewOf<G extends AnyGame> = NonNullable<G["PrivateView"]>["Type"]
 
@@ -126,6 +128,19 @@ export interface Frame<View> {
   readonly passedMs: number
 }
 
+/** What a listener learns about an event. */
+export interface EventInfo {
+  /** The room's tick in which it happened. */
+  readonly tick: number
+  /** Whether the host has yet to confirm it. */
+  readonly predicted: boolean
+}
+
+export interface EventOptions {
+  /** Called in place of events that this client may have missed, as after a long time without a connection. */
+  readonly onGap?: (() => void) | undefined
+}
+
 /** A completed failover. */
 export interface HostChange {
   readonly epoch: number
@@ -162,7 +177,7 @@ export interface JoinOptions {
 /** The values of a room. Each keeps its identity until it changes. */
 export interface RoomState<G extends AnyGame = AnyGame> {
   readonly id: string
-  /** The latest view that the host has confirmed. */
+  /** The latest view that the host has confirmed. With the game's `predictAction`, it also shows the pending actions. */
   readonly view: ViewOf<G>
   /** The local seat's private view, or null. */
   readonly privateView: PrivateViewOf<G> | null
@@ -195,6 +210,12 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   onFrame(listener: (frame: Frame<ViewOf<G>>) => void): () => void
   /** The frame to draw now, for apps with their own render loop. */
   frame(): Frame<ViewOf<G>>
+  /**
+   * Calls the listener with each event that the rules `announce` from now on, once and in order, when the host has
+   * confirmed it. The room's first listeners also get the events of the last two seconds since it was entered.
+   * @throws ClientError if the game has no `Event`.
+   */
+  onEvent(listener: (event: EventOf<G>, info: EventInfo) => void, options?: EventOptions): () => void
   /** Reports every change of the room's host. */
   onHostChange(listener: (change: HostChange) => void): () => void
   /**
@@ -213,7 +234,8 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   setInput(input: InputOf<G>): void
   /**
    * Sends an action, which is applied exactly once and in order. Resolves when `view` shows its effect. Rejects with a
-   * `ClientError`, whose reason is `refused` if the rules refused it.
+   * `ClientError`, whose reason is `refused` if the rules refused it. With the game's `predictAction`, the views show the
+   * action at once, and no longer do if it is rejected.
    */
   send(action: ActionOf<G>): Promise<void>
   /** Marks the player as ready, or no longer ready, for a match or rematch. */

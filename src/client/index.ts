@@ -29,6 +29,9 @@ export { type Reload, reloadForUpdate } from "./reloadForUpdate.ts"
 export type {
   ActionOf,
   ConnectionState,
+  EventInfo,
+  EventOf,
+  EventOptions,
   Frame,
   HostChange,
   InputOf,

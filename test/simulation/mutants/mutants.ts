@@ -1,6 +1,7 @@
 /** The mutants of a cluster of nodes. Each is caught by the simulator's oracles in a scripted scenario. */
 import { clients } from "./clients.ts"
 import { elections } from "./elections.ts"
+import { events } from "./events.ts"
 import { journal } from "./journal.ts"
 import { majority } from "./majority.ts"
 import { network } from "./network.ts"
@@ -17,6 +18,7 @@ export const mutants = [
   ...network,
   ...clients,
   ...secrets,
+  ...events,
   ...journal,
   ...stored,
   ...upgrades,

@@ -132,6 +132,8 @@ export interface HeldSeat {
    * `privateView`, or if the token's seat is not in the game there.
    */
   readonly privateView?: (shown: ShownView) => unknown
+  /** On a node, whose views have no `own`: this seat's own part of a view. */
+  readonly own?: (shown: ShownView) => OwnView | null
   /**
    * Sends inputs without blocking. Delivery is unreliable, so pass all unacknowledged inputs on every call: oldest
    * first, numbered consecutively after the seat's last applied input. In a game with `prediction`, `ticks` can name

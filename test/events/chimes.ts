@@ -17,12 +17,12 @@ const announcing = (state: State, events: ReadonlyArray<Event>) =>
     state
   )
 
-export const chimes = (ordering: "tick" | "committed", more: Partial<AnyGame> = {}): AnyGame => ({
+export const chimes = (more: Partial<AnyGame> = {}): AnyGame => ({
   ...define({
     name: "chimes",
     version: 1,
     tickRate: 20,
-    ordering,
+    ordering: "tick",
     seats: { min: 1, max: 16 },
     State,
     View: State,
@@ -62,4 +62,4 @@ export const chimes = (ordering: "tick" | "committed", more: Partial<AnyGame> = 
   ...more
 })
 
-export default chimes("tick", { prediction: true })
+export default chimes({ prediction: true })

@@ -1,8 +1,13 @@
 // @duration 15 s
 /** `room.onEvent`, in virtual time. */
+import { Context, Effect, Stream } from "effect"
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"
 import type { AnyGame } from "../../src/games/index.ts"
+import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
+import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
+import { promise } from "../client/clients.ts"
 import { Browser } from "../evenings/Browser.ts"
 import { internetIn, Tab } from "../evenings/Tab.ts"
 import { World } from "../evenings/World.ts"
@@ -136,6 +141,22 @@ story("with secrets, a seat's event is never on another client's wire", async (w
   await world.sleep(3_000)
   const has = (text: string) => clients.map(({ wire }) => wire.received.some((body) => textOf(body).includes(text)))
   assert.deepEqual([has("for the first"), has("for everyone")], [[true, false, false], [true, true, true]])
+})
+
+story("an Effect program on a node gets its seat's events", async (world) => {
+  const table = await tableOf(world, SecretBells)
+  const { room } = await table.join(1)
+  const client = Context.unsafeGet(table.nodes[0]!.services, GameClient)
+  const player = { token: "1".repeat(32) as SeatToken, profile: { name: "Bot", color: "#e8503a" } }
+  const held = await promise(world, client.take(mainRoom, player))
+  const all = Stream.runCollect(Stream.take(GameEvents.stream(mainRoom, held), 2))
+  const items = promise(world, Effect.provideService(all, GameClient, client))
+  await world.sleep(100)
+  await Promise.all([ring(room, "a", room.seat!), ring(room, "b", held.seat), ring(room, "c")])
+  assert.deepEqual(Array.from(await items, (item) => item._tag === "event" && item.event), [
+    { type: "ring", number: 2, text: "b" },
+    { type: "ring", number: 3, text: "c" }
+  ])
 })
 
 story("between tabs, events outlive the host's tab", async (world) => {

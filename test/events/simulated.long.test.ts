@@ -11,9 +11,9 @@ const setups: ReadonlyArray<readonly [string, Partial<Simulation.Settings>]> = [
   ["prediction", { game: predicted }],
   ["prediction and a quorum", { game: predicted, quorum: true, transport: "udp" }],
   ["prediction and Raft", { game: predicted, election: "raft" }],
-  ["secrets", { game: chimes("tick", { hasSecrets: true }), transport: "udp" }],
-  ["extrapolated views", { game: chimes("tick", { ahead: (view) => view }) }],
-  ["committed inputs", { game: chimes("committed") }]
+  ["secrets", { game: chimes({ hasSecrets: true }), transport: "udp" }],
+  ["extrapolated views", { game: chimes({ ahead: (view) => view }) }],
+  ["prediction over the internet", { game: predicted, internet: true, transport: "udp" }]
 ]
 
 const [first, length] = [Number(process.env.SIM_FIRST ?? 1), Number(process.env.SIM_RUNS ?? setups.length)]

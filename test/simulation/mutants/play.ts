@@ -14,9 +14,9 @@ import type { CatchUp, Rule, Scenario } from "./scenario.ts"
 /** Each variation delays the faults by this much more, so that they hit another phase of the ticks and heartbeats. */
 const shiftMs = 3.7
 
-const secretChimes = () => chimes("tick", { hasSecrets: true })
+const chiming = { chimes: () => chimes(), secretChimes: () => chimes({ hasSecrets: true }) }
 
-const testGames = { notebook: scribbling, showdown, market, chimes, secretChimes } as Record<string, typeof market>
+const testGames = { notebook: scribbling, showdown, market, ...chiming } as Record<string, typeof market>
 
 export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace) => {
   if ("rule" in scenario) return rules[scenario.rule]()

@@ -1,4 +1,5 @@
 /** The public types of a connected room. */
+import type { PredictionMeasures } from "../core/prediction/Predictor.ts"
 import type { Points } from "../core/smoothing/Smoothing.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions, Stage } from "../protocol/Match.ts"
@@ -115,10 +116,15 @@ export interface ConnectionState {
 
 /** Everything needed to draw one frame. */
 export interface Frame<View> {
-  /** The latest view, extrapolated with the game's `ahead`. With `track` and `predict`, the local seat is predicted. */
+  /**
+   * The latest view, extrapolated with the game's `ahead`. With `track` and `predict`, the local seat is predicted. With
+   * `prediction`, it is the view of the predicted state, which includes the player's pending inputs and actions.
+   */
   readonly view: View
-  /** Where to draw the objects returned by `track`. Remote objects are interpolated. */
+  /** Where to draw the objects returned by `track`. They are interpolated, and corrections fade out. */
   readonly points: Points
+  /** Set in a game with `prediction`, except in a replay. */
+  readonly prediction?: PredictionMeasures | undefined
   readonly players: ReadonlyArray<Player>
   readonly seat: number | null
   /** Whether the game is paused because there is no host or no connection. */

@@ -1,10 +1,10 @@
 /** Checks the parts of a game's contract that types cannot express. */
-import { Either, ParseResult, Schema } from "effect"
+import { Either, ParseResult, Predicate, Schema } from "effect"
 import { actionBytesCeiling } from "../core/ClientValues.ts"
 import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
-import type { AnyGame } from "./Game.ts"
+import type { AnyGame, PredictionOptions } from "./Game.ts"
 import { notPlainField } from "./PlainSchema.ts"
 
 const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
@@ -93,6 +93,26 @@ const checkTime = (game: AnyGame): string | null => {
     : null
 }
 
+const checkPrediction = (game: AnyGame): string | null => {
+  const { prediction = false, tickRate } = game
+  if (prediction === false) return null
+  if (prediction !== true && !Predicate.isRecord(prediction)) return "prediction must be true, false or an object"
+  const { inputDelayTicks = 0, ...rest }: PredictionOptions = prediction === true ? {} : prediction
+  const [unknown] = Object.keys(rest)
+  if (unknown !== undefined) return `prediction has inputDelayTicks, but no ${unknown}`
+  const most = Math.ceil(tickRate / 2)
+  if (inputDelayTicks !== 0 && !isCountUpTo(inputDelayTicks, most)) {
+    return `prediction.inputDelayTicks is ${inputDelayTicks}, but must be an integer from 0 to ${most} (half a second)`
+  }
+  if (hasSecrets(game) || game.privateView !== undefined) {
+    return "prediction sends the whole state to every client, which would reveal its private views and secret generator"
+  }
+  if (game.ordering === "committed") return `prediction runs ahead of a clock, so it needs ordering: "tick"`
+  return game.predict === undefined && game.ahead === undefined
+    ? null
+    : "with prediction, clients run step itself, so remove predict and ahead"
+}
+
 const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null => {
   const keys = Object.keys(migrations)
   for (const key of keys) {
@@ -119,7 +139,7 @@ export const problemOf = (game: AnyGame): string | null => {
   }
   if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
   if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
-  const feature = checkFeatures(game) ?? checkTime(game) ?? checkMigrations(game)
+  const feature = checkPrediction(game) ?? checkFeatures(game) ?? checkTime(game) ?? checkMigrations(game)
   if (feature !== null) return feature
   // The rules cannot be called before `prepare` has finished, so the initial state is checked then.
   const first = checkSecrets(game) ?? (game.prepare === undefined ? checkInitial(game) : null)

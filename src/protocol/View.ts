@@ -47,7 +47,9 @@ export const RoomView = Schema.Struct({
   /** Those for each seat. In a game with secrets, a client gets only its own seat's, in `OwnView`. */
   seatEvents: announced.seatEvents,
   /** The game's own view. */
-  game: Schema.Unknown
+  game: Schema.Unknown,
+  /** In a game with `prediction`, the game's whole state. */
+  state: Schema.optionalWith(Schema.Unknown, { exact: true })
 })
 export type RoomView = typeof RoomView.Type
 
@@ -94,7 +96,10 @@ export const ownViewOf = ({ Event, PrivateView }: Shaped): Schema.Schema<OwnView
 export const gameViewOf = ({ View = Schema.Unknown }: Shaped): Schema.Schema.AnyNoContext => View
 
 export const sharedViewOf = (game: Shaped): Schema.Schema<SharedView> => {
-  const { acks, events: _, options, seatEvents: __, ...always } = { ...RoomView.fields, game: gameViewOf(game) }
+  const { acks, events: _, options, seatEvents: __, state: ___, ...always } = {
+    ...RoomView.fields,
+    game: gameViewOf(game)
+  }
   const shared = {
     ...always,
     ...(game.onLobbyAction !== undefined && { options }),

@@ -298,7 +298,8 @@ export class SimulatedCluster {
       lan: this.lan,
       process: new VirtualProcess(this.scheduler),
       clock,
-      chance: this.chance.stream(`node ${name}`),
+      // An upgraded process has the name of the one before it, but must not repeat its random numbers.
+      chance: this.chance.stream(`node ${name}${game.version === this.options.game.version ? "" : " upgraded"}`),
       observer: this.observer,
       verbose: this.options.verbose
     }

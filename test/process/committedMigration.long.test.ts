@@ -1,17 +1,16 @@
 // @duration 40 s
 /** Three processes of a committed game restart with a new version, one after the other. */
-import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, test } from "vitest"
-import { inDirectory } from "../layers/raft/inDirectory.ts"
-import { eventually, Lan, type RealNode } from "./nodes.ts"
+import { eventually, Lan, type RealNode, temporaryDirectory } from "./nodes.ts"
+import { versionFiles } from "./versionFiles.ts"
 
 /** The bots print every view, so the output shows what was acknowledged. */
 const source = (version: number): string => `
 import { Schema } from "effect"
 import { define } from "hostless/games"
 export default define({
-  name: "counting", version: ${version}, tickRate: 20, ordering: "committed", seats: { min: 1, max: 8 },
+  name: "counting", version: ${version}, tickRate: 4, ordering: "committed", seats: { min: 1, max: 8 },
   State: Schema.Struct({ v${version}: Schema.Int, migratedAt: Schema.Array(Schema.Int) }),
   Input: Schema.Literal("tap"),
   migrations: ${version === 1 ? "{}" : "{ 1: ({ v1, migratedAt }) => ({ v2: v1, migratedAt: [...migratedAt, v1] }) }"},
@@ -30,39 +29,39 @@ const lastView = ({ stderr }: RealNode): ReadonlyArray<number> =>
 const playsBeyond = (node: RealNode, count: number) =>
   eventually(`${node.name} to play beyond ${count}`, async () => lastView(node)[0]! > count ? lastView(node) : null)
 
-test("the match continues from the newest state, and the old version can take it back", () =>
-  inDirectory(async (directory) => {
-    const lan = new Lan()
-    for (const version of [1, 2]) writeFileSync(join(directory, `v${version}.mjs`), source(version))
-    const start = (name: string, version: number) =>
-      lan.start({
-        name,
-        command: ["play", join(directory, `v${version}.mjs`), "--headless", "--bots", "1"],
-        args: ["--data-dir", join(directory, name)]
-      })
-    const a = await start("a", 1)
-    const [b, c] = await Promise.all([start("b", 1), start("c", 1)])
-    await eventually("three voters", async () => {
-      const all = await Promise.all([a, b, c].map((node) => node.status()))
-      return all.every(({ election }) => election.voters.length === 3) || null
+test("the match continues from the newest state, and the old version can take it back", async () => {
+  const directory = temporaryDirectory()
+  const lan = new Lan()
+  const pathOf = versionFiles(directory, source)
+  const start = (name: string, version: number) =>
+    lan.start({
+      name,
+      command: ["play", pathOf(version), "--headless", "--bots", "1"],
+      args: ["--data-dir", join(directory, name)]
     })
-    await playsBeyond(c, 10)
+  const a = await start("a", 1)
+  const [b, c] = await Promise.all([start("b", 1), start("c", 1)])
+  await eventually("three voters", async () => {
+    const all = await Promise.all([a, b, c].map((node) => node.status()))
+    return all.every(({ election }) => election.voters.length === 3) || null
+  })
+  await playsBeyond(c, 10)
 
-    await a.kill()
-    const newA = await start("a", 2)
-    await playsBeyond(b, lastView(b)[0]! + 20)
-    assert.notInclude(newA.stderr, "view [")
-    await Promise.all([b.kill(), c.kill()])
-    const acknowledged = Math.max(lastView(b)[0]!, lastView(c)[0]!)
+  await a.kill()
+  const newA = await start("a", 2)
+  await playsBeyond(b, lastView(b)[0]! + 5)
+  assert.notInclude(newA.stderr, "view [")
+  await Promise.all([b.kill(), c.kill()])
+  const acknowledged = Math.max(lastView(b)[0]!, lastView(c)[0]!)
 
-    const newB = await start("b", 2)
-    const [, migratedAt, ...again] = await playsBeyond(newA, acknowledged + 20)
-    assert.isAtLeast(migratedAt!, acknowledged)
-    assert.isEmpty(again)
-    const newC = await start("c", 2)
-    assert.deepStrictEqual((await playsBeyond(newC, acknowledged)).slice(1), [migratedAt])
+  const newB = await start("b", 2)
+  const [, migratedAt, ...again] = await playsBeyond(newA, acknowledged + 5)
+  assert.isAtLeast(migratedAt!, acknowledged)
+  assert.isEmpty(again)
+  const newC = await start("c", 2)
+  assert.deepStrictEqual((await playsBeyond(newC, acknowledged)).slice(1), [migratedAt])
 
-    await Promise.all([newA, newB, newC].map((node) => node.kill()))
-    const [oldB] = await Promise.all([start("b", 1), start("c", 1)])
-    assert.lengthOf(await playsBeyond(oldB, acknowledged), 1)
-  }))
+  await Promise.all([newA, newB, newC].map((node) => node.kill()))
+  const [oldB] = await Promise.all([start("b", 1), start("c", 1)])
+  assert.lengthOf(await playsBeyond(oldB, acknowledged), 1)
+})

@@ -1,9 +1,7 @@
 /** A replay of a match that was migrated has one part per version of its game, each from a header to a trailer. */
-import { Schema } from "effect"
 import type { Header } from "../../protocol/Journal.ts"
 import { type Frame, FrameWriter, readFrames } from "../journal/Frames.ts"
-import type { RecordedGame } from "../journal/Recorded.ts"
-import { headerIn, read } from "../journal/Records.ts"
+import { headerIn } from "../journal/Records.ts"
 
 export interface Part {
   readonly header: Header
@@ -34,14 +32,6 @@ export const partsIn = (bytes: Uint8Array): ReadonlyArray<Part> => {
     )
     return { header, bytes: own }
   })
-}
-
-/** A part's first and last tick, or null if it has none. Reading segments needs only a schema for their states. */
-export const ticksIn = (bytes: Uint8Array): readonly [from: number, to: number] | null => {
-  const { records } = read({ State: Schema.Unknown as RecordedGame["State"] } as RecordedGame, bytes, "segments")
-  const first = records.find((record) => record._tag === "snapshot")
-  const last = records.findLast((record) => record._tag === "segment")
-  return first === undefined || last === undefined ? null : [first.state.clock, last.segment.clock]
 }
 
 /** "version 1", or "versions 1, 2 and 3". */

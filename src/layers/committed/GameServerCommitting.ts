@@ -53,13 +53,7 @@ export const layer = Layer.scoped(
     const queue = new ProposalQueue(self, config.inputsPerTick)
     const housekeeping = new Housekeeping(config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
-    const requests = new ClientRequests(
-      self,
-      rooms,
-      queue,
-      game,
-      (refusal) => void refusals.unsafeOffer(refusal)
-    )
+    const requests = new ClientRequests(self, rooms, queue, game, (refusal) => void refusals.unsafeOffer(refusal))
     /** Open while there may be something to propose. */
     const work = yield* Effect.makeLatch(false)
     /** Open when something has changed that may need housekeeping. */

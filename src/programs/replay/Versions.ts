@@ -1,6 +1,8 @@
 /** Verifies each part of a replay with its own version of the game, and each migration between two parts. */
-import { hashOf } from "../../core/journal/Recorded.ts"
-import { type Part, ticksIn } from "../../core/replay/Parts.ts"
+import { Schema } from "effect"
+import { hashOf, type RecordedGame } from "../../core/journal/Recorded.ts"
+import { read } from "../../core/journal/Records.ts"
+import type { Part } from "../../core/replay/Parts.ts"
 import * as Replay from "../../core/replay/Replay.ts"
 import * as Verify from "../../core/replay/Verify.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -21,6 +23,14 @@ export interface Verdict {
 interface End {
   readonly version: number
   readonly state: RoomState
+}
+
+/** A part's first and last tick, or null if it has none. Reading segments needs only a schema for their states. */
+const ticksIn = (bytes: Uint8Array): readonly [from: number, to: number] | null => {
+  const { records } = read({ State: Schema.Unknown as RecordedGame["State"] } as RecordedGame, bytes, "segments")
+  const first = records.find((record) => record._tag === "snapshot")
+  const last = records.findLast((record) => record._tag === "segment")
+  return first === undefined || last === undefined ? null : [first.state.clock, last.segment.clock]
 }
 
 const endOf = (game: AnyGame, { segments }: Replay.Replay): RoomState =>

@@ -7,8 +7,8 @@
  * frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
 import { Encoder } from "@msgpack/msgpack"
+import { encoding, unpack } from "./Msgpack.ts"
 import { checkJson, FrameError, fromJson, toJson } from "./PlainData.ts"
-import { unpack } from "./Unpack.ts"
 
 export { depthMax, FrameError } from "./PlainData.ts"
 
@@ -29,8 +29,6 @@ export const formatPackedAsking = 5
 export const formatHolds = 6
 export const formatOwnView = 7
 
-/** With `useBigInt64`, integers beyond 32 bits are written as floats. Input hashes depend on the exact bytes. */
-const encoding = { useBigInt64: true, maxDepth: 1_000 }
 const encoder = new Encoder(encoding)
 const utf8 = new TextEncoder()
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
@@ -46,9 +44,6 @@ export const encodeBody = (value: unknown, format: Format): Uint8Array => {
   body.set(payload, 1)
   return body
 }
-
-/** Bare MessagePack, which `unpack` reads. It has its own encoder, so that a snapshot's large buffer is not kept. */
-export const pack = (value: unknown): Uint8Array => new Encoder(encoding).encode(value)
 
 /**
  * Decodes a body to plain data, nested at most `depthMax` deep, which the caller must validate with a schema. Throws

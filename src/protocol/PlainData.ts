@@ -3,7 +3,7 @@
  * (except `__proto__`, which is special in JavaScript). MessagePack supports all of these; in JSON, bytes are written
  * as hex.
  *
- * Incoming JSON is scanned before it is parsed, so that deep nesting cannot overflow the stack. `Unpack` reads MessagePack.
+ * Incoming JSON is scanned before it is parsed, so that deep nesting cannot overflow the stack. See also `Msgpack`.
  */
 import { Schema } from "effect"
 

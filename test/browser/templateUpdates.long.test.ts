@@ -60,7 +60,10 @@ const plays: Record<string, Play> = {
     await sitDown(ada, "Ada")
     await sitDown(bo, "Bo")
     for (const page of [ada, bo]) await page.getByRole("button", { name: /ready/i }).click()
-    return () => Promise.all([ada, bo].map(handOf))
+    // A player whose turn times out draws more cards.
+    const dealt = await Promise.all([ada, bo].map(handOf))
+    return () =>
+      Promise.all([ada, bo].map(async (page, at) => (await handOf(page)).filter((card) => dealt[at]!.includes(card))))
   },
   party: async (ada, bo) => {
     const tv = await ada.context().newPage()

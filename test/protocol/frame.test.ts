@@ -9,11 +9,10 @@ import {
   encodeFrame,
   FrameError,
   FrameSplitter,
-  pack,
   strangerBodyBytesMax,
   withNumber
 } from "../../src/protocol/Frame.ts"
-import { unpack } from "../../src/protocol/Unpack.ts"
+import { pack, unpack } from "../../src/protocol/Msgpack.ts"
 import { FastCheck } from "../setup/chance.ts"
 
 const frameErrorOrNothing = (act: () => void): boolean => {

@@ -10,6 +10,7 @@ import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { ActionError, type Client, type RelayedBatch } from "../../services/GameClient.ts"
+import { errand } from "../../services/Organs.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import { PendingActions } from "./PendingActions.ts"
 import { hashToken, tokenFor } from "./Tokens.ts"
@@ -99,10 +100,13 @@ export class LocalActions {
         }
         this.look(shown.state = state, sender)
       })
-      yield* Effect.forkScoped(Effect.map(
-        this.deps.replica.barred?.(this.room) ?? Effect.never,
-        ({ reason }) => this.update(ActionQueue.abandon(this.queue, "all", `the room was refused (${reason})`))
-      ))
+      yield* errand(
+        "barred room watcher",
+        Effect.map(
+          this.deps.replica.barred?.(this.room) ?? Effect.never,
+          ({ reason }) => this.update(ActionQueue.abandon(this.queue, "all", `the room was refused (${reason})`))
+        )
+      )
       while (!this.isIdle) {
         this.changed.unsafeClose()
         const nowMs = Number(yield* Clock.currentTimeNanos) / 1e6

@@ -1,9 +1,8 @@
 /** The control entries in a group's log: its dissolution, its recoveries, and the latest note from the group's user. */
 import { joined } from "../../protocol/Bytes.ts"
-import { pack } from "../../protocol/Frame.ts"
 import { dissolvedMax } from "../../protocol/Group.ts"
 import { GroupId } from "../../protocol/Ids.ts"
-import { unpack } from "../../protocol/Unpack.ts"
+import { pack, unpack } from "../../protocol/Msgpack.ts"
 import type { Note } from "../../services/RaftGroup.ts"
 import type { Notes } from "../raft/Applied.ts"
 

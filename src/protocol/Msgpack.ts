@@ -1,8 +1,15 @@
 /**
- * Reads MessagePack that holds plain data. A library's decoder would need a separate scan first, to limit nesting and
+ * MessagePack for plain data. A library's decoder would need a separate scan first, to limit nesting and
  * allocation and to refuse extension types, and every page would download both.
  */
+import { Encoder } from "@msgpack/msgpack"
 import { depthMax, FrameError, refuseProto } from "./PlainData.ts"
+
+/** With `useBigInt64`, integers beyond 32 bits are written as floats. Input hashes depend on the exact bytes. */
+export const encoding = { useBigInt64: true, maxDepth: 1_000 }
+
+/** Bare MessagePack, which `unpack` reads. It has its own encoder, so that a snapshot's large buffer is not kept. */
+export const pack = (value: unknown): Uint8Array => new Encoder(encoding).encode(value)
 
 const refuse = (problem: string): never => {
   throw new FrameError(problem)

@@ -76,12 +76,13 @@ export interface MatchRules<Options = any> {
 
 /**
  * Converts a room from one version of a game to the next. It must be as deterministic as the rules. The plain function
- * converts the state. The object can also convert a room's `options`, and each `effect` that is still waiting.
+ * converts the state. The object can also convert a room's `options`, each `effect` that is still waiting, and each seat's `accountData`.
  */
 export type Migration = ((state: any) => unknown) | {
   readonly state: (state: any) => unknown
   readonly options?: (options: any) => RoomOptions
   readonly effect?: (effect: any) => unknown
+  readonly accountData?: (data: any) => unknown
 }
 
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */

@@ -96,8 +96,10 @@ const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null =
       return `migrations has the key ${key}, but each key is the version that it migrates from, below ${version}`
     }
     const isValid = typeof step === "function" || typeof step?.state === "function" &&
-        Object.keys(step).every((name) => ["state", "options", "effect"].includes(name))
-    if (!isValid) return `migrations[${key}] must be a function, or an object with state and maybe options and effect`
+        Object.keys(step).every((name) => ["state", "options", "effect", "accountData"].includes(name))
+    if (!isValid) {
+      return `migrations[${key}] must be a function, or an object with state and maybe options, effect and accountData`
+    }
   }
   const gap = keys.map((key) => Number(key) + 1).find((next) => next < version && migrations[next] === undefined)
   return gap === undefined ? null : `migrations has none from version ${gap}. If State is unchanged, return the state`

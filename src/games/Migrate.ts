@@ -7,11 +7,12 @@ import { commandsOf } from "../core/Commands.ts"
 import { faultOf, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
 import * as Boundary from "../core/sequencer/Boundary.ts"
+import type { SeatRecord } from "../protocol/Event.ts"
 import { decodeBody, encodeBody } from "../protocol/Frame.ts"
 import type { Pending } from "../protocol/Outbox.ts"
 import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { hasSecrets } from "../protocol/View.ts"
-import type { AnyGame } from "./Game.ts"
+import type { AnyGame, Migration } from "./Game.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "./StateProblems.ts"
 
 /** Whether the game has migrations from that version to its own. `define` has ruled out gaps. */
@@ -24,7 +25,7 @@ class Unfit extends Error {}
 /** A copy as another node would decode it, which a careless migration may also change. */
 const copyOf = <A>(value: A): A => decodeBody(encodeBody(value, "msgpack")) as A
 
-const convert = (game: AnyGame, from: number, part: "state" | "options" | "effect", given: unknown): unknown => {
+const convert = (game: AnyGame, from: number, part: keyof Exclude<Migration, Function>, given: unknown): unknown => {
   let value = given
   for (let version = from; version < game.version; version++) {
     const step = game.migrations![version]!
@@ -67,6 +68,15 @@ const pendingOf = (game: AnyGame, from: number, pending: Pending): Pending => {
   throw new Unfit(`a waiting effect does not match the Effect schema: ${withoutValue(problem)}`)
 }
 
+/** `join` gets an account's data again in each match. */
+const seatOf = (game: AnyGame, from: number, record: SeatRecord): SeatRecord => {
+  if (record.account === undefined) return record
+  const data = convert(game, from, "accountData", record.account.data)
+  const problem = game.AccountData && schemaProblem(game.AccountData, data)
+  if (problem == null) return { ...record, account: { ...record.account, data } }
+  throw new Unfit(`the account of seat ${record.seat} does not match AccountData: ${withoutValue(problem)}`)
+}
+
 const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
   const { match, outbox, receipts, sealed: _, secret, seq, time, ...rest } = old
   if ((match === null) !== (game.match === undefined)) throw new Unfit("only one of the two versions has matches")
@@ -76,6 +86,7 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
     ...rest,
     seq,
     ...(secret !== undefined && { secret }),
+    seats: old.seats.map((record) => seatOf(game, from, record)),
     options: optionsOf(game, from, old.options),
     // Held inputs have the old version's form.
     match: match && { ...match, held: [] },

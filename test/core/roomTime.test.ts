@@ -136,6 +136,15 @@ describe("a migration", () => {
     assert.deepEqual(old, before)
   })
 
+  it("converts the data of accounts, or names the seat", () => {
+    const state = { ...old, seats: [{ ...old.seats[0]!, account: { id: "ada", data: { level: 3 } } }] }
+    const next = lettersOf(2, { AccountData: Schema.Struct({ rank: Schema.Int }) })
+    assert.match(migrate(next, 1, state) as string, /account of seat 1 does not match AccountData: rank: is missing/)
+    const step = { state: next.migrations![1] as never, accountData: ({ level }: any) => ({ rank: level }) }
+    const { seats } = migrate({ ...next, migrations: { 1: step } }, 1, state) as Room.RoomState
+    assert.deepEqual(seats[0]!.account, { id: "ada", data: { rank: 3 } })
+  })
+
   it("converts options, and gives new ones their defaults", () => {
     const { state } = hosting(lettersOf(1, { match: matches }))
     const match = {

@@ -44,6 +44,7 @@ export default defineServer({
 export const project = async (storage: string, lifetime: boolean) => {
   const root = projectWith({ "v1.mjs": game(1, lifetime), "v2.mjs": game(2, lifetime), "server.mjs": server })
   const lan = new Lan()
+  const started: Array<RealNode> = []
   const fileOf = (version: number) => join(root, `v${version}.mjs`)
   const games = await Promise.all(
     [1, 2].map(async (version) => (await import(pathToFileURL(fileOf(version)).href)).default)
@@ -51,7 +52,8 @@ export const project = async (storage: string, lifetime: boolean) => {
   const start = (version: number, args: ReadonlyArray<string>, address = lan.nextAddress()) => {
     const files = ["--game", fileOf(version), "--server", join(root, "server.mjs")]
     const common = ["--ip", address, "--http-port", "0", "--cluster", lan.cluster]
-    return new RealNode(address, address, [...args, ...files, ...common], {}).up()
+    started.push(new RealNode(address, address, [...args, ...files, ...common], {}))
+    return started.at(-1)!.up()
   }
   const runner = (version: number, address?: string) => start(version, ["runner", "--storage", storage], address)
   const ready = (nodes: ReadonlyArray<RealNode>) =>
@@ -64,8 +66,6 @@ export const project = async (storage: string, lifetime: boolean) => {
     const runners = await Promise.all(Array.from({ length: size }, () => runner(version)))
     const gateway = await start(version, [
       "gateway",
-      "--per-address",
-      "200",
       ...runners.flatMap(({ address }) => ["--peer", address])
     ])
     await ready([...runners, gateway])
@@ -85,7 +85,7 @@ export const project = async (storage: string, lifetime: boolean) => {
     existsSync(join(root, "effects"))
       ? readFileSync(join(root, "effects"), "utf8").trim().split("\n").map((line) => line.split(" "))
       : []
-  return { cluster: lan.cluster, games, runner, ready, pool, effects }
+  return { cluster: lan.cluster, games, runner, ready, pool, effects, started }
 }
 
 export const median = (values: ReadonlyArray<number>) => [...values].sort((a, b) => a - b)[values.length >> 1]!

@@ -49,7 +49,7 @@ const withOneRoom = async (url: string, size: number) => {
         Array.from({ length: 1_000 }, (_, at) => {
           const room = RoomId.make(`room-${from + at}`)
           const time = { ...first.time!, deadlineMs: dueAtMs(from + at) - first.time!.originMs! }
-          const seats = [{ ...first.seats[0]!, account: { id: `player-${from + at}`, data: null } }]
+          const seats = [{ ...first.seats[0]!, account: { id: at === 0 ? "Ada" : `player-${from + at}`, data: null } }]
           const shard = shardOf(group, room)
           return snapshotRow(game, shard, locksOf(registry as never, group)[shard]!.epoch, {
             ...first,
@@ -95,7 +95,7 @@ test.skipIf(!hasPostgres)("100,000 sleeping rooms cost a runner nothing (skipped
   const waitsMs = []
   for (let at = 0; at < 21; at++) {
     const askedMs = now()
-    const room = await many.enter(`room-${at * 4_000}`, `player-${at * 4_000}`)
+    const room = await many.enter(`room-${at * 4_000}`, "Ada")
     waitsMs.push(now() - askedMs)
     assert.deepEqual([room.seat, room.view.moves], [1, { 1: [5] }])
     room.close()

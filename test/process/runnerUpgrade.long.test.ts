@@ -1,6 +1,6 @@
 // @duration 110 s
 /** A deploy with another `State`, on real runners, seen through the public client. */
-import { assert, test } from "vitest"
+import { assert, onTestFailed, test } from "vitest"
 import type { ClientError } from "../../src/client/index.ts"
 import { eventually, figure, type RealNode, run, sleep } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
@@ -12,7 +12,8 @@ const migrationsOn = (runners: ReadonlyArray<RealNode>) =>
 test.skipIf(!hasPostgres).each(["old", "new"] as const)(
   "20 rooms in play keep their moves and seats, although one of the %s runners is killed (skipped without PostgreSQL)",
   async (victim) => {
-    const { pool } = await project((await postgres()).url, false)
+    const { pool, started } = await project((await postgres()).url, false)
+    onTestFailed(() => void console.log(started.map((one) => one.address + one.stderr.slice(-2_500)).join("\n")))
     const old = await pool(1, 3)
     const unlucky = await old.enter("unlucky", "Cy")
     await unlucky.send(666)
@@ -22,6 +23,7 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
     /** Makes numbered moves, and reloads when the game is outdated. */
     const play = async (name: string, token: string, started: () => void) => {
       let room = await old.enter(name, token)
+      room.onError(({ isOutdated, message }) => assert.isTrue(isOutdated, message))
       const [seat, fates] = [room.seat!, new Map<number, string>()]
       for (let move = 1, after = 0; !isOver || after < 3; move++) {
         const fate = await room.send(1_000 + move).then(() => "applied", ({ reason }: ClientError) => reason)

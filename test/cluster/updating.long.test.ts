@@ -194,6 +194,17 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
   })
 })
 
+test("the old version keeps the seat of an updated player for longer than usual", "bully", function*(all) {
+  yield* all[0].stop
+  yield* all[0].start(v2)
+  yield* advance(15_000)
+  const [, newest] = yield* Effect.forEach(all.slice(1), ({ stop }) => stop)
+  assert.lengthOf(newest.seats, 3)
+  for (const { start } of all.slice(1)) yield* start(v2)
+  yield* advance(5_000)
+  yield* continues(all, newest)
+})
+
 test("an update goes on without a node that has not returned after a minute", "bully", function*([first, ...others]) {
   const own = yield* first.stop
   yield* first.start(v2)

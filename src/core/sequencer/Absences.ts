@@ -32,7 +32,12 @@ export interface AttendedRules extends OrderedRules {
   readonly bot?: unknown
 }
 
+/** A player whose node has been updated cannot return before the others are, so the seat is kept at least this long. */
+export const seatKeptForUpdateMs = 600_000
+
 export class Absences {
+  /** Whether some nodes have restarted with a newer version, and wait there for these rooms. */
+  isSuperseded = false
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
   /** Committed games measure absence in real time, because their clock advances only on moves. */
   private readonly awaySinceMs = new Map<RoomId, ReadonlyMap<SeatId, number>>()
@@ -105,10 +110,11 @@ export class Absences {
         : game.ordering === "committed"
         ? nowMs - this.awaySinceMs.get(room)!.get(seat)! >= ms
         : clock - awaySince! >= Math.round(ms / (1_000 / game.tickRate))
+    const left = this.isSuperseded && !isAwayFor(seatKeptForUpdateMs) ? null : "left"
     if (match === null || !Match.isOn(match) || !match.players.includes(seat)) {
-      return isAwayFor(times.seatKeptMs) ? "left" : null
+      return isAwayFor(times.seatKeptMs) ? left : null
     }
     if (!match.awaited.includes(seat) || !isAwayFor(times.dropAfterMs)) return null
-    return game.match?.absence(options) === "bot" && game.bot !== undefined ? "substituted" : "left"
+    return game.match?.absence(options) === "bot" && game.bot !== undefined ? "substituted" : left
   }
 }

@@ -5,7 +5,7 @@
 import { Struct } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import type { RoomState } from "../../core/Room.ts"
-import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
+import { absentAfterMs, missingBy, seatKeptForUpdateMs } from "../../core/sequencer/Absences.ts"
 import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
 import type { Wish, WishOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
@@ -32,9 +32,6 @@ export interface LeaderView {
 }
 
 type Operation = Exclude<Wish, { readonly _tag: "inputs" }>
-
-/** A player whose node has been updated cannot return before the others are. */
-const seatKeptForUpdateMs = 600_000
 
 export class Housekeeping {
   /** When each tracked condition first became true. */

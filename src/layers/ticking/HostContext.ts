@@ -4,6 +4,7 @@ import type { InputBuffer } from "../../core/InputBuffer.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
+import type { Update } from "../../core/sync/Update.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
@@ -19,6 +20,7 @@ import { Journal, type JournalService } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import type { Hosting } from "./Hosting.ts"
 
 /** The host's steps that involve sleeping rooms. All are called with the host's lock held. */
@@ -67,7 +69,8 @@ export class HostContext {
     /** Monotonic milliseconds. */
     readonly nowMs: () => number,
     /** Milliseconds since 1970. */
-    readonly wallMs: () => number
+    readonly wallMs: () => number,
+    readonly update: Update
   ) {
     this.sequencer = new Sequencer(game, config, wallMs)
   }
@@ -116,6 +119,7 @@ export const make = Effect.gen(function*() {
     yield* Journal,
     yield* Invariants,
     () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
-    () => clock.unsafeCurrentTimeMillis()
+    () => clock.unsafeCurrentTimeMillis(),
+    (yield* OtherProtocols.ofNode).update
   )
 })

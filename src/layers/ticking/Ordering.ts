@@ -142,6 +142,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     const now = nowMs()
     const health = yield* detector.health
     const states = store.ids().map((room) => store.get(room)!.state)
+    sequencer.absences.isSuperseded = context.update.isSuperseded
     sequencer.absences.watch(
       states,
       (node) => node === self ? null : missingBy(health.get(node)),

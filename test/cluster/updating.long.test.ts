@@ -78,10 +78,13 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
 }
 type Machine = ReturnType<typeof machineOn>
 
+// oxlint-disable-next-line typescript/no-explicit-any -- the body of an `Effect.gen`
+type Steps = Generator<any, void, any>
+
 const test = (
   name: string,
   mode: Mode,
-  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine) => Generator<any, void, any>
+  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine) => Steps
 ) =>
   it(name, () =>
     VirtualTime.runSync(

@@ -19,13 +19,13 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import * as Updating from "../health/Updating.ts"
 import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import { HeldBack, waking } from "./HeldBack.ts"
 import * as Overtaking from "./Overtaking.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
-import * as Updating from "./Updating.ts"
 
 /** An entry in the election fiber's mailbox. */
 interface Mail {

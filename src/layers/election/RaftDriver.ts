@@ -21,10 +21,10 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, type Guard, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as ReignNotes from "../group/ReignNotes.ts"
+import * as Updating from "../health/Updating.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import * as Preempting from "./Preempting.ts"
 import { Standings } from "./Standings.ts"
-import * as Updating from "./Updating.ts"
 
 type Mail =
   /** Only re-check the current state. `seen` completes once the resulting standing is published. */

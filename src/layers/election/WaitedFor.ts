@@ -6,8 +6,8 @@ import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Medium } from "../../services/Medium.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import * as Updating from "../health/Updating.ts"
 import { inline } from "../queues/Subscribers.ts"
-import * as Updating from "./Updating.ts"
 
 /** How many node names are remembered, including those of nodes that have left. */
 const namesMax = 256

@@ -57,7 +57,9 @@ const run = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, { cluster, is
     isWhole,
     rooms,
     /** Each room's name, last event and number of migrations. */
-    summary: rooms.map(({ game, room, seq }) => `${room} +${seq - main.seq} ${(game as any).upgrades ?? 0}`).sort(),
+    summary: rooms.map(({ game, room, seq }) =>
+      `${room} +${seq - main.seq} ${(game as { upgrades?: number }).upgrades ?? 0}`
+    ).sort(),
     warnings: warnings.join("\n"),
     killed: disk instanceof MemoryDisk ? copyOf(disk) : new MemoryDisk()
   }
@@ -80,7 +82,10 @@ const playing = (drafts: number | ReadonlyArray<Draft>, ...fresh: ReadonlyArray<
   })
 })
 
-const test = (name: string, body: (disk: MemoryDisk) => Generator<any, void, any>) =>
+// oxlint-disable-next-line typescript/no-explicit-any -- the body of an `Effect.gen`
+type Steps = Generator<any, void, any>
+
+const test = (name: string, body: (disk: MemoryDisk) => Steps) =>
   it(name, () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk()
@@ -190,7 +195,7 @@ describe("the journal of an older version", () => {
 
   test("is wholly old or wholly new after a power cut at any step", function*(disk) {
     const cuts: Array<MemoryDisk> = []
-    const watched = <A extends Array<any>, B>(step: (...all: A) => Effect.Effect<void, B>) => (...all: A) =>
+    const watched = <A extends Array<unknown>, B>(step: (...all: A) => Effect.Effect<void, B>) => (...all: A) =>
       Effect.tap(step(...all), () => {
         for (const share of [0, 0.3, 0.9, 1]) {
           cuts[cuts.push(copyOf(disk)) - 1]!.cutPower((bytes) => Math.floor(bytes * share))

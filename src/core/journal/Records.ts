@@ -15,7 +15,6 @@ import { logsCodec, type Run } from "../codec/Logs.ts"
 import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Segment from "./Segment.ts"
-import type { Held } from "./WriteAhead.ts"
 
 const utf8 = new TextDecoder()
 /** Reads any MessagePack. It puts a dot before each key, because the decoder refuses the key `__proto__`. */
@@ -207,7 +206,9 @@ export const snapshotsIn = (bytes: Uint8Array): ReadonlyArray<RoomSnapshot> =>
   })
 
 /** The last states in a write-ahead log, which can be read without its game. */
-export interface LastStates extends Held {
+export interface LastStates {
+  readonly rooms: ReadonlyArray<RoomSnapshot>
+  readonly ends: ReadonlyArray<Head>
   /** False if the log goes on with events, other than the last ticks of a tab, or is damaged. */
   readonly isFinal: boolean
   /** The rooms that could not be stored. */

@@ -66,13 +66,14 @@ const run = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, { cluster, is
 }, Effect.scoped)
 
 const tick: Draft = { _tag: "tick", inputs: [] }
+const ticks = (length: number): ReadonlyArray<Draft> => Array.from({ length }, () => tick)
 
 /** Applies the events to these rooms, or else to those that were found. */
 const playing = (drafts: number | ReadonlyArray<Draft>, ...fresh: ReadonlyArray<RoomState>): Start => ({
   play: Effect.fnUntraced(function*(journal, game) {
     for (const state of fresh) journal.append(state, null)
     const rooms = [...fresh.length > 0 ? fresh : journal.found.rooms]
-    for (const draft of typeof drafts === "number" ? Array<Draft>(drafts).fill(tick) : drafts) {
+    for (const draft of typeof drafts === "number" ? ticks(drafts) : drafts) {
       yield* Effect.sleep(16)
       rooms.forEach((state, at) => {
         const event = numbered(draft, state)
@@ -213,7 +214,7 @@ describe("the journal of an older version", () => {
 
   test("in a tab that is killed has every event but the last ticks", function*(disk) {
     const away: Draft = { _tag: "away", seat: SeatId.make(1) }
-    for (const [drafts, seq] of [[[tick, tick, away, tick, tick], 13], [Array<Draft>(20).fill(tick), 27]] as const) {
+    for (const [drafts, seq] of [[[tick, tick, away, tick, tick], 13], [ticks(20), 27]] as const) {
       const { killed } = yield* run(copyOf(disk), v1, { ...playing(drafts), isTab: true })
       assert.deepInclude(yield* run(copyOf(killed), v2), {
         summary: [`main +${seq} 1`, `side +${seq} 1`],

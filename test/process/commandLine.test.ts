@@ -53,6 +53,7 @@ describe("help", () => {
     "bench",
     "bench failover",
     "bench cluster",
+    "bench cluster-cpu",
     "bench hosted",
     "bench lan",
     "bench soak",

@@ -1,11 +1,13 @@
 /** Lets the synchronous parts of a runner or gateway send messages and check their peers' health. */
 import { Effect } from "effect"
+import type { MessageOf } from "../../protocol/Conversation.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { queued } from "../queues/HandleEach.ts"
+import { shortcutOf } from "../queues/Shortcuts.ts"
 import * as ClusterActivity from "./ClusterActivity.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
@@ -24,6 +26,10 @@ export const make = Effect.gen(function*() {
   const health = new Map<PeerId, "up" | "suspect">()
   /** The registry version that each peer is known to have, reset with each new link. */
   const versions = new Map<PeerId, number>()
+  const sendNow = shortcutOf(links.send)
+  const send = <C extends "shards" | "input">(to: PeerId, conversation: C, message: MessageOf<C>): void => {
+    if (!run.isIdle() || !sendNow(to, conversation, message)) run(links.send(to, conversation, message))
+  }
 
   return {
     health: health as ReadonlyMap<PeerId, "up" | "suspect">,
@@ -36,8 +42,8 @@ export const make = Effect.gen(function*() {
     /** Runs a short effect, in order with outgoing messages. */
     run,
     /** The message is dropped if there is no link to the peer. */
-    send: (to: PeerId, message: ShardMessage): void => run(links.send(to, "shards", message)),
-    sendInput: (to: PeerId, message: InputMessage): void => run(links.send(to, "input", message)),
+    send: (to: PeerId, message: ShardMessage): void => send(to, "shards", message),
+    sendInput: (to: PeerId, message: InputMessage): void => send(to, "input", message),
     /** Sends the registry to every peer that has an older one. */
     spread: (): void => {
       const { now: registry } = known

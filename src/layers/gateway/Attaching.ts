@@ -18,6 +18,7 @@ import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
 import { handleEach } from "../queues/HandleEach.ts"
+import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
@@ -128,6 +129,12 @@ export const make = Effect.fnUntraced(
             : Effect.void
         })
     }
+    const sendNow = shortcutOf(links.send)
+    withShortcut(wishes.submit, (say) => {
+      const message = say(unknown)
+      const state = rooms.stateOf(message.room)
+      return state !== null && sendNow(state.reign.host, "input", { ...message, reign: state.reign })
+    })
     return { replica, rooms, states, use, wake, wishes }
   }
 )

@@ -6,9 +6,8 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
-import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
-import { organ, repeatedly } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
@@ -23,6 +22,7 @@ import * as Ring from "../cluster/Ring.ts"
 import * as RoomEntity from "../cluster/RoomEntity.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { idleMs, paced } from "../health/Activity.ts"
+import { handleInline } from "../queues/Inline.ts"
 import * as Attaching from "./Attaching.ts"
 import * as GatewayFinder from "./GatewayFinder.ts"
 import * as GatewayOwnRooms from "./GatewayOwnRooms.ts"
@@ -32,7 +32,7 @@ const lookEveryMs = 250
 const clusterEveryMs = 1_000
 
 export const layer = Layer.scopedContext(Effect.gen(function*() {
-  const [game, known, links, queues] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks, MessageQueues])
+  const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
   const [post, measure] = yield* Effect.all([Post.make, ClusterMetrics.make])
   const group = Ring.groupOf(game)
   const listing = Layer.succeed(RunnerStorage, ShardingLinks.listing(() => known.now, group, null))
@@ -72,9 +72,10 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         return known.hear(message)
     }
   }
-  yield* organ(
+  yield* handleInline(
     "shard message handler",
-    repeatedly(Effect.map(queues.take("shards"), (all) => all.forEach(({ from, message }) => handle(from, message))))
+    "shards",
+    (all) => all.forEach(({ from, message }) => handle(from, message))
   )
   yield* organ("room subscriptions", paced(lookEveryMs, idleMs, Effect.sync(() => rooms.look())))
 

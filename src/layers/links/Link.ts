@@ -71,6 +71,8 @@ export interface LinkOwner {
   /** The handshake ended in a refusal. `ours` is true if this node refused. */
   readonly refused: (link: Link, refusal: Refusal, ours: boolean) => void
   readonly message: (link: Link, incoming: Incoming, bytes: number) => void
+  /** Called after the messages that arrived together. */
+  readonly received?: () => void
   readonly invalid: (link: Link, detail: string) => void
   /** The peer has answered a ping. */
   readonly answered: (link: Link, ping: number) => void
@@ -188,6 +190,7 @@ export class Link implements LinkEnd {
       const { message } = error instanceof FrameError ? error : tell(error)
       this.owner.broken(this, message)
     }
+    this.owner.received?.()
   }
 
   receiveHint(body: Uint8Array): void {

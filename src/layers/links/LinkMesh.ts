@@ -20,6 +20,8 @@ import { Organs, runner } from "../../services/Organs.ts"
 import { carriersOf } from "../../services/PeerLinks.ts"
 import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
+import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
+import { withShortcut } from "../queues/Shortcuts.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
@@ -82,6 +84,7 @@ export class LinkMesh implements LinkOwner {
   /** Used only in a private cluster. */
   readonly beats: SealedBeats
   private readonly relay: LinkRelay
+  private readonly inboxes: ReadonlyArray<Inbox>
   private serial = 0
   private closed = false
   private readonly counters = { framesIn: 0, framesOut: 0, framesRejected: 0 }
@@ -96,6 +99,7 @@ export class LinkMesh implements LinkOwner {
   ) {
     this.table = new LinkTable(me.peerId, options.perAddressMax ?? usual.links, nowNanos)
     this.links = this.table.links
+    this.inboxes = Object.values(inboxesOf.get(queues) ?? {})
     this.sender = new LinkSender(this.links, options, fork)
     this.beats = new SealedBeats(this.links, this.table.pending)
     this.refusals = new RefusalLog(options.otherProtocols)
@@ -326,6 +330,10 @@ export class LinkMesh implements LinkOwner {
     if (offered === "overflow") this.end(link, "abandoned", `the ${incoming.conversation} queue overflowed`)
   }
 
+  received(): void {
+    for (const inbox of this.inboxes) inbox.deliver()
+  }
+
   invalid(link: Link, detail: string): void {
     if (link.phase === "pending") return this.refused(link, { reason: "invalid", detail }, true)
     this.counters.framesRejected += 1
@@ -356,7 +364,13 @@ export class LinkMesh implements LinkOwner {
     peers: Effect.sync(() => Array.from(this.links.values(), (link) => link.peer!)),
     changes: this.subscribers.stream(() => this.ups()),
     watch: (observer) => this.subscribers.watch(() => this.ups(), observer),
-    send: (to, conversation, message) => Effect.sync(() => this.sender.send(to, conversation, message)),
+    send: withShortcut<Links["send"]>(
+      (to, conversation, message) => Effect.sync(() => this.sender.send(to, conversation, message)),
+      (to, conversation, message) => {
+        this.sender.send(to, conversation, message)
+        return true
+      }
+    ),
     broadcast: (to, conversation, message) => Effect.sync(() => this.sender.broadcast(to, conversation, message)),
     reach: (peerId, via) =>
       Effect.suspend(() => {

@@ -1,9 +1,9 @@
 /** In-memory message queues, bounded by message count and size, with a quota per peer. */
-import { Chunk, Effect, Layer, Mailbox, Option, Record as Rec } from "effect"
+import { Effect, Layer, Mailbox, Record as Rec } from "effect"
 import { type Conversation, conversations, type DeliveryClass } from "../../protocol/Conversation.ts"
 import { bodyBytesMax } from "../../protocol/Frame.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
 import { type Envelope, MessageQueues, type Offered, type Outbox, type Queues } from "../../services/MessageQueues.ts"
+import { Inbox, type Inboxes, inboxesOf } from "./Inbox.ts"
 
 export interface Bounds {
   /** The maximum number of queued messages in one conversation. `messagesPerPeer` is the limit for one peer. */
@@ -55,49 +55,6 @@ export const defaults: Options = {
 const whenFull = (delivery: DeliveryClass): Offered =>
   delivery === "input" || delivery === "hint" ? "dropped" : "overflow"
 
-interface Load {
-  messages: number
-  bytes: number
-}
-
-/** One conversation's incoming queue: a bounded mailbox plus per-peer quotas. */
-class Inward {
-  private readonly loads = new Map<PeerId, Load>()
-
-  constructor(
-    private readonly waiting: Mailbox.Mailbox<Envelope>,
-    private readonly bounds: Bounds,
-    private readonly full: Offered
-  ) {}
-
-  /** Waits for at least one message, and takes all of them in order. Only one fiber may take. */
-  readonly take = Effect.map(Effect.suspend(() => this.waiting.takeAll), ([all]) => this.taken(all))
-
-  /** Takes all queued messages without waiting. */
-  readonly drain = Effect.map(Effect.suspend(() => this.waiting.clear), (all) => this.taken(all))
-
-  get size(): number {
-    return Option.getOrElse(this.waiting.unsafeSize(), () => 0)
-  }
-
-  /** A peer with nothing queued may always add one message, whatever its size. */
-  admit(envelope: Envelope, bytes: number): Offered {
-    const { bytesPerPeer, messagesPerPeer } = this.bounds
-    let load = this.loads.get(envelope.from)
-    const isOver = load !== undefined && (load.messages >= messagesPerPeer || load.bytes + bytes > bytesPerPeer)
-    if (isOver || !this.waiting.unsafeOffer(envelope)) return this.full
-    if (load === undefined) this.loads.set(envelope.from, load = { messages: 0, bytes: 0 })
-    load.messages += 1
-    load.bytes += bytes
-    return "accepted"
-  }
-
-  private taken(all: Chunk.Chunk<Envelope>): ReadonlyArray<Envelope> {
-    this.loads.clear()
-    return Chunk.toReadonlyArray(all)
-  }
-}
-
 /** One peer's outbox. A single frame always fits into an empty one. */
 class Outward implements Outbox {
   private frames: Array<Uint8Array> = []
@@ -145,14 +102,14 @@ class Outward implements Outbox {
 }
 
 const make = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<Queues> {
-  const inward: Readonly<Record<Conversation, Inward>> = yield* Effect.all(Rec.map(conversations, ({ delivery }) => {
+  const inward: Inboxes = yield* Effect.all(Rec.map(conversations, ({ delivery }) => {
     const bounds = options.inward[delivery]
     return Effect.map(
       Mailbox.make<Envelope>({ capacity: bounds.messages, strategy: "dropping" }),
-      (waiting) => new Inward(waiting, bounds, whenFull(delivery))
+      (waiting) => new Inbox(waiting, bounds, whenFull(delivery))
     )
   }))
-  return {
+  const queues: Queues = {
     offer: (conversation, envelope, bytes = 0) => inward[conversation].admit(envelope, bytes),
     take: <C extends Conversation>(conversation: C) =>
       inward[conversation].take as Effect.Effect<ReadonlyArray<Envelope<C>>>,
@@ -161,6 +118,8 @@ const make = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<Que
     outbox: () => new Outward(options.outward),
     depths: Effect.sync(() => Rec.map(inward, ({ size }) => size))
   }
+  inboxesOf.set(queues, inward)
+  return queues
 })
 
 /** Provides `MessageQueues` with custom bounds. Omitted options come from `defaults`. */

@@ -4,20 +4,20 @@
  */
 import type { Effect } from "effect"
 
-type Effectful<A> = (argument: A) => Effect.Effect<void>
+type Effectful<Args extends Array<any>> = (...args: Args) => Effect.Effect<unknown>
 
 /** Does the function's work and returns true, or does nothing and returns false. */
-export type Shortcut<A> = (argument: A) => boolean
+export type Shortcut<Args extends Array<any>> = (...args: Args) => boolean
 
-const shortcuts = new WeakMap<object, Shortcut<never>>()
+const shortcuts = new WeakMap<object, Shortcut<any>>()
 
 const none = (): boolean => false
 
 /** Registers a shortcut, and returns the function. */
-export const withShortcut = <A>(effectful: Effectful<A>, shortcut: Shortcut<NoInfer<A>>): Effectful<A> => {
+export const withShortcut = <F extends Effectful<any>>(effectful: F, shortcut: Shortcut<Parameters<F>>): F => {
   shortcuts.set(effectful, shortcut)
   return effectful
 }
 
-export const shortcutOf = <A>(effectful: Effectful<A>): Shortcut<A> =>
-  shortcuts.get(effectful) as Shortcut<A> | undefined ?? none
+export const shortcutOf = <Args extends Array<any>>(effectful: Effectful<Args>): Shortcut<Args> =>
+  shortcuts.get(effectful) ?? none

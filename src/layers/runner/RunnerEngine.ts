@@ -11,10 +11,9 @@ import { ClusterStorage } from "../../services/ClusterStorage.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Drain } from "../../services/Drain.ts"
 import { EffectHandler } from "../../services/EffectHandler.ts"
-import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
-import { apart, organ, Organs, repeatedly } from "../../services/Organs.ts"
+import { apart, organ, Organs } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as ClusterMetrics from "../cluster/ClusterMetrics.ts"
 import * as ClusterStatus from "../cluster/ClusterStatus.ts"
@@ -24,6 +23,7 @@ import { groupOf } from "../cluster/Ring.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { idleMs, paced } from "../health/Activity.ts"
 import { nonce } from "../links/LinkPlace.ts"
+import { handleInline } from "../queues/Inline.ts"
 import { saltOf } from "../ticking/Seeds.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import * as Enrolment from "./Enrolment.ts"
@@ -109,7 +109,7 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
 const listen = Effect.fnUntraced(
   function*(ground: RunnerContext, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
     const { gateways, group, membership, post } = ground
-    const [known, queues] = yield* Effect.all([KnownRegistry, MessageQueues])
+    const known = yield* KnownRegistry
     const enrolment = yield* Enrolment.make(ground, storing)
     const isRunner = (peer: PeerId) => known.now.members.some(({ peerId }) => peerId === peer)
 
@@ -158,21 +158,15 @@ const listen = Effect.fnUntraced(
           return enrolment.look()
       }
     }
-    yield* organ(
-      "shard message handler",
-      repeatedly(Effect.map(queues.take("shards"), (all) => {
-        for (const { from, message } of all) handle(from, message)
-        shards.flush()
-        if (all.some(({ message }) => message._tag === "held")) placing.look()
-      }))
-    )
-    yield* organ(
-      "input handler",
-      repeatedly(Effect.map(queues.take("input"), (all) => {
-        for (const { from, message } of all) shards.wish(from, message)
-        shards.flush()
-      }))
-    )
+    yield* handleInline("shard message handler", "shards", (all) => {
+      for (const { from, message } of all) handle(from, message)
+      shards.flush()
+      if (all.some(({ message }) => message._tag === "held")) placing.look()
+    })
+    yield* handleInline("input handler", "input", (all) => {
+      for (const { from, message } of all) shards.wish(from, message)
+      shards.flush()
+    })
     yield* organ(
       "membership check",
       paced(lookEveryMs, idleMs, Effect.sync(enrolment.look))

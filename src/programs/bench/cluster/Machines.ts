@@ -11,6 +11,8 @@ export interface Options {
   readonly storage: string | null
   /** Extra arguments for each runner. */
   readonly more?: ReadonlyArray<string>
+  /** The script of the `hostless` command. The default is this program's. */
+  readonly program?: string
 }
 
 const votersMax = 3
@@ -19,7 +21,7 @@ export type Machines = Effect.Effect.Success<ReturnType<typeof make>>
 
 /** Starts the processes and waits until they are ready. They run until the scope closes. */
 export const make = Effect.fnUntraced(
-  function*({ gateways: gatewayCount, more = [], runners: count, storage }: Options) {
+  function*({ gateways: gatewayCount, more = [], program, runners: count, storage }: Options) {
     const directory = yield* Effect.orDie(
       (yield* FileSystem.FileSystem).makeTempDirectoryScoped({ prefix: "hostless-bench-" })
     )
@@ -36,7 +38,17 @@ export const make = Effect.fnUntraced(
       // The machines share the benchmark's standard error.
       const quiet = ["--log-level", "warning"]
       return Scope.extend(
-        NodeProcess.start({ command, index, ground, cluster, env, discoveryPort: null, botLog: "", more: quiet }),
+        NodeProcess.start({
+          command,
+          index,
+          ground,
+          cluster,
+          env,
+          program,
+          discoveryPort: null,
+          botLog: "",
+          more: quiet
+        }),
         scope
       )
     }

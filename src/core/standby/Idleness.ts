@@ -6,7 +6,7 @@
  *
  * 1. *Idle*: the process has had no work for a while, and it hears all its peers.
  * 2. *Patient*: its peers are idle too. It promises not to suspect them, and not to start a Raft election.
- * 3. *Slow*: its peers are patient too. Its periodic tasks share one wake-up per `slowEveryMs`.
+ * 3. *Slow*: its peers are patient too. It sends few heartbeats, and its periodic tasks share one timer.
  *
  * Work, or a missed heartbeat, ends all three at once, and the next heartbeat ends the peers' patience. Timeouts then
  * count from that moment. A release that predates this announces nothing, so its peers never become patient.
@@ -15,8 +15,9 @@ import type { IdleStep } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 
 export const slowEveryMs = 250
+export const slowBeatEveryMs = 1_000
 const idleAfterMs = 2_000
-const missedAfterMs = 1.5 * slowEveryMs
+const missedAfterMs = slowBeatEveryMs + 200
 
 export class Idleness {
   /** The step that this process last announced, unless it has been withdrawn since. */
@@ -48,11 +49,17 @@ export class Idleness {
     this.worked(nowMs)
   }
 
+  /** Whether this process has no work and misses no peer. If not, it withdraws its step. Call it every `slowEveryMs`. */
+  look(nowMs: number): boolean {
+    const isMissing = [...this.peers.values()].some(({ heardAtMs }) => nowMs - heardAtMs >= missedAfterMs)
+    const isIdle = !isMissing && nowMs - this.workedAtMs >= idleAfterMs
+    if (!isIdle) this.step = undefined
+    return isIdle
+  }
+
   /** Returns the step to announce in the next heartbeats. */
   announce(nowMs: number): IdleStep | undefined {
-    const peers = [...this.peers.values()]
-    const isMissing = peers.some(({ heardAtMs }) => nowMs - heardAtMs >= missedAfterMs)
-    if (isMissing || nowMs - this.workedAtMs < idleAfterMs) return this.step = undefined
-    return this.step = peers.every(({ step }) => step !== undefined) ? "patient" : "idle"
+    if (!this.look(nowMs)) return undefined
+    return this.step = [...this.peers.values()].every(({ step }) => step !== undefined) ? "patient" : "idle"
   }
 }

@@ -3,7 +3,7 @@
  * timer is aligned to the wall clock, so that the peers' messages arrive together too; correctness does not depend on this.
  */
 import { Duration, Effect, Layer } from "effect"
-import { Idleness, slowEveryMs } from "../../core/standby/Idleness.ts"
+import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/standby/Idleness.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { Activity, type ActivityService } from "../health/Activity.ts"
 
@@ -36,9 +36,15 @@ const make = Effect.gen(function*() {
     isSlow = idleness.isSlow
     if (wasSlow && !isSlow) resume(({ endsOnWaking }) => endsOnWaking)
   }
+  const lookForWork = (): void => {
+    if (conditions.some((isBusy) => isBusy())) idleness.worked(nowMs())
+  }
 
   const untilWakeUp = Effect.suspend(() => clock.sleep(Duration.millis(slowEveryMs + earlyMs - wallMs() % slowEveryMs)))
   const wakeUp = Effect.sync(() => {
+    lookForWork()
+    idleness.look(nowMs())
+    changed()
     const atMs = wallMs()
     resume(({ periodMs, since }) => Math.floor(atMs / periodMs) !== since)
     if (resting.size === 0) anyResting.unsafeClose()
@@ -52,7 +58,7 @@ const make = Effect.gen(function*() {
     },
     busyWhile: (isBusy) => void conditions.push(isBusy),
     isPatient: () => idleness.step === "patient",
-    slowMs: () => isSlow ? slowEveryMs : 0,
+    slowMs: () => isSlow ? slowBeatEveryMs : 0,
     rest: (pauseMs, restMs) =>
       !isSlow ? null : Effect.async((resume) => {
         if (!isSlow && pauseMs < restMs) return resume(Effect.void)
@@ -63,7 +69,7 @@ const make = Effect.gen(function*() {
         return Effect.sync(() => resting.delete(one))
       }),
     announce: () => {
-      if (conditions.some((isBusy) => isBusy())) idleness.worked(nowMs())
+      lookForWork()
       const step = idleness.announce(nowMs())
       changed()
       return step

@@ -8,11 +8,11 @@ import { repeatedly } from "../../services/Organs.ts"
 export interface ActivityService {
   /** Reports work, which returns the whole cluster to full speed at once. */
   readonly stir: () => void
-  /** Adds a condition that counts as work. It is only checked with each heartbeat, so `stir` if that is too late. */
+  /** Adds a condition that counts as work. It is only checked four times a second, so `stir` if that is too late. */
   readonly busyWhile: (isBusy: () => boolean) => void
   /** Whether peers may be slow. Their silence then means nothing. */
   readonly isPatient: () => boolean
-  /** The interval between wake-ups while this process is slow, and otherwise 0. */
+  /** The interval between heartbeats while this process is slow, and otherwise 0. */
   readonly slowMs: () => number
   /**
    * While this process is slow, waits for the shared wake-up that comes every `restMs`. If that is longer than the

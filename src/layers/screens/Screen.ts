@@ -135,10 +135,10 @@ export class Screen implements Watcher {
     this.flush()
   }
 
-  /** Answers a ping together with the next view, which saves a write. */
+  /** Answers a ping together with the next view, which saves a write. Outside a room it answers at once. */
   pongLater(at: number): void {
     if (this.pinged !== null) this.send(this.takePong())
-    if (this.socket.sendBoth === undefined) this.send(encode({ _tag: "pong", at }))
+    if (this.socket.sendBoth === undefined || this.room === null) this.send(encode({ _tag: "pong", at }))
     else this.pinged = { at, sinceMs: this.now() }
   }
 

@@ -20,7 +20,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
-import { paced } from "../health/Activity.ts"
+import { idleMs, paced } from "../health/Activity.ts"
 import * as ClientMessages from "./ClientMessages.ts"
 import * as ClusterNews from "./ClusterNews.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
@@ -41,7 +41,6 @@ const pingEveryMs = 5_000
 
 /** How often to check for silent players. */
 const silenceEveryMs = 50
-const idleEveryMs = 250
 
 type Run = (effect: Effect.Effect<void>) => void
 
@@ -226,7 +225,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     storedLosses.deliver(screens, nowMs)
   })
   yield* organ("client pings", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))
-  yield* organ("silent player check", paced(silenceEveryMs, idleEveryMs, lookAround))
+  yield* organ("silent player check", paced(silenceEveryMs, idleMs, lookAround))
   yield* Effect.addFinalizer(() => each((screen) => screen.end("leaving")))
 
   return Screens.of({

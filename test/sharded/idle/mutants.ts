@@ -27,7 +27,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "waking after a missed heartbeat",
-    edits: [edit(idleness, "isMissing || nowMs", "nowMs")],
+    edits: [edit(idleness, "!isMissing && nowMs", "nowMs")],
     scenario: "a gateway that falls silent while idle is suspected",
     caughtBy: /^noticed:/
   }

@@ -42,7 +42,7 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
   const activityOf = ({ services }: typeof door | typeof runners[number]) => Context.unsafeGet(services, Activity)!
   activityOf(door).busyWhile(() => isKeptAwake)
   yield* settle(runners)
-  yield* Effect.sleep(3_000 + variation * 37 % 250)
+  yield* Effect.sleep(3_000 + variation * 137 % 1_000)
   seen.campaigns = 0
   for (const { services } of [...runners, door]) {
     yield* Context.unsafeGet(services, FailureDetector).watch(({ _tag }) =>
@@ -50,6 +50,7 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
     )
   }
 
+  const { connections } = yield* lan.stats
   const view = { epoch: 0, clock: 0 }
   return {
     lan,
@@ -69,9 +70,10 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
       })
       return yield* timeUntil(Effect.sync(() => view.clock > 0))
     }),
-    undisturbed: Effect.suspend(() =>
-      must(seen.suspicions + seen.campaigns === 0, `undisturbed: ${JSON.stringify(seen)}`)
-    )
+    undisturbed: Effect.flatMap(lan.stats, (stats) => {
+      const all = { ...seen, dials: stats.connections - connections }
+      return must(Object.values(all).every((count) => count === 0), `undisturbed: ${JSON.stringify(all)}`)
+    })
   }
 })
 type Cluster = Effect.Effect.Success<ReturnType<typeof start>>
@@ -84,7 +86,7 @@ export const scenarios = {
   "an idle cluster sends few messages, and stays undisturbed": (variation: number) =>
     Effect.flatMap(
       both(variation, ({ framesPerSecond, undisturbed }) => Effect.zipLeft(framesPerSecond, undisturbed)),
-      ([idle, awake]) => must(idle! < 0.45 * awake!, `quiet: ${idle} frames a second, against ${awake}`)
+      ([idle, awake]) => must(idle! < 0.25 * awake!, `quiet: ${idle} frames a second, against ${awake}`)
     ),
 
   "the first room opens as fast as ever, and disturbs nobody": (variation: number) =>
@@ -130,7 +132,7 @@ export const scenarios = {
     const ms = yield* timeUntil(
       Effect.map(runners[0]!.status, ({ peers }) => peers.some(({ state }) => state === "suspect"))
     )
-    yield* must(ms <= 1_000, `noticed: after ${ms} ms`)
+    yield* must(ms <= 1_800, `noticed: after ${ms} ms`)
   }),
 
   "work that comes and goes on any process disturbs nobody": Effect.fnUntraced(function*(variation: number) {

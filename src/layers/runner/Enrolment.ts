@@ -1,5 +1,6 @@
 /** Drives `core/standby/Membership`: reads the registry, sends heartbeats (pulses) and commits joins and removals. */
 import { Effect } from "effect"
+import { slowBeatEveryMs } from "../../core/standby/Idleness.ts"
 import type { Command } from "../../protocol/Registry.ts"
 import { organ, runner } from "../../services/Organs.ts"
 import { paced } from "../health/Activity.ts"
@@ -46,7 +47,8 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
       look()
     },
     start: Effect.zipRight(
-      organ("runner heartbeats", paced(renewEveryMs, renewEveryMs, Effect.sync(pulse))),
+      // A storage that fails wakes an idle cluster, which leaves time for fresh echoes before the lease ends.
+      organ("runner heartbeats", paced(renewEveryMs, slowBeatEveryMs, Effect.sync(pulse))),
       organ("lease renewal", paced(renewEveryMs, renewEveryMs, Effect.sync(() => run(read))))
     )
   }

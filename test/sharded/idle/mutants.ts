@@ -26,6 +26,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^undisturbed:/
   },
   {
+    lacks: "waking when the storage hangs",
+    edits: [edit("layers/runner/Storing.ts", "nowMs() - askedMs > slowAfterMs", "false")],
+    scenario: "runners that have become idle keep their leases when the database hangs",
+    caughtBy: /^lease:/
+  },
+  {
     lacks: "waking after a missed heartbeat",
     edits: [edit(idleness, "!isMissing && nowMs", "nowMs")],
     scenario: "a gateway that falls silent while idle is suspected",

@@ -1,12 +1,15 @@
 /** What an idle cluster promises, in virtual time. Times are compared with those of a cluster that is kept awake. */
 import { Context, Data, Effect, Layer, Logger, LogLevel, type Scope } from "effect"
+import { Store } from "../../../src/core/standby/Store.ts"
 import * as ClusterStorageRaft from "../../../src/layers/cluster/ClusterStorageRaft.ts"
 import { Activity } from "../../../src/layers/health/Activity.ts"
 import * as RaftStorageMemory from "../../../src/layers/raft/RaftStorageMemory.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
 import { RoomId } from "../../../src/protocol/Ids.ts"
+import { ClusterStorage } from "../../../src/services/ClusterStorage.ts"
 import { FailureDetector } from "../../../src/services/FailureDetector.ts"
 import { GameClient } from "../../../src/services/GameClient.ts"
+import { RoomPlacement } from "../../../src/services/RoomPlacement.ts"
 import { MessageTap } from "../../../src/services/Tracing.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyOf } from "../../cluster/tally.ts"
@@ -19,6 +22,8 @@ const must = (holds: boolean, text: string) => holds ? Effect.void : new Finding
 const game = tallyOf({ tickRate: 60 })
 const voters = [0, 1, 2].map(peerIdOf)
 const room = RoomId.make("first")
+
+const activityOf = ({ services }: { readonly services: Context.Context<never> }) => Context.get(services, Activity)!
 
 /** The milliseconds until the condition holds, or Infinity after 5 s. */
 const timeUntil = Effect.fnUntraced(function*(holds: Effect.Effect<boolean>) {
@@ -39,7 +44,6 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
     if (conversation === "raft" && JSON.stringify(message).includes("pre-vote")) seen.campaigns++
   })
   const [runners, door] = [yield* Effect.replicateEffect(tapped, 3), yield* gateway(game)]
-  const activityOf = ({ services }: typeof door | typeof runners[number]) => Context.unsafeGet(services, Activity)!
   activityOf(door).busyWhile(() => isKeptAwake)
   yield* settle(runners)
   yield* Effect.sleep(3_000 + variation * 137 % 1_000)
@@ -57,7 +61,6 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
     runners,
     door,
     view,
-    activityOf,
     framesPerSecond: Effect.gen(function*() {
       const before = yield* lan.stats
       return ((yield* Effect.delay(lan.stats, 3_000)).frames - before.frames) / 3
@@ -135,8 +138,36 @@ export const scenarios = {
     yield* must(ms <= 1_800, `noticed: after ${ms} ms`)
   }),
 
+  "runners that have become idle keep their leases when the database hangs": Effect.fnUntraced(
+    function*(variation: number) {
+      const [store, database] = [new Store(), Effect.unsafeMakeLatch(true)]
+      const ask = <A>(answer: () => A) => database.whenOpen(Effect.sync(answer))
+      const { gateway, runner } = yield* fleet(() =>
+        Layer.succeed(ClusterStorage, {
+          outageMs: 60_000,
+          registry: ask(() => store.registry),
+          commit: (command) => Effect.map(ask(() => store.commit(command)), () => store.registry),
+          append: (group, rows) => ask(() => store.append(group, rows)),
+          journal: (group, name) => ask(() => store.journal(group, name))
+        })
+      )
+      const [runners, door] = [yield* Effect.replicateEffect(runner(), 2), yield* gateway()]
+      yield* settle(runners)
+      // Only a runner that has held a room claims the allowance for outages.
+      const placement = Context.get(door.services, RoomPlacement)
+      yield* Effect.zipRight(placement.open(room, null), Effect.delay(placement.close(room), 500))
+      yield* Effect.sleep(5_000 + variation * 137 % 1_000)
+      yield* must(runners.every((one) => activityOf(one).slowMs() > 0), "quiet: the runners have not slowed down")
+
+      yield* database.close
+      const statuses = Effect.forEach(runners, ({ status }) => status)
+      const ms = yield* timeUntil(Effect.map(statuses, (all) => all.some(({ role }) => role !== "host")))
+      yield* must(ms === Infinity, `lease: lost after ${ms} ms`)
+    }
+  ),
+
   "work that comes and goes on any process disturbs nobody": Effect.fnUntraced(function*(variation: number) {
-    const { activityOf, door, runners, undisturbed } = yield* start(variation)
+    const { door, runners, undisturbed } = yield* start(variation)
     for (const [at, one] of [...runners, door, ...runners, door].entries()) {
       activityOf(one).stir()
       // Some of these end while the processes are still agreeing to slow down.
@@ -147,7 +178,7 @@ export const scenarios = {
 
   "a follower stays patient while its leader is slow, even if it is not slow itself": Effect.fnUntraced(
     function*(variation: number) {
-      const { activityOf, door, runners, undisturbed } = yield* start(variation)
+      const { door, runners, undisturbed } = yield* start(variation)
       const { members } = (yield* runners[0]!.status).sharding!.voters!
       const follower = runners.find(({ peerId }) => members.some((one) => one.peerId === peerId && !one.isLeader))!
       // The gateway's heartbeats say "idle" to this follower, as they would if it had a busy peer of its own.

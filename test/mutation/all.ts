@@ -8,6 +8,7 @@ import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as members } from "../members/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
+import { mutants as idle } from "../sharded/idle/mutants.ts"
 import { mutants as runners } from "../sharded/mutants/mutants.ts"
 import { mutants as signals } from "../sharded/signals/mutants.ts"
 import { mutants as voters } from "../sharded/voters/mutants.ts"
@@ -23,6 +24,7 @@ const suites = {
   runners,
   voters,
   signals,
+  idle,
   lab,
   raft,
   actions,

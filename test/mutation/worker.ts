@@ -8,6 +8,7 @@ import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as members } from "../members/scenarios.ts"
 import { play as privacy } from "../private/scenarios.ts"
+import { play as idle } from "../sharded/idle/play.ts"
 import { play as runners } from "../sharded/mutants/play.ts"
 import { play as signals } from "../sharded/signals/play.ts"
 import { play as voters } from "../sharded/voters/play.ts"
@@ -33,6 +34,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   runners,
   voters,
   signals,
+  idle,
   lab,
   raft,
   actions,

@@ -13,8 +13,9 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "waking when a peer has work",
     edits: [
-      edit(idleness, `peers.every(({ step }) => step !== undefined)`, "true"),
-      edit(idleness, `step === undefined && this.step === "patient"`, "false")
+      edit(idleness, `? "patient" : "idle"`, `? "patient" : "patient"`),
+      edit(idleness, `step === undefined && this.step === "patient"`, "false"),
+      edit(idleness, `if (step !== "patient") return false`, "continue")
     ],
     scenario: "a first room whose owner falls silent at once fails over as fast as ever",
     caughtBy: /^failover:/

@@ -45,14 +45,14 @@ const start = Effect.fnUntraced(function*(variation: number, isKeptAwake = false
   })
   const [runners, door] = [yield* Effect.replicateEffect(tapped, 3), yield* gateway(game)]
   activityOf(door).busyWhile(() => isKeptAwake)
-  yield* settle(runners)
-  yield* Effect.sleep(3_000 + variation * 137 % 1_000)
-  seen.campaigns = 0
   for (const { services } of [...runners, door]) {
     yield* Context.unsafeGet(services, FailureDetector).watch(({ _tag }) =>
       Effect.sync(() => _tag === "suspected" && seen.suspicions++)
     )
   }
+  yield* settle(runners)
+  yield* Effect.sleep(3_000 + variation * 137 % 1_000)
+  seen.campaigns = 0
 
   const { connections } = yield* lan.stats
   const view = { epoch: 0, clock: 0 }
@@ -109,8 +109,8 @@ export const scenarios = {
           return yield* timeUntil(Effect.sync(() => view.epoch > epoch))
         })
       ),
-      // Heartbeats are 50 ms apart.
-      ([idle, awake]) => must(idle! <= awake! + 50, `failover: ${idle} ms, against ${awake}`)
+      // Heartbeats are 50 ms apart. The fixed limit catches a fault that slows both clusters.
+      ([idle, awake]) => must(idle! <= Math.min(awake! + 50, 500), `failover: ${idle} ms, against ${awake}`)
     ),
 
   "a leader that falls silent while idle is removed, and the others keep their leases": Effect.fnUntraced(

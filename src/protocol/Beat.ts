@@ -17,10 +17,6 @@ export type TabState = typeof TabState.Type
 export const Reach = Schema.Struct({ peers: Count, worstMs: Count })
 export type Reach = typeof Reach.Type
 
-/** How far a runner or gateway is on its way to slowing down. See `core/standby/Idleness`. */
-export const IdleStep = Schema.Literal("idle", "patient")
-export type IdleStep = typeof IdleStep.Type
-
 export const Beat = Schema.Struct({
   hostless: Schema.Int,
   cluster: Name,
@@ -49,8 +45,8 @@ export const Beat = Schema.Struct({
    * follower.
    */
   rests: Schema.optionalWith(Schema.Literal(true), { exact: true }),
-  /** Set if the sender is a runner or gateway without work. */
-  idle: Schema.optionalWith(IdleStep, { exact: true }),
+  /** Set if the sender is a runner or gateway without work. `patient`: its peers may slow down. */
+  idle: Schema.optionalWith(Schema.Literal("idle", "patient"), { exact: true }),
   /** Set if the sender runs in a browser tab. */
   tab: Schema.optionalWith(TabState, { exact: true }),
   /** The absent nodes that a returning tab is waiting for, because they may have played on without it. */

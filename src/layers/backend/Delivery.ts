@@ -9,11 +9,11 @@ import type { RoomState } from "../../core/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { readable, type RoomId } from "../../protocol/Ids.ts"
 import { failureLengthMax, type Pending, type Settlement } from "../../protocol/Outbox.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Attempt, EffectError, EffectHandler, type EffectHandlerService } from "../../services/EffectHandler.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { organ, runner } from "../../services/Organs.ts"
-import { idleMs, paced } from "../health/Activity.ts"
 
 /** The rooms of one kind of host. */
 export interface Source {

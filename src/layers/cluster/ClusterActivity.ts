@@ -4,8 +4,8 @@
  */
 import { Duration, Effect, Layer } from "effect"
 import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/standby/Idleness.ts"
+import { Activity, type ActivityService } from "../../services/Activity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
-import { Activity, type ActivityService } from "../health/Activity.ts"
 
 /** A timer may fire this much too early by the wall clock. */
 const earlyMs = 5

@@ -5,10 +5,10 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { Registry } from "../../protocol/Registry.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
+import { whileIdle } from "../../services/Activity.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { whileIdle } from "../health/Activity.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
 const dialEveryMs = 500

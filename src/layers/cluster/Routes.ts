@@ -5,11 +5,11 @@
 import { Context, Effect, Layer } from "effect"
 import { type CutChange, Cuts, type Sighting } from "../../core/standby/Cuts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ } from "../../services/Organs.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
-import { idleMs, paced } from "../health/Activity.ts"
 import * as LinkWays from "../links/LinkWays.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 

@@ -4,9 +4,9 @@
 import { Effect, Schedule, Stream } from "effect"
 import { lookup } from "node:dns/promises"
 import { isIPv6 } from "node:net"
+import { whileIdle } from "../../services/Activity.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { Told } from "../../services/Told.ts"
-import { whileIdle } from "../health/Activity.ts"
 
 /** The maximum number of addresses. Names that resolve to more are truncated to fit. */
 export const placesMax = 64

@@ -7,9 +7,10 @@ import * as Path from "../../core/health/Path.ts"
 import * as Health from "../../core/health/State.ts"
 import { reachOf, step } from "../../core/health/Step.ts"
 import { TooSlow } from "../../core/health/TooSlow.ts"
-import type { Beat, IdleStep } from "../../protocol/Beat.ts"
+import type { Beat } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { Activity } from "../../services/Activity.ts"
 import { BeatChannel, type Beats } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { FailureDetector, type HealthChange, type PeerHealth } from "../../services/FailureDetector.ts"
@@ -23,7 +24,6 @@ import { TabPresence } from "../../services/TabPresence.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
-import { Activity } from "./Activity.ts"
 import { Awaited } from "./Awaited.ts"
 
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
@@ -110,7 +110,7 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const tooSlow = new TooSlow(config.beatEveryMs)
     let held = () => 0
-    let idle: IdleStep | undefined
+    let idle: Beat["idle"]
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
     const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {

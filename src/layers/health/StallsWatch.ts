@@ -4,11 +4,11 @@
  */
 import { Clock, Duration, Effect, Layer, PubSub, Stream } from "effect"
 import { RunningTime } from "../../core/health/RunningTime.ts"
+import { Activity } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Medium } from "../../services/Medium.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
-import { Activity } from "./Activity.ts"
 
 const wakesPerStall = 6
 /** An interval up to this many times its intended length still counts fully as running time. */

@@ -2,8 +2,8 @@
 import { Effect } from "effect"
 import { slowBeatEveryMs } from "../../core/standby/Idleness.ts"
 import type { Command } from "../../protocol/Registry.ts"
+import { paced } from "../../services/Activity.ts"
 import { organ, runner } from "../../services/Organs.ts"
-import { paced } from "../health/Activity.ts"
 import type { RunnerContext } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 

@@ -13,6 +13,7 @@ import {
 } from "../../core/standby/StorageHealth.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Command, JournalRow, Registry } from "../../protocol/Registry.ts"
+import { paced } from "../../services/Activity.ts"
 import { ClusterStorage, ClusterStorageError, type StoredRooms } from "../../services/ClusterStorage.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { organ } from "../../services/Organs.ts"
@@ -20,7 +21,6 @@ import * as ClusterActivity from "../cluster/ClusterActivity.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { emptied, KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { groupOf } from "../cluster/Ring.ts"
-import { paced } from "../health/Activity.ts"
 
 const answerWithinMs = 2_000
 const probeEveryMs = 750

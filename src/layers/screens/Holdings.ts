@@ -7,11 +7,11 @@ import { Effect } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
+import { paced } from "../../services/Activity.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { organ } from "../../services/Organs.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
-import { paced } from "../health/Activity.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
 const seatsPerScreen = 16

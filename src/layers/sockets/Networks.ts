@@ -1,7 +1,7 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
 import { Effect, Either, type Scope } from "effect"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { organ } from "../../services/Organs.ts"
-import { idleMs, paced } from "../health/Activity.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
 /** How often a watcher checks the cached interfaces, in milliseconds. */

@@ -1,8 +1,8 @@
 /** Lets periodic tasks slow down while their cluster is idle. Only runners and gateways ever are. */
 import { Context, Duration, Effect } from "effect"
-import type { IdleStep } from "../../protocol/Beat.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
-import { repeatedly } from "../../services/Organs.ts"
+import type { IdleStep } from "../core/standby/Idleness.ts"
+import type { PeerId } from "../protocol/Ids.ts"
+import { repeatedly } from "./Organs.ts"
 
 /** See `core/standby/Idleness`. */
 export interface ActivityService {

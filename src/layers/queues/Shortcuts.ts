@@ -4,20 +4,20 @@
  */
 import type { Effect } from "effect"
 
-type Effectful<Args extends Array<any>> = (...args: Args) => Effect.Effect<unknown>
+type Effectful<Args extends Array<unknown>> = (...args: Args) => Effect.Effect<unknown>
 
 /** Does the function's work and returns true, or does nothing and returns false. */
-export type Shortcut<Args extends Array<any>> = (...args: Args) => boolean
+export type Shortcut<Args extends Array<unknown>> = (...args: Args) => boolean
 
-const shortcuts = new WeakMap<object, Shortcut<any>>()
+const shortcuts = new WeakMap<object, unknown>()
 
 const none = (): boolean => false
 
 /** Registers a shortcut, and returns the function. */
-export const withShortcut = <F extends Effectful<any>>(effectful: F, shortcut: Shortcut<Parameters<F>>): F => {
+export const withShortcut = <F extends Effectful<Array<never>>>(effectful: F, shortcut: Shortcut<Parameters<F>>): F => {
   shortcuts.set(effectful, shortcut)
   return effectful
 }
 
-export const shortcutOf = <Args extends Array<any>>(effectful: Effectful<Args>): Shortcut<Args> =>
-  shortcuts.get(effectful) ?? none
+export const shortcutOf = <Args extends Array<unknown>>(effectful: Effectful<Args>): Shortcut<Args> =>
+  shortcuts.get(effectful) as Shortcut<Args> | undefined ?? none

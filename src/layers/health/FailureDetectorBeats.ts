@@ -85,6 +85,17 @@ const inputOf = (change: LinkChange, links: Links, now: number): Health.Input<Pe
   return { _tag: "up", now, peer, allowanceMs: links.allowanceMs?.(peer.peerId) ?? 0 }
 }
 
+/** The changes that bring a new subscriber up to date. */
+function* presentIn(state: Health.State<Peer>, ranMs: () => number): Generator<HealthChange> {
+  for (const [peerId, { eventsBehind: behind, heardAt, leaving, peer, reign, suspect }] of state.peers) {
+    yield { _tag: "up", peer }
+    if (behind !== null) yield { _tag: "stalled", peerId, behind }
+    if (reign !== null) yield { _tag: "reported", peerId, reign }
+    if (leaving) yield { _tag: "leaving", peerId }
+    if (suspect) yield { _tag: "suspected", peerId, silentMs: ranMs() - heardAt }
+  }
+}
+
 /** A private cluster never falls back to plain text, even on links or a channel that predate encryption. */
 const usableChannel: Effect.Effect<Beats, never, BeatChannel | ClusterConfig | PeerLinks> = Effect.gen(function*() {
   const channel = yield* BeatChannel
@@ -174,15 +185,7 @@ export const layer = Layer.scoped(
       return advance({ _tag: "heard", now: ranMs(), from, beat, way })
     }
 
-    function* present(): Generator<HealthChange> {
-      for (const [peerId, { eventsBehind: behind, heardAt, leaving, peer, reign, suspect }] of state.peers) {
-        yield { _tag: "up", peer }
-        if (behind !== null) yield { _tag: "stalled", peerId, behind }
-        if (reign !== null) yield { _tag: "reported", peerId, reign }
-        if (leaving) yield { _tag: "leaving", peerId }
-        if (suspect) yield { _tag: "suspected", peerId, silentMs: ranMs() - heardAt }
-      }
-    }
+    const present = () => presentIn(state, ranMs)
 
     yield* links.watch((change) =>
       Effect.sync(() => {

@@ -3,7 +3,6 @@ import { Chunk, Effect, type Mailbox, Option } from "effect"
 import type { Conversation } from "../../protocol/Conversation.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Envelope, Offered, Queues } from "../../services/MessageQueues.ts"
-import type { Bounds } from "./MessageQueuesBounded.ts"
 
 export type Inboxes = Readonly<Record<Conversation, Inbox>>
 
@@ -23,7 +22,7 @@ export class Inbox {
 
   constructor(
     private readonly waiting: Mailbox.Mailbox<Envelope>,
-    private readonly bounds: Bounds,
+    private readonly bounds: Readonly<Record<"messages" | "messagesPerPeer" | "bytesPerPeer", number>>,
     private readonly full: Offered
   ) {}
 

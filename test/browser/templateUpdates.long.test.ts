@@ -28,7 +28,7 @@ const server = (...files: ReadonlyArray<string>) => {
   return async (): Promise<RealNode> => {
     running?.signal("SIGTERM")
     await running?.end()
-    return running = await new RealNode("one", address, args, { GAME_KEY: "0123456789abcdef".repeat(2) }).up()
+    return running = await new RealNode("one", address, args, {}).up()
   }
 }
 
@@ -48,7 +48,7 @@ const photograph = async (page: Page, name: string): Promise<void> => {
 }
 
 /** Seats Ada and Bo. Returns a function that reads what must be the same after the update. */
-type Play = (ada: Page, bo: Page) => Promise<() => Promise<unknown>>
+type Play = (ada: Page, bo: Page, link: string) => Promise<() => Promise<unknown>>
 
 const plays: Record<string, Play> = {
   arena: async (ada, bo) => {
@@ -65,9 +65,9 @@ const plays: Record<string, Play> = {
     return () =>
       Promise.all([ada, bo].map(async (page, at) => (await handOf(page)).filter((card) => dealt[at]!.includes(card))))
   },
-  party: async (ada, bo) => {
+  party: async (ada, bo, link) => {
     const tv = await ada.context().newPage()
-    await tv.goto(ada.url())
+    await tv.goto(link)
     await press(tv, "Start a game on this TV")
     const code = () => tv.locator(".invite .code", { hasText: "-" }).textContent()
     await enter(ada, "Ada", (await code())!)
@@ -82,7 +82,6 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
   test.each(Object.keys(plays))("%s returns to its seats, although the old page is served once more", async (name) => {
     const project = copyTemplate(name)
     const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
-    writeFileSync(join(project, ".env.production"), `VITE_GAME_KEY=${"0123456789abcdef".repeat(2)}\n`)
     const build = () => complete(project, node, "node_modules/vite/bin/vite.js", "build", "--no-emptyOutDir")
     await build()
     const restart = server("--game", rules, "--app", app)
@@ -91,7 +90,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
       await browser.open(first.page, desktop),
       await browser.open(first.page, phone)
     ]
-    const kept = await plays[name]!(ada, bo)
+    const kept = await plays[name]!(ada, bo, first.page)
     const [seats, before] = [await seatsAt(first, 2), await kept()]
 
     cpSync(join(app, "index.html"), join(app, "old.html"))

@@ -67,15 +67,15 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "refusing a newer version's room",
-    edits: [edit("core/sleep/Reopening.ts", "if (version > game.version)", "if (false)")],
+    edits: [edit("layers/sleeping/Reopening.ts", "if (version > game.version)", "if (false)")],
     scenario: { name: "an older version does not reopen a room that was awake in a newer one" },
     caughtBy: /^refusal/
   },
   {
     lacks: "continuing the numbering after a stored end",
     edits: [edit("layers/sleeping/Waking.ts", "rooms.conclude(headOf(sleeper))", "void 0")],
-    scenario: { name: "the next room of a name outlives the end of the last" },
-    caughtBy: /^moves/
+    scenario: { name: "the next room of a name outlives an old copy of the last" },
+    caughtBy: /^(log|moves)/
   },
   {
     lacks: "telling the host of spectators",

@@ -1,8 +1,8 @@
 /** The pure parts of sleeping rooms. `stories.ts` tests them on whole servers. */
 import { assert, test } from "vitest"
 import { outranksIn } from "../../src/core/sleep/Marks.ts"
-import * as SleeperFile from "../../src/core/sleep/SleeperFile.ts"
 import { SleeperIndex } from "../../src/core/sleep/SleeperIndex.ts"
+import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import { bucketCount, type Mark, type Sleeper } from "../../src/protocol/Sleeper.ts"
 import { post } from "./post.ts"
 

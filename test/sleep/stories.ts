@@ -161,21 +161,6 @@ export const alone = {
     }
   ),
 
-  "the next room of a name outlives the end of the last": told(
-    { game: lasting({ roomMs: 20_000 }) },
-    async (servers, world) => {
-      await servers.start(1)
-      await moved(servers, "a", 1)
-      await world.sleep(20_000)
-      // A journal remembers only the latest ends, so this server finds the end among its sleeping rooms alone.
-      await servers.start(2)
-      await servers.stop(1)
-      await moved(servers, "a", 2)
-      await servers.start(1)
-      await hasMoves(servers, "a", [2])
-    }
-  ),
-
   "a full disk keeps a room in memory until it can be stored": told({}, async (servers, world) => {
     await servers.start(1)
     servers.at(1).syncMs = null
@@ -439,6 +424,23 @@ export const withoutQuorum = {
     await world.sleep(2_000)
     await hasMoves(servers, "a", [1, 2, 3, 4])
   }),
+
+  "the next room of a name outlives an old copy of the last": told(
+    { game: lasting({ roomMs: 20_000 }) },
+    async (servers, world) => {
+      await servers.start(1, 2)
+      await moved(servers, "a", 1)
+      servers.kill(2)
+      await world.sleep(16_000)
+      // This server has not seen the end in a log, and finds it only among its sleeping rooms.
+      await servers.start(3)
+      await servers.stop(1)
+      await moved(servers, "a", 2)
+      await servers.start(2)
+      check("log", servers.logs.filter((line) => /was undone.*room=a/.test(line)), [])
+      await hasMoves(servers, "a", [2])
+    }
+  ),
 
   "deadlines continue if a server never returns": told({}, async (servers, world) => {
     await servers.start(1, 2)

@@ -2,13 +2,13 @@
 import { Effect, Schedule } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
-import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Mark } from "../../protocol/Sleeper.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, type JournalService } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
+import * as SleeperFile from "./SleeperFile.ts"
 import type { SleepStore } from "./SleepStore.ts"
 
 const retryEveryMs = 2_000

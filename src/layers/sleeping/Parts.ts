@@ -1,8 +1,6 @@
 /** What the modules of this directory share, and the steps that a host and its peers both take. */
 import { Effect, type Fiber } from "effect"
 import { markOf } from "../../core/sleep/Marks.ts"
-import { reopened } from "../../core/sleep/Reopening.ts"
-import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
@@ -10,7 +8,9 @@ import type { Mark } from "../../protocol/Sleeper.ts"
 import type { Host } from "../ticking/SleepHooks.ts"
 import type { Calls, Failed } from "./Calls.ts"
 import type { KnownPeers } from "./KnownPeers.ts"
+import { reopened } from "./Reopening.ts"
 import type { Options } from "./SleepDisk.ts"
+import * as SleeperFile from "./SleeperFile.ts"
 import type { SleepStore } from "./SleepStore.ts"
 
 export interface Parts extends Host, Omit<Options, "disk"> {

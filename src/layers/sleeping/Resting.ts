@@ -6,12 +6,12 @@ import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { hasPlayers, maySleep, restMs } from "../../core/sequencer/Sleep.ts"
 import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
-import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
 import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
 import type { Copying } from "./Copying.ts"
 import { evict, type Parts } from "./Parts.ts"
+import * as SleeperFile from "./SleeperFile.ts"
 
 const writesAtOnce = 16
 const retryAfterMs = 2_000

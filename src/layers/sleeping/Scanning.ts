@@ -1,13 +1,13 @@
 /** Reads the files of sleeping rooms at start-up, and finds each room's latest. It removes only what a crash left behind. */
 import { Effect } from "effect"
 import type { Outranks } from "../../core/sleep/Marks.ts"
-import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { type Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"
 import { tooNew } from "../../protocol/StoredFormat.ts"
 import { JournalError } from "../../services/Journal.ts"
 import type { Disk } from "../journal/Disk.ts"
+import * as SleeperFile from "./SleeperFile.ts"
 
 /** A room's files. */
 export interface Files {

@@ -5,8 +5,6 @@
 import { Effect } from "effect"
 import { compareHeads } from "../../core/Room.ts"
 import { eventsLost, type Outranks, wasPlayed } from "../../core/sleep/Marks.ts"
-import type { Barred } from "../../core/sleep/Reopening.ts"
-import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
 import { SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -14,7 +12,9 @@ import type { Mark, Sleeper } from "../../protocol/Sleeper.ts"
 import type { JournalError, JournalService } from "../../services/Journal.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
+import type { Barred } from "./Reopening.ts"
 import * as Scanning from "./Scanning.ts"
+import * as SleeperFile from "./SleeperFile.ts"
 
 type File = SleeperFile.SleeperFile
 

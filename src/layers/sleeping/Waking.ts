@@ -2,8 +2,6 @@
 import { Effect } from "effect"
 import { compareHeads, type RoomState } from "../../core/Room.ts"
 import { isExpired } from "../../core/sequencer/Sleep.ts"
-import { reopened } from "../../core/sleep/Reopening.ts"
-import * as SleeperFile from "../../core/sleep/SleeperFile.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
@@ -12,7 +10,9 @@ import type { Sleeper } from "../../protocol/Sleeper.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
 import type { Copying } from "./Copying.ts"
 import { headOf, type Parts } from "./Parts.ts"
+import { reopened } from "./Reopening.ts"
 import type { Resting } from "./Resting.ts"
+import * as SleeperFile from "./SleeperFile.ts"
 
 const readsAtOnce = 64
 /** Deadlines leave the other reads to clients. */

@@ -1,11 +1,11 @@
 /** The rooms that this node's clients watch. A host cannot tell from a room's log that it has spectators. */
 import { Effect, type Scope, Stream } from "effect"
-import { reopened } from "../../core/sleep/Reopening.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { SeatError } from "../../services/GameClient.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import type { Rooms } from "../clients/SeatsHeld.ts"
+import { reopened } from "./Reopening.ts"
 import type { SleepStore } from "./SleepStore.ts"
 
 /** A room that can be opened is awake by then, so its file is rarely read twice. */

@@ -1,4 +1,9 @@
 /** The file of a sleeping room: its `Sleeper` and its state, in the journal's frames. Nodes send it to each other as it is. */
+import { FrameWriter, readFrames } from "../../core/journal/Frames.ts"
+import { compareHeads, type RoomState } from "../../core/Room.ts"
+import { digest } from "../../core/SeatTokens.ts"
+import { listingOf } from "../../core/sequencer/Sleep.ts"
+import { markOf } from "../../core/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { RoomSnapshot } from "../../protocol/Event.ts"
@@ -7,11 +12,6 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { fileBytesMax, type Mark, Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"
 import { formatOfBody } from "../../protocol/StoredFormat.ts"
-import { FrameWriter, readFrames } from "../journal/Frames.ts"
-import { compareHeads, type RoomState } from "../Room.ts"
-import { digest } from "../SeatTokens.ts"
-import { listingOf } from "../sequencer/Sleep.ts"
-import { markOf } from "./Marks.ts"
 
 export interface SleeperFile {
   readonly sleeper: Sleeper

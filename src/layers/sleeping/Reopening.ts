@@ -1,9 +1,9 @@
 /** Turns a sleeping room's file into a state of the running game. */
+import type { RoomState } from "../../core/Room.ts"
+import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate } from "../../games/Migrate.ts"
 import { contentCheck } from "../../games/StateProblems.ts"
-import type { RoomState } from "../Room.ts"
-import { wear, wornMax } from "../Wear.ts"
 
 /** Why a sleeping room stays closed. `detail` names the room. */
 export interface Barred {

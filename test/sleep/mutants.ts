@@ -100,8 +100,8 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit("layers/sleeping/Copying.ts", "exchange.isAdmitted ||= exchange.isInStep", "exchange.isAdmitted = true")
     ],
-    scenario: { name: "a server that was down revives no old state", mode: "quorum" },
-    caughtBy: /^(moves|deadlines)/
+    scenario: { name: "a new server votes only once it has every room", mode: "quorum" },
+    caughtBy: /^members/
   },
   {
     lacks: "fetching a peer's newer files",
@@ -113,7 +113,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "sending a new server the files that it lacks",
     edits: [edit("layers/sleeping/Copying.ts", "for (const room of lacking) exchange.owe(room)", "")],
     scenario: { name: "servers with empty disks replace all others" },
-    caughtBy: /^moves/
+    caughtBy: /^files/
   },
   {
     lacks: "waiting for a peer that is still copying",

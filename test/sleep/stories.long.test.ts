@@ -1,15 +1,7 @@
-// @duration 60 s
-import { assert, describe, test } from "vitest"
-import { alone, play, type Scenario, together, withoutQuorum } from "./stories.ts"
-
-const each = (stories: object, mode: Scenario["mode"] & string) =>
-  test.each(Object.keys(stories) as Array<Scenario["name"]>)("%s", async (name) => {
-    const lines: Array<string> = []
-    const finding = await play({ name, mode }, 0, (line) => lines.push(line))
-    assert.isNull(finding, lines.slice(-30).join("\n"))
-  })
+// @duration 50 s
+import { describe } from "vitest"
+import { each } from "./each.ts"
+import { alone, together, withoutQuorum } from "./stories.ts"
 
 describe("one server", () => each(alone, "bully"))
 describe("bully", () => each({ ...together, ...withoutQuorum }, "bully"))
-describe("a quorum", () => each(together, "quorum"))
-describe("Raft", () => each(together, "raft"))

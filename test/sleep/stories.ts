@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from "node:util"
 import type { ClientError } from "../../src/client/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
+import { Election } from "../../src/services/Election.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { OwnRooms } from "../../src/services/OwnRooms.ts"
 import { Replica } from "../../src/services/Replica.ts"
@@ -344,29 +345,30 @@ export const together = {
   ),
 
   "servers with empty disks replace all others": told({}, async (servers) => {
-    await servers.start(1, 2, 3)
+    await servers.start(4, 5, 6)
     const rooms = ["a", "b", "c", "d", "e", "f"]
     for (const room of rooms) await servers.visit("ann", room, { move: 1 })
     await servers.asleep(...rooms)
     for (const rank of [1, 2, 3]) {
-      await servers.start(rank + 3)
-      await servers.stop(rank)
+      await servers.start(rank)
+      check("files", servers.at(rank).files.length, rooms.length)
+      await servers.stop(rank + 3)
     }
     for (const room of rooms) await hasMoves(servers, room, [1])
   }),
 
   "a host that dies while a new server is copying loses nothing": told({}, async (servers, world) => {
     await servers.start(1, 2, 3)
-    const rooms = Array.from({ length: 24 }, (_, at) => `room-${at}`)
+    const rooms = Array.from({ length: 8 }, (_, at) => `room-${at}`)
     for (const room of rooms) await servers.visit("ann", room, { move: 1 })
     await servers.asleep(...rooms)
-    await servers.join("bo", { room: "live", through: follower(servers) }).then((bo) => bo.send({ move: 1 }))
-    servers.at(9).syncMs = 1_500
+    await servers.join("bo", { room: "main", through: follower(servers) }).then((bo) => bo.send({ move: 1 }))
+    servers.at(9).syncMs = 3_000
     await servers.start(9)
     servers.kill(servers.host!.rank)
-    await world.sleep(25_000)
+    await world.sleep(18_000)
     check("sync", servers.logs.filter((line) => line.includes("was undone")), [])
-    for (const room of [...rooms, "live"]) await hasMoves(servers, room, [1])
+    for (const room of [...rooms, "main"]) await hasMoves(servers, room, [1])
   }),
 
   "a host hands over only to a server that has every room": told({}, async (servers, world) => {
@@ -405,6 +407,20 @@ export const together = {
     await hasMoves(servers, "a", [1])
     logged(servers, /acknowledged play was undone.*room=a/)
     check("files", servers.at(2).files.filter((name) => name.endsWith(".undone")).length, 1)
+  })
+}
+
+export const withQuorum = {
+  "a new server votes only once it has every room": told({}, async (servers, world) => {
+    const members = () => servers.host!.get(Election).now().reign!.members.length
+    await servers.start(1)
+    await moved(servers, "a", 1)
+    servers.at(2).syncMs = null
+    await servers.start(2)
+    check("members", members(), 1)
+    servers.at(2).syncMs = 3
+    await world.sleep(5_000)
+    check("members", members(), 2)
   })
 }
 
@@ -453,7 +469,7 @@ export const withoutQuorum = {
   })
 }
 
-const all = { ...alone, ...together, ...withoutQuorum }
+const all = { ...alone, ...together, ...withQuorum, ...withoutQuorum }
 
 export interface Scenario {
   readonly name: keyof typeof all

@@ -1,3 +1,4 @@
+// oxlint-disable typescript/no-explicit-any -- each version of the game has another state
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../src/core/Room.ts"

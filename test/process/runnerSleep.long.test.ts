@@ -127,8 +127,8 @@ test.skipIf(!hasPostgres)(
     )
     const states = stored.map(({ bytes }) => decodeBody(bytes as Uint8Array) as RoomState)
     assert.deepEqual(
-      states.map(({ game, time }) => [(game as any).missed, time!.deadlineMs]),
-      Array(1_000).fill([1, null])
+      states.map(({ game, time }) => [(game as { missed: number }).missed, time!.deadlineMs]),
+      Array.from({ length: 1_000 }, () => [1, null])
     )
   },
   300_000

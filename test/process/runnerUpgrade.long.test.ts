@@ -18,14 +18,14 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
     const unlucky = await old.enter("unlucky", "Cy")
     await unlucky.send(666)
     const next = await pool(2, 3)
-    let isOver = false
+    const deploy = { isOver: false }
 
     /** Makes numbered moves, and reloads when the game is outdated. */
     const play = async (name: string, token: string, started: () => void) => {
       let room = await old.enter(name, token)
       room.onError(({ isOutdated, message }) => assert.isTrue(isOutdated, message))
       const [seat, fates] = [room.seat!, new Map<number, string>()]
-      for (let move = 1, after = 0; !isOver || after < 3; move++) {
+      for (let move = 1, after = 0; !deploy.isOver || after < 3; move++) {
         const fate = await room.send(1_000 + move).then(() => "applied", ({ reason }: ClientError) => reason)
         fates.set(1_000 + move, fate)
         if (move === 1) started()
@@ -58,7 +58,7 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
     await (victim === "old" ? old : next).runners[0]!.kill()
     assert.isBelow(migrationsOn(next.runners).length, 20)
     await Promise.all(drains)
-    isOver = true
+    deploy.isOver = true
     for (const seats of await players) assert.deepEqual(seats, ["1", "2"])
 
     const refusal = await next.enter("unlucky", "Cy").then(() => null, (error: ClientError) => error)

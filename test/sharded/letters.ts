@@ -1,4 +1,5 @@
 /** A word game with one move a day, in versions whose states differ. Each player's points are counted by name. */
+// oxlint-disable typescript/no-explicit-any -- each version of the game has another state
 import { Effect, Fiber, Schema, Stream } from "effect"
 import { type AnyGame, define, emit, refuse, setDeadline } from "../../src/games/index.ts"
 import { RoomId, SeatToken } from "../../src/protocol/Ids.ts"

@@ -2,7 +2,7 @@
 import { Effect, Logger, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type * as RunnerEngine from "../../src/layers/runner/RunnerEngine.ts"
-import { EffectHandler } from "../../src/services/EffectHandler.ts"
+import { EffectHandler, type EffectHandlerService } from "../../src/services/EffectHandler.ts"
 import { VirtualDatabase } from "../../src/simulation/sharded/VirtualDatabase.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { fleet, until } from "./fleet.ts"
@@ -11,8 +11,8 @@ const make = Effect.fnUntraced(function*(lines: Array<string>) {
   const database = new VirtualDatabase(yield* VirtualTime.clock, () => 1)
   const machines = yield* fleet((peerId) => database.layer(peerId))
   const effects: Array<{ room: string; key: string; effect: unknown }> = []
-  const handler: any = {
-    onEffect: (effect: unknown, { key, room }: any) => Effect.sync(() => (effects.push({ room, key, effect }), null))
+  const handler: EffectHandlerService = {
+    onEffect: (effect, { key, room }) => Effect.sync(() => void effects.push({ room, key, effect }))
   }
   const pool = Effect.fnUntraced(function*(game: AnyGame, size = 1, options?: RunnerEngine.Options) {
     const runners = yield* Effect.replicateEffect(

@@ -10,7 +10,10 @@ import { withPools } from "./pools.ts"
 const [v1, v2, v3] = [1, 2, 3].map((version) => lettersOf(version))
 
 const throwsAt13 = lettersOf(2, {
-  migrations: { 1: (old) => old.points1[1] === 13 ? { ...old, points2: "many" } : (v2.migrations![1] as any)(old) }
+  migrations: {
+    1: (old) =>
+      old.points1[1] === 13 ? { ...old, points2: "many" } : (v2.migrations![1] as (old: unknown) => unknown)(old)
+  }
 })
 
 it(

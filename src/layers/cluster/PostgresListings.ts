@@ -2,6 +2,7 @@
  * The SQL for `hostless_rooms`, which holds the listings of rooms. Only games that keep time use the table, so the
  * runners of other games need neither it nor privileges for it.
  */
+import { encodeBody } from "../../protocol/Frame.ts"
 import { ownRoomsMax } from "../../protocol/Listing.ts"
 import { duePerPage, type DueQuery, type JournalRow } from "../../protocol/Registry.ts"
 
@@ -26,18 +27,16 @@ export const bytea = (bytes: Uint8Array): string => `decode('${Buffer.from(bytes
 /** PostgreSQL's text cannot hold every character of an account's id. */
 const keyOf = (accountId: string): string => `'${Buffer.from(accountId).toString("base64")}'`
 
-/** `cluster` is a string literal, and `encode` turns a listing into bytes. */
-export const listingStatementsOf = (
-  quote: (text: string) => string,
-  cluster: string,
-  encode: (value: unknown) => Uint8Array
-) => ({
+/** `cluster` is a string literal. */
+export const listingStatementsOf = (quote: (text: string) => string, cluster: string) => ({
   /** Further queries for a `WITH` whose `fresh` has the rows that passed the fence. Empty if no row has a listing. */
   written: (group: string, rows: ReadonlyArray<JournalRow>): string => {
     const values = rows.flatMap(({ epoch, listing, room, seq }) => {
       if (listing === undefined) return []
       const accounts = `ARRAY[${listing.players.flatMap(({ id }) => id === null ? [] : keyOf(id))}]::text[]`
-      return `(${quote(room)}, ${epoch}, ${seq}, ${listing.wakeAtMs}::bigint, ${accounts}, ${bytea(encode(listing))})`
+      return `(${quote(room)}, ${epoch}, ${seq}, ${listing.wakeAtMs}::bigint, ${accounts}, ${
+        bytea(encodeBody(listing, "msgpack"))
+      })`
     })
     // An abandoned write can arrive after a later one, hence the comparisons.
     return values.length === 0 ? "" : `,

@@ -10,7 +10,6 @@
  * publish data that the replica lacks. Instead, each runner's journal writes queue behind its own lock, and registry changes
  * behind their row. Only the first is stuck, and the rest time out.
  */
-import { encodeBody } from "../../protocol/Frame.ts"
 import { type JournalRow, movedEpoch, type Registry, type Transfer } from "../../protocol/Registry.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
 import { bytea, listingStatementsOf } from "./PostgresListings.ts"
@@ -41,32 +40,20 @@ export const missingPrivileges = `
     unnest(ARRAY['SELECT', 'INSERT', own]) AS privilege
   WHERE NOT has_table_privilege(name, privilege)`
 
-/**
- * The statements of one runner. `quote` makes a string literal, and `runner` is unique to this process. `lifetimeMs` is
- * null if the game keeps no time, and so has no listings.
- */
-export const statementsOf = (
+/** Returns the query that stores those rows which pass the fence and meet `condition`. */
+const appendingOf = (
   quote: (text: string) => string,
-  clusterName: string,
-  runner: string,
-  lifetimeMs: number | null = null
+  cluster: string,
+  lifetimeMs: number | null,
+  listed: (group: string, rows: ReadonlyArray<JournalRow>) => string
 ) => {
-  const hasListings = lifetimeMs !== null
-  const cluster = quote(clusterName)
-  // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
-  const beforeWrite = `
-    SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
-    LOCK hostless_journal IN ROW EXCLUSIVE MODE;
-    LOCK hostless_registry IN SHARE MODE;`
-  const listings = listingStatementsOf(quote, cluster, (value) => encodeBody(value, "msgpack"))
-
   // A room counts as written at the end of its lifetime, so that no runner of any release deletes it in its sleep.
   const writtenOf = ({ listing }: JournalRow): string =>
-    !hasListings || listing?.wakeAtMs === null
+    lifetimeMs === null || listing?.wakeAtMs === null
       ? "now()"
       : `greatest(now() + interval '${lifetimeMs} ms', to_timestamp(${(listing?.wakeAtMs ?? 0) / 1_000}))`
 
-  const appending = (group: string, rows: ReadonlyArray<JournalRow>, condition = "true"): string => {
+  return (group: string, rows: ReadonlyArray<JournalRow>, condition = "true"): string => {
     const column = (type: string, of: (row: JournalRow) => string | number | boolean): string =>
       `ARRAY[${rows.map(of).join()}]::${type}[]`
     const columns = [
@@ -92,9 +79,30 @@ export const statementsOf = (
         WHERE (cluster, shard_group) = (${cluster}, ${quote(group)})
           AND kept.room = ANY (ARRAY(SELECT room FROM fresh WHERE is_snapshot))
           AND kept.room = fresh.room AND fresh.is_snapshot AND (kept.epoch, kept.seq) < (fresh.epoch, fresh.seq)
-      )${listings.written(group, rows)}
+      )${listed(group, rows)}
       SELECT count(*)::integer FROM fresh`
   }
+}
+
+/**
+ * The statements of one runner. `quote` makes a string literal, and `runner` is unique to this process. `lifetimeMs` is
+ * null if the game keeps no time, and so has no listings.
+ */
+export const statementsOf = (
+  quote: (text: string) => string,
+  clusterName: string,
+  runner: string,
+  lifetimeMs: number | null = null
+) => {
+  const hasListings = lifetimeMs !== null
+  const cluster = quote(clusterName)
+  // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
+  const beforeWrite = `
+    SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
+    LOCK hostless_journal IN ROW EXCLUSIVE MODE;
+    LOCK hostless_registry IN SHARE MODE;`
+  const listings = listingStatementsOf(quote, cluster)
+  const appending = appendingOf(quote, cluster, lifetimeMs, listings.written)
 
   return {
     /** The registry, or null in its place if it still has this version. */

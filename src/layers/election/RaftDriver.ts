@@ -51,9 +51,7 @@ interface Asked {
 export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   const config = yield* ClusterConfig
   const { acceptedBefore, peerId } = yield* NodeIdentity
-  const links = yield* PeerLinks
-  const queues = yield* MessageQueues
-  const detector = yield* FailureDetector
+  const [links, queues, detector] = [yield* PeerLinks, yield* MessageQueues, yield* FailureDetector]
   const stalls = yield* Stalls
   const group = yield* RaftGroup
   const clock = yield* Clock.clockWith(Effect.succeed)
@@ -163,7 +161,6 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
     Stream.runForEach(stalls.changes, () => post({ _tag: "look" }))
   )
   yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
-
   yield* Updating.watch(standings.service)
 
   const wishes = by === "bully" && config.preempt ? yield* Preempting.wishes(standings.service) : Stream.empty

@@ -15,7 +15,6 @@ import { type JournalRow, shardCount } from "../../protocol/Registry.ts"
 import { hasMoved, restore } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
-import type { Wake } from "./Waking.ts"
 
 const readRooms = bodyReader(Schema.Array(RoomId))
 const readsAtOnce = 4
@@ -92,7 +91,7 @@ export class OutboxIndex {
   }
 
   /** Reads the lists of newly owned shards, loads their rooms, and strikes off those that have nothing left to deliver. */
-  look(wake: Wake): Effect.Effect<void> {
+  look(wake: (room: RoomId) => Effect.Effect<unknown, unknown>): Effect.Effect<void> {
     const busy = [...this.shards.owned.values()].filter((shard) => this.lists.get(shard)?.rooms.size !== 0)
     const each = (shard: OwnedShard) =>
       Effect.gen(this, function*() {

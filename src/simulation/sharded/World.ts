@@ -16,7 +16,7 @@ import { GameClient } from "../../services/GameClient.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
 import { type BackendObserver, handlerOf } from "../SimulatedBackend.ts"
 import type { Chance } from "../time/Chance.ts"
-import { MachineClock } from "../time/VirtualClock.ts"
+import { MachineClock, type VirtualClock } from "../time/VirtualClock.ts"
 import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.ts"
 import * as VirtualTime from "../time/VirtualTime.ts"
 import { Deliveries } from "./Deliveries.ts"
@@ -79,6 +79,36 @@ export interface Setup {
   readonly versions?: "awake" | "sleeping" | undefined
 }
 
+/** The versions of the run's game, its backend, and the oracles that watch them. */
+const gamesOf = (setup: Setup, chance: Chance, time: VirtualClock, fail: (what: string) => void) => {
+  const { journalSync, ordering } = setup
+  const [base, sleeps] = [sumsOf(ordering), setup.versions === "sleeping"]
+  const gameOf = (version: number): AnyGame =>
+    setup.versions !== undefined
+      ? versionOf(base, version, sleeps, (what) => fail(`old rules: ${what}`))
+      : setup.hasEffects === true
+      ? withEffects(base)
+      : base
+  const pools: Array<{ readonly game: AnyGame; readonly owners: Owners }> = Array.from(
+    { length: setup.versions === undefined ? 1 : versionsMax },
+    (_, at) => {
+      const game = gameOf(at + 1)
+      return { game, owners: new Owners(groupOf(game), journalSync === "ack" || ordering === "committed", fail) }
+    }
+  )
+  const lives = new Lives((version, state) => pools[version - 1]!.owners.mayHaveLost(state), fail)
+  const deliveries = new Deliveries(() => time.elapsedMs, fail)
+  const backend: BackendObserver = {
+    concluded: deliveries.concluded,
+    attempted: (content, attempt) => {
+      deliveries.attempted(content, attempt)
+      if (sleeps) lives.attempted(attempt.key, content as number, time.elapsedMs)
+    }
+  }
+  const handler = setup.hasEffects === true || sleeps ? handlerOf(base, chance.stream("backend"), backend) : null
+  return { deliveries, handler, lives, pools }
+}
+
 export const worldOf = Effect.fnUntraced(
   function*(setup: Setup, chance: Chance, fail: (what: string) => void, trace: ((line: string) => void) | undefined) {
     const time = yield* VirtualTime.clock
@@ -89,32 +119,10 @@ export const worldOf = Effect.fnUntraced(
       timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
     })
     const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
-    const { isRaft, journalSync, ordering, size } = setup
+    const { isRaft, journalSync, size } = setup
     const founders = Array.from({ length: founderCount }, (_, slot) => peerIdOf(slot))
-    const [base, sleeps] = [sumsOf(ordering), setup.versions === "sleeping"]
-    const gameOf = (version: number): AnyGame =>
-      setup.versions !== undefined
-        ? versionOf(base, version, sleeps, (what) => fail(`old rules: ${what}`))
-        : setup.hasEffects === true
-        ? withEffects(base)
-        : base
-    const pools: Array<{ readonly game: AnyGame; readonly owners: Owners }> = Array.from(
-      { length: setup.versions === undefined ? 1 : versionsMax },
-      (_, at) => {
-        const game = gameOf(at + 1)
-        return { game, owners: new Owners(groupOf(game), journalSync === "ack" || ordering === "committed", fail) }
-      }
-    )
-    const lives = new Lives((version, state) => pools[version - 1]!.owners.mayHaveLost(state), fail)
-    const deliveries = new Deliveries(() => time.elapsedMs, fail)
-    const backend: BackendObserver = {
-      concluded: deliveries.concluded,
-      attempted: (content, attempt) => {
-        deliveries.attempted(content, attempt)
-        if (sleeps) lives.attempted(attempt.key, content as number, time.elapsedMs)
-      }
-    }
-    const handler = setup.hasEffects === true || sleeps ? handlerOf(base, chance.stream("backend"), backend) : null
+    const { deliveries, handler, lives, pools } = gamesOf(setup, chance, time, fail)
+    const sleeps = setup.versions === "sleeping"
     /** How often a runner has reported a room that it cannot migrate. */
     const refusals = { count: 0 }
     const storage = { slowMs: 0 }

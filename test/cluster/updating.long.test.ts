@@ -78,10 +78,13 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
 }
 type Machine = ReturnType<typeof machineOn>
 
+// oxlint-disable-next-line typescript/no-explicit-any -- the body of an `Effect.gen`
+type Steps = Generator<any, void, any>
+
 const test = (
   name: string,
   mode: Mode,
-  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine) => Generator<any, void, any>
+  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine) => Steps
 ) =>
   it(name, () =>
     VirtualTime.runSync(
@@ -192,6 +195,17 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     yield* advance(3_000)
     yield* continues(all.filter((one) => one !== host), newest)
   })
+})
+
+test("the old version keeps the seat of an updated player for longer than usual", "bully", function*(all) {
+  yield* all[0].stop
+  yield* all[0].start(v2)
+  yield* advance(15_000)
+  const [, newest] = yield* Effect.forEach(all.slice(1), ({ stop }) => stop)
+  assert.lengthOf(newest.seats, 3)
+  for (const { start } of all.slice(1)) yield* start(v2)
+  yield* advance(5_000)
+  yield* continues(all, newest)
 })
 
 test("an update goes on without a node that has not returned after a minute", "bully", function*([first, ...others]) {

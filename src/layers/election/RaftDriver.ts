@@ -21,10 +21,10 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, type Guard, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as ReignNotes from "../group/ReignNotes.ts"
+import * as Updating from "../health/Updating.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import * as Preempting from "./Preempting.ts"
 import { Standings } from "./Standings.ts"
-import * as Updating from "./Updating.ts"
 
 type Mail =
   /** Only re-check the current state. `seen` completes once the resulting standing is published. */
@@ -51,9 +51,7 @@ interface Asked {
 export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   const config = yield* ClusterConfig
   const { acceptedBefore, peerId } = yield* NodeIdentity
-  const links = yield* PeerLinks
-  const queues = yield* MessageQueues
-  const detector = yield* FailureDetector
+  const [links, queues, detector] = [yield* PeerLinks, yield* MessageQueues, yield* FailureDetector]
   const stalls = yield* Stalls
   const group = yield* RaftGroup
   const clock = yield* Clock.clockWith(Effect.succeed)
@@ -163,7 +161,6 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
     Stream.runForEach(stalls.changes, () => post({ _tag: "look" }))
   )
   yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
-
   yield* Updating.watch(standings.service)
 
   const wishes = by === "bully" && config.preempt ? yield* Preempting.wishes(standings.service) : Stream.empty

@@ -7,9 +7,10 @@ import * as Path from "../../core/health/Path.ts"
 import * as Health from "../../core/health/State.ts"
 import { reachOf, step } from "../../core/health/Step.ts"
 import { TooSlow } from "../../core/health/TooSlow.ts"
-import type { Beat, IdleStep } from "../../protocol/Beat.ts"
+import type { Beat } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { Activity } from "../../services/Activity.ts"
 import { BeatChannel, type Beats } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { FailureDetector, type HealthChange, type PeerHealth } from "../../services/FailureDetector.ts"
@@ -23,7 +24,6 @@ import { TabPresence } from "../../services/TabPresence.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
-import { Activity } from "./Activity.ts"
 import { Awaited } from "./Awaited.ts"
 
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
@@ -85,6 +85,17 @@ const inputOf = (change: LinkChange, links: Links, now: number): Health.Input<Pe
   return { _tag: "up", now, peer, allowanceMs: links.allowanceMs?.(peer.peerId) ?? 0 }
 }
 
+/** The changes that bring a new subscriber up to date. */
+function* presentIn(state: Health.State<Peer>, ranMs: () => number): Generator<HealthChange> {
+  for (const [peerId, { eventsBehind: behind, heardAt, leaving, peer, reign, suspect }] of state.peers) {
+    yield { _tag: "up", peer }
+    if (behind !== null) yield { _tag: "stalled", peerId, behind }
+    if (reign !== null) yield { _tag: "reported", peerId, reign }
+    if (leaving) yield { _tag: "leaving", peerId }
+    if (suspect) yield { _tag: "suspected", peerId, silentMs: ranMs() - heardAt }
+  }
+}
+
 /** A private cluster never falls back to plain text, even on links or a channel that predate encryption. */
 const usableChannel: Effect.Effect<Beats, never, BeatChannel | ClusterConfig | PeerLinks> = Effect.gen(function*() {
   const channel = yield* BeatChannel
@@ -110,7 +121,7 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const tooSlow = new TooSlow(config.beatEveryMs)
     let held = () => 0
-    let idle: IdleStep | undefined
+    let idle: Beat["idle"]
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
     const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
@@ -174,15 +185,7 @@ export const layer = Layer.scoped(
       return advance({ _tag: "heard", now: ranMs(), from, beat, way })
     }
 
-    function* present(): Generator<HealthChange> {
-      for (const [peerId, { eventsBehind: behind, heardAt, leaving, peer, reign, suspect }] of state.peers) {
-        yield { _tag: "up", peer }
-        if (behind !== null) yield { _tag: "stalled", peerId, behind }
-        if (reign !== null) yield { _tag: "reported", peerId, reign }
-        if (leaving) yield { _tag: "leaving", peerId }
-        if (suspect) yield { _tag: "suspected", peerId, silentMs: ranMs() - heardAt }
-      }
-    }
+    const present = () => presentIn(state, ranMs)
 
     yield* links.watch((change) =>
       Effect.sync(() => {

@@ -4,23 +4,20 @@
  */
 import type { Effect } from "effect"
 
-type Effectful<A extends Array<unknown>> = (...args: A) => Effect.Effect<void>
+type Effectful<Args extends Array<unknown>> = (...args: Args) => Effect.Effect<unknown>
 
 /** Does the function's work and returns true, or does nothing and returns false. */
-export type Shortcut<A extends Array<unknown>> = (...args: A) => boolean
+export type Shortcut<Args extends Array<unknown>> = (...args: Args) => boolean
 
-const shortcuts = new WeakMap<object, Shortcut<never>>()
+const shortcuts = new WeakMap<object, unknown>()
 
 const none = (): boolean => false
 
 /** Registers a shortcut, and returns the function. */
-export const withShortcut = <A extends Array<unknown>>(
-  effectful: Effectful<A>,
-  shortcut: Shortcut<NoInfer<A>>
-): Effectful<A> => {
+export const withShortcut = <F extends Effectful<Array<never>>>(effectful: F, shortcut: Shortcut<Parameters<F>>): F => {
   shortcuts.set(effectful, shortcut)
   return effectful
 }
 
-export const shortcutOf = <A extends Array<unknown>>(effectful: Effectful<A>): Shortcut<A> =>
-  shortcuts.get(effectful) as Shortcut<A> | undefined ?? none
+export const shortcutOf = <Args extends Array<unknown>>(effectful: Effectful<Args>): Shortcut<Args> =>
+  shortcuts.get(effectful) as Shortcut<Args> | undefined ?? none

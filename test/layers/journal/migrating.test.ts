@@ -57,20 +57,23 @@ const run = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, { cluster, is
     isWhole,
     rooms,
     /** Each room's name, last event and number of migrations. */
-    summary: rooms.map(({ game, room, seq }) => `${room} +${seq - main.seq} ${(game as any).upgrades ?? 0}`).sort(),
+    summary: rooms.map(({ game, room, seq }) =>
+      `${room} +${seq - main.seq} ${(game as { upgrades?: number }).upgrades ?? 0}`
+    ).sort(),
     warnings: warnings.join("\n"),
     killed: disk instanceof MemoryDisk ? copyOf(disk) : new MemoryDisk()
   }
 }, Effect.scoped)
 
 const tick: Draft = { _tag: "tick", inputs: [] }
+const ticks = (length: number): ReadonlyArray<Draft> => Array.from({ length }, () => tick)
 
 /** Applies the events to these rooms, or else to those that were found. */
 const playing = (drafts: number | ReadonlyArray<Draft>, ...fresh: ReadonlyArray<RoomState>): Start => ({
   play: Effect.fnUntraced(function*(journal, game) {
     for (const state of fresh) journal.append(state, null)
     const rooms = [...fresh.length > 0 ? fresh : journal.found.rooms]
-    for (const draft of typeof drafts === "number" ? Array<Draft>(drafts).fill(tick) : drafts) {
+    for (const draft of typeof drafts === "number" ? ticks(drafts) : drafts) {
       yield* Effect.sleep(16)
       rooms.forEach((state, at) => {
         const event = numbered(draft, state)
@@ -80,7 +83,10 @@ const playing = (drafts: number | ReadonlyArray<Draft>, ...fresh: ReadonlyArray<
   })
 })
 
-const test = (name: string, body: (disk: MemoryDisk) => Generator<any, void, any>) =>
+// oxlint-disable-next-line typescript/no-explicit-any -- the body of an `Effect.gen`
+type Steps = Generator<any, void, any>
+
+const test = (name: string, body: (disk: MemoryDisk) => Steps) =>
   it(name, () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk()
@@ -190,7 +196,7 @@ describe("the journal of an older version", () => {
 
   test("is wholly old or wholly new after a power cut at any step", function*(disk) {
     const cuts: Array<MemoryDisk> = []
-    const watched = <A extends Array<any>, B>(step: (...all: A) => Effect.Effect<void, B>) => (...all: A) =>
+    const watched = <A extends Array<unknown>, B>(step: (...all: A) => Effect.Effect<void, B>) => (...all: A) =>
       Effect.tap(step(...all), () => {
         for (const share of [0, 0.3, 0.9, 1]) {
           cuts[cuts.push(copyOf(disk)) - 1]!.cutPower((bytes) => Math.floor(bytes * share))
@@ -208,7 +214,7 @@ describe("the journal of an older version", () => {
 
   test("in a tab that is killed has every event but the last ticks", function*(disk) {
     const away: Draft = { _tag: "away", seat: SeatId.make(1) }
-    for (const [drafts, seq] of [[[tick, tick, away, tick, tick], 13], [Array<Draft>(20).fill(tick), 27]] as const) {
+    for (const [drafts, seq] of [[[tick, tick, away, tick, tick], 13], [ticks(20), 27]] as const) {
       const { killed } = yield* run(copyOf(disk), v1, { ...playing(drafts), isTab: true })
       assert.deepInclude(yield* run(copyOf(killed), v2), {
         summary: [`main +${seq} 1`, `side +${seq} 1`],

@@ -1,18 +1,18 @@
 /** Lets periodic tasks slow down while their cluster is idle. Only runners and gateways ever are. */
 import { Context, Duration, Effect } from "effect"
-import type { IdleStep } from "../../protocol/Beat.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
-import { repeatedly } from "../../services/Organs.ts"
+import type { IdleStep } from "../core/standby/Idleness.ts"
+import type { PeerId } from "../protocol/Ids.ts"
+import { repeatedly } from "./Organs.ts"
 
 /** See `core/standby/Idleness`. */
 export interface ActivityService {
   /** Reports work, which returns the whole cluster to full speed at once. */
   readonly stir: () => void
-  /** Adds a condition that counts as work. It is only checked with each heartbeat, so `stir` if that is too late. */
+  /** Adds a condition that counts as work. It is only checked four times a second, so `stir` if that is too late. */
   readonly busyWhile: (isBusy: () => boolean) => void
   /** Whether peers may be slow. Their silence then means nothing. */
   readonly isPatient: () => boolean
-  /** The interval between wake-ups while this process is slow, and otherwise 0. */
+  /** The interval between heartbeats while this process is slow, and otherwise 0. */
   readonly slowMs: () => number
   /**
    * While this process is slow, waits for the shared wake-up that comes every `restMs`. If that is longer than the

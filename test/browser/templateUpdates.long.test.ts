@@ -1,4 +1,4 @@
-// @duration 80 s
+// @duration 105 s
 /** The templates' pages while their server is restarted with version 2 of the game. */
 import { strict as assert } from "node:assert"
 import { cpSync, readFileSync, writeFileSync } from "node:fs"
@@ -64,6 +64,15 @@ const plays: Record<string, Play> = {
     const dealt = await Promise.all([ada, bo].map(handOf))
     return () =>
       Promise.all([ada, bo].map(async (page, at) => (await handOf(page)).filter((card) => dealt[at]!.includes(card))))
+  },
+  duel: async (ada, bo) => {
+    await sitDown(ada, "Ada")
+    await sitDown(bo, "Bo")
+    for (const page of [ada, bo]) await press(page, "Ready")
+    return async () => {
+      await bo.locator("#bars").waitFor()
+      return bo.locator(".fighter b").allTextContents()
+    }
   },
   party: async (ada, bo, link) => {
     const tv = await ada.context().newPage()

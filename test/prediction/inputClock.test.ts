@@ -77,6 +77,14 @@ it("follows a path that gets longer and shorter again, without a jump", () => {
   }
 })
 
+it("does not count a longer path twice, although late inputs show it before the pings do", () => {
+  const { path, play } = model()
+  Object.assign(path, { roundTripMs: 20 })
+  play(0.5)
+  path.roundTripMs = 200
+  assert.closeTo(play(5).leadMs, 125, 25)
+})
+
 it("learns a delay that no ping shows, and forgets it once it is gone", () => {
   const { path, play } = model()
   path.unseenMs = 150

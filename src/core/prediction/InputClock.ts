@@ -85,10 +85,10 @@ export class InputClock {
     this.roundTripsMs = [...this.roundTripsMs.slice(-6), roundTripMs]
     const riseMs = quantile(this.roundTripsMs, 0.49) - this.roundTripMs
     this.roundTripMs += riseMs
+    if (riseMs <= this.tickMs + 2 * this.jitterMs) return
     // Late inputs reveal a longer path before the pings do, and it must not count twice.
-    if (riseMs > this.tickMs + 2 * this.jitterMs) {
-      this.unseen.ticks = Math.max(0, this.unseen.ticks - riseMs / this.tickMs)
-    }
+    this.unseen.ticks = Math.max(0, this.unseen.ticks - riseMs / this.tickMs)
+    this.catchUp(riseMs / this.tickMs)
   }
 
   /** Takes the fate of an input. `appliedTick` is the clock of the latest view, which is the first to acknowledge it. */
@@ -96,7 +96,12 @@ export class InputClock {
     if (namedTick <= this.staleUntil) return
     const raisedTicks = this.unseen.landed(namedTick, appliedTick - this.skippedTicks)
     this.unseen.ticks = Math.min(this.unseen.ticks, leadMsMax / this.tickMs)
-    if (raisedTicks >= 1) this.staleUntil = this.time + this.delayTicks + 2 * (raisedTicks + settleMs / this.tickMs)
+    if (raisedTicks >= 1) this.catchUp(raisedTicks)
+  }
+
+  /** Inputs are still late until the clock has gained these ticks. */
+  private catchUp(ticks: number): void {
+    this.staleUntil = this.time + this.delayTicks + 3 * ticks + 2 * settleMs / this.tickMs
   }
 
   /** The predicted time, in fractional ticks of the room's clock. It is never behind the latest view, and 0 before it. */

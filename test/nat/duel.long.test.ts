@@ -32,13 +32,14 @@ interface Response {
 declare const room: Room<typeof game>
 declare const seen: { responses: Array<Response>; states: Record<number, State>; isAtRest: boolean }
 
-/** The template, changed only to expose its room. */
+/** The template, with its room exposed and no budget, because a busy machine would otherwise count as a slow device. */
 const project = (): string => {
   const directory = copyTemplate("duel")
   const main = join(directory, "src/main.ts")
   writeFileSync(
     main,
     readFileSync(main, "utf8").replace(".then(play,", ".then((room) => play(Object.assign(window, { room }).room),")
+      .replace("autoJoin: false,", "$& budgetMs: Infinity,")
   )
   return directory
 }

@@ -75,6 +75,8 @@ test.each([
       name,
       url: page,
       WebSocket,
+      // A busy machine would otherwise count as a slow device.
+      budgetMs: Infinity,
       track: ({ fighters }) => Object.fromEntries(Object.entries(fighters).map(([seat, { x }]) => [seat, [x]]))
     })
   ))

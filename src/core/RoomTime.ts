@@ -45,7 +45,11 @@ export const advanced = (rules: AnyRules, before: RoomState, state: Applying, ev
 export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number | null): Applying => {
   if (rules.onDeadline === undefined) throw new TypeError("A game that uses setDeadline needs onDeadline.")
   if (afterMs !== null && !(typeof afterMs === "number" && afterMs >= 0 && afterMs <= spanMaxMs)) {
-    throw new TypeError(`setDeadline takes null or up to a year in milliseconds, but got ${afterMs}.`)
+    throw new TypeError(
+      `setDeadline takes null or up to a year in milliseconds, but got ${
+        typeof afterMs === "number" ? afterMs : `a ${typeof afterMs}`
+      }.`
+    )
   }
   return withTime(state, { deadlineMs: afterMs === null ? null : state.time!.elapsedMs + afterMs })
 }

@@ -93,7 +93,7 @@ const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null =
   for (const key of keys) {
     const step = migrations[Number(key)]
     if (!isCountUpTo(Number(key), version - 1)) {
-      return `migrations has the key ${key}, but each key is the version that it migrates from, below ${version}`
+      return `migrations has the key ${key}, but each key is the version that it migrates from, so version must be above it, and is ${version}`
     }
     const isValid = typeof step === "function" || typeof step?.state === "function" &&
         Object.keys(step).every((name) => ["state", "options", "effect", "accountData"].includes(name))

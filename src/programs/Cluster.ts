@@ -90,6 +90,12 @@ const runnerOptions = {
 export const runner = Command.make("runner", runnerOptions, (given) =>
   Effect.gen(function*() {
     const options = yield* shared(given)
+    const { version } = options.game
+    if (Option.exists(given.undoVersion, (undone) => undone <= version)) {
+      return yield* new NodeProgram.StartError({
+        detail: `--undo-version takes a newer version than this game's, which is ${version}. Remove it after the undo.`
+      })
+    }
     const hooks = yield* ServerOption.layerOf(given.server, options.game)
     const where = yield* ClusterOptions.placement(given, options.game.name)
     const privacy = yield* Invitations.choose(given)

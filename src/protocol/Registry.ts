@@ -142,6 +142,17 @@ export const DueQuery = Schema.Struct({ group: ShardGroup, untilMs: Count, after
 export type DueQuery = typeof DueQuery.Type
 export const duePerPage = 256
 
+/**
+ * Asks for the names of a group's next `duePerPage` rooms that have not moved. With `isUnfinished`, only for those whose
+ * journal does not end with a snapshot.
+ */
+export const NamesQuery = Schema.Struct({
+  group: ShardGroup,
+  isUnfinished: Schema.Boolean,
+  after: Schema.NullOr(RoomId)
+})
+export type NamesQuery = typeof NamesQuery.Type
+
 export const ListedRoom = Schema.Struct({ room: RoomId, listing: Listing })
 export type ListedRoom = typeof ListedRoom.Type
 
@@ -154,6 +165,7 @@ export const StorageRequest = Schema.Union(
   Schema.TaggedStruct("transfer", { transfer: Transfer }),
   Schema.TaggedStruct("groups", {}),
   Schema.TaggedStruct("due", { query: DueQuery }),
+  Schema.TaggedStruct("names", { query: NamesQuery }),
   Schema.TaggedStruct("listed", { accountId: Account.fields.id }),
   Schema.TaggedStruct("full", {})
 )

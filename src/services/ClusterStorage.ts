@@ -1,7 +1,16 @@
 /** The shared storage that holds a cluster's runner registry and room journals. Ticks never wait for it. */
 import { Context, type Effect, Schema } from "effect"
 import type { RoomId } from "../protocol/Ids.ts"
-import type { Command, DueQuery, DueRoom, JournalRow, ListedRoom, Registry, Transfer } from "../protocol/Registry.ts"
+import type {
+  Command,
+  DueQuery,
+  DueRoom,
+  JournalRow,
+  ListedRoom,
+  NamesQuery,
+  Registry,
+  Transfer
+} from "../protocol/Registry.ts"
 import { Told } from "./Told.ts"
 
 /**
@@ -23,6 +32,8 @@ export interface StoredRooms {
    */
   readonly transfer: (transfer: Transfer) => Effect.Effect<boolean, ClusterStorageError>
   readonly due: (query: DueQuery) => Effect.Effect<ReadonlyArray<DueRoom>, ClusterStorageError>
+  /** In any order that stays the same. */
+  readonly names: (query: NamesQuery) => Effect.Effect<ReadonlyArray<RoomId>, ClusterStorageError>
   /** The listed rooms of all groups in which the account has a seat: the first `ownRoomsMax`, by name. */
   readonly listed: (accountId: string) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
   /** Whether it has no space for another listed room. */

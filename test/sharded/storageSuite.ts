@@ -6,7 +6,7 @@ import { assert, it } from "vitest"
 import { locksOf } from "../../src/core/standby/Registry.ts"
 import { addressOf, groupOf } from "../../src/layers/cluster/Ring.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
-import { type Epoch, mainRoom, Seq } from "../../src/protocol/Ids.ts"
+import { type Epoch, mainRoom, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import { movedEpoch, shardCount } from "../../src/protocol/Registry.ts"
 import { ClusterStorage } from "../../src/services/ClusterStorage.ts"
 import { fleet, game, settle, type StorageOf, until } from "./fleet.ts"
@@ -113,6 +113,15 @@ export const storageSuite = (
           }
         }))
       const [first] = heirs
+      const names = (isUnfinished: boolean) => rooms.names({ group, isUnfinished, after: null })
+      const tail = [row(0, last.epoch, 1, true), row(0, last.epoch, 2, false)].map((one) => ({
+        ...one,
+        room: RoomId.make("tail")
+      }))
+      yield* storage.append(group, tail)
+      assert.deepEqual<unknown>([yield* names(true), yield* names(false)], [["tail"], ["main", "tail"]])
+      assert.deepEqual<unknown>(yield* rooms.names({ group, isUnfinished: false, after: mainRoom }), ["tail"])
+      yield* storage.append(group, [{ ...tail[1], isSnapshot: true }])
       assert.isFalse(yield* rooms.transfer({ ...first, isSealed: false }))
       assert.isFalse(yield* rooms.transfer({ ...first, last: { ...first.last, seq: Seq.make(4) } }))
       assert.isFalse(yield* rooms.transfer({ ...first, row: { ...first.row, epoch: last.epoch } }))
@@ -121,6 +130,7 @@ export const storageSuite = (
       assert.sameMembers(won, [true, false])
       assert.sameMembers([...yield* rooms.groups], [group, heirs[won.indexOf(true)].to])
       yield* storage.append(group, [row(0, last.epoch, 6, true)])
+      assert.deepEqual<unknown>([yield* names(true), yield* names(false)], [[], ["tail"]])
       const left = yield* storage.journal(group, mainRoom)
       assert.deepEqual(left.map(({ bytes, epoch }) => [epoch, bytes.length]), [[last.epoch, 3], [movedEpoch, 0]])
     })

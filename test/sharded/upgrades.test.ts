@@ -115,3 +115,34 @@ slow(it)(
     })
   )
 )
+
+slow(it)(
+  "a crash long before an update strands no room",
+  withPools(
+    Effect.fnUntraced(function*({ pool }) {
+      const crashed = yield* pool(v1)
+      yield* crashed.run(stay("north", "Ada", 7))
+      yield* Effect.sleep(1_000)
+      yield* crashed.kill
+      yield* (yield* pool(v1, 2)).end
+      assert.deepInclude(yield* (yield* pool(v2)).run(viewOf("north")), { version: 2, points: { 1: 7 } })
+    })
+  )
+)
+
+slow(it)(
+  "an undo also takes back the rooms that nobody opens",
+  withPools(
+    Effect.fnUntraced(function*({ lines, pool }) {
+      const old = yield* pool(v1)
+      yield* old.run(visit("north", "Ada", { points: 7 }))
+      yield* old.end
+      const bad = yield* pool(lettersOf(2, { migrations: { 1: () => ({ points2: {}, missed: 0, sleptMs: 0 }) } }))
+      assert.deepInclude(yield* bad.run(viewOf("north")), { points: {} })
+      yield* bad.end
+      yield* (yield* pool(v1, 1, { undoVersion: 2 })).end
+      assert.match(lines.join("\n"), /update undone.*rooms=1/)
+      assert.deepInclude(yield* (yield* pool(v3)).run(viewOf("north")), { version: 3, points: { 1: 7 } })
+    })
+  )
+)

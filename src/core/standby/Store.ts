@@ -9,6 +9,7 @@ import {
   type JournalRow,
   type ListedRoom,
   movedEpoch,
+  type NamesQuery,
   type Transfer
 } from "../../protocol/Registry.ts"
 import { apply, empty, locksOf } from "./Registry.ts"
@@ -93,6 +94,15 @@ export class Store {
       if (wakeAtMs! <= untilMs && groupIn(key) === group) found.push({ wakeAtMs: wakeAtMs!, room: roomIn(key) })
     }
     return found.filter((one) => after === null || byTime(one, after) > 0).sort(byTime).slice(0, duePerPage)
+  }
+
+  names({ after, group, isUnfinished }: NamesQuery): ReadonlyArray<RoomId> {
+    const found: Array<RoomId> = []
+    for (const [key, rows] of this.journals) {
+      const { epoch, isSnapshot } = rows.at(-1)!
+      if (epoch !== movedEpoch && !(isUnfinished && isSnapshot) && groupIn(key) === group) found.push(roomIn(key))
+    }
+    return found.filter((room) => room > (after ?? "")).sort().slice(0, duePerPage)
   }
 
   listed(accountId: string): ReadonlyArray<ListedRoom> {

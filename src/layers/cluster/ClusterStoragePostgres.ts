@@ -6,6 +6,7 @@
 import { Effect, Either, Layer, Schedule, Schema } from "effect"
 import { keepsTime } from "../../core/RoomTime.ts"
 import { apply, empty } from "../../core/standby/Registry.ts"
+import { RoomId } from "../../protocol/Ids.ts"
 import { Listing } from "../../protocol/Listing.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { DueRoom, JournalRows, ListedRoom, Registry, ShardGroup } from "../../protocol/Registry.ts"
@@ -44,9 +45,10 @@ const checked = <A, I>(schema: Schema.Schema<A, I>) => {
   return (value: unknown) => Either.mapLeft(decode(value), () => refused(detail))
 }
 const [decodeRegistry, asRows, isVersioned] = [checked(Registry), checked(JournalRows), guard(Versioned)]
-const [asGroups, asDue, asListed] = [
+const [asGroups, asDue, asNames, asListed] = [
   checked(Schema.Array(ShardGroup)),
   checked(Schema.Array(DueRoom)),
+  checked(Schema.Array(RoomId)),
   checked(Schema.Array(ListedRoom))
 ]
 const readListing = bodyReader(Listing)
@@ -137,6 +139,8 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
           groups: Effect.flatMap(run.journal(sql.groups), (rows) => asGroups(rows.map(({ name }) => name))),
           transfer: (transfer) => Effect.map(run.append(sql.transfer(transfer)), ([row]) => row!["count"] === 1),
           due: (query) => Effect.flatMap(run.listings(sql.due(query)), asDue),
+          names: (query) =>
+            Effect.flatMap(run.listings(sql.names(query)), (rows) => asNames(rows.map(({ room }) => room))),
           listed: (accountId) =>
             Effect.flatMap(
               run.listings(sql.listed(accountId)),

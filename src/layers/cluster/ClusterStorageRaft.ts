@@ -6,7 +6,7 @@ import { Effect, Layer, Random, Schema } from "effect"
 import type { Store } from "../../core/standby/Store.ts"
 import { fitnessOf } from "../../core/voters/Overview.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
+import { type PeerId, RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { DueRoom, JournalRows, ListedRoom, Registry, ShardGroup, type StorageRequest } from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
@@ -28,9 +28,10 @@ const [readRegistry, readRows, readBoolean] = [
   bodyReader(JournalRows),
   bodyReader(Schema.Boolean)
 ]
-const [readGroups, readDue, readListed] = [
+const [readGroups, readDue, readNames, readListed] = [
   bodyReader(Schema.Array(ShardGroup)),
   bodyReader(Schema.Array(DueRoom)),
+  bodyReader(Schema.Array(RoomId)),
   bodyReader(Schema.Array(ListedRoom))
 ]
 
@@ -50,6 +51,7 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
       groups: ask({ _tag: "groups" }, readGroups),
       transfer: (transfer) => ask({ _tag: "transfer", transfer }, readBoolean),
       due: (query) => ask({ _tag: "due", query }, readDue),
+      names: (query) => ask({ _tag: "names", query }, readNames),
       listed: (accountId) => ask({ _tag: "listed", accountId }, readListed),
       isFull: ask({ _tag: "full" }, readBoolean)
     }
@@ -67,6 +69,8 @@ const readingOf = (request: StorageRequest): ((store: Store) => unknown) | null 
       return (store) => store.groups()
     case "due":
       return (store) => store.due(request.query)
+    case "names":
+      return (store) => store.names(request.query)
     case "listed":
       return (store) => store.listed(request.accountId)
     case "full":

@@ -10,7 +10,14 @@
  * publish data that the replica lacks. Instead, each runner's journal writes queue behind its own lock, and registry changes
  * behind their row. Only the first is stuck, and the rest time out.
  */
-import { type JournalRow, movedEpoch, type Registry, type Transfer } from "../../protocol/Registry.ts"
+import {
+  duePerPage,
+  type JournalRow,
+  movedEpoch,
+  type NamesQuery,
+  type Registry,
+  type Transfer
+} from "../../protocol/Registry.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
 import { bytea, listingStatementsOf } from "./PostgresListings.ts"
 
@@ -157,6 +164,16 @@ export const statementsOf = (
         FROM found WHERE name IS NOT NULL
       )
       SELECT name FROM found WHERE name <> ''`,
+
+    names: ({ after, group, isUnfinished }: NamesQuery): string => `
+      SELECT DISTINCT room FROM hostless_journal AS own
+      WHERE (cluster, shard_group) = (${cluster}, ${quote(group)}) AND room > ${quote(after ?? "")}
+        AND NOT (${isUnfinished} AND is_snapshot)
+        AND NOT EXISTS (
+          SELECT FROM hostless_journal WHERE (cluster, shard_group, room) = (own.cluster, own.shard_group, own.room)
+            AND (epoch = ${movedEpoch} OR (${isUnfinished} AND is_snapshot AND (epoch, seq) >= (own.epoch, own.seq)))
+        )
+      ORDER BY room LIMIT ${duePerPage}`,
 
     due: listings.due,
     listed: listings.listed,

@@ -89,7 +89,7 @@ export const make = Effect.fnUntraced(
       const old = wholeState(rows)
       const state = old === null
         ? `Room "${room}" has events that only version ${version} of ${game.name} can apply. It was left untouched. ` +
-          `Start a runner of version ${version}, which hands it over.`
+          `Start a runner of version ${version}, and wait until it logs "interrupted rooms stored".`
         : migrate(game, version, old)
       if (typeof state === "string") return yield* fail(room, state)
       if (!(yield* transfer(shard, from, rows, state))) return yield* away
@@ -109,7 +109,6 @@ export const make = Effect.fnUntraced(
       const rows = yield* answered(storing.journal(from, own.room))
       if (rows.length === 0 || hasMoved(rows) || versions.isRunning(from)) return null
       if (!(yield* transfer(shard, from, rows, unsealed(own)))) return yield* away
-      yield* Effect.annotateLogs(Effect.logWarning("migration undone"), { room: own.room, from: undoVersion })
       return unsealed(own)
     })
 

@@ -220,7 +220,7 @@ export const layer = (options: Options = {}) =>
     yield* organ("room ticker", PeriodicTasks.ticking(ground, shards, placing.look))
     const index = yield* RunnerEffects.start(ground, shards, storing)
     const stored = yield* StoredRooms.start(ground, shards, storing, index)
-    const isRelieved = () => placing.isRelieved() && stored.hasSentAll()
+    const isRelieved = () => placing.isRelieved() && stored.isDone()
     const writeEveryMs = waitsForJournal ? 250 / game.tickRate : Number(options.journalSync ?? 100)
     yield* organ(
       "journal writer",

@@ -18,6 +18,7 @@ import * as Departures from "./Departures.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import * as Sweeping from "./Sweeping.ts"
 import * as Versions from "./Versions.ts"
 import * as Waking from "./Waking.ts"
 
@@ -26,7 +27,7 @@ const indexEveryMs = 100
 
 const problemOf = ({ game, undoVersion }: RunnerContext, { hasRooms }: Storing): string | null =>
   undoVersion !== undefined && undoVersion <= game.version
-    ? `--undo-version takes a version above this runner's, which is ${game.version}.`
+    ? `undoVersion must be a version above this runner's, which is ${game.version}.`
     : !hasRooms && (keepsTime(game) || (game.migrations ?? undoVersion) !== undefined)
     ? `This cluster storage has no "rooms", which a game with migrations, deadlines or a lifetime needs.`
     : null
@@ -77,7 +78,10 @@ export const start = Effect.fnUntraced(
     if (detail !== null) return yield* Effect.die(new ClusterStorageError({ reason: "refused", detail }))
     const { game, group, undoVersion } = ground
     const versions = yield* Versions.make(ground, storing)
-    const wake = yield* Waking.make(ground, shards, storing, yield* Arrivals.make(ground, storing, versions, index))
+    const arrivals = yield* Arrivals.make(ground, storing, versions, index)
+    const wake = yield* Waking.make(ground, shards, storing, arrivals)
+    const sweeping = yield* Sweeping.make(ground, shards, storing, versions, arrivals)
+    yield* organ("room sweep", paced(Sweeping.everyMs, Sweeping.everyMs, sweeping.look))
     const departures = yield* Departures.make(ground, shards, storing, { index, versions, wake })
 
     if (index !== null) {
@@ -104,6 +108,10 @@ export const start = Effect.fnUntraced(
       "room departures",
       repeatedly(retiring.whenOpen(Effect.zipRight(departures.sendAll, Effect.sleep(sendEveryMs))))
     )
-    return { wake, hasSentAll: departures.isDone, answer: answering(ground, shards, storing, wake, departures) }
+    return {
+      wake,
+      isDone: (): boolean => departures.isDone() && sweeping.isDone(),
+      answer: answering(ground, shards, storing, wake, departures)
+    }
   }
 )

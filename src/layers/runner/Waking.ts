@@ -12,7 +12,7 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
-import { shardOf } from "../cluster/Ring.ts"
+import { shardOf, versionOf } from "../cluster/Ring.ts"
 import { away } from "../cluster/RoomEntity.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import { type Arrivals, outdated } from "./Arrivals.ts"
@@ -40,6 +40,13 @@ export const make = Effect.fnUntraced(
     const { game, group, measure, nowMs, threw } = ground
     const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
+
+    const isNewest = (): boolean => known.now.members.every((one) => versionOf(one.group) <= game.version)
+    const warnOfMove = yield* Effect.once(
+      Effect.logWarning(
+        "Rooms have moved to a newer version of the game. Start it, or take them back with --undo-version."
+      )
+    )
 
     const begin = (
       shard: OwnedShard,
@@ -80,7 +87,7 @@ export const make = Effect.fnUntraced(
         ? arrivals.reclaim(shard, rows, own)
         : arrivals.fetch(shard, room, rows)
       if (arrived !== null) return mayHost() ? shards.resume(shard, arrived, "migrated") : yield* away
-      if (isMoved) return yield* outdated
+      if (isMoved) return yield* Effect.zipRight(isNewest() ? warnOfMove : Effect.void, outdated)
       if (options === undefined) return yield* refuse("no-room")
       const isFull = keepsTime(game) && (yield* storing.rooms("journal", (all) => all.isFull))
       if (isFull === null || !mayHost()) return yield* away

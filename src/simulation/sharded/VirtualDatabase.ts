@@ -48,6 +48,7 @@ export class VirtualDatabase {
           groups: ask(() => store.groups()),
           transfer: (transfer) => ask(() => store.transfer(transfer)),
           due: (query) => ask(() => store.due(query)),
+          names: (query) => ask(() => store.names(query)),
           listed: (accountId) => ask(() => store.listed(accountId)),
           isFull: ask(() => store.isFull())
         }

@@ -141,8 +141,9 @@ const union = ({ types }: SchemaAST.Union): Check | null => {
   const checks = all(types)
   if (checks === null) return null
   // With several object types, the decoder picks the first that fits and strips extra fields, which a check cannot
-  // imitate.
-  if (types.filter((type) => !isPrimitive(type)).length > 1) return null
+  // imitate. An array that comes first is the exception, because no check of a record accepts one.
+  const objects = types.filter((type) => !isPrimitive(type)).map(({ _tag }) => _tag)
+  if (objects.length > 1 && objects.join() !== "TupleType,TypeLiteral") return null
   return (value) => {
     for (const check of checks) if (check(value)) return true
     return false

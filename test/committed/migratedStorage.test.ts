@@ -99,7 +99,7 @@ describe("in a tab", () => {
   })
 })
 
-describe("in a data directory", () => {
+slow(describe)("in a data directory", () => {
   const onDisk = (directory: string, game: AnyGame) =>
     Effect.runPromise(tapOnce(game, RaftGroupStorageKept.layer({ directory, thread, keep: { bytes: 1 } })))
   const databaseIn = (directory: string): Buffer => {

@@ -52,7 +52,7 @@ export class GroupDisk {
         )
       ),
       last: Effect.map(Effect.serviceOption(CurrentGame), (game) => {
-        this.game = Option.getOrUndefined(Option.filter(game, ({ ordering }) => ordering === "committed"))
+        if (Option.isSome(game)) this.game = game.value.ordering === "committed" ? game.value : undefined
         const { kept } = this
         return kept?.disk.stored == null ? null : { kept: kept.group, storage: kept.disk.open() }
       }),

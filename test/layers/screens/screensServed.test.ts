@@ -27,10 +27,13 @@ describe("Screens: pongs", () => {
       const screen = (yield* house()).open()
       yield* screen.say({ _tag: "ping", at: 1 }, { _tag: "ping", at: 2, answer: "never" })
       assert.deepStrictEqual(screen.all("pong"), [{ _tag: "pong", at: 1 }])
+      // Outside a room there is no view to wait for.
+      yield* screen.say({ _tag: "ping", at: 2, answer: "later" })
+      yield* screen.join("main", token(1))
       yield* screen.say({ _tag: "ping", at: 3, answer: "later" }, { _tag: "ping", at: 4, answer: "later" })
       assert.strictEqual(screen.last("pong")!.at, 3)
       yield* Effect.sleep(1_000)
-      assert.deepStrictEqual(screen.all("pong").map(({ at }) => at), [1, 3, 4])
+      assert.deepStrictEqual(screen.all("pong").map(({ at }) => at), [1, 2, 3, 4])
       assert.isAtMost(screen.last("pong")!.heldMs!, 150)
     }))
 

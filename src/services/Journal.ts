@@ -3,6 +3,7 @@
  * A journal never delays a tick or stops its node. The default journal stores nothing.
  */
 import { Context, Effect, Schema } from "effect"
+import type { Unmigrated } from "../core/journal/Carrying.ts"
 import type { Segment } from "../core/journal/Segment.ts"
 import type { Held } from "../core/journal/WriteAhead.ts"
 import type { RoomState } from "../core/Room.ts"
@@ -23,8 +24,7 @@ export interface JournalService {
   readonly found: Held & {
     readonly isWhole: boolean
     readonly before?: ReadonlyArray<RoomState>
-    /** The rooms that wait in an older version's log. Without `problem`, that version did not stop cleanly. */
-    readonly unmigrated?: ReadonlyArray<{ readonly old: RoomState; readonly problem?: string }>
+    readonly unmigrated?: ReadonlyArray<Unmigrated>
   }
   /**
    * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the

@@ -38,6 +38,12 @@ const restart = async (servers: Servers, game = servers.game): Promise<void> => 
   await servers.start(1)
 }
 
+/** Ann's rooms are listed for her, but she cannot open them. */
+const isClosed = async (servers: Servers, rooms: ReadonlyArray<string>, why: RegExp): Promise<void> => {
+  check("listing", (await servers.run(servers.at(1).get(OwnRooms).of("ann"))).map(({ room }) => room), rooms)
+  for (const room of rooms) await refused(servers.visit("ann", room), new RegExp(`^migration: .*${why.source}`))
+}
+
 const stamped = second((old) => ({ ...old, stamps: 7 }))
 const told = (options: Options, tell: Story) => ({ options, tell })
 
@@ -153,6 +159,7 @@ export const alone = {
       await servers.asleep("a")
       await down(2.5)
       logged(servers, /room a has ended: no player came/)
+      check("log", servers.logs.filter((line) => line.includes("room main has ended")), [])
       const [name] = servers.at(1).files
       const left = await servers.run(servers.at(1).sleeping.read(name!))
       check("files", [servers.at(1).files.length, Buffer.from(left).includes("moves")], [1, false])
@@ -257,6 +264,44 @@ export const alone = {
     await hasMoves(servers, "c", [3, 1])
   }),
 
+  "a forgotten version closes the rooms until it is raised": told({ signsIn: true }, async (servers) => {
+    await servers.start(1)
+    await moved(servers, "a", 1)
+    for (const room of ["b", mainRoom]) await servers.visit("ann", room, { move: 2 })
+    for (let start = 0; start < 2; start++) {
+      await restart(servers, { ...second(null), version: 1 })
+      await isClosed(servers, ["a", "b"], /State has changed without a new version.*stamps/)
+    }
+    logged(servers, /stamps: is missing.*raise/)
+    await restart(servers, stamped)
+    await hasMoves(servers, "a", [1])
+    for (const room of ["b", mainRoom]) await hasMoves(servers, room, [2])
+  }),
+
+  "an awake room whose migration fails stays listed": told({ signsIn: true }, async (servers) => {
+    await servers.start(1)
+    await servers.visit("ann", "a", { move: 1 })
+    await restart(servers, second((old) => old))
+    await isClosed(servers, ["a"], /cannot be migrated.*stamps/)
+    await restart(servers, stamped)
+    await hasMoves(servers, "a", [1])
+  }),
+
+  "a room that cannot be migrated after a crash stays listed": told({ signsIn: true }, async (servers, world) => {
+    await servers.start(1)
+    await servers.join("ann", { room: "a" })
+    await world.sleep(12_000)
+    // This room is younger than the last checkpoint.
+    await servers.visit("ann", "b", { move: 1 })
+    servers.kill(1)
+    servers.game = stamped
+    await servers.start(1)
+    await isClosed(servers, ["a", "b"], /did not stop cleanly/)
+    await restart(servers, post)
+    await restart(servers, stamped)
+    await hasMoves(servers, "b", [1])
+  }),
+
   "a version without a migration sets sleeping rooms aside": told({}, async (servers) => {
     await servers.start(1)
     await moved(servers, "a", 1)
@@ -273,6 +318,15 @@ export const alone = {
 const follower = (servers: Servers): number => servers.running.find((one) => one !== servers.host)!.rank
 
 export const together = {
+  "servers that meet before any player has come report no undone play": told({}, async (servers, world) => {
+    await servers.start(1)
+    servers.kill(1)
+    await servers.start(2)
+    await servers.start(1, 3)
+    await world.sleep(10_000)
+    check("log", servers.logs.filter((line) => line.includes("play was undone")), [])
+  }),
+
   "a sleeping room and its deadline survive the host": told({}, async (servers, world) => {
     await servers.start(1, 2, 3)
     await moved(servers, "a", 1, 20_000)

@@ -3,7 +3,7 @@
  * states of one match, the one that was stored last continues. Of two matches with the same name, the one with players
  * does, or else the longer one.
  */
-import type { Head } from "../../protocol/Event.ts"
+import type { Event, Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomState } from "../Room.ts"
 import type { LastStates } from "./Records.ts"
@@ -31,6 +31,15 @@ export type Verdict =
   | { readonly _tag: "failed"; readonly problem: string }
 
 export type Decision<S> = Verdict & { readonly source: S; readonly old: RoomState }
+
+/** A room that waits for a migration, in a log that was set aside. */
+export interface Unmigrated {
+  readonly old: RoomState
+  /** Absent if its version did not stop cleanly. */
+  readonly problem?: string
+  /** The events that follow `old`. Null if they cannot be read. */
+  readonly events: ReadonlyArray<Event> | null
+}
 
 /** Whether the room is looked at again at the next start. */
 export const isOpen = ({ _tag }: Verdict): boolean => _tag === "unfinished" || _tag === "failed"
@@ -64,10 +73,17 @@ export const decide = <S extends Source>(
     return { _tag: "migrated", state }
   }
 
-  return [...sources].sort((a, b) => b.number - a.number).flatMap((source) => {
+  const all = [...sources].sort((a, b) => b.number - a.number).flatMap((source) => {
     const decisions = source.rooms.filter(({ room }) => !source.decided.has(room))
       .map((old) => ({ ...verdictOf(source, old), source, old }))
     for (const one of [...source.rooms, ...source.ends]) later.add(matchOf(one))
     return decisions
   })
+  // A room that has only stood in for a migrated one, because a schema had changed, is not worth a corrected migration.
+  const stoodIn = ({ old, source }: Decision<S>): boolean =>
+    all.some((one) =>
+      one._tag === "migrated" && one.source.version === source.version && one.old.room === old.room
+      && (old.seats.length === 0 || outranks(one.state, old))
+    )
+  return all.map((one) => isOpen(one) && stoodIn(one) ? { _tag: "outranked", source: one.source, old: one.old } : one)
 }

@@ -27,9 +27,10 @@ export interface Observer {
   /** An event of this reign was applied and produced this state. */
   readonly folded: (state: Room.RoomState, reign: ReignRef, event: Event) => void
   readonly shown: (state: Room.RoomState) => void
-  /** Play that clients were shown has been undone. */
-  readonly lost: (room: RoomId, lost: Lost) => void
-  readonly ended: (end: End) => void
+  /** Play that clients were shown has been undone. They last saw `shown`. */
+  readonly lost: (room: RoomId, lost: Lost, shown: Room.RoomState) => void
+  /** `last` is the room as this node last had it. */
+  readonly ended: (end: End, last?: Room.RoomState | null) => void
 }
 
 /** A room ended while it had players. `fault` is what the rules threw on this node, and at which event. */
@@ -119,13 +120,13 @@ export class Folding {
     if (isOver || (before !== null && Room.follows(snapshot, before))) this.store.remove(room)
     if (!this.store.adopt(snapshot)) return false
     const why = endOf(before, snapshot)
-    if (why !== null) this.observer.ended({ room, why, fault: null })
+    if (why !== null) this.observer.ended({ room, why, fault: null }, before)
     const isFork = before !== null && Losses.isFork(snapshot, before)
     // Events that no client saw are no loss, and neither are those of a room that has ended.
     if (shown === null || isOver || !(isFork || Losses.undoes(snapshot, shown))) return true
     this.parted.add(room)
     this.counters.lossesTold++
-    this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign, isFork))
+    this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign, isFork), shown)
     return true
   }
 
@@ -134,7 +135,7 @@ export class Folding {
     const state = this.store.get(end.room)?.state
     this.store.conclude(end)
     const why = state?.ended === false ? toldOf(end.why, state) : null
-    if (why !== null) this.observer.ended({ room: end.room, why, fault: null })
+    if (why !== null) this.observer.ended({ room: end.room, why, fault: null }, state)
   }
 
   /** Drops a room that no local client needs. It continues elsewhere. */
@@ -165,7 +166,7 @@ export class Folding {
     if (typeof result === "string") return result
     if (event._tag === "ended" && event.why !== undefined) {
       const fault = event.why === "rules" ? Room.faultOf(this.game, result) : null
-      this.observer.ended({ room, why: event.why, fault: fault && { event, ...fault } })
+      this.observer.ended({ room, why: event.why, fault: fault && { event, ...fault } }, result)
     }
     if (event._tag === "tick") this.counters.inputsApplied += event.inputs.length
     this.observer.folded(result, reign, event)

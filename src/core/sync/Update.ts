@@ -11,6 +11,8 @@ export interface Introduced {
 }
 
 interface Refused extends Introduced {
+  /** The address without its port. */
+  readonly machine: string
   readonly version: number
   readonly atMs: number
 }
@@ -53,7 +55,7 @@ export class Update {
   refused(node: string, address: string, version: number, introduced: Introduced | null, nowMs: number): void {
     const { name, saves } = introduced ?? this.refusals.get(node) ?? { name: address, saves: true }
     this.linkedAtMs.delete(node)
-    put(this.refusals, node, { name, saves, version, atMs: nowMs })
+    put(this.refusals, node, { name, saves, machine: address.replace(/:\d+$/, ""), version, atMs: nowMs })
   }
 
   linked(node: string, nowMs: number): void {
@@ -68,9 +70,14 @@ export class Update {
     for (const [node, { atMs, name, saves, version }] of this.refusals) {
       if (migratesFrom(version)) nodes.set(node, [name, atMs + Math.max(silentMs, saves ? restartMs : 0)])
     }
-    const names = [...nodes]
+    const pending = [...nodes]
       .filter(([node, [, untilMs]]) => nowMs < Math.min(untilMs, (this.linkedAtMs.get(node) ?? Infinity) + settleMs))
-      .map(([, [name]]) => name)
+    // A node that this one dials by address, and that also dials this one, has two entries.
+    const named = new Set(pending.map(([node, [name]]) => node === name ? undefined : this.refusals.get(node)?.machine))
+    const names = pending.filter(([node, [name]]) =>
+      node !== name || !named.has(this.refusals.get(node)?.machine ?? "")
+    )
+      .map(([, [name]]) => name).sort()
     return names.length > 0 || (company !== null && nowMs < this.startedAtMs + listenMs) ? names : null
   }
 }

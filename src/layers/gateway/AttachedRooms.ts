@@ -60,10 +60,10 @@ export class AttachedRooms {
   constructor(private readonly ground: Dependencies) {
     const { ended, game, shown } = ground
     this.isState = guard(game.State)
-    const lost: Observer["lost"] = (room, what) => {
+    const lost: Observer["lost"] = (room, what, seen) => {
       const { last } = this.all.get(room)!
       if (last !== null) last.isLost = true
-      ground.lost(room, what)
+      ground.lost(room, what, seen)
     }
     this.folding = new Folding(game, guard(game.Input), { folded: () => {}, shown, ended, lost })
   }

@@ -53,9 +53,11 @@ export const watch = Effect.fnUntraced(function*({ watch }: Pick<ElectionService
   yield* watch(({ role }) => Effect.sync(() => update.isOver ||= role !== "electing"))
   if (names === never) return
   const report = Effect.gen(function*() {
-    for (let told = ""; !update.isOver; yield* Effect.sleep(reportEveryMs)) {
+    for (let told: ReadonlyArray<string> = []; !update.isOver; yield* Effect.sleep(reportEveryMs)) {
       const now = names() ?? []
-      if (told === (told = now.join()) || now.length === 0) continue
+      const isNews = now.some((name) => !told.includes(name))
+      told = now
+      if (!isNews) continue
       yield* Effect.logWarning(
         `Waiting for ${describe(now)}, because the match may have gone on there. `
           + "A node that has stopped is awaited for a minute at most."

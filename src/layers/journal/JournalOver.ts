@@ -56,7 +56,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
   const { cluster, guest, invitation } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
-  const { before, files: present, isWhole, log, open, plan } = yield* Recovery.recover(disk, game, owner, guest)
+  const { before, files: present, isWhole, log, plan, unmigrated } = yield* Recovery.recover(disk, game, owner, guest)
   const files = LogFiles.make(disk, game, keep, present, plan, states)
   /** Writes snapshots of all rooms as they are now. */
   const restart = Effect.suspend(() => {
@@ -69,7 +69,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
     log,
     files,
     restart,
-    found: { ...log.held, isWhole, ...(before && { before }), ...(open.length > 0 && { unmigrated: open }) }
+    found: { ...log.held, isWhole, ...(before && { before }), ...(unmigrated.length > 0 && { unmigrated }) }
   }
 })
 

@@ -9,19 +9,18 @@ import * as Records from "../../core/journal/Records.ts"
 import { recordsOf, type WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
+import type { Event } from "../../protocol/Event.ts"
 import type { Disk } from "./Disk.ts"
 import type * as Reading from "./Reading.ts"
+import * as RoomLists from "./RoomLists.ts"
 
 export interface Source extends Carrying.Source {
   /** The file's name once it has been moved aside. */
   readonly name: string
+  readonly content: Uint8Array
+  /** The rooms that its own version has rejected. */
+  readonly waiting: ReadonlySet<string>
 }
-
-/** The file that lists the decided rooms of a log, one per line. */
-const notesName = (number: number): string => `${number}.migrated`
-
-/** The number of the log that a file of notes belongs to, or null for any other file. */
-export const notedIn = (name: string): number | null => /^\d{1,15}\.migrated$/.test(name) ? parseInt(name) : null
 
 /** The file as a log to migrate, or null if the game has no migration for it or it has no states. */
 export const sourceOf = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, file: Reading.File, name: string) {
@@ -30,18 +29,55 @@ export const sourceOf = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, f
   const isOlder = header?.game === game.name && !isOtherFormat && migratesFrom(game, header.version)
   const states = isOlder ? Records.lastStatesIn(content) : null
   if (states === null) return null
-  const lines = new TextDecoder().decode(yield* disk.read(notesName(number))).split("\n")
-  // The full stop tells a whole line from a torn one.
-  const decided = new Set(lines.filter((line) => line.endsWith(" .")).map((line) => line.slice(0, -2)))
-  return { ...states, number, name, version: header!.version, decided } satisfies Source as Source
+  const decided = yield* RoomLists.read(disk, number, "migrated")
+  const waiting = yield* RoomLists.read(disk, number, "waiting")
+  return { ...states, number, name, content, version: header!.version, decided, waiting } satisfies Source as Source
 })
+
+/** A version's newest log supersedes its others, as it would if that version started, except for their waiting rooms. */
+const current = (all: ReadonlyArray<Source>): ReadonlyArray<Source> =>
+  all.flatMap((source) => {
+    const { number, rooms, version, waiting } = source
+    if (!all.some((other) => other.version === version && other.number > number)) return [source]
+    return waiting.size === 0
+      ? []
+      : [{ ...source, rooms: rooms.filter(({ room }) => waiting.has(room)), unreadable: [] }]
+  })
+
+/** The events of a log that follow each room's last state. Null if the game has another Input schema. */
+const lastEventsIn = (game: AnyGame, { content, rooms }: Source): ReadonlyMap<string, Array<Event>> | null => {
+  if (Records.headerIn(content)?.codec !== Records.headerOf(game).codec) return null
+  const seqs = new Map(rooms.map(({ room, seq }) => [room, seq]))
+  const found = new Map(rooms.map(({ room }) => [room, [] as Array<Event>]))
+  for (const record of Records.read(game, content, "log").records) {
+    for (const { events, room } of record._tag === "runs" ? record.runs : []) {
+      found.get(room)?.push(...events.filter(({ seq }) => seq > seqs.get(room)!))
+    }
+  }
+  return found
+}
+
+const unmigratedIn = (game: AnyGame, source: Source, open: ReadonlyArray<Carrying.Decision<Source>>) => {
+  const events = source.isFinal || open.length === 0 ? null : lastEventsIn(game, source)
+  return open.map((one): Carrying.Unmigrated =>
+    one._tag === "failed"
+      ? { old: one.old, problem: one.problem, events: [] }
+      : { old: one.old, events: events?.get(one.old.room) ?? null }
+  )
+}
 
 export const named = (rooms: ReadonlyArray<string>): string =>
   `${rooms.length === 1 ? "room" : "rooms"} ${rooms.slice(0, 8).map((room) => `"${room}"`).join(", ")}`
   + (rooms.length > 8 ? ` and ${rooms.length - 8} more` : "")
 
 const report = Effect.fnUntraced(
-  function*(place: string, game: AnyGame, source: Source, decisions: ReadonlyArray<Carrying.Decision<Source>>) {
+  function*(
+    place: string,
+    game: AnyGame,
+    source: Source,
+    decisions: ReadonlyArray<Carrying.Decision<Source>>,
+    hasTwoSchemas: boolean
+  ) {
     const roomsThat = (tag: Carrying.Verdict["_tag"]) =>
       decisions.filter(({ _tag }) => _tag === tag).map(({ old }) => old.room)
     const [old, kept] = [`version ${source.version} of ${game.name}`, `is kept as ${source.name} in ${place}`]
@@ -49,20 +85,21 @@ const report = Effect.fnUntraced(
     const warnings = [
       [
         roomsThat("unfinished"),
-        `it did not stop cleanly, and only its own rules can apply its last events. Its log ${kept}. Other nodes `
+        `that version did not stop cleanly, and only its own rules can apply its last events. Its log ${kept}. Other nodes `
         + `supply the match if they can. Otherwise start version ${source.version} once, stop it, and start this one again.`
       ],
-      [roomsThat("outranked"), `another match of the same name continues. The old one ${kept}.`],
-      [unreadable, `its state could not be stored. The log ${kept}.`]
+      [roomsThat("outranked"), `another match of the same name continues. The old log ${kept}.`],
+      [unreadable, `the state could not be stored. The log ${kept}.`]
     ] as const
     for (const [rooms, why] of warnings) {
       if (rooms.length > 0) yield* Effect.logWarning(`Cannot migrate ${named(rooms)} from ${old}: ${why}`)
     }
     for (const one of decisions) {
       if (one._tag !== "failed") continue
-      yield* Effect.logWarning(
-        `${one.problem} The match ${kept}. Correct the migration and start again to continue it.`
-      )
+      const remedy = hasTwoSchemas
+        ? `Because version ${source.version} has run with two different schemas, its migration must accept the states of both.`
+        : "Correct the migration and start again to continue it."
+      yield* Effect.logWarning(`${one.problem} The match ${kept}. ${remedy}`)
     }
     const rooms = roomsThat("migrated")
     if (rooms.length === 0) return
@@ -70,13 +107,10 @@ const report = Effect.fnUntraced(
   }
 )
 
-/**
- * Adds the migrated rooms to `log`, whose newest file has the number `own`. A version's newest log supersedes its others,
- * as it would if that version started.
- */
+/** Adds the migrated rooms to `log`, whose newest file has the number `own`. */
 export const into = Effect.fnUntraced(
   function*(log: WriteAhead, own: number, all: ReadonlyArray<Source>, game: AnyGame, place: string) {
-    const sources = [...new Map([...all].sort((a, b) => a.number - b.number).map((one) => [one.version, one])).values()]
+    const sources = current(all)
     const before = log.held
     const decisions = Carrying.decide({ ...before, number: own }, sources, (from, old) => migrate(game, from, old))
     const rooms = decisions.flatMap((one) => one._tag === "migrated" ? [one.state] : [])
@@ -84,20 +118,21 @@ export const into = Effect.fnUntraced(
     const names = new Set([...before.rooms, ...before.ends].map(({ room }) => room))
     log.replay(game, recordsOf({ rooms, ends: newest?.ends.filter(({ room }) => !names.has(room)) ?? [] }))
 
-    const notes: Array<{ readonly name: string; readonly bytes: Uint8Array }> = []
+    const notes: Array<RoomLists.Lines> = []
+    const unmigrated: Array<Carrying.Unmigrated> = []
     for (const source of sources) {
       const its = decisions.filter((one) => one.source === source)
-      yield* report(place, game, source, its)
+      const hasTwoSchemas = sources.filter(({ version }) => version === source.version).length > 1
+      yield* report(place, game, source, its, hasTwoSchemas)
+      unmigrated.push(...unmigratedIn(game, source, its.filter(Carrying.isOpen)))
       const decided = [...its.filter((one) => !Carrying.isOpen(one)).map(({ old }) => old.room), ...source.unreadable]
-      const lines = decided.filter((room) => !source.decided.has(room)).map((room) => `\n${room} .`)
-      if (lines.length > 0) {
-        notes.push({ name: notesName(source.number), bytes: new TextEncoder().encode(lines.join("")) })
-      }
+      const lines = decided.filter((room) => !source.decided.has(room))
+      if (lines.length > 0) notes.push(RoomLists.linesOf(source.number, "migrated", lines))
     }
     const open = decisions.filter(Carrying.isOpen)
     return {
       notes,
-      open,
+      unmigrated,
       /** The logs that still have rooms to migrate. */
       spared: open.map(({ source }) => source.name),
       /** The rooms of the running version that a migrated one has replaced. */

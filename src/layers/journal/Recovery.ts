@@ -10,8 +10,10 @@ import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Disk, idOf, type Moved, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
 import * as Migrating from "./Migrating.ts"
+import * as Misfits from "./Misfits.ts"
 import * as Owner from "./Owner.ts"
 import * as Reading from "./Reading.ts"
+import * as RoomLists from "./RoomLists.ts"
 
 /** The changes to the directory that must precede the first checkpoint. */
 export interface Plan {
@@ -102,6 +104,7 @@ export const recover = Effect.fnUntraced(
     const current: Array<Reading.File> = []
     const aside = yield* read(({ id, kind }) => kind === "aside" && id === ownTag)
     const older = yield* Effect.forEach(aside, (file) => Migrating.sourceOf(disk, game, file, file.name))
+    const { closedBeside, lists, reject } = yield* Misfits.make(disk, game, aside, storedTag)
     /** The moves of the logs that are migrated. */
     const kept: typeof writes = []
     for (const file of yield* read(({ kind }) => kind === "log")) {
@@ -114,7 +117,10 @@ export const recover = Effect.fnUntraced(
         older.push(source)
         kept.push({ name, bytes: file.content, from: file.name })
       } else if (unusable === null) current.push(file)
-      else yield* move(file, "aside", unusable)
+      else {
+        const remedy = foreign === null ? reject(file) : undefined
+        yield* move(file, "aside", { ...unusable, ...(remedy && { remedy }) })
+      }
     }
     const waiting = aside.filter(({ misfit }) => misfit === null)
 
@@ -127,7 +133,10 @@ export const recover = Effect.fnUntraced(
     addLonger(game, log, (isBack ? latest : earlier).log)
     for (const file of used.filter(({ misfits }) => misfits.length > 0)) {
       const why = `holds ${named(file.misfits)}, whose state does not match the State schema of this ${game.name}`
-      yield* move(file, "aside", { why, remedy: `The other rooms continue. ${otherRules(why)!.remedy}` }, true)
+      yield* move(file, "aside", {
+        why,
+        remedy: `The other rooms continue. ${reject(file) ?? otherRules(why)!.remedy}`
+      }, true)
     }
     for (const file of unused) {
       yield* move(file, "replaced", { why: "is not continued, because a longer match is stored", remedy: exportIt })
@@ -160,18 +169,20 @@ export const recover = Effect.fnUntraced(
     if (isMarked && !isWhole) yield* disk.remove(wholeName)
     if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
     const orphans = all.filter(({ name }) => {
-      const noted = Migrating.notedIn(name)
+      const noted = RoomLists.logOf(name)
       return noted !== null && !files.some(({ number }) => number === noted)
     })
-    const { before, notes, open, spared } = migration
+    const { before, notes } = migration
+    const closed = closedBeside(log)
+    const spared = [...migration.spared, ...closed.logs, ...lists.map(({ name }) => name)]
     const logs = [...orphans, ...empty, ...used].map(({ name }) => name)
     return {
       log,
       isWhole,
-      plan: { writes: [...kept, ...writes], logs, notes, spared } satisfies Plan,
+      plan: { writes: [...lists, ...kept, ...writes], logs, notes, spared } satisfies Plan,
       files,
       before,
-      open
+      unmigrated: [...closed.rooms, ...migration.unmigrated]
     }
   }
 )

@@ -21,7 +21,7 @@ export class RefusalLog {
 
   /** `ours` is true if this node refused. */
   add(
-    { expected, handshake: { me, stranger }, role, wire }: Link,
+    { expected, handshake: { me, other, stranger }, role, wire }: Link,
     refusal: Refusal,
     ours: boolean
   ): Effect.Effect<void> {
@@ -33,6 +33,8 @@ export class RefusalLog {
       update.refused(node, wire.remote, version, introduced, nowMs())
       update.isSuperseded ||= version > me.gameVersion && (stranger?.migratesFrom ?? Infinity) <= me.gameVersion
     }
+    // A compatible node has answered at this address, but may have been linked by its own dial already.
+    if (other !== null) this.otherProtocols?.update.linked(wire.remote, this.otherProtocols.nowMs())
     const protocol = otherProtocolOf(refusal, ours)
     if (protocol !== null) {
       return this.otherProtocols?.add({ address: wire.ends?.there ?? wire.remote, name: null, protocol }) ?? Effect.void

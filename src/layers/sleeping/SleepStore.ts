@@ -3,8 +3,7 @@
  * outranks it, so copies may arrive from any node, in any order and any number of times.
  */
 import { Effect } from "effect"
-import { compareHeads } from "../../core/Room.ts"
-import { eventsLost, type Outranks, wasPlayed } from "../../core/sleep/Marks.ts"
+import { eventsLost, type Outranks } from "../../core/sleep/Marks.ts"
 import { SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -15,6 +14,7 @@ import { undoneMessage } from "../ticking/UndonePlay.ts"
 import type { Barred } from "./Reopening.ts"
 import * as Scanning from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
+import * as Waiting from "./Waiting.ts"
 
 type File = SleeperFile.SleeperFile
 
@@ -46,9 +46,6 @@ export const open = Effect.fnUntraced(
   function*(disk: Disk, game: AnyGame, outranks: Outranks, journal: JournalService["found"]) {
     const clock = yield* Effect.clock
     const journaled = [...journal.rooms, ...journal.ends].map(({ room }) => room)
-    const unmigrated = new Map(
-      journal.unmigrated?.filter(({ old }) => wasPlayed(old)).map((one) => [one.old.room, one])
-    )
     const { files, names, ...found } = yield* Scanning.scan(
       disk,
       game,
@@ -57,6 +54,7 @@ export const open = Effect.fnUntraced(
     )
     const index = new SleeperIndex()
     for (const { sleeper } of files.values()) if (sleeper !== null) index.set(sleeper)
+    const waiting = Waiting.make(game, index, journal.unmigrated ?? [])
     const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
     const retire = retiring(disk, game)
     let number = found.lastNumber
@@ -109,15 +107,14 @@ export const open = Effect.fnUntraced(
       strays: names.filter((name) => SleeperFile.parseName(name) === null),
       isWhole: [...files.values()].every(({ sleeper }) => sleeper !== null),
       /** Set if this node knows of a later state of the room than it can open. The room must then stay closed. */
-      gapIn: (room: RoomId): Barred | null => {
-        const [sleeper, waiting] = [index.get(room), unmigrated.get(room)]
-        if (waiting !== undefined && (sleeper === undefined || compareHeads(waiting.old, sleeper) >= 0)) {
-          const unfinished = `Room "${room}" cannot be migrated, because the previous version did not stop cleanly.`
-          return { reason: "migration", detail: waiting.problem ?? unfinished }
-        }
-        return sleeper === undefined && files.get(SleeperFile.keyOf(room))?.sleeper === null
-          ? { reason: "no-room", detail: `The saved state of room "${room}" is damaged.` }
-          : null
+      gapIn: (room: RoomId): Barred | null =>
+        waiting.barred(room)
+          ?? (index.get(room) === undefined && files.get(SleeperFile.keyOf(room))?.sleeper === null
+            ? { reason: "no-room", detail: `The saved state of room "${room}" is damaged.` }
+            : null),
+      *listed(): Generator<Pick<Sleeper, "listing" | "room">> {
+        yield* index.all()
+        yield* waiting.listed()
       },
       /** Stores the file durably, unless this node has one that is as new. */
       keep: (file: File) => withFiles(file.sleeper.room, (key) => write(key, file)),

@@ -105,7 +105,7 @@ const make = Effect.gen(function*() {
   return Context.make(Decorated, { journal, replica: (replica) => watchers.replica(replica) }).pipe(
     Context.add(Sleeping, {
       has: (room) => stored.index.get(room)?.listing != null || stored.gapIn(room) !== null,
-      all: () => stored.index.all()
+      all: stored.listed
     }),
     Context.add(SleepHooks, (host) =>
       Effect.flatMap(runner("sleeping rooms"), (fork) => {

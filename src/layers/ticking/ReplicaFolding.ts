@@ -86,9 +86,9 @@ export const layer = Layer.scopedContext(
         keeping.shown(state.room)
         screens.publish(state)
       },
-      lost: (room, lost) => {
+      lost: (room, lost, shown) => {
         interregna.parted(room)
-        undone.shown(room, lost, rooms.get(room)!.state.seed)
+        undone.shown(shown, lost, rooms.get(room)!.state.seed)
       },
       ended: yield* RoomEnds.make(notices)
     })

@@ -1,6 +1,7 @@
 /** Reports a room that ends while it has players: the error goes to the log, and the reason to clients. */
 import { Cause, Effect, type PubSub, type Stream } from "effect"
 import type { End } from "../../core/replica/Folding.ts"
+import type { RoomState } from "../../core/Room.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { runner } from "../../services/Organs.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
@@ -12,8 +13,9 @@ export const make = Effect.fnUntraced(
   function*(notices: PubSub.PubSub<Stream.Stream.Success<ReplicaService["notices"]>>) {
     const { name, version } = yield* CurrentGame
     const run = yield* runner("room end reporter")
-    return ({ fault, room, why }: End): void => {
+    return ({ fault, room, why }: End, last?: RoomState | null): void => {
       notices.unsafeOffer({ _tag: "ended", room, why })
+      if (why === "expired" && last?.nextSeat === 1) return
       const what = {
         rules: `the rules of ${name}, version ${version}, failed`,
         numbers: "its counters were about to overflow",

@@ -3,7 +3,6 @@ import { Effect, type PubSub, type Stream } from "effect"
 import * as Losses from "../../core/replica/Losses.ts"
 import type { Replaced } from "../../core/replica/Restored.ts"
 import type { RoomState } from "../../core/Room.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -24,7 +23,14 @@ export const make = Effect.fnUntraced(
     const run = yield* runner("undone play reporter")
     const counters = { storedLosses: 0 }
 
-    const log = (line: Effect.Effect<void>, room: RoomId, { ticks }: Lost, seed: number | null): void => {
+    const log = (
+      given: Effect.Effect<void>,
+      { nextSeat, room }: RoomState,
+      { ticks }: Lost,
+      seed: number | null
+    ): void => {
+      // Nobody has played in a room without seats so far, such as the main room of nodes that have only just met.
+      const line = nextSeat === 1 ? Effect.logInfo(droppedMessage) : given
       const replay = seed === null ? null : journal.keepUndone?.(room, seed) ?? null
       run(Effect.annotateLogs(line, { room, ticks, ...(replay !== null && { replay }) }))
     }
@@ -32,19 +38,20 @@ export const make = Effect.fnUntraced(
     return {
       counters,
       /** Play that this process has shown is undone. */
-      shown: (room: RoomId, lost: Lost, seed: number): void => {
+      shown: (state: RoomState, lost: Lost, seed: number): void => {
+        const { room } = state
         notices.unsafeOffer({ _tag: "lost", room, lost })
-        log(Effect.logWarning(undoneMessage), room, lost, seed)
+        log(Effect.logWarning(undoneMessage), state, lost, seed)
       },
       /** Play from before this node's restart is undone. */
       stored: ({ state, wasAcknowledged }: Replaced, snapshot: RoomState, reign: ReignRef): void => {
         const { room, seed } = snapshot
         const lost = Losses.lost(game, state, snapshot, reign)
         // Most crashes of a host leave a tick or two that nobody saw, which are not worth a replay.
-        if (!wasAcknowledged) return log(Effect.logInfo(droppedMessage), room, lost, lost.ticks > 2 ? seed : null)
+        if (!wasAcknowledged) return log(Effect.logInfo(droppedMessage), state, lost, lost.ticks > 2 ? seed : null)
         counters.storedLosses++
         notices.unsafeOffer({ _tag: "lost", room, lost, wasStored: true })
-        log(Effect.logWarning(undoneMessage), room, lost, seed)
+        log(Effect.logWarning(undoneMessage), state, lost, seed)
       }
     }
   }

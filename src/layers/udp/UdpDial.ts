@@ -100,7 +100,8 @@ export class UdpDial {
 
   private open(accepted: Accepted): void {
     this.end()
-    this.connection = this.owner.open(accepted, this.socket!, { address: this.to.address, port: accepted.port })
+    // The port that was dialled identifies the node, whereas the accepted one differs for each connection.
+    this.connection = this.owner.open(accepted, this.socket!, this.to)
     this.connected(this.connection)
     this.connection.flush()
   }

@@ -1,5 +1,5 @@
 /** A journal that is opened by a newer version of its game. */
-import { Effect, Layer, Logger, LogLevel } from "effect"
+import { Effect, Layer, Logger, LogLevel, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { FreshStates } from "../../../src/core/journal/FreshStates.ts"
 import { after } from "../../../src/core/journal/Recorded.ts"
@@ -110,6 +110,31 @@ describe("the journal of an older version", () => {
   test("is migrated after a start without the migration has set it aside", function*(disk) {
     assert.isEmpty((yield* run(disk, { ...v1, version: 2 })).rooms)
     assert.deepEqual((yield* run(disk, v2)).summary, ["main +10 1", "side +10 1"])
+  })
+
+  test("is migrated after a start whose State had changed without a new version", function*(disk) {
+    const forgot: AnyGame = { ...v2, version: 1, migrations: undefined, lifetime: { roomMs: 1e9 } }
+    const game = { ...main.game as object, upgrades: 0 }
+    const opened = [{ ...main, seed: 5, seats: [], game }, { ...main, room: RoomId.make("new"), game }]
+    const first = yield* run(disk, forgot, { ...playing(1, ...opened), keep: { bytes: 1 } })
+    assert.match(first.warnings, /upgrades: is missing.*raise "version"/)
+    yield* run(disk, forgot, { keep: { bytes: 1 } })
+    const strict = tallyAt(2, (old) => "upgrades" in old ? null : { ...old, upgrades: 1 })
+    for (let start = 0; start < 2; start++) {
+      const { summary, warnings } = yield* run(disk, strict)
+      assert.deepEqual(summary, ["main +10 1", "side +10 1"])
+      assert.match(warnings, /Room "new" cannot be migrated.*version 1 has run with two different schemas/)
+      assert.notMatch(warnings, /Room "main" cannot/)
+    }
+    assert.include((yield* run(disk, v2)).summary, "new +1 1")
+  })
+
+  test("supplies only the rooms that a changed State rejected", function*(disk) {
+    const State = v1.State.pipe(Schema.filter((state) => (state as { mark?: number }).mark !== 13))
+    yield* run(disk, v1, playing(0, side, { ...main, room: RoomId.make("gone") }))
+    const play = (journal: JournalService) => Effect.sync(() => journal.release!(RoomId.make("gone")))
+    assert.lengthOf((yield* run(disk, { ...v1, State }, { play })).rooms, 2)
+    assert.deepInclude(yield* run(disk, v2), { summary: ["main +10 1", "side +0 1"], warnings: "" })
   })
 
   test("is not migrated into another cluster", function*(disk) {

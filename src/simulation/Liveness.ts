@@ -206,10 +206,11 @@ export class Liveness {
       : `the inputs of ${waiting} are not acknowledged`
   }
 
-  /** Whether a new player would get a seat. */
+  /** Whether a new player would get a seat. In a game with a lifetime, absent players keep theirs. */
   private hasRoom({ match, options, seats }: RoomState): boolean {
     if (match !== null && !Match.isOpen(match)) return false
-    return seats.filter(({ awaySince }) => awaySince === null).length < this.cluster.seatsMax(options)
+    const keepsSeats = this.cluster.options.game.lifetime !== undefined
+    return seats.filter(({ awaySince }) => keepsSeats || awaySince === null).length < this.cluster.seatsMax(options)
   }
 
   /** Whether the host is changing on wide-area paths, where it may hand over at any time if nobody preempts. */

@@ -59,7 +59,8 @@ export const painter = (canvas: HTMLCanvasElement, effects: Particles) => {
           130 - 80 * layer + 130 * scatter(n + 50 * layer)
         ]
         box(color, x, -top, 76, top)
-        for (let pane = 0; layer === 1 && pane < 3 * Math.floor(top / 26 - 1); pane++) {
+        const panes = layer === 1 ? 3 * Math.floor(top / 26 - 1) : 0
+        for (let pane = 0; pane < panes; pane++) {
           if (scatter(n * 31 + pane) < 0.4) {
             box(theme.windows, x + 13 + pane % 3 * 20, 14 - top + Math.floor(pane / 3) * 26, 10, 13)
           }

@@ -1,135 +1,15 @@
-/**
- * The contract between a game and the rest of the library.
- *
- * A game is a single value: pure rules over plain data, with no knowledge of networks, hosts or clients. The same seed
- * and inputs must produce the same states on every machine, so:
- * - Take random numbers from a generator stored in the state (`Random`), never from `Math.random`.
- * - Use only + − × ÷ and `Math.sqrt`, `floor`, `abs`, `min` and `max`. The last bits of `Math.sin`, `pow` and `hypot`
- *   differ between JavaScript engines, so use `Maths` instead.
- * - Visit seats in ascending order.
- * - Keep states, inputs and views immutable and plain: null, booleans, finite numbers, strings, `Uint8Array`s, arrays
- *   and records, but no classes, Maps, Dates or `undefined`.
- */
-import type { Schema } from "effect"
+/** `define`, which infers the types of a game from its schemas. `Contract.ts` says what a game must keep to. */
 import type { WithCommands } from "../core/Commands.ts"
-import type { Answer, Lobby, Refusal, Rules, SeatInput } from "../core/Rules.ts"
+import type { Answer, Lobby, Refusal, SeatInput } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
+import type { AnyGame, Backend, Bot, Game, MatchRules } from "./Contract.ts"
 import { problemOf } from "./GameChecks.ts"
-import type { Bot, MatchRules, Migration, Outcome } from "./GameParts.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
-export type { Bot, MatchRules, Migration, Outcome }
-
-export interface PredictionOptions {
-  /**
-   * Every input counts at least this many ticks after it was made, also for the host's own player. Response is slower, but
-   * there are fewer corrections, and hosting is no advantage.
-   * @default 0
-   */
-  readonly inputDelayTicks?: number
-}
-
-/** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
-export interface Game<
-  State = any,
-  Input = any,
-  View = any,
-  Action = any,
-  PrivateView = any,
-  Types extends Backend = Backend,
-  Event = any
-> extends Rules<State, Input, Action> {
-  /** The events that the rules `announce` to clients, for sounds and particles. They must be plain data. */
-  readonly Event?: Schema.Schema<Event>
-  readonly Effect?: NonNullable<Types["Effect"]>
-  readonly Answer?: NonNullable<Types["Answer"]>
-  readonly AccountData?: NonNullable<Types["AccountData"]>
-  /** 1 to 48 lower-case letters, digits and `-`. Nodes that run a different game are refused. */
-  readonly name: string
-  /** Increase it whenever the rules change. Nodes with a different version are refused. */
-  readonly version: number
-  /**
-   * Lets matches continue in this version. `migrations[n]` converts a state of version `n` to version `n + 1`. A match of
-   * a version without a migration is set aside.
-   * @example
-   * ```ts
-   * version: 2,
-   * migrations: { 1: (old) => ({ ...old, jokers: 0 }) }
-   * ```
-   */
-  readonly migrations?: { readonly [from: number]: Migration }
-  /**
-   * With `tick`, the host advances the game at `tickRate`. With `committed`, inputs go through a Raft log and there is
-   * no clock.
-   */
-  readonly ordering: "tick" | "committed"
-  readonly seats: { readonly min: number; readonly max: number }
-  /**
-   * Set it for a game of matches, which start for all players at once and end with a winner. Without it, players can
-   * join and leave at any time.
-   */
-  readonly match?: MatchRules
-  /**
-   * `State` and `Input` must describe plain data, with the same encoded and decoded form. Values that do not match are
-   * refused.
-   */
-  readonly State: Schema.Schema<State>
-  readonly Input: Schema.Schema<Input>
-  /** Returns what clients are sent, as plain data. Key per-seat entries by seat, because deltas are computed by key. */
-  readonly view: (state: State) => View
-  /**
-   * The schema of the views. Providing it cuts client traffic to about a tenth, and `Wire` annotations cut it further.
-   */
-  readonly View?: Schema.Schema<View>
-  /**
-   * Returns what only this seat's clients and bot receive, such as a hand of cards. It is called for seats that have
-   * joined the game. It requires `PrivateView` and `View`, and both views must then match their schemas exactly.
-   */
-  readonly privateView?: (state: State, seat: SeatId) => PrivateView
-  readonly PrivateView?: Schema.Schema<PrivateView>
-  /**
-   * Extrapolates a view by one tick, assuming no new inputs. Clients are sent only the differences from this, so a
-   * wrong guess costs bandwidth but not correctness. Both ends compute it, so it must be deterministic like the rules.
-   * @default `predict`, applied to each seat
-   */
-  readonly ahead?: (view: View) => View
-  readonly outcome: (state: State) => Outcome
-  /** Loads what the rules need, such as WebAssembly. Nodes wait for it once, before they call any rule. */
-  readonly prepare?: () => Promise<unknown>
-  /**
-   * Client-side prediction: advances a view by one tick for this seat, after applying `inputs` (usually none or one).
-   * It must agree with `step` as long as no other player interferes.
-   */
-  readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
-  /**
-   * Shows the player's own action at once, before the host has applied it: returns the views as they will probably be.
-   * It is called again for every new view until the action is confirmed or refused, so it must be pure. To show nothing
-   * yet, return the same view.
-   * @example
-   * ```ts
-   * predictAction: (view, { card }, seat, hand) => ({
-   *   view: { ...view, top: card },
-   *   privateView: hand.filter((other) => other !== card)
-   * })
-   * ```
-   */
-  readonly predictAction?: (
-    view: View,
-    action: Action,
-    seat: SeatId,
-    privateView: PrivateView
-  ) => { readonly view: View; readonly privateView?: PrivateView }
-  /**
-   * Lets clients run the rules ahead of the host, and roll back when they guessed wrong. Clients then receive the whole
-   * state, so a game with secrets cannot use it. It takes the place of `predict` and `ahead`.
-   * @default false
-   */
-  readonly prediction?: boolean | PredictionOptions
-  readonly bot?: Bot<Input, View, any, NoInfer<Action>, NoInfer<PrivateView>>
-}
+export type { AnyGame, Backend, Bot, Game, MatchRules, Migration, Outcome, PredictionOptions } from "./Contract.ts"
 
 /** A value with literals of every kind. As a contextual type, it keeps a rule's literals from being widened. */
 type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readonly [key: string]: Literals }
@@ -232,16 +112,6 @@ export interface Definition<
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
 }
 
-/** The schemas of the values that pass between a game and its server file. */
-export interface Backend<Effect = any, Value = any, Data = any> {
-  /** The effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
-  readonly Effect?: Schema.Schema<Effect>
-  /** What `onEffect` returns. Without it, `onAnswer` gets null. */
-  readonly Answer?: Schema.Schema<Value>
-  /** The `data` that `onAuth` returns. */
-  readonly AccountData?: Schema.Schema<Data>
-}
-
 /** The members of a game that it may lack. */
 type Optional =
   | "away"
@@ -268,9 +138,6 @@ type BackendOf<Given, Effect, Value, Data> = [Given & keyof Backend] extends [ne
   "Answer" extends Given ? Value : any,
   "AccountData" extends Given ? Data : any
 >
-
-/** A game whose state, input and view types do not matter. */
-export type AnyGame = Game<any, any, any>
 
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
 export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)

@@ -7,6 +7,7 @@ import type { AnyGame } from "../../src/games/index.ts"
 import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
+import * as Clusters from "../backend/clusters.ts"
 import { promise } from "../client/clients.ts"
 import { Browser } from "../evenings/Browser.ts"
 import { internetIn, Tab } from "../evenings/Tab.ts"
@@ -158,6 +159,21 @@ story("an Effect program on a node gets its seat's events", async (world) => {
     { type: "ring", number: 3, text: "c" }
   ])
 })
+
+it("on runners, events outlive the room's owner", () =>
+  Clusters.story("runners", SecretBells, null, async (cluster, world) => {
+    const [one, other] = await Promise.all([1, 2].map(async () => {
+      const room = await cluster.join({ room: "hall" }) as Room<typeof Bells>
+      return { room, heard: listen(room) }
+    }))
+    await ring(one!.room, "a")
+    const owner = await cluster.hostOf("hall")
+    const sent = [ring(one!.room, "b", other!.room.seat!), ring(one!.room, "c")]
+    owner.kill()
+    await Promise.all(sent)
+    await world.sleep(1_000)
+    assert.deepEqual([one!.heard, other!.heard], [["welcome", "a", "c"], ["welcome", "a", "b", "c"]])
+  }))
 
 story("between tabs, events outlive the host's tab", async (world) => {
   const internet = await internetIn(world)

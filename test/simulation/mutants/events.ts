@@ -1,6 +1,6 @@
 /** Mutants of announced events. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import { at, B, C, D, E, forever, loss, partition, pause, type Scenario } from "./scenario.ts"
+import { at, B, C, D, forever, loss, partition, pause, type Scenario } from "./scenario.ts"
 
 const lossy: Scenario = {
   game: "chimes",
@@ -11,12 +11,12 @@ const lossy: Scenario = {
   faults: [at(1_000, loss(0.3, forever))]
 }
 
-/** The clients stay with the host, and its side of the split loses. */
+/** Each side of the split has a client, and the host's side loses. */
 const split: Scenario = {
   game: "chimes",
   players: 2,
   durationMs: 9_000,
-  faults: [at(1_500, partition([C, D, E], 3_000))]
+  faults: [at(1_500, partition([C, D], 4_000))]
 }
 
 const hearing = "core/screen/Hearing.ts"

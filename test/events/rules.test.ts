@@ -95,7 +95,7 @@ describe("a room's recent events", () => {
     const state = after(Bells, opened(Bells), ring("x"), { _tag: "left", seat: 2 }, ring("y", 2))
     assert.hasAllKeys(state.seatEvents, ["1"])
     const next = { ...Bells, version: 2, migrations: { 1: (rings: number) => rings } }
-    assert.deepInclude(migrate(next, 1, state), { events: { first: 2, last: 1, forgottenUpTo: 4, pages: {} } })
+    assert.deepInclude(migrate(next, 1, state), { events: { first: 2, last: 1, forgottenUpTo: 4 as never, pages: {} } })
     assert.notProperty(migrate({ ...next, Event: undefined } as never, 1, state), "events")
   })
 })

@@ -92,7 +92,7 @@ export class Client {
     this.play = new Play(
       60,
       (inputs) => this.connection.send(this.pinging.withInputs(inputs, this.clock.nowMs())),
-      () => clock.nowMs()
+      { stopwatchMs: () => clock.nowMs(), actions: () => this.session.actions }
     )
   }
 
@@ -219,7 +219,12 @@ export class Client {
         this.events.output(output)
         return this.signIn.enter(this.session.room)
       case "viewed":
-        this.play.viewed(output.shown, Session.seatIn(this.session, output.shown.view), this.clock.nowMs())
+        this.play.viewed(
+          output.shown,
+          Session.seatIn(this.session, output.shown.view),
+          this.clock.nowMs(),
+          this.session.views.base?.number
+        )
         this.attendMatch()
         break
       case "seated":
@@ -244,7 +249,7 @@ export class Client {
     else if (message._tag === "pong") {
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)
-      this.play.measured(this.pings.at(-1)! + (this.cluster?.host?.rttMs ?? 0))
+      this.play.predictor?.measured(this.pings.at(-1)! + (this.cluster?.host?.rttMs ?? 0))
     } else if (message._tag === "input-refused" && this.play.refused(message, nowMs)) {
       this.events.error(new ClientError("invalid", message.detail))
     }
@@ -256,7 +261,7 @@ export class Client {
 
   /** Prediction needs the round trip before the player's first input, and cannot wait for the periodic ping. */
   private measure(): void {
-    if (this.play.predicts && this.play.seat !== null) this.ping({ _tag: "ping", at: this.clock.nowMs() })
+    if (this.play.predictor !== null && this.play.seat !== null) this.ping({ _tag: "ping", at: this.clock.nowMs() })
   }
 
   private flush(): void {

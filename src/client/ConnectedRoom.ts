@@ -189,6 +189,7 @@ export class ConnectedRoom implements Room {
     this.framedAtMs = nowMs
     client.play.flush(nowMs)
     const drawn = client.play.draw(nowMs) ?? { view, points: this.setup.track?.(view) ?? {} }
+    this.events.framed()
     // A view that is neither extrapolated nor predicted shows the pending actions, as the room's does.
     const own = drawn.view === this.shown?.view.game && { view }
     return { ...drawn, ...own, players, seat, waiting: client.silentMs(nowMs) > waitingAfterMs, nowMs, passedMs }

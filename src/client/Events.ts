@@ -1,4 +1,5 @@
 /** Passes the events that the rules have announced to the app's listeners. */
+import { Expectations, type Predicted } from "../core/prediction/Expectations.ts"
 import { hear, type Heard, type Hearing } from "../core/screen/Hearing.ts"
 import { seatIn } from "../core/screen/State.ts"
 import type { Client } from "./Client.ts"
@@ -13,6 +14,8 @@ type Delivery = Hearing["events"][number] | null
 
 export class Events {
   private readonly confirmed = new Listeners<Delivery>()
+  /** For the listeners that want predicted events: a frame has been predicted, or a view has had its events. */
+  private readonly progress = new Listeners<"frame" | "view">()
   private heard: Heard | null = null
   /** Null once the first listeners have had them. */
   private early: Array<{ readonly atMs: number; readonly delivery: Delivery }> | null = []
@@ -20,11 +23,47 @@ export class Events {
 
   constructor(private readonly client: Client) {}
 
-  listen(listener: (event: unknown, info: EventInfo) => void, { onGap }: EventOptions = {}): () => void {
+  listen(listener: (event: unknown, info: EventInfo) => void, options: EventOptions = {}): () => void {
     if (typeof listener !== "function") throw new TypeError("A listener must be a function.")
     // Listeners that are added together, as by the components of one render, all count as the first.
     if (this.early !== null) this.client.clock.after(0, this.catchUp)
-    return this.confirmed.add((one) => one ? listener(one.event, { tick: one.tick, predicted: false }) : onGap?.())
+    const confirmed = (one: Delivery): void =>
+      one ? listener(one.event, { tick: one.tick, predicted: false }) : options.onGap?.()
+    return options.predicted === true ? this.expect(confirmed, listener, options) : this.confirmed.add(confirmed)
+  }
+
+  /** Call it after each frame. */
+  framed(): void {
+    this.progress.emit("frame")
+  }
+
+  private expect(
+    confirmed: (one: Delivery) => void,
+    listener: (event: unknown, info: EventInfo) => void,
+    { onCancel }: EventOptions
+  ): () => void {
+    const { play, session } = this.client
+    const expectations = new Expectations(session.node!.tickRate)
+    // Each call stands alone, so that one that throws loses no other event, and none follows the removal.
+    const calls = new Listeners<() => void>()
+    const tell = (call: EventOptions["onCancel"], events: ReadonlyArray<Predicted>): void => {
+      for (const { event, tick } of events) calls.emit(() => call?.(event, { tick, predicted: true }))
+    }
+    const passed = (): ReadonlyArray<Predicted> => expectations.passed(play.predictor?.base ?? play.shown!.view)
+    const stops = [
+      calls.add((call) => call()),
+      this.confirmed.add((one) => {
+        // The events that were predicted for a gap may well have happened.
+        if (one === null && play.shown !== null) passed()
+        if (one === null || expectations.confirmed(one)) confirmed(one)
+      }),
+      this.progress.add((kind) => {
+        if (play.shown === null || this.early !== null) return
+        if (kind === "view") tell(onCancel, passed())
+        else tell(listener, expectations.predicted(play.predictor?.events ?? []))
+      })
+    ]
+    return () => stops.forEach((stop) => stop())
   }
 
   /** Call it once the room's values show the latest view and seat. */
@@ -39,6 +78,7 @@ export class Events {
       else this.early.push({ atMs: clock.nowMs(), delivery })
     }
     this.dropOld()
+    this.progress.emit("view")
   }
 
   private dropOld(): void {

@@ -5,7 +5,7 @@
 import * as InputLedger from "../core/InputLedger.ts"
 import { Prediction } from "../core/Prediction.ts"
 import { predicts } from "../core/prediction/PredictedRules.ts"
-import { type PredictionMeasures, Predictor } from "../core/prediction/Predictor.ts"
+import { type PredictionMeasures, Predictor, type Surroundings } from "../core/prediction/Predictor.ts"
 import * as SeatInputs from "../core/screen/SeatInputs.ts"
 import { foresee, type ViewCodec, viewCodec, type Viewed } from "../core/screen/ViewCodec.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
@@ -60,12 +60,12 @@ export class Play {
   shown: ReceivedView | null = null
   /** When the latest view arrived. */
   viewedAtMs = -Infinity
+  /** Takes the place of `smoothing` and `prediction` in a game with the option `prediction`. */
+  predictor: Predictor | null = null
 
   private inputs: SeatInputs.SeatInputs | null = null
   private smoothing: Smoothing
   private prediction: Prediction<unknown> | null = null
-  /** Takes the place of `smoothing` and `prediction` in a game with the option `prediction`. */
-  private predictor: Predictor | null = null
   private scene: Played | null = null
   private rules: Viewed | null = null
   private hasWarned = false
@@ -81,8 +81,8 @@ export class Play {
     private tickRate: number,
     /** Sends inputs to the node. Returns false if there is no connection. */
     private readonly send: (message: typeof Inputs.Type) => boolean,
-    /** Reads a monotonic clock, to time the rules of a game with `prediction`. */
-    private readonly stopwatchMs: () => number = () => 0
+    /** Without them, a game with `prediction` is only smoothed. */
+    private readonly surroundings?: Surroundings
   ) {
     this.smoothing = this.freshSmoothing()
   }
@@ -131,16 +131,6 @@ export class Play {
     this.codec = viewCodec(rules)
     this.restartPredictor()
     return this.codec
-  }
-
-  /** Whether the game has the option `prediction`. */
-  get predicts(): boolean {
-    return this.predictor !== null
-  }
-
-  /** Takes a round trip to the host. */
-  measured(roundTripMs: number): void {
-    this.predictor?.measured(roundTripMs)
   }
 
   private get foreseenTicks(): number {
@@ -193,8 +183,8 @@ export class Play {
     this.restartPredictor()
   }
 
-  /** Takes a new view. `seat` is the player's seat in that view, or null. */
-  viewed(shown: ReceivedView, seat: SeatId | null, nowMs: number): void {
+  /** Takes a new view. `seat` is the player's seat in that view, or null. `number` is the view's on the connection. */
+  viewed(shown: ReceivedView, seat: SeatId | null, nowMs: number, number?: number): void {
     const { view } = shown
     if (this.shown !== null && view.clock < this.shown.view.clock) this.smoothing.restart()
     const before = this.shown?.view
@@ -206,7 +196,7 @@ export class Play {
     }
     if (this.isRecorded) return this.smoothing.restart()
     if (this.predictor === null) this.smooth(view, nowMs)
-    else this.predictor.viewed(shown, this.ledger?.acknowledged[0] ?? 0, nowMs)
+    else this.predictor.viewed(shown, number, this.ledger?.acknowledged[0] ?? 0, nowMs)
     this.flush(nowMs)
   }
 
@@ -308,11 +298,11 @@ export class Play {
   }
 
   private restartPredictor(): void {
-    const { rules, scene, seat, shown, stopwatchMs, threw, tickRate } = this
-    this.predictor = rules !== null && predicts(rules)
-      ? new Predictor({ ...scene, rules, seat, stopwatchMs, threw, tickRate })
+    const { rules, scene, seat, shown, surroundings, threw, tickRate } = this
+    this.predictor = rules !== null && surroundings !== undefined && predicts(rules)
+      ? new Predictor({ ...scene, ...surroundings, rules, seat, threw, tickRate })
       : null
-    if (shown !== null) this.predictor?.viewed(shown, 0, this.viewedAtMs)
+    if (shown !== null) this.predictor?.viewed(shown, undefined, 0, this.viewedAtMs)
   }
 
   /** The host may never reach that state, so it is no error of the room. It would recur in every frame. */

@@ -142,7 +142,15 @@ export interface EventInfo {
   readonly predicted: boolean
 }
 
-export interface EventOptions {
+export interface EventOptions<Event = unknown> {
+  /**
+   * In a game with `prediction`, the listener gets an event in the frame that first predicts it, and not again when it is
+   * confirmed. Events that were not predicted arrive when they are confirmed.
+   * @default false
+   */
+  readonly predicted?: boolean | undefined
+  /** Called for a predicted event that has not happened, nor an equal one within 200 ms of its tick. */
+  readonly onCancel?: ((event: Event, info: EventInfo) => void) | undefined
   /** Called in place of events that this client may have missed, as after a long time without a connection. */
   readonly onGap?: (() => void) | undefined
 }
@@ -221,7 +229,7 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
    * confirmed it. The room's first listeners also get the events of the last two seconds since it was entered.
    * @throws ClientError if the game has no `Event`.
    */
-  onEvent(listener: (event: EventOf<G>, info: EventInfo) => void, options?: EventOptions): () => void
+  onEvent(listener: (event: EventOf<G>, info: EventInfo) => void, options?: EventOptions<EventOf<G>>): () => void
   /** Reports every change of the room's host. */
   onHostChange(listener: (change: HostChange) => void): () => void
   /**
@@ -241,7 +249,7 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   /**
    * Sends an action, which is applied exactly once and in order. Resolves when `view` shows its effect. Rejects with a
    * `ClientError`, whose reason is `refused` if the rules refused it. With the game's `predictAction`, the views show the
-   * action at once, and no longer do if it is rejected.
+   * action at once, and no longer do if it is rejected. With `prediction`, frames do the same by `onAction`.
    */
   send(action: ActionOf<G>): Promise<void>
   /** Marks the player as ready, or no longer ready, for a match or rematch. */

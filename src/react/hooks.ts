@@ -162,13 +162,18 @@ export const useFrame = <G extends AnyGame>(room: BasicRoom<G>, draw: (frame: Fr
 export const useEvent = <G extends AnyGame>(
   room: Room<G>,
   listener: (event: EventOf<G>, info: EventInfo) => void,
-  options: EventOptions = {}
+  options: EventOptions<EventOf<G>> = {}
 ): void => {
   const latest = useLatest({ ...options, listener })
+  const { predicted } = options
   useEffect(
     () =>
-      room.onEvent((event, info) => latest.current.listener(event, info), { onGap: () => latest.current.onGap?.() }),
-    [latest, room]
+      room.onEvent((event, info) => latest.current.listener(event, info), {
+        predicted,
+        onCancel: (event, info) => latest.current.onCancel?.(event, info),
+        onGap: () => latest.current.onGap?.()
+      }),
+    [latest, predicted, room]
   )
 }
 

@@ -3,9 +3,11 @@
  * `onAction`, to everyone and to single seats. It has no secrets, so it can have `prediction`.
  */
 import { Record, Schema } from "effect"
-import { announce, type AnyGame, define, refuse, type WithCommands } from "../../src/games/index.ts"
+import { announce, type AnyGame, define, refuse, Wire, type WithCommands } from "../../src/games/index.ts"
 
-const Walker = Schema.Struct({ x: Schema.Number, way: Schema.Int, strikes: Schema.Int })
+/** Views round it, but the state of a game with `prediction` must arrive exactly. */
+const Place = Schema.Number.annotations(Wire.fixed({ min: -10, max: 10, step: 0.25 }))
+const Walker = Schema.Struct({ x: Place, way: Schema.Int, strikes: Schema.Int })
 const State = Schema.Struct({ walkers: Schema.Record({ key: Schema.String, value: Walker }) })
 type State = typeof State.Type
 const Event = Schema.Struct({ type: Schema.Literal("welcome", "turn", "strike", "echo"), seat: Schema.Int })

@@ -21,7 +21,9 @@ export interface Skater {
 export interface Rink {
   readonly world: World
   /** `delay` is one way. The player's node is not the host, unless it is the first tab. */
-  readonly join: (options?: Partial<ConnectOptions> & { delay?: number; jitter?: number }) => Promise<Skater>
+  readonly join: (
+    options?: Partial<ConnectOptions> & { delay?: number; jitter?: number; draws?: boolean }
+  ) => Promise<Skater>
   /** Stops the host without closing its connections. */
   readonly silenceHost: () => Promise<void>
 }
@@ -33,7 +35,7 @@ const rinkOf = (
 ): Rink => ({
   world,
   silenceHost,
-  join: async ({ delay = 100, jitter = 0, ...options } = {}) => {
+  join: async ({ delay = 100, draws = true, jitter = 0, ...options } = {}) => {
     const room = await connect({ track, ...options }) as Room<Game>
     const frames: Array<Drawn> = []
     const draw = () => {
@@ -41,7 +43,7 @@ const rinkOf = (
       world.after(frameMs, draw)
     }
     const network = simulateNetwork(room, { delay: 0 })
-    draw()
+    if (draws) draw()
     await world.sleep(100)
     Object.assign(network.conditions, { delay, jitter })
     return { room, seat: room.seat!, frames, network }

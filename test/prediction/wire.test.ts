@@ -72,7 +72,7 @@ describe("the state on the wire", () => {
       Schema.Int,
       Schema.NullOr(Schema.Literal(0, 1))
     )
-    const codec = compile(Schema.Record({ key: Schema.String, value: Thing }), true)
+    const codec = compile(Schema.Record({ key: Schema.String, value: Thing }), { isExact: true })
     const values: ReadonlyArray<Record<string, typeof Thing.Type>> = [
       { z: [0, 0, 0], a: [0.1, 1, 1] },
       { z: [-0, -0, -0 as 0], a: [0.1, 1, 1] },

@@ -47,7 +47,7 @@ const layout = 1
  * Compiles a codec. Do this once per schema, since it costs as much as a few hundred messages. An exact codec is for
  * values that rules compute with: it rounds nothing, and keeps the sign of zero and the order of a record's keys.
  */
-export const compile = <A, I>(schema: Schema.Schema<A, I>, isExact = false): Codec<A> => {
+export const compile = <A, I>(schema: Schema.Schema<A, I>, { isExact = false } = {}): Codec<A> => {
   const part: Part<A> = partOf(schema.ast, { isExact, suspended: new Map() })
   return {
     hash: hash([layout, part.shape]),

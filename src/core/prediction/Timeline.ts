@@ -4,6 +4,7 @@
  */
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
+import { eventOf } from "../Announcing.ts"
 import { commandsOf, stateOf } from "../Commands.ts"
 import { reasonOf, type SeatInput } from "../Rules.ts"
 import type { PredictedRules } from "./PredictedRules.ts"
@@ -83,7 +84,9 @@ export class Timeline {
     const take = (result: unknown): void => {
       if (isLast || reasonOf(result) !== null) return
       state = stateOf(result)
-      for (const command of commandsOf(result)) if (command._tag === "announce") events.push(command)
+      for (const command of commandsOf(result)) {
+        if (command._tag === "announce") events.push({ event: eventOf(rules, command), to: command.to })
+      }
       isLast = isMatch && rules.outcome(state).over
     }
     try {

@@ -69,7 +69,7 @@ const isChecked = (base: SharedView, view: SharedView): boolean =>
  * example because it uses `Math.sin`, the browser detects that and requests a full view.
  */
 const checksumOf = (game: Viewed, isExact: boolean): (view: SharedView) => number => {
-  const codec = compile(gameViewOf(game), isExact)
+  const codec = compile(gameViewOf(game), { isExact })
   const out = new BitWriter()
   return (view) => {
     out.clear()
@@ -119,7 +119,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
 }
 
 const sharedCodec = (game: Viewed, isExact = false): ViewCodec => {
-  const codec = compile(sharedViewOf(game), isExact)
+  const codec = compile(sharedViewOf(game), { isExact })
   const ahead = aheadOf(game)
   return ahead !== null ? foreseeing(game, codec, ahead, isExact) : {
     ...codec,

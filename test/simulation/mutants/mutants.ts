@@ -6,6 +6,7 @@ import { journal } from "./journal.ts"
 import { majority } from "./majority.ts"
 import { network } from "./network.ts"
 import { paths } from "./paths.ts"
+import { prediction } from "./prediction.ts"
 import { replication } from "./replication.ts"
 import { secrets } from "./secrets.ts"
 import { stored } from "./stored.ts"
@@ -19,6 +20,7 @@ export const mutants = [
   ...clients,
   ...secrets,
   ...events,
+  ...prediction,
   ...journal,
   ...stored,
   ...upgrades,

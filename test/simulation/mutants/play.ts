@@ -14,7 +14,11 @@ import type { CatchUp, Rule, Scenario } from "./scenario.ts"
 /** Each variation delays the faults by this much more, so that they hit another phase of the ticks and heartbeats. */
 const shiftMs = 3.7
 
-const chiming = { chimes: () => chimes(), secretChimes: () => chimes({ hasSecrets: true }) }
+const chiming = {
+  chimes: () => chimes(),
+  secretChimes: () => chimes({ hasSecrets: true }),
+  predictedChimes: () => chimes({ prediction: true })
+}
 
 const testGames = { notebook: scribbling, showdown, market, ...chiming } as Record<string, typeof market>
 

@@ -123,7 +123,7 @@ export const showNetworkSliders = (room: Pick<Room | RoomSession, "close">): () 
   const measures = panel.appendChild(document.createElement("div"))
   const read = (): void => {
     // `room.frame()` would shorten the `passedMs` of the app's next frame.
-    const now = panel.open && play.predicts ? play.draw(clock.nowMs())?.prediction : undefined
+    const now = panel.open && play.predictor !== null ? play.draw(clock.nowMs())?.prediction : undefined
     measures.innerText = now ? `ticks predicted ${now.depthTicks}\ncorrections/s ${now.correctionsPerSecond}` : ""
     cancel = clock.after(readEveryMs, read)
   }

@@ -90,7 +90,8 @@ describe("prediction", () => {
 
   it("shows an input after the input delay", () =>
     atRink("servers", { ...Skaters, prediction: { inputDelayTicks: 4 } }, async ({ join, world }) => {
-      const { frames, room, seat } = await join()
+      // The node enforces the delay by the round trip of its own probes, which `simulateNetwork` does not slow down.
+      const { frames, room, seat } = await join({ delay: 0 })
       await world.sleep(settleMs)
       room.setInput(1)
       const from = frames.length

@@ -90,12 +90,7 @@ const readKey = (from: BitReader, before: string | undefined): string =>
 
 const numberOf = (key: string | undefined): number => key !== undefined && isIndex(key) ? Number(key) : 0
 
-/**
- * A record with any string keys except `__proto__`. `isKey` checks a key against the schema. If the record `isOrdered`, an
- * entry that has moved is removed and added again.
- */
-export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrdered = false): Part<Entries<A>> => {
-  const keysOf = isOrdered ? Object.keys : canonicalKeys
+const newEntries = <A>(isKey: (key: string) => boolean, item: Part<A>) => {
   /** Writes the entries that the base lacks. `last` is the key of the last entry already written, if any. */
   const writeNew = (out: BitWriter, value: Entries<A>, keys: ReadonlyArray<string>, last: string | undefined): void => {
     writeWhole(out, keys.length, 0)
@@ -116,6 +111,16 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrde
       before = key
     }
   }
+  return { readNew, writeNew }
+}
+
+/**
+ * A record with any string keys except `__proto__`. `isKey` checks a key against the schema. If the record `isOrdered`, an
+ * entry that has moved is removed and added again.
+ */
+export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrdered = false): Part<Entries<A>> => {
+  const keysOf = isOrdered ? Object.keys : canonicalKeys
+  const { readNew, writeNew } = newEntries(isKey, item)
   return {
     ...heldEach(item),
     shape: `<${item.shape}>`,

@@ -17,14 +17,6 @@ export { inputsPerMessageMax }
 export const NumberedInput = Schema.Tuple(InputNumber, Schema.Unknown)
 export type NumberedInput = typeof NumberedInput.Type
 
-/**
- * In a game with `prediction`, the tick at which each input of a message should count. The ticks are hints to the host,
- * and enter neither the log nor the input hash.
- */
-export const inputTicks = Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(inputsPerMessageMax)), {
-  exact: true
-})
-
 const ofRoom = { reign: ReignRef, room: RoomId }
 const ofSeat = { ...ofRoom, seat: SeatId }
 
@@ -32,7 +24,11 @@ const ofSeat = { ...ofRoom, seat: SeatId }
 export const SeatInputs = Schema.TaggedStruct("inputs", {
   ...ofSeat,
   inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
-  ticks: inputTicks
+  /**
+   * In a game with `prediction`, the tick at which each input should count. The ticks are hints to the host, and enter
+   * neither the log nor the input hash.
+   */
+  ticks: Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(inputsPerMessageMax)), { exact: true })
 })
 
 /**

@@ -2,7 +2,7 @@
 import { Effect, type Schema } from "effect"
 import { fingerprintOf } from "../../core/InputLedger.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { notBeforeSeen } from "../../core/sequencer/Inputs.ts"
+import { notBeforeSeen, type Timed } from "../../core/sequencer/Inputs.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
@@ -66,6 +66,10 @@ const sifted = (Input: Schema.Schema.AnyNoContext, inputs: ReadonlyArray<Numbere
   return { valid, refusal: null }
 }
 
+/** The ticks to forward. A game without `prediction` may share a cluster with older releases, which refuse them. */
+const ticksFor = (game: Timed, { feed, roundTripMs }: Screen, ticks: ReadonlyArray<number> | undefined) =>
+  game.prediction ? ticks?.map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, roundTripMs)) : undefined
+
 const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): void => {
   if (holds !== undefined) screen.views.confirm(holds)
   if (answer === undefined) screen.send(encode({ _tag: "pong", at }))
@@ -118,10 +122,7 @@ export const make = Effect.fnUntraced(function*(
     }
     if (valid.length === 0) return
     if (!seating.audit.sent(valid)) return reject(screen)
-    // Other games may share a cluster with older releases, which refuse a message with ticks.
-    const named = game.prediction
-      ? ticks?.slice(0, valid.length).map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, screen.roundTripMs))
-      : undefined
+    const named = ticksFor(game, screen, ticks?.slice(0, valid.length))
     // An input must not overtake the same client's earlier requests.
     if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
   }

@@ -4,7 +4,7 @@ import { actionBytesCeiling } from "../core/ClientValues.ts"
 import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
-import type { AnyGame } from "./Game.ts"
+import type { AnyGame } from "./Contract.ts"
 import { notPlainField } from "./PlainSchema.ts"
 
 const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most

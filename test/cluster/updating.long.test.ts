@@ -1,4 +1,4 @@
-// @duration 45 s
+// @duration 75 s
 /** Nodes with journals restart one by one with a newer version of their game. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
 import { assert, describe, it } from "vitest"

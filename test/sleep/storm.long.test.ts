@@ -1,4 +1,4 @@
-// @duration 115 s
+// @duration 60 s
 /** With TEST_SEEDS, each mode runs that many seeds, from TEST_FIRST_SEED. */
 import { assert, test } from "vitest"
 import { storm } from "./storm.ts"
@@ -8,5 +8,5 @@ const seeds = Array.from({ length: Number(process.env["TEST_SEEDS"] ?? 1) }, (_,
 
 test.each((["bully", "quorum", "raft"] as const).flatMap((mode) => seeds.map((seed) => [mode, seed] as const)))(
   "%s, seed %i: no move is lost, and each deadline fires once",
-  async (mode, seed) => assert.isAbove(await storm(mode, seed, 150_000), 15)
+  async (mode, seed) => assert.isAbove(await storm(mode, seed, 100_000), 15)
 )

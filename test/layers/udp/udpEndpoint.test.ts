@@ -47,7 +47,19 @@ const network = (conditions: Parameters<VirtualLan.VirtualLan["setConditions"]>[
         const machine = lan.network.join(idOf(n))
         const { address } = machine.place
         const uint32 = () => words = Math.imul(words ^ 0x5bd1e995, 0x01000193) >>> 0
-        const endpoint = yield* UdpEndpoint.make(VirtualDatagrams.make(lan.network, machine, uint32), {
+        const datagrams = VirtualDatagrams.make(lan.network, machine, uint32)
+        /** The ports from which this endpoint has sent. */
+        const ports = new Set<number>()
+        const bind: typeof datagrams.bind = (place, events, done) =>
+          datagrams.bind(place, events, (socket) =>
+            done(socket instanceof Error ? socket : {
+              ...socket,
+              send: (datagram, to) => {
+                ports.add(socket.place.port)
+                socket.send(datagram, to)
+              }
+            }))
+        const endpoint = yield* UdpEndpoint.make({ ...datagrams, bind }, {
           address,
           defaultPort: 50_020,
           connected: false,
@@ -55,7 +67,7 @@ const network = (conditions: Parameters<VirtualLan.VirtualLan["setConditions"]>[
         })
         const taken: Array<Peer> = []
         endpoint.listen((connection) => void taken.push(new Peer(connection)))
-        return { endpoint, machine, taken, place: endpoint.place }
+        return { endpoint, machine, ports, taken, place: endpoint.place }
       })
     type End = Effect.Effect.Success<ReturnType<typeof endpoint>>
     const dial = (from: End, to: End) =>
@@ -90,6 +102,7 @@ for (const connected of [false, true]) {
         assert.lengthOf(server.taken, 3)
         assert.sameMembers(server.taken.map(({ text }) => text), [0, 1, 2].map((n) => `hello from ${n} and more`))
         assert.sameMembers(server.taken.map(({ messages }) => messages.at(-1)), [0, 1, 2].map((n) => `1 new ${n}`))
+        server.ports.clear()
         for (const { connection, text } of server.taken) {
           connection.write(Buffer.from(`${text}, too`))
           connection.post(2, Buffer.from("view"))
@@ -100,8 +113,7 @@ for (const connected of [false, true]) {
           assert.deepStrictEqual(peer.messages, ["2 view"])
           assert.isAbove(peer.connection.roundTripMs!, 2)
         }
-        const ports = new Set(peers.map(({ connection }) => connection.remote))
-        assert.strictEqual(ports.size, connected ? 3 : 1)
+        assert.strictEqual(server.ports.size, connected ? 3 : 1)
       }))
 
     test("signal backpressure, and report when it ends", () =>

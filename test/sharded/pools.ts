@@ -32,7 +32,7 @@ const make = Effect.fnUntraced(function*(lines: Array<string>) {
     )
     return { runners, gateway, run: gateway.run, rooms, end: both("end"), kill: both("kill") }
   })
-  return { pool, database, effects, lines }
+  return { pool, machines, database, effects, lines }
 })
 
 export const withPools =

@@ -1,7 +1,10 @@
 // @longDuration 30 s
 import { Context, Effect } from "effect"
 import { assert, it } from "vitest"
+import { KnownRegistry } from "../../src/layers/cluster/KnownRegistry.ts"
+import { RoomId } from "../../src/protocol/Ids.ts"
 import { Drain } from "../../src/services/Drain.ts"
+import { RoomPlacement } from "../../src/services/RoomPlacement.ts"
 import { slow } from "../setup/often.ts"
 import { until } from "./fleet.ts"
 import { lettersOf, sleeping, stay, viewOf, visit } from "./letters.ts"
@@ -143,6 +146,37 @@ slow(it)(
       yield* (yield* pool(v1, 1, { undoVersion: 2 })).end
       assert.match(lines.join("\n"), /update undone.*rooms=1/)
       assert.deepInclude(yield* (yield* pool(v3)).run(viewOf("north")), { version: 3, points: { 1: 7 } })
+    })
+  )
+)
+
+slow(it)(
+  "a sealed room that nobody takes returns, and an action that the seal has cancelled stays cancelled",
+  withPools(
+    Effect.fnUntraced(function*({ database, machines, pool }) {
+      const quick = lettersOf(1, { tickRate: 20 })
+      const old = yield* pool(quick)
+      const [ada, other] = [yield* old.run(stay("north", "Ada", 7)), yield* machines.gateway(quick)]
+      yield* Effect.sleep(1_000)
+      const next = yield* pool(v2)
+      const { store } = database
+      const transfer = store.transfer.bind(store)
+      store.transfer = (request) => request.from === request.to && transfer(request)
+
+      machines.lan.network.stick(old.gateway.peerId, old.runners[0].peerId, 200)
+      yield* Effect.fork(Effect.flip(ada.held.action!({ points: 100 })))
+      yield* Effect.sleep(5)
+      yield* Effect.fork(next.run(viewOf("north")))
+      yield* ada.ended
+      yield* Effect.fork(next.kill)
+      yield* Effect.sleep(60)
+      for (const { group, number } of store.registry.members) {
+        if (group.startsWith("v2")) store.commit({ _tag: "say", by: number, what: "leaving" })
+      }
+      Context.get(old.runners[0].services, KnownRegistry).learn(store.registry)
+      yield* other.run(Effect.flatMap(RoomPlacement, ({ attach }) => attach(RoomId.make("north"))))
+      yield* Effect.sleep(1_000)
+      assert.deepInclude(yield* other.run(viewOf("north")), { version: 1, points: { 1: 7 } })
     })
   )
 )

@@ -47,11 +47,13 @@ export const withOneRoom = async (url: string, size: number) => {
           const room = RoomId.make(`room-${from + at}`)
           const time = { ...first.time!, deadlineMs: dueAtMs(from + at) - first.time!.originMs! }
           const seats = [{ ...first.seats[0]!, account: { id: at === 0 ? "Ada" : `player-${from + at}`, data: null } }]
+          const outbox = { ...first.outbox!, salt: (from + at).toString(16).padStart(32, "0") }
           const shard = shardOf(group, room)
           return snapshotRow(game, shard, locksOf(registry as never, group)[shard]!.epoch, {
             ...first,
             room,
             seats,
+            outbox,
             time
           })
         })

@@ -51,14 +51,16 @@ const network = (conditions: Parameters<VirtualLan.VirtualLan["setConditions"]>[
         /** The ports from which this endpoint has sent. */
         const ports = new Set<number>()
         const bind: typeof datagrams.bind = (place, events, done) =>
-          datagrams.bind(place, events, (socket) =>
-            done(socket instanceof Error ? socket : {
-              ...socket,
-              send: (datagram, to) => {
+          datagrams.bind(place, events, (socket) => {
+            if (socket instanceof Error) return done(socket)
+            const send = socket.send.bind(socket)
+            done(Object.assign(socket, {
+              send: (...args: Parameters<typeof send>) => {
                 ports.add(socket.place.port)
-                socket.send(datagram, to)
+                send(...args)
               }
             }))
+          })
         const endpoint = yield* UdpEndpoint.make({ ...datagrams, bind }, {
           address,
           defaultPort: 50_020,

@@ -8,6 +8,7 @@ import * as BrokerFailover from "./BrokerFailover.ts"
 import * as Codec from "./Codec.ts"
 import * as Computing from "./Computing.ts"
 import * as Election from "./Election.ts"
+import * as Feel from "./Feel.ts"
 import * as Flood from "./Flood.ts"
 import * as Journal from "./Journal.ts"
 import * as Lab from "./Lab.ts"
@@ -36,6 +37,7 @@ const studies = Command.make("bench").pipe(
     Codec.command,
     Computing.command,
     Election.command,
+    Feel.command,
     Flood.command,
     Journal.command,
     Lab.command,

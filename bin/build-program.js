@@ -109,7 +109,9 @@ const studies = (dir) =>
       frames: "bench/frames/node.ts",
       raftNode: "bench/raft/node.ts",
       storageThreadMain: "src/layers/raft/storageThreadMain.ts"
-    }
+    },
+    // `feel` plays the arena template.
+    resolve: { alias: { "hostless/games": join(root, "src/games/index.ts") } }
   })
 
 /** @type {Readonly<Record<string, (dir: string) => Promise<unknown>>>} */

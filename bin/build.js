@@ -85,7 +85,7 @@ const studies = {
   what: "the studies",
   directory: join(root, ".cache", "bench"),
   stamp: stamps.all,
-  inputs: ["src", "bench", "package.json", "bin"],
+  inputs: ["src", "bench", "package.json", "bin", "program/templates/arena", "test/evenings/World.ts"],
   steps: (next) => script("studies", "build-program.js", next, "studies")
 }
 

@@ -26,6 +26,8 @@ const sidebars = {
       "write-your-own-game",
       "browser-client",
       "actions",
+      "prediction",
+      "events",
       "hidden-information",
       "finding-rooms",
       "server-file",

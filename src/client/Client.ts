@@ -89,7 +89,11 @@ export class Client {
       message: (message) => this.put({ _tag: "received", message })
     }, clock)
     this.signIn = new SignIn(token, clock, { ...events, send: this.connection.send })
-    this.play = new Play(60, (inputs) => this.connection.send(this.pinging.withInputs(inputs, this.clock.nowMs())))
+    this.play = new Play(
+      60,
+      (inputs) => this.connection.send(this.pinging.withInputs(inputs, this.clock.nowMs())),
+      { stopwatchMs: () => clock.nowMs(), actions: () => this.session.actions }
+    )
   }
 
   get link(): NodeLink {
@@ -131,12 +135,14 @@ export class Client {
   use(played: Played & { readonly game: Schemas }, tickRate: number): void {
     this.schemas = played.game
     this.put({ _tag: "reads", codec: this.play.use(played, tickRate) })
+    this.measure()
   }
 
   /** Reads views by the game's rules, for a scene that does not include them. */
   useRules(rules: Played["game"]): void {
     this.rules = rules as Schemas
     this.put({ _tag: "reads", codec: this.play.useRules(rules) })
+    this.measure()
   }
 
   /** Shows a room, and plays in it unless `player` is null. `played` is how far the player got there earlier. */
@@ -213,12 +219,18 @@ export class Client {
         this.events.output(output)
         return this.signIn.enter(this.session.room)
       case "viewed":
-        this.play.viewed(output.shown, Session.seatIn(this.session, output.shown.view), this.clock.nowMs())
+        this.play.viewed(
+          output.shown,
+          Session.seatIn(this.session, output.shown.view),
+          this.clock.nowMs(),
+          this.session.views.base?.number
+        )
         this.attendMatch()
         break
       case "seated":
         confirm(this.tokens)
         this.play.seated(output.seat)
+        this.measure()
         break
       case "refused":
         if (/^(?:ended|closed|expired)$/.test(output.reason)) this.play.enter()
@@ -237,6 +249,7 @@ export class Client {
     else if (message._tag === "pong") {
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)
+      this.play.predictor?.measured(this.pings.at(-1)! + (this.cluster?.host?.rttMs ?? 0))
     } else if (message._tag === "input-refused" && this.play.refused(message, nowMs)) {
       this.events.error(new ClientError("invalid", message.detail))
     }
@@ -244,6 +257,11 @@ export class Client {
 
   private ping(ping: typeof Ping.Type | null): void {
     if (ping !== null) this.connection.send(ping)
+  }
+
+  /** Prediction needs the round trip before the player's first input, and cannot wait for the periodic ping. */
+  private measure(): void {
+    if (this.play.predictor !== null && this.play.seat !== null) this.ping({ _tag: "ping", at: this.clock.nowMs() })
   }
 
   private flush(): void {

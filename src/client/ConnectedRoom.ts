@@ -10,10 +10,12 @@ import { sleep } from "../webrtc/Clock.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
 import { backoffMs } from "./Connection.ts"
+import { Events } from "./Events.ts"
 import { Finder, replaced } from "./Finder.ts"
 import { Listeners } from "./Listeners.ts"
 import { News } from "./News.ts"
 import type { Opening, Options } from "./Opening.ts"
+import { Optimism } from "./Optimism.ts"
 import { Orders } from "./Orders.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
@@ -55,6 +57,8 @@ export class ConnectedRoom implements Room {
   readonly finder: Finder
   readonly news: News
   readonly queue: SeatQueue
+  private readonly events: Events
+  private readonly optimism: Optimism | undefined
   readonly updates = new Listeners<void>()
   state: RoomState | null = null
   private shown: ReceivedView | null = null
@@ -98,6 +102,8 @@ export class ConnectedRoom implements Room {
     this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose))
     this.news = new News(this.client, () => tab && seats.setPlayed(this.seating.wanted.room, null), tab?.announce)
     this.queue = new SeatQueue(this.client, tab?.node, game)
+    this.events = new Events(this.client)
+    this.optimism = game?.predictAction && new Optimism(game.predictAction)
     this.unwatchTab = tab === null
       ? []
       : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
@@ -154,6 +160,12 @@ export class ConnectedRoom implements Room {
   readonly onRollback = (listener: (rollback: Rollback) => void): () => void => this.news.onRollback(listener)
   readonly onError = (listener: (error: ClientError) => void): () => void => this.errors.add(listener)
 
+  readonly onEvent: Room["onEvent"] = (listener, options) => {
+    const { game } = this.setup
+    if (game !== undefined && game.Event === undefined) invalid("This game defines no Event.")
+    return this.events.listen(listener, options)
+  }
+
   readonly onView = (listener: (view: unknown) => void): () => void => {
     let { privateView, view } = this
     listener(view)
@@ -177,7 +189,10 @@ export class ConnectedRoom implements Room {
     this.framedAtMs = nowMs
     client.play.flush(nowMs)
     const drawn = client.play.draw(nowMs) ?? { view, points: this.setup.track?.(view) ?? {} }
-    return { ...drawn, players, seat, waiting: client.silentMs(nowMs) > waitingAfterMs, nowMs, passedMs }
+    this.events.framed()
+    // A view that is neither extrapolated nor predicted shows the pending actions, as the room's does.
+    const own = drawn.view === this.shown?.view.game && { view }
+    return { ...drawn, ...own, players, seat, waiting: client.silentMs(nowMs) > waitingAfterMs, nowMs, passedMs }
   }
 
   readonly setInput = (input: unknown): void => this.client.setInput(input)
@@ -189,7 +204,9 @@ export class ConnectedRoom implements Room {
       throw new ClientError("invalid", "This game defines no Action.")
     }
     tab?.node.willPlay()
-    await client.send(action)
+    const sent = client.send(action)
+    if (this.optimism !== undefined) this.refresh()
+    await (this.optimism === undefined ? sent : sent.finally(() => this.refresh()))
     // The tab's node may lose this action while the page is closed, and then cannot know that it was confirmed.
     const view = client.play.shown?.view
     if (tab !== null && view !== undefined && !this.news.isOwed) seats.setPlayed(view.room, view)
@@ -342,6 +359,7 @@ export class ConnectedRoom implements Room {
     this.refresh()
     this.seating.checkOptions()
     this.news.handle(output)
+    this.events.update(this.seating.isNew)
   }
 
   private seated(seat: SeatId): void {
@@ -420,7 +438,9 @@ export class ConnectedRoom implements Room {
     this.shown = client.play.shown ?? this.shown
     if (this.shown !== null) {
       const around = { error, isClosed, link: withRoom(this.gameLink, this.shown.view.room), tab: tab?.node }
-      const state = this.state = stateOf(before, client, this.shown, around)
+      const confirmed = stateOf(before, client, this.shown, around)
+      const predicted = this.optimism?.views(this.shown, client.session.actions, confirmed.seat)
+      const state = this.state = { ...confirmed, ...predicted }
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {
         this.changes.emit()

@@ -93,7 +93,12 @@ export const simulateNetwork = (
 
 const sliders = [["delay", 500, "ms"], ["jitter", 200, "ms"], ["loss", 30, "%"]] as const
 
-/** Adds a small panel with sliders for `simulateNetwork` to the page. Returns a function that removes it. */
+const readEveryMs = 250
+
+/**
+ * Adds a small panel with sliders for `simulateNetwork` to the page. In a game with `prediction`, it also shows how far the
+ * client predicts, and how often it is corrected. Returns a function that removes it.
+ */
 export const showNetworkSliders = (room: Pick<Room | RoomSession, "close">): () => void => {
   const { conditions } = simulateNetwork(room)
   const panel = document.createElement("details")
@@ -114,6 +119,18 @@ export const showNetworkSliders = (room: Pick<Room | RoomSession, "close">): () 
     label.append(text, slider)
     panel.append(label)
   }
+  const { clock, play } = (internals.get(room) ?? room as ConnectedRoom).client
+  const measures = panel.appendChild(document.createElement("div"))
+  const read = (): void => {
+    // `room.frame()` would shorten the `passedMs` of the app's next frame.
+    const now = panel.open && play.predictor !== null ? play.draw(clock.nowMs())?.prediction : undefined
+    measures.innerText = now ? `ticks predicted ${now.depthTicks}\ncorrections/s ${now.correctionsPerSecond}` : ""
+    cancel = clock.after(readEveryMs, read)
+  }
+  let cancel = clock.after(readEveryMs, read)
   document.body.append(panel)
-  return () => panel.remove()
+  return () => {
+    cancel()
+    panel.remove()
+  }
 }

@@ -4,6 +4,8 @@
  */
 import * as InputLedger from "../core/InputLedger.ts"
 import { Prediction } from "../core/Prediction.ts"
+import { predicts } from "../core/prediction/PredictedRules.ts"
+import { type PredictionMeasures, Predictor, type Surroundings } from "../core/prediction/Predictor.ts"
 import * as SeatInputs from "../core/screen/SeatInputs.ts"
 import { foresee, type ViewCodec, viewCodec, type Viewed } from "../core/screen/ViewCodec.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
@@ -22,7 +24,8 @@ export interface Motion<View> {
   /** Returns the positions of the moving objects, by name. Name each player's object by its seat number. */
   readonly track?: ((view: View) => Points) | undefined
   /**
-   * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones.
+   * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones. In a game with
+   * `prediction`, all are.
    * @default "own"
    */
   readonly predicts?: "own" | "everything" | undefined
@@ -33,6 +36,12 @@ export interface Motion<View> {
    * @default 750
    */
   readonly aheadMsMax?: number | undefined
+  /**
+   * In a game with `prediction`, how long one frame may run the rules, in milliseconds. A device that needs longer predicts
+   * less far ahead.
+   * @default 8
+   */
+  readonly budgetMs?: number | undefined
 }
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
@@ -43,6 +52,7 @@ export interface Played extends Motion<any> {
 export interface Drawn {
   readonly view: unknown
   readonly points: Points
+  readonly prediction?: PredictionMeasures
 }
 
 export class Play {
@@ -50,11 +60,15 @@ export class Play {
   shown: ReceivedView | null = null
   /** When the latest view arrived. */
   viewedAtMs = -Infinity
+  /** Takes the place of `smoothing` and `prediction` in a game with the option `prediction`. */
+  predictor: Predictor | null = null
 
   private inputs: SeatInputs.SeatInputs | null = null
   private smoothing: Smoothing
   private prediction: Prediction<unknown> | null = null
   private scene: Played | null = null
+  private rules: Viewed | null = null
+  private hasWarned = false
   private codec: ViewCodec | null = null
   /** The next ticks, extrapolated by the rules. They are drawn, but never count as confirmed. */
   private foreseen: ReadonlyArray<SharedView> = []
@@ -66,7 +80,9 @@ export class Play {
   constructor(
     private tickRate: number,
     /** Sends inputs to the node. Returns false if there is no connection. */
-    private readonly send: (message: typeof Inputs.Type) => boolean
+    private readonly send: (message: typeof Inputs.Type) => boolean,
+    /** Without them, a game with `prediction` is only smoothed. */
+    private readonly surroundings?: Surroundings
   ) {
     this.smoothing = this.freshSmoothing()
   }
@@ -77,7 +93,7 @@ export class Play {
   }
 
   get mispredicted(): number {
-    return this.prediction?.mispredicted ?? 0
+    return (this.predictor?.picture ?? this.prediction)?.mispredicted ?? 0
   }
 
   /** The ledger of the player's inputs, available once a view includes their seat. */
@@ -102,16 +118,18 @@ export class Play {
   /** Sets the scene and returns the codec for its views. Nothing is smoothed or predicted before this call. */
   use(scene: Played, tickRate: number): ViewCodec {
     this.scene = scene
-    this.codec = viewCodec(scene.game)
     this.tickRate = tickRate
     this.smoothing = this.freshSmoothing()
+    const codec = this.useRules(scene.game)
     this.prediction = this.freshPrediction()
-    return this.codec
+    return codec
   }
 
   /** Reads views by the game's rules instead of the scene's `game`, and returns their codec. */
   useRules(rules: Viewed): ViewCodec {
+    this.rules = rules
     this.codec = viewCodec(rules)
+    this.restartPredictor()
     return this.codec
   }
 
@@ -137,6 +155,7 @@ export class Play {
     if (seat !== this.seat) {
       this.inputs = SeatInputs.of(seat)
       this.prediction = null
+      this.restartPredictor()
     }
     if (this.ledger === null && this.shown !== null) this.hear(this.shown, -Infinity)
     // The seat may have been away while the client was disconnected. Views lag behind the grant, so they can still show
@@ -161,10 +180,11 @@ export class Play {
   unseat(): void {
     this.inputs = null
     this.prediction = null
+    this.restartPredictor()
   }
 
-  /** Takes a new view. `seat` is the player's seat in that view, or null. */
-  viewed(shown: ReceivedView, seat: SeatId | null, nowMs: number): void {
+  /** Takes a new view. `seat` is the player's seat in that view, or null. `number` is the view's on the connection. */
+  viewed(shown: ReceivedView, seat: SeatId | null, nowMs: number, number?: number): void {
     const { view } = shown
     if (this.shown !== null && view.clock < this.shown.view.clock) this.smoothing.restart()
     const before = this.shown?.view
@@ -175,12 +195,17 @@ export class Play {
       this.noteAbsence(before?.seats[seat]?.away, view.seats[seat]?.away)
     }
     if (this.isRecorded) return this.smoothing.restart()
+    if (this.predictor === null) this.smooth(view, nowMs)
+    else this.predictor.viewed(shown, number, this.ledger?.acknowledged[0] ?? 0, nowMs)
+    this.flush(nowMs)
+  }
+
+  private smooth(view: SharedView, nowMs: number): void {
     this.foreseen = this.codec === null ? [] : foresee(this.codec, view, this.foreseenTicks)
     const track = this.scene?.track
     if (track !== undefined) {
       this.smoothing.push(view.clock, track(view.game), nowMs, this.foreseen.map(({ game }) => track(game)))
     }
-    this.flush(nowMs)
   }
 
   /** Sets the player's current input. In a committed game, each input is a separate action. */
@@ -212,8 +237,9 @@ export class Play {
     }
     const { ledger, shown } = this
     if (ledger === null || shown === null) return
-    const [first, ...rest] = (InputLedger.due(ledger, nowMs) ?? []) as ReadonlyArray<NumberedInput>
-    if (first !== undefined && this.send({ _tag: "inputs", epoch: shown.epoch, inputs: [first, ...rest] })) {
+    const ticks = this.predictor?.name(ledger.pending, nowMs)
+    const inputs = InputLedger.due(ledger, nowMs) as ReadonlyArray<NumberedInput> | null
+    if (inputs !== null && this.send({ _tag: "inputs", epoch: shown.epoch, inputs, ...(ticks && { ticks }) })) {
       this.ledger = InputLedger.sent(ledger, nowMs)
     }
   }
@@ -221,7 +247,10 @@ export class Play {
   /** What to draw now, or null before the first view. */
   draw(nowMs: number): Drawn | null {
     if (this.shown === null) return null
-    if (this.isRecorded) return { view: this.shown.view.game, points: this.scene?.track?.(this.shown.view.game) ?? {} }
+    if (this.isRecorded || this.predictor !== null) {
+      const view = this.shown.view.game
+      return (this.isRecorded ? null : this.predictor!.draw(nowMs)) ?? { view, points: this.scene?.track?.(view) ?? {} }
+    }
     const others = this.smoothing.sample(nowMs)
     // Allow a view to be half a tick late before falling back on the extrapolated one.
     const ticks = Math.floor((nowMs - this.viewedAtMs) * this.tickRate / 1_000 - 0.5)
@@ -266,6 +295,22 @@ export class Play {
 
   private freshSmoothing(): Smoothing {
     return new Smoothing({ tickRate: this.tickRate, snapBeyond: this.scene?.snapBeyond ?? Infinity })
+  }
+
+  private restartPredictor(): void {
+    const { rules, scene, seat, shown, surroundings, threw, tickRate } = this
+    this.predictor = rules !== null && surroundings !== undefined && predicts(rules)
+      ? new Predictor({ ...scene, ...surroundings, rules, seat, threw, tickRate })
+      : null
+    if (shown !== null) this.predictor?.viewed(shown, undefined, 0, this.viewedAtMs)
+  }
+
+  /** The host may never reach that state, so it is no error of the room. It would recur in every frame. */
+  private readonly threw = (thrown: unknown): void => {
+    if (!this.hasWarned) {
+      console.warn("hostless: the game threw in a predicted tick, so prediction stops there.", thrown)
+    }
+    this.hasWarned = true
   }
 
   private freshPrediction(): Prediction<unknown> | null {

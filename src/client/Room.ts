@@ -1,4 +1,5 @@
 /** The public types of a connected room. */
+import type { PredictionMeasures } from "../core/prediction/Predictor.ts"
 import type { Points } from "../core/smoothing/Smoothing.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions, Stage } from "../protocol/Match.ts"
@@ -12,6 +13,8 @@ export type ViewOf<G extends AnyGame> = ReturnType<G["view"]>
 export type InputOf<G extends AnyGame> = G["Input"]["Type"]
 /** The type of a game's actions. */
 export type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
+/** The type of a game's events. */
+export type EventOf<G extends AnyGame> = NonNullable<G["Event"]>["Type"]
 /** The type of a game's private views. */
 export type PrivateViewOf<G extends AnyGame> = NonNullable<G["PrivateView"]>["Type"]
 
@@ -113,10 +116,15 @@ export interface ConnectionState {
 
 /** Everything needed to draw one frame. */
 export interface Frame<View> {
-  /** The latest view, extrapolated with the game's `ahead`. With `track` and `predict`, the local seat is predicted. */
+  /**
+   * The latest view, extrapolated with the game's `ahead`. With `track` and `predict`, the local seat is predicted. With
+   * `prediction`, it is the view of the predicted state, which includes the player's pending inputs and actions.
+   */
   readonly view: View
-  /** Where to draw the objects returned by `track`. Remote objects are interpolated. */
+  /** Where to draw the objects returned by `track`. They are interpolated, and corrections fade out. */
   readonly points: Points
+  /** Set in a game with `prediction`, except in a replay. */
+  readonly prediction?: PredictionMeasures | undefined
   readonly players: ReadonlyArray<Player>
   readonly seat: number | null
   /** Whether the game is paused because there is no host or no connection. */
@@ -124,6 +132,27 @@ export interface Frame<View> {
   /** A monotonic clock in milliseconds. `passedMs` is the time since the previous frame, up to 250. */
   readonly nowMs: number
   readonly passedMs: number
+}
+
+/** What a listener learns about an event. */
+export interface EventInfo {
+  /** The room's tick in which it happened. */
+  readonly tick: number
+  /** Whether the host has yet to confirm it. */
+  readonly predicted: boolean
+}
+
+export interface EventOptions<Event = unknown> {
+  /**
+   * In a game with `prediction`, the listener gets an event in the frame that first predicts it, and not again when it is
+   * confirmed. Events that were not predicted arrive when they are confirmed.
+   * @default false
+   */
+  readonly predicted?: boolean | undefined
+  /** Called for a predicted event that has not happened, nor an equal one within 200 ms of its tick. */
+  readonly onCancel?: ((event: Event, info: EventInfo) => void) | undefined
+  /** Called in place of events that this client may have missed, as after a long time without a connection. */
+  readonly onGap?: (() => void) | undefined
 }
 
 /** A completed failover. */
@@ -162,7 +191,7 @@ export interface JoinOptions {
 /** The values of a room. Each keeps its identity until it changes. */
 export interface RoomState<G extends AnyGame = AnyGame> {
   readonly id: string
-  /** The latest view that the host has confirmed. */
+  /** The latest view that the host has confirmed. With the game's `predictAction`, it also shows the pending actions. */
   readonly view: ViewOf<G>
   /** The local seat's private view, or null. */
   readonly privateView: PrivateViewOf<G> | null
@@ -195,6 +224,12 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   onFrame(listener: (frame: Frame<ViewOf<G>>) => void): () => void
   /** The frame to draw now, for apps with their own render loop. */
   frame(): Frame<ViewOf<G>>
+  /**
+   * Calls the listener with each event that the rules `announce` from now on, once and in order, when the host has
+   * confirmed it. The room's first listeners also get the events of the last two seconds since it was entered.
+   * @throws ClientError if the game has no `Event`.
+   */
+  onEvent(listener: (event: EventOf<G>, info: EventInfo) => void, options?: EventOptions<EventOf<G>>): () => void
   /** Reports every change of the room's host. */
   onHostChange(listener: (change: HostChange) => void): () => void
   /**
@@ -213,7 +248,8 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   setInput(input: InputOf<G>): void
   /**
    * Sends an action, which is applied exactly once and in order. Resolves when `view` shows its effect. Rejects with a
-   * `ClientError`, whose reason is `refused` if the rules refused it.
+   * `ClientError`, whose reason is `refused` if the rules refused it. With the game's `predictAction`, the views show the
+   * action at once, and no longer do if it is rejected. With `prediction`, frames do the same by `onAction`.
    */
   send(action: ActionOf<G>): Promise<void>
   /** Marks the player as ready, or no longer ready, for a match or rematch. */

@@ -29,6 +29,7 @@ export class Seating {
   isChosen = false
   private readonly id = randomToken()
   private options: RoomOptions | undefined
+  private freshToken = ""
 
   /** `isDefault`: the app has named no room, so that it returns to the last one after a reload. */
   constructor(
@@ -44,6 +45,11 @@ export class Seating {
   get hasArrived(): boolean {
     const { ledger, shown } = this.client.play
     return shown !== null && (this.wanted.token === null || ledger !== null)
+  }
+
+  /** Whether no client has held the wanted seat before. An account may have, whatever the token. */
+  get isNew(): boolean {
+    return this.wanted.token === this.freshToken && this.client.session.node?.accounts !== true
   }
 
   get saved(): SavedSeat | null {
@@ -66,6 +72,7 @@ export class Seating {
     const options = this.optionsOf(given)
     const { refused, token: kept = null } = stored ?? {}
     const token = role === "play" ? kept ?? refused ?? fresh : role === "resume" ? kept : null
+    if (token === fresh) this.freshToken = fresh
     this.change({ room, profile: { name, color }, token, refused })
     this.options = options
   }

@@ -10,6 +10,7 @@
  * ```
  */
 export type { Explanation } from "../core/diagnosis/Explain.ts"
+export type { PredictionMeasures } from "../core/prediction/Predictor.ts"
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
@@ -29,6 +30,9 @@ export { type Reload, reloadForUpdate } from "./reloadForUpdate.ts"
 export type {
   ActionOf,
   ConnectionState,
+  EventInfo,
+  EventOf,
+  EventOptions,
   Frame,
   HostChange,
   InputOf,

@@ -1,6 +1,10 @@
 /** Opens a client at once, for front ends that draw their own lobby and connection screens, as the built-in page does. */
 import { Struct } from "effect"
+import { predicts } from "../core/prediction/PredictedRules.ts"
 import { offered } from "../core/screen/KeptSeats.ts"
+import type { Viewed } from "../core/screen/ViewCodec.ts"
+import type { AnyGame } from "../games/Game.ts"
+import { isPrepared, prepare } from "../games/Prepare.ts"
 import type { Elsewhere } from "../protocol/Session.ts"
 import { systemClock } from "../webrtc/Clock.ts"
 import type { Client } from "./Client.ts"
@@ -40,6 +44,10 @@ const detailsOf = ({ client, news: { lastChange }, queue }: ConnectedRoom): Sess
     counters: { ...session.counters, regressions: session.views.regressions, mispredicted }
   }
 }
+
+/** A client that predicts calls the rules for every view. Until they are ready, it shows the views as they come. */
+const whenPrepared = (game: Viewed, use: () => void): void =>
+  predicts(game) && !isPrepared(game as AnyGame) ? void prepare(game as AnyGame).then(use, console.error) : use()
 
 /**
  * Like `connect`, but for any game, and without waiting for the node or entering a room. The session keeps trying to reach
@@ -88,8 +96,12 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       }
     },
     onUpdate: (listener) => updates.add(listener),
-    use: (played) => client.use(played as Parameters<Client["use"]>[0], client.session.node?.tickRate ?? 60),
-    useRules: (rules) => client.useRules(rules),
+    use: (played) =>
+      whenPrepared(
+        played.game,
+        () => client.use(played as Parameters<Client["use"]>[0], client.session.node?.tickRate ?? 60)
+      ),
+    useRules: (rules) => whenPrepared(rules, () => client.useRules(rules)),
     get room() {
       return room.state && room
     },

@@ -5,7 +5,7 @@
 import type { Schema } from "effect"
 import { actionBytesMax } from "../protocol/Action.ts"
 import { encodeBody, strangerBodyBytesMax } from "../protocol/Frame.ts"
-import { accountBytesMax, effectBytesMax } from "../protocol/Limits.ts"
+import { accountBytesMax, effectBytesMax, eventBytesMax } from "../protocol/Limits.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import { withoutExcess } from "../protocol/Stripping.ts"
 import { exactGuard } from "../protocol/Validation.ts"
@@ -27,6 +27,7 @@ const kinds = {
   input: { schema: "Input", bytesMax: inputBytesMax },
   action: { schema: "Action", bytesMax: actionBytesMax },
   effect: { schema: "Effect", bytesMax: effectBytesMax },
+  event: { schema: "Event", bytesMax: eventBytesMax },
   answer: { schema: "Answer", bytesMax: effectBytesMax },
   "account's data": { schema: "AccountData", bytesMax: accountBytesMax },
   "set of options": { schema: "Options", bytesMax: Infinity }

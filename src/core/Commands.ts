@@ -2,8 +2,9 @@
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 
-export type Command<Effect = unknown> =
+export type Command<Effect = unknown, Event = unknown> =
   | { readonly _tag: "emit"; readonly effect: Effect }
+  | { readonly _tag: "announce"; readonly event: Event; readonly to: SeatId | undefined }
   | { readonly _tag: "remove"; readonly seat: SeatId }
   | { readonly _tag: "lock"; readonly on: boolean }
   | { readonly _tag: "options"; readonly options: RoomOptions }
@@ -13,8 +14,8 @@ export type Command<Effect = unknown> =
 const commandsKey: unique symbol = Symbol.for("hostless/Commands")
 
 /** The result of `emit`, `setDeadline` and the other commands. Return it from the rule, or pass it to another. */
-export interface WithCommands<State, Effect = never> {
-  readonly [commandsKey]: readonly [state: State, commands: ReadonlyArray<Command<Effect>>]
+export interface WithCommands<State, Effect = never, Event = never> {
+  readonly [commandsKey]: readonly [state: State, commands: ReadonlyArray<Command<Effect, Event>>]
 }
 
 export const noCommands: ReadonlyArray<never> = []
@@ -27,9 +28,9 @@ export const commandsOf = (result: unknown): ReadonlyArray<Command> =>
 export const stateOf = (result: unknown): unknown =>
   commandsOf(result) === noCommands ? result : (result as WithCommands<unknown>)[commandsKey][0]
 
-type Commanded<Given, Effect = never> = Given extends WithCommands<infer State, infer Earlier>
-  ? WithCommands<State, Earlier | Effect>
-  : WithCommands<Given, Effect>
+type Commanded<Given, Effect = never, Event = never> = Given extends
+  WithCommands<infer State, infer Effects, infer Events> ? WithCommands<State, Effects | Effect, Events | Event>
+  : WithCommands<Given, Effect, Event>
 
 const including = (given: unknown, more: ReadonlyArray<Command>): never =>
   ({ [commandsKey]: [stateOf(given), [...commandsOf(given), ...more]] }) as never
@@ -45,6 +46,22 @@ export const emit = <const Given, const Effect>(
   state: Given,
   ...effects: ReadonlyArray<Effect>
 ): Commanded<Given, Effect> => including(state, effects.map((effect) => ({ _tag: "emit", effect })))
+
+/**
+ * Sends an event to the clients' `room.onEvent`, for a sound or particles. It must match the game's `Event` schema, and
+ * have at most 1,024 bytes. With `to`, only that seat's client receives it.
+ * @example
+ * ```ts
+ * step: (state) => isHit(state) ? announce(hurt(state), { type: "hit", x: state.x }) : state
+ * ```
+ */
+export const announce = <const Given, const Event>(
+  state: Given,
+  event: Event,
+  options?: { readonly to: SeatId }
+): Commanded<Given, never, Event> =>
+  // A mistaken `options` must not turn an event for one seat into an event for everyone.
+  including(state, [{ _tag: "announce", event, to: options === undefined ? undefined : options?.to ?? NaN }])
 
 /** Removes a player, who cannot return to this room. The rules' `leave` follows. */
 export const removePlayer = <const Given>(state: Given, seat: SeatId): Commanded<Given> =>

@@ -1,5 +1,6 @@
 /**
  * The host's bounded queue of inputs waiting for a tick. Each seat's inputs are in order, without gaps or duplicates.
+ * In a game with `prediction`, each input also has a tick before which it is not taken.
  */
 import { type AppliedInput, inputsPerTickMax } from "../protocol/Event.ts"
 import type { InputNumber, SeatId } from "../protocol/Ids.ts"
@@ -11,12 +12,20 @@ const seatWeightMax = 4_096
 
 export class InputBuffer {
   private readonly waiting = new Map<SeatId, Array<NumberedInput>>()
+  /** The tick of each waiting input, in ascending order, for the seats whose inputs have one. */
+  private readonly ticks = new Map<SeatId, ReadonlyArray<number>>()
 
   /**
    * Queues a seat's new inputs and returns the number of duplicates. `applied` is the last number that the room has
-   * applied. Inputs after a gap or beyond the queue's limit are dropped, and the client resends them.
+   * applied. Inputs after a gap or beyond the queue's limit are dropped, and the client resends them. `ticks` has one
+   * tick for each input. A duplicate keeps its first one.
    */
-  offer(seat: SeatId, applied: InputNumber, inputs: ReadonlyArray<NumberedInput>): number {
+  offer(
+    seat: SeatId,
+    applied: InputNumber,
+    inputs: ReadonlyArray<NumberedInput>,
+    ticks?: ReadonlyArray<number>
+  ): number {
     let queue = this.waiting.get(seat)
     let expected = (queue?.at(-1)?.[0] ?? applied) + 1
     let known = 0
@@ -25,46 +34,63 @@ export class InputBuffer {
       else if (input[0] === expected && (queue?.length ?? 0) < inputsPerMessageMax) {
         if (queue === undefined) this.waiting.set(seat, queue = [])
         queue.push(input)
+        if (ticks !== undefined) this.schedule(seat, ticks[input[0] - inputs[0]![0]] ?? 0)
         expected++
       } else break
     }
     return known
   }
 
+  /** An input takes the earlier ones with it, so ticks from before the client's clock was set back do not delay it. */
+  private schedule(seat: SeatId, tick: number): void {
+    this.ticks.set(seat, [...this.ticks.get(seat)?.map((earlier) => Math.min(earlier, tick)) ?? [], tick])
+  }
+
   /**
    * Takes the inputs for the next tick, sorted by seat and then by number. Each seat gets at most `perSeat`, or fewer
    * if they are large or the total would exceed a tick's limit. Only a single input may weigh more than `weightMax`
-   * (see `weightOf`). The seats that do not fit wait, and come first next time.
+   * (see `weightOf`). The seats that do not fit wait, and come first next time. Inputs for a later `tick` stay.
    */
-  take(perSeat: number, weightMax = eventsWeightMax / 4): ReadonlyArray<AppliedInput> {
+  take(perSeat: number, weightMax = eventsWeightMax / 4, tick = Infinity): ReadonlyArray<AppliedInput> {
     if (this.waiting.size === 0) return []
-    const each = Math.min(perSeat, Math.max(1, Math.floor(inputsPerTickMax / this.waiting.size)))
+    const isDue = (seat: SeatId, index: number): boolean => (this.ticks.get(seat)?.[index] ?? 0) <= tick
+    const due = Array.from(this.waiting).filter(([seat]) => isDue(seat, 0))
+    const each = Math.min(perSeat, Math.max(1, Math.floor(inputsPerTickMax / due.length)))
     const taken: Array<AppliedInput> = []
     let weight = 0
     const fits = ([next]: ReadonlyArray<NumberedInput>): boolean =>
       next !== undefined && (weight === 0 || weight + weightOf(next[1]) <= weightMax)
-    for (const [seat, queue] of Array.from(this.waiting)) {
+    for (const [seat, queue] of due) {
       if (queue.length > 0 && !fits(queue)) break
       const full = weight + seatWeightMax
-      for (let count = 0; count < each && weight < full && fits(queue); count++) {
+      let count = 0
+      for (; count < each && weight < full && fits(queue) && isDue(seat, count); count++) {
         const [number, input] = queue.shift()!
         weight += weightOf(input)
         taken.push([seat, number, input])
       }
-      this.waiting.delete(seat)
-      if (queue.length > 0) this.waiting.set(seat, queue)
+      const ticks = this.ticks.get(seat)
+      this.forget(seat)
+      if (queue.length === 0) continue
+      this.waiting.set(seat, queue)
+      if (ticks !== undefined) this.ticks.set(seat, ticks.slice(count))
     }
     return taken.sort(([a], [b]) => a - b)
   }
 
   /** Removes and returns all queued inputs by seat, to hand them to a successor. */
-  drain(): ReadonlyArray<readonly [SeatId, ReadonlyArray<NumberedInput>]> {
-    const all = [...this.waiting].sort(([a], [b]) => a - b)
+  drain(): ReadonlyArray<readonly [seat: SeatId, inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>]> {
+    const all = [...this.waiting].sort(([a], [b]) => a - b).map((queued) => {
+      const ticks = this.ticks.get(queued[0])
+      return ticks === undefined ? queued : [...queued, ticks] as const
+    })
     this.waiting.clear()
+    this.ticks.clear()
     return all
   }
 
   forget(seat: SeatId): void {
     this.waiting.delete(seat)
+    this.ticks.delete(seat)
   }
 }

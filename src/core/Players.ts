@@ -3,6 +3,7 @@ import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol
 import { type SeatId, seatIdMax } from "../protocol/Ids.ts"
 import type { Match as MatchRecord } from "../protocol/Match.ts"
 import type { Measure, MeasureOf } from "../protocol/Moderation.ts"
+import { withoutSeat } from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
@@ -101,7 +102,8 @@ export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">):
     : withMatch(rules, next, (match, context) => Match.back(match, seat, context))
 }
 
-export const left = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
+export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying => {
+  const state = withoutSeat(before, seat)
   const seats = state.seats.filter((record) => record.seat !== seat)
   const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
   const next = plays

@@ -12,6 +12,7 @@ import type { Clock, SeatId, Seq } from "../protocol/Ids.ts"
 import type { Match as MatchRecord } from "../protocol/Match.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
 import * as Actions from "./Actions.ts"
+import * as Announcing from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import { commandsOf, noCommands } from "./Commands.ts"
 import { chainInput } from "./InputLedger.ts"
@@ -167,6 +168,7 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
 const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): RoomState => {
   const next = commands.reduce<Applying>((state, command) => {
     if (command._tag === "options") throw new TypeError("Only onLobbyAction can return setOptions.")
+    if (command._tag === "announce") return Announcing.announced(rules, state, command)
     if (command._tag === "deadline") return RoomTime.withDeadline(rules, state, command.afterMs)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
   }, before)

@@ -3,6 +3,7 @@ import type { RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts
 import type { Match as MatchRecord, MatchView } from "../protocol/Match.ts"
 import { lineageShownMax, type RoomView, type SeatView } from "../protocol/View.ts"
 import * as Moderation from "./Moderation.ts"
+import { predicts } from "./prediction/PredictedRules.ts"
 import type { AnyRules } from "./Rules.ts"
 import * as Secrets from "./Secrets.ts"
 
@@ -27,6 +28,9 @@ export const view = (rules: AnyRules, state: RoomState, previous?: { state: Room
       : state.match && matchView(state.match),
     ended: state.ended || state.closing === true,
     game: Secrets.sharedView(rules, state.game),
+    ...(predicts(rules) && { state: state.game }),
+    ...(state.events && { events: state.events }),
+    ...(state.seatEvents && !Secrets.hasSecrets(rules) && { seatEvents: state.seatEvents }),
     ...moderationView(state, previous),
     ...(rules.onLobbyAction !== undefined && state.options !== null && { options: state.options })
   }

@@ -95,6 +95,8 @@ export interface Rules<State, Input, Action = any> {
   readonly actionBytesMax?: number
   /** The schema of the effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
   readonly Effect?: Schema.Schema.AnyNoContext
+  /** The schema of the events that the rules `announce` to clients. */
+  readonly Event?: Schema.Schema.AnyNoContext
   /** The schema of what `onEffect` returns. Without it, `onAnswer` gets null. */
   readonly Answer?: Schema.Schema.AnyNoContext
   /** Applies the end of an effect, unless another match has begun since it was emitted. */
@@ -108,6 +110,8 @@ export interface Rules<State, Input, Action = any> {
   readonly onDeadline?: (state: State) => NoInfer<State>
   /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
   readonly onWake?: (state: State, sleptMs: number) => NoInfer<State>
+  /** If set, clients receive the state too. */
+  readonly prediction?: boolean | { readonly inputDelayTicks?: number }
   readonly seats?: { readonly max: number }
   readonly view: (state: State) => unknown
   readonly View?: Schema.Schema.AnyNoContext

@@ -73,11 +73,12 @@ export const viewer = (
     if (record === undefined) return null
     const { inputHash, lastInput, seat } = record
     const view = privateViewOf(state, seat)
+    const events = state.seatEvents?.[seat]
     const known = last?.own
     const own: OwnView = known?.seat === seat && known.privateView === view && known.ack[0] === lastInput
-        && known.ack[1] === inputHash
+        && known.ack[1] === inputHash && known.events === events
       ? known
-      : { seat, ack: [lastInput, inputHash], privateView: view }
+      : { seat, ack: [lastInput, inputHash], privateView: view, ...(events && { events }) }
     last = { state, own }
     return own
   }

@@ -80,6 +80,15 @@ export type Migration = ((state: any) => unknown) | {
   readonly accountData?: (data: any) => unknown
 }
 
+export interface PredictionOptions {
+  /**
+   * Every input counts at least this many ticks after it was made, also for the host's own player. Response is slower, but
+   * there are fewer corrections, and hosting is no advantage.
+   * @default 0
+   */
+  readonly inputDelayTicks?: number
+}
+
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
 export interface Game<
   State = any,
@@ -87,8 +96,11 @@ export interface Game<
   View = any,
   Action = any,
   PrivateView = any,
-  Types extends Backend = Backend
+  Types extends Backend = Backend,
+  Event = any
 > extends Rules<State, Input, Action> {
+  /** The events that the rules `announce` to clients, for sounds and particles. They must be plain data. */
+  readonly Event?: Schema.Schema<Event>
   readonly Effect?: NonNullable<Types["Effect"]>
   readonly Answer?: NonNullable<Types["Answer"]>
   readonly AccountData?: NonNullable<Types["AccountData"]>
@@ -149,6 +161,30 @@ export interface Game<
    * It must agree with `step` as long as no other player interferes.
    */
   readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
+  /**
+   * Shows the player's own action at once, before the host has applied it: returns the views as they will probably be.
+   * It is called again for every new view until the action is confirmed or refused, so it must be pure. To show nothing
+   * yet, return the same view.
+   * @example
+   * ```ts
+   * predictAction: (view, { card }, seat, hand) => ({
+   *   view: { ...view, top: card },
+   *   privateView: hand.filter((other) => other !== card)
+   * })
+   * ```
+   */
+  readonly predictAction?: (
+    view: View,
+    action: Action,
+    seat: SeatId,
+    privateView: PrivateView
+  ) => { readonly view: View; readonly privateView?: PrivateView }
+  /**
+   * Lets clients run the rules ahead of the host, and roll back when they guessed wrong. Clients then receive the whole
+   * state, so a game with secrets cannot use it. It takes the place of `predict` and `ahead`.
+   * @default false
+   */
+  readonly prediction?: boolean | PredictionOptions
   readonly bot?: Bot<Input, View, any, NoInfer<Action>, NoInfer<PrivateView>>
 }
 

@@ -9,7 +9,7 @@ import type { AnyGame, Backend, Bot, Game, MatchRules } from "./Contract.ts"
 import { problemOf } from "./GameChecks.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
-export type { AnyGame, Backend, Bot, Game, MatchRules, Migration, Outcome } from "./Contract.ts"
+export type { AnyGame, Backend, Bot, Game, MatchRules, Migration, Outcome, PredictionOptions } from "./Contract.ts"
 
 /** A value with literals of every kind. As a contextual type, it keeps a rule's literals from being widened. */
 type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readonly [key: string]: Literals }
@@ -35,10 +35,11 @@ export interface Definition<
   Effect = never,
   Value = null,
   Data = unknown,
-  Commanded = never
+  Commanded = never,
+  Event = any
 > extends
   Omit<
-    Game<State, Input, View, Action, PrivateView>,
+    Game<State, Input, View, Action, PrivateView, Backend, Event>,
     "initial" | "join" | "leave" | "step" | Exclude<Optional, "privateView" | "predict" | "ahead"> | keyof Backend
   >,
   Backend<Effect, Value, Data>
@@ -99,6 +100,13 @@ export interface Definition<
   readonly onDeadline?: (state: NoInfer<State>) => Next<State, Hint, Commanded>
   /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
   readonly onWake?: (state: NoInfer<State>, sleptMs: number) => Next<State, Hint, Commanded>
+  /** Shows the player's own action at once: returns the views as they will probably be once the host has applied it. */
+  readonly predictAction?: (
+    view: NoInfer<View>,
+    action: NoInfer<Action>,
+    seat: SeatId,
+    privateView: NoInfer<PrivateView>
+  ) => { readonly view: Result<View, Hint>; readonly privateView?: Result<PrivateView, Hint> }
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
   readonly match?: MatchRules<Options>
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
@@ -116,6 +124,7 @@ type Optional =
   | "onWake"
   | "privateView"
   | "predict"
+  | "predictAction"
   | "ahead"
   | "bot"
   | "match"
@@ -171,7 +180,8 @@ export const define = <
   Hint extends Literals = never,
   Effect = never,
   Value = null,
-  Data = unknown
+  Data = unknown,
+  Event = never
 >(
   definition:
     & Definition<
@@ -185,10 +195,22 @@ export const define = <
       Effect,
       Value,
       Data,
-      WithCommands<State, Effect>
+      WithCommands<State, Effect, Event>,
+      Event
     >
     & { readonly [Name in Given]?: unknown }
-): Defined<Game<State, Input, View, Action, PrivateView, BackendOf<Given, Effect, Value, Data>>, Given> => {
+): Defined<
+  Game<
+    State,
+    Input,
+    View,
+    Action,
+    PrivateView,
+    BackendOf<Given, Effect, Value, Data>,
+    "Event" extends Given ? Event : any
+  >,
+  Given
+> => {
   const game = definition as AnyGame
   const wrong = problemOf(game)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)

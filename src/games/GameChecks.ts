@@ -1,10 +1,10 @@
 /** Checks the parts of a game's contract that types cannot express. */
-import { Either, ParseResult, type Schema } from "effect"
+import { Either, ParseResult, Predicate, Schema } from "effect"
 import { actionBytesCeiling } from "../core/ClientValues.ts"
 import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
-import type { AnyGame } from "./Contract.ts"
+import type { AnyGame, PredictionOptions } from "./Contract.ts"
 import { notPlainField } from "./PlainSchema.ts"
 
 const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
@@ -63,6 +63,11 @@ const checkFeatures = (game: AnyGame): string | null => {
   if (onLobbyAction !== undefined && (Action === undefined || match === undefined)) {
     return "onLobbyAction requires Action and match"
   }
+  if (game.Event !== undefined && !Schema.isSchema(game.Event)) return "Event must be a schema"
+  if (game.predictAction !== undefined && Action === undefined) return "predictAction requires Action"
+  if (game.predictAction !== undefined && game.prediction) {
+    return "with prediction, clients run onAction itself, so remove predictAction"
+  }
   if (onAnswer !== undefined && Effect === undefined) return "onAnswer requires Effect"
   if (Answer !== undefined && onAnswer === undefined) return "Answer requires onAnswer"
   return isCountUpTo(actionBytesMax, actionBytesCeiling)
@@ -86,6 +91,26 @@ const checkTime = (game: AnyGame): string | null => {
   return match !== undefined && match.pauseWhenAway !== false
     ? "lifetime requires match.pauseWhenAway: false, or nobody could move while another player is away"
     : null
+}
+
+const checkPrediction = (game: AnyGame): string | null => {
+  const { prediction = false, tickRate } = game
+  if (prediction === false) return null
+  if (prediction !== true && !Predicate.isRecord(prediction)) return "prediction must be true, false or an object"
+  const { inputDelayTicks = 0, ...rest }: PredictionOptions = prediction === true ? {} : prediction
+  const [unknown] = Object.keys(rest)
+  if (unknown !== undefined) return `prediction has inputDelayTicks, but no ${unknown}`
+  const most = Math.ceil(tickRate / 2)
+  if (inputDelayTicks !== 0 && !isCountUpTo(inputDelayTicks, most)) {
+    return `prediction.inputDelayTicks is ${inputDelayTicks}, but must be an integer from 0 to ${most} (half a second)`
+  }
+  if (hasSecrets(game) || game.privateView !== undefined) {
+    return "prediction sends the whole state to every client, which would reveal its private views and secret generator"
+  }
+  if (game.ordering === "committed") return `prediction runs ahead of a clock, so it needs ordering: "tick"`
+  return game.predict === undefined && game.ahead === undefined
+    ? null
+    : "with prediction, clients run step itself, so remove predict and ahead"
 }
 
 const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null => {
@@ -116,7 +141,7 @@ export const problemOf = (game: AnyGame): string | null => {
   }
   if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
   if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
-  const feature = checkFeatures(game) ?? checkTime(game) ?? checkMigrations(game)
+  const feature = checkPrediction(game) ?? checkFeatures(game) ?? checkTime(game) ?? checkMigrations(game)
   if (feature !== null) return feature
   // The rules cannot be called before `prepare` has finished, so the initial state is checked then.
   const first = checkSecrets(game) ?? (game.prepare === undefined ? checkInitial(game) : null)

@@ -3,6 +3,7 @@
  * be converted: an event that the old rules have not applied yet must never reach the new ones.
  */
 import { noReceipts } from "../core/Actions.ts"
+import { forgotten } from "../core/Announcing.ts"
 import { commandsOf } from "../core/Commands.ts"
 import { faultOf, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
@@ -78,7 +79,7 @@ const seatOf = (game: AnyGame, from: number, record: SeatRecord): SeatRecord => 
 }
 
 const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
-  const { match, outbox, receipts, sealed: _, secret, seq, time, ...rest } = old
+  const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, secret, seq, time, ...rest } = old
   if ((match === null) !== (game.match === undefined)) throw new Unfit("only one of the two versions has matches")
   if (hasSecrets(game) && secret === undefined) throw new Unfit("the room was opened without a secret generator")
   const kept = time ?? RoomTime.begun
@@ -93,6 +94,7 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
     ...((receipts ?? game.Action) !== undefined && { receipts: receipts ?? noReceipts(seq) }),
     ...(outbox && { outbox: { ...outbox, pending: outbox.pending.map((one) => pendingOf(game, from, one)) } }),
     ...(RoomTime.keepsTime(game) && { time: game.onDeadline === undefined ? { ...kept, deadlineMs: null } : kept }),
+    ...forgotten(game, old),
     migrated: { from, seq },
     game: stateOf(game, from, old.game)
   }

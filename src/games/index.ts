@@ -8,7 +8,7 @@
  * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
  * ```
  */
-export { emit, lockRoom, removePlayer, setDeadline, setOptions, type WithCommands } from "../core/Commands.ts"
+export { announce, emit, lockRoom, removePlayer, setDeadline, setOptions, type WithCommands } from "../core/Commands.ts"
 export * as Maths from "../core/Maths.ts"
 export { type Answer, type Lifetime, type Lobby, reasonOf } from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
@@ -23,6 +23,7 @@ export {
   type MatchRules,
   type Migration,
   type Outcome,
+  type PredictionOptions,
   type Refusal,
   refuse,
   type SeatInput,

@@ -16,6 +16,7 @@ export class NewGameError extends Told<NewGameError>()("NewGameError", {}) {}
 const templates = {
   cards: "a React app with hidden hands, a turn timer and chat: Crazy Eights with bluffing",
   arena: "a Vite app with a canvas, mouse and touch: a shooter for 16 players",
+  duel: "a Vite app with rollback, sound and touch: a fighting game for two at 60 Hz",
   party: "a React app for a TV and phones, with room codes and optional accounts: draw and guess",
   tick: "real time, players join and leave freely: collect coins",
   match: "rounds with a lobby, a countdown and a winner: push each other off the ice",
@@ -25,7 +26,7 @@ type Template = keyof typeof templates
 const kinds = Object.keys(templates) as Array<Template>
 
 /** These bring their own web app. The others are scenes in the built-in page, and share the files in `all`. */
-const isApp = (template: Template): boolean => ["cards", "arena", "party"].includes(template)
+const isApp = (template: Template): boolean => ["cards", "arena", "duel", "party"].includes(template)
 
 /** The game's name in the templates. */
 const placeholder = "my-game"

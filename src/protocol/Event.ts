@@ -7,6 +7,7 @@
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { Actions, Actor, Receipts } from "./Action.ts"
+import { announcedFields } from "./Announced.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
@@ -216,6 +217,7 @@ export const RoomSnapshot = Schema.Struct({
   receipts: Schema.optionalWith(Receipts, { exact: true }),
   /** Set if the room's effects are delivered. */
   outbox: Schema.optionalWith(Outbox, { exact: true }),
+  ...announcedFields(),
   /** The rooms that quick match is filling. */
   fillings: Schema.optionalWith(Fillings, { exact: true }),
   /** Set if the game has a lifetime or deadlines. */

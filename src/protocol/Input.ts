@@ -23,7 +23,12 @@ const ofSeat = { ...ofRoom, seat: SeatId }
 /** All inputs of a seat that no view has acknowledged yet, oldest first, without gaps. */
 export const SeatInputs = Schema.TaggedStruct("inputs", {
   ...ofSeat,
-  inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax))
+  inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
+  /**
+   * In a game with `prediction`, the tick at which each input should count. The ticks are hints to the host, and enter
+   * neither the log nor the input hash.
+   */
+  ticks: Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(inputsPerMessageMax)), { exact: true })
 })
 
 /**

@@ -5,5 +5,7 @@ export const tokenLengthMax = 8_192
 export const accountBytesMax = 1_024
 /** The maximum size of one effect, or of one answer, as MessagePack. */
 export const effectBytesMax = 16_384
+/** The maximum size of one announced event as MessagePack. */
+export const eventBytesMax = 1_024
 /** The maximum number of inputs in one message, and of unacknowledged inputs that a client keeps. */
 export const inputsPerMessageMax = 64

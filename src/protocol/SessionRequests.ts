@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
 import { Count, Epoch, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
-import { NumberedInput } from "./Input.ts"
+import { NumberedInput, SeatInputs } from "./Input.ts"
 import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { Renewal } from "./SeatTokens.ts"
@@ -38,6 +38,7 @@ export const Join = Schema.TaggedStruct("join", {
 export const Inputs = Schema.TaggedStruct("inputs", {
   epoch: Epoch,
   inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
+  ticks: SeatInputs.fields.ticks,
   /** Makes this message a `Ping` too, to be answered `later`. See `Welcome.pingsInInputs`. */
   at: Schema.optionalWith(Schema.Number, { exact: true })
 })

@@ -1,5 +1,6 @@
 /** The view of a room that clients receive, either in full (a snapshot) or as a delta against an earlier view. */
 import { Schema } from "effect"
+import { announcedFields } from "./Announced.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { MatchView, RoomOptions } from "./Match.ts"
@@ -15,6 +16,8 @@ export const SeatView = Schema.Struct({
 export type SeatView = typeof SeatView.Type
 
 const Ack = Schema.Tuple(InputNumber, Count)
+
+const announced = announcedFields()
 
 /** The maximum number of lineage entries in a view. */
 export const lineageShownMax = 8
@@ -39,8 +42,14 @@ export const RoomView = Schema.Struct({
   /** Set if the game's lobby can change the options. */
   options: Schema.optionalWith(RoomOptions, { exact: true }).annotations(rare),
   ended: Schema.Boolean.annotations(rare),
+  /** The recent events that the rules have announced to everyone. */
+  events: announced.events,
+  /** Those for each seat. In a game with secrets, a client gets only its own seat's, in `OwnView`. */
+  seatEvents: announced.seatEvents,
   /** The game's own view. */
-  game: Schema.Unknown
+  game: Schema.Unknown,
+  /** In a game with `prediction`, the game's whole state. */
+  state: Schema.optionalWith(Schema.Unknown, { exact: true })
 })
 export type RoomView = typeof RoomView.Type
 
@@ -55,7 +64,9 @@ export const OwnView = Schema.Struct({
   seat: SeatId.annotations(rare),
   ack: Ack,
   /** The result of the game's `privateView`. Null if it has none, or if the seat has not joined the game. */
-  privateView: Schema.Unknown
+  privateView: Schema.Unknown,
+  /** The recent events that the rules have announced to this seat. */
+  events: announced.events
 })
 export type OwnView = typeof OwnView.Type
 
@@ -63,6 +74,7 @@ interface Shaped {
   /** The schema of the game's views. */
   readonly View?: Schema.Schema.AnyNoContext
   readonly PrivateView?: Schema.Schema.AnyNoContext
+  readonly Event?: Schema.Schema.AnyNoContext
   readonly hasSecrets?: true
   readonly ordering?: "tick" | "committed"
   readonly onLobbyAction?: unknown
@@ -73,18 +85,25 @@ export const hasSecrets = (game: Pick<Shaped, "hasSecrets" | "PrivateView">): bo
   game.hasSecrets === true || game.PrivateView !== undefined
 
 /** Null is for a client without a seat. */
-export const ownViewOf = ({ PrivateView }: Shaped): Schema.Schema<OwnView | null> =>
-  Schema.NullOr(
-    Schema.Struct({
-      ...OwnView.fields,
-      privateView: PrivateView === undefined ? Schema.Null : Schema.NullOr(PrivateView)
-    })
+export const ownViewOf = ({ Event, PrivateView }: Shaped): Schema.Schema<OwnView | null> => {
+  const privateView = PrivateView === undefined ? Schema.Null : Schema.NullOr(PrivateView)
+  const { events: _, ...always } = { ...OwnView.fields, privateView }
+  return Schema.NullOr(
+    Schema.Struct(Event === undefined ? always : { ...always, events: announcedFields(Event).events })
   ) as Schema.Schema.AnyNoContext
+}
 
 export const gameViewOf = ({ View = Schema.Unknown }: Shaped): Schema.Schema.AnyNoContext => View
 
 export const sharedViewOf = (game: Shaped): Schema.Schema<SharedView> => {
-  const { acks, options, ...always } = { ...RoomView.fields, game: gameViewOf(game) }
-  const shared = game.onLobbyAction === undefined ? always : { ...always, options }
-  return Schema.Struct(game.ordering === "committed" ? { ...shared, acks } : shared) as Schema.Schema.AnyNoContext
+  const { acks, events: _, options, seatEvents: __, state: ___, ...always } = {
+    ...RoomView.fields,
+    game: gameViewOf(game)
+  }
+  const shared = {
+    ...always,
+    ...(game.onLobbyAction !== undefined && { options }),
+    ...(game.Event !== undefined && announcedFields(game.Event))
+  }
+  return Schema.Struct(game.ordering === "committed" ? { ...shared, acks } : shared) as never
 }

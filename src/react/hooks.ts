@@ -3,7 +3,19 @@ import * as React from "react"
 import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
 import { type Reload, reloadForUpdate } from "../client/reloadForUpdate.ts"
-import type { ActionOf, ConnectionState, Frame, HostChange, Rollback, Room, RoomState, ViewOf } from "../client/Room.ts"
+import type {
+  ActionOf,
+  ConnectionState,
+  EventInfo,
+  EventOf,
+  EventOptions,
+  Frame,
+  HostChange,
+  Rollback,
+  Room,
+  RoomState,
+  ViewOf
+} from "../client/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 
 // Named imports would fail under an older React before this check could run.
@@ -71,9 +83,11 @@ export const useReload = <G extends AnyGame>({ error, room }: RoomResult<G>): Re
 }
 
 /** What most hooks need of a room, so that a test's stand-in need not have the rest. */
-export interface BasicRoom<G extends AnyGame>
-  extends
-    Omit<Room<G>, "connection" | "link" | "lock" | "moderation" | "offerCode" | "onRollback" | "recover" | "remove">
+export interface BasicRoom<G extends AnyGame> extends
+  Omit<
+    Room<G>,
+    "connection" | "link" | "lock" | "moderation" | "offerCode" | "onEvent" | "onRollback" | "recover" | "remove"
+  >
 {
   readonly connection: Omit<ConnectionState, "isSaved" | "majority">
 }
@@ -142,6 +156,25 @@ export const useHostChange = <G extends AnyGame>(room: Room<G>): HostChange | nu
 export const useFrame = <G extends AnyGame>(room: BasicRoom<G>, draw: (frame: Frame<ViewOf<G>>) => void): void => {
   const latest = useLatest(draw)
   useEffect(() => room.onFrame((frame) => latest.current(frame)), [latest, room])
+}
+
+/** Calls the listener with each of the game's events, without rendering the component. See `Room.onEvent`. */
+export const useEvent = <G extends AnyGame>(
+  room: Room<G>,
+  listener: (event: EventOf<G>, info: EventInfo) => void,
+  options: EventOptions<EventOf<G>> = {}
+): void => {
+  const latest = useLatest({ ...options, listener })
+  const { predicted } = options
+  useEffect(
+    () =>
+      room.onEvent((event, info) => latest.current.listener(event, info), {
+        predicted,
+        onCancel: (event, info) => latest.current.onCancel?.(event, info),
+        onGap: () => latest.current.onGap?.()
+      }),
+    [latest, predicted, room]
+  )
 }
 
 /** The result of `useAction`. */

@@ -17,6 +17,7 @@ export {
   type RoomResult,
   useAction,
   useConnection,
+  useEvent,
   useFrame,
   useHostChange,
   useMatch,

@@ -132,11 +132,14 @@ export interface HeldSeat {
    * `privateView`, or if the token's seat is not in the game there.
    */
   readonly privateView?: (shown: ShownView) => unknown
+  /** On a node, whose views have no `own`: this seat's own part of a view. */
+  readonly own?: (shown: ShownView) => OwnView | null
   /**
    * Sends inputs without blocking. Delivery is unreliable, so pass all unacknowledged inputs on every call: oldest
-   * first, numbered consecutively after the seat's last applied input.
+   * first, numbered consecutively after the seat's last applied input. In a game with `prediction`, `ticks` can name
+   * the tick at which each input should count. The host holds an early input until then, for up to a second.
    */
-  readonly input: (inputs: ReadonlyArray<NumberedInput>) => Effect.Effect<void>
+  readonly input: (inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>) => Effect.Effect<void>
   /**
    * Queues one of the game's actions and completes once it has been applied. Actions are applied exactly once, in the
    * order queued, also across a change of host. Interrupting the effect does not withdraw the action.

@@ -1,10 +1,11 @@
 /** A thin client of a simulated server cluster, played by a bot. */
 import { Effect, Layer, Stream } from "effect"
+import type { Listener } from "../core/screen/Hearing.ts"
 import type { AnyGame } from "../games/Game.ts"
 import * as VirtualClients from "../layers/virtual/VirtualClients.ts"
 import { mainRoom } from "../protocol/Ids.ts"
 import * as Invitation from "../protocol/Invitation.ts"
-import { GameClient, type ShownView } from "../services/GameClient.ts"
+import { type Client, GameClient, type ShownView } from "../services/GameClient.ts"
 import { type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
 export interface PlayerObserver extends ProcessObserver {
@@ -22,6 +23,9 @@ export interface Options extends ProcessOptions {
 }
 
 export class SimulatedPlayer extends SimulatedProcess {
+  /** Its seat in a view. It is tracked only in a game with events. */
+  seatIn: (shown: ShownView) => Listener["seat"] = () => "awaited"
+
   constructor(private readonly options: Options) {
     super(options)
   }
@@ -71,7 +75,20 @@ export class SimulatedPlayer extends SimulatedProcess {
         Stream.runForEach(client.watch(mainRoom), (shown) => Effect.sync(() => observer.showed(this, shown)))
       )
       yield* client.follow(mainRoom, (shown) => observer.confirmed(this, shown))
-      yield* this.play(0)
+      const bot = this.play(0)
+      yield* this.game.Event === undefined ? bot : Effect.provideService(bot, GameClient, this.tracking(client))
     })
+  }
+
+  private tracking(client: Client): Client {
+    const take: Client["take"] = (...all) =>
+      Effect.suspend(() => {
+        this.seatIn = () => "awaited"
+        return Effect.tapBoth(client.take(...all), {
+          onFailure: () => Effect.sync(() => this.seatIn = () => null),
+          onSuccess: (held) => Effect.sync(() => this.seatIn = (shown) => held.within(shown) ?? "awaited")
+        })
+      })
+    return { ...client, take }
   }
 }

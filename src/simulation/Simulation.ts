@@ -17,6 +17,7 @@ import { FaultInjector } from "./faults/FaultInjector.ts"
 import * as Plan from "./faults/Plan.ts"
 import type { Script } from "./faults/Script.ts"
 import { Liveness } from "./Liveness.ts"
+import { EventOracle } from "./oracles/Events.ts"
 import { ExactnessOracle } from "./oracles/Exactness.ts"
 import { JournalOracle } from "./oracles/Journals.ts"
 import { Oracles } from "./oracles/Oracles.ts"
@@ -136,6 +137,8 @@ export interface Outcome {
   readonly hadImpersonation?: boolean
   /** The number of effects and results that the simulated backend has handled. */
   readonly effects?: number
+  /** For a game with `Event`: the events that thin clients have received, their gaps, and rollbacks that undid events. */
+  readonly events?: { readonly delivered: number; readonly gaps: number; readonly rollbacks: number }
   /** Whether the new version has continued a match of the old one. */
   readonly hasMigrated?: boolean
   readonly trace: Trace
@@ -175,7 +178,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
   /** Whether nodes are, or ever were, without a relay between them, which is a partition. */
   let [isSplit, wasSplit] = [false, false]
   let look = (): void => {}
-  let results = (): Pick<Outcome, "effects" | "hasMigrated"> => ({ effects: 0 })
+  let results = (): Pick<Outcome, "effects" | "events" | "hasMigrated"> => ({ effects: 0 })
 
   const body = Effect.gen(function*() {
     const time = yield* VirtualTime.clock
@@ -208,7 +211,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     const named = (id: string): string => names.get(id) ?? id
     const note = (who: string | null, words: string): void => trace.note(time.elapsedMs, who, words)
     const world = { cables: () => cables!, disturbances, fail, quorum, nowMs: () => time.elapsedMs }
-    const { observer, undone, upgrades } = observerOf(settings, world, oracles, {
+    const { events, observer, undone, upgrades } = observerOf(settings, world, oracles, {
       names,
       note,
       verbose,
@@ -217,7 +220,11 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     })
     const withBackend = { ...options, handler: backendOf(settings, chance, oracles) }
     const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, withBackend)
-    results = () => ({ effects: oracles.effects.count, ...(upgrades && { hasMigrated: upgrades.hasMigrated }) })
+    results = () => ({
+      effects: oracles.effects.count,
+      ...(settings.game.Event && { events: events.counts }),
+      ...(upgrades && { hasMigrated: upgrades.hasMigrated })
+    })
     lan.network.onDelivery = (delivery) =>
       trace.delivered(time.elapsedMs, named(delivery.from), named(delivery.to), delivery)
     cables = cluster.cables
@@ -234,6 +241,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       }
       upgrades?.look(cluster)
       oracles.look()
+      events.look()
       undone.look(cluster.twin)
       twins!.look()
       if (violation !== null) throw violation
@@ -318,18 +326,25 @@ const observerOf = (
   const upgrades = next === undefined
     ? null
     : new UpgradeOracle({ ...rulesOf(settings), fail, old, next, silenced: () => injector()!.silenced })
+  const events = new EventOracle(world)
   const journals = new JournalOracle(world)
   const { tickRate } = settings.game
   const undone = new UndoneOracle({ ...world, tickRate, mustStoredWin: settings.script !== undefined })
   const observer: ConstructorParameters<typeof SimulatedCluster>[4] = {
-    confirmed: (player, shown) => exactness.get(player.game.version)!.confirmed(player, shown),
+    confirmed: (player, shown) => {
+      exactness.get(player.game.version)!.confirmed(player, shown)
+      events.confirmed(player, shown)
+    },
     restored: (node, journal) => {
       journals.restored(node, journal)
       undone.restored(node)
     },
     stopsAsTwin: (node) => twins().stopsAsTwin(node),
     linked: (node, name) => twins().linked(node, name),
-    served: (state, { game }) => exactness.get(game.version)!.served(state),
+    served: (state, { game }) => {
+      exactness.get(game.version)!.served(state)
+      events.served(state, game)
+    },
     started: (process: SimulatedProcess) => {
       names.set(process.peerId, process.name)
       note(process.name, `starts as ${process.peerId}`)
@@ -338,6 +353,7 @@ const observerOf = (
     noticed: (process, notice) => {
       oracles.noticed(process, notice)
       undone.noticed(process, notice)
+      events.noticed(process, notice)
     },
     played: oracles.played.bind(oracles),
     unseated: oracles.unseated.bind(oracles),
@@ -355,7 +371,7 @@ const observerOf = (
       if (verbose) note(process.name, words)
     }
   }
-  return { observer, undone, upgrades }
+  return { events, observer, undone, upgrades }
 }
 
 const planOf = (

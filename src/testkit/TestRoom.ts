@@ -1,5 +1,6 @@
 /** Calls a game's rules as a node would, and throws at the mistakes that would end a room. */
 import type { Schema } from "effect"
+import { eventOf } from "../core/Announcing.ts"
 import type { Applying } from "../core/Applying.ts"
 import { check } from "../core/ClientValues.ts"
 import { type Command, commandsOf, stateOf } from "../core/Commands.ts"
@@ -17,6 +18,7 @@ import { migrated, type SavedMatch } from "./Saved.ts"
 
 type StateOf<G extends AnyGame> = G["State"]["Type"]
 type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
+type EventOf<G extends AnyGame> = NonNullable<G["Event"]>["Type"]
 
 export interface TestRoomOptions {
   /** The names of the players, who get the seats 1, 2 and so on. */
@@ -40,6 +42,10 @@ export interface TestRoom<G extends AnyGame> {
   readonly outcome: Outcome
   /** The effects that the rules have emitted and that have no answer yet, oldest first. */
   readonly effects: ReadonlyArray<NonNullable<G["Effect"]>["Type"]>
+  /** The events that the rules have announced to everyone, oldest first. */
+  readonly events: ReadonlyArray<EventOf<G>>
+  /** The events that this seat's client has received: those for everyone and its own, in order. */
+  eventsFor(seat: number): ReadonlyArray<EventOf<G>>
   /** The seats that are taken. */
   readonly seats: ReadonlyArray<number>
   readonly isLocked: boolean
@@ -89,11 +95,13 @@ const matching = <A>(what: string, value: A, schema: Schema.Schema.AnyNoContext 
 
 class Room implements TestRoom<AnyGame> {
   readonly effects: Array<unknown> = []
+  events: ReadonlyArray<unknown> = []
   isLocked = false
   private options: RoomOptions | undefined
   private now: unknown
   private lastSeat = 0
   private time = RoomTime.begun
+  private readonly announced: Array<{ readonly event: unknown; readonly seats: ReadonlyArray<number> }> = []
   private readonly names = new Map<number, string>()
   private readonly memories = new Map<number, unknown>()
   private readonly inputs: Array<SeatInput<unknown>> = []
@@ -128,6 +136,10 @@ class Room implements TestRoom<AnyGame> {
 
   get seats(): ReadonlyArray<number> {
     return [...this.names.keys()]
+  }
+
+  eventsFor(seat: number): ReadonlyArray<unknown> {
+    return this.announced.filter(({ seats }) => seats.includes(seat)).map(({ event }) => event)
   }
 
   answer(answer: Answer<unknown>): void {
@@ -276,12 +288,18 @@ class Room implements TestRoom<AnyGame> {
 
   private carryOut(rule: string, command: Command): void {
     if (command._tag === "emit") this.effects.push(valid("effect", command.effect, this.game.Effect))
+    else if (command._tag === "announce") this.announce(eventOf(this.game, command), command.to)
     else if (command._tag === "lock") this.isLocked = command.on
     else if (command._tag === "remove") void (this.names.has(command.seat) && this.leave(command.seat))
     else if (command._tag === "deadline") {
       this.time = RoomTime.withDeadline(this.game, { time: this.time } as Applying, command.afterMs).time!
     } else if (rule === "onLobbyAction") this.choose({ ...this.options, ...command.options })
     else throw new TypeError("Only onLobbyAction can return setOptions.")
+  }
+
+  private announce(event: unknown, to: number | undefined): void {
+    if (to === undefined) this.events = [...this.events, event]
+    this.announced.push({ event, seats: this.seats.filter((seat) => seat === (to ?? seat)) })
   }
 
   private step(): void {

@@ -41,7 +41,15 @@ const start = async (world: World, shape: Shape, game: AnyGame, hooks: ServerHoo
       lan.network.crash(peerId)
     }
     const status = () => promise(Context.unsafeGet(services, NodeStatus).status, thread)
-    return { rank, peerId, services, kill, status, isAlive: () => thread.process.isRunning }
+    return {
+      rank,
+      peerId,
+      services,
+      kill,
+      freeze: () => thread.freeze(false),
+      status,
+      isAlive: () => thread.process.isRunning
+    }
   }
   const disks = [1, 2, 3].map(() => new RaftStorageMemory.Disk())
   let incarnation = 0

@@ -1,4 +1,4 @@
-/** What a player does on the pages of the `cards` and `arena` templates. */
+/** What a player does on the pages of the templates. */
 import { cpSync, mkdirSync, symlinkSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"

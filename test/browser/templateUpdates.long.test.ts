@@ -65,6 +65,15 @@ const plays: Record<string, Play> = {
     return () =>
       Promise.all([ada, bo].map(async (page, at) => (await handOf(page)).filter((card) => dealt[at]!.includes(card))))
   },
+  duel: async (ada, bo) => {
+    await sitDown(ada, "Ada")
+    await sitDown(bo, "Bo")
+    for (const page of [ada, bo]) await press(page, "Ready")
+    return async () => {
+      await bo.locator("#bars").waitFor()
+      return bo.locator(".fighter b").allTextContents()
+    }
+  },
   party: async (ada, bo, link) => {
     const tv = await ada.context().newPage()
     await tv.goto(link)

@@ -3,6 +3,7 @@ import { Context, Effect, Exit, Layer, Scope, Stream } from "effect"
 import { connectIn } from "../../src/client/connect.ts"
 import type { ClientError, Endpoint, Room } from "../../src/client/index.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
+import type { AnyGame } from "../../src/games/index.ts"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
@@ -80,18 +81,18 @@ const inTabs = async (world: World): Promise<Cluster> => {
   }
 }
 
-const promise = <A, E>(world: World, effect: Effect.Effect<A, E, Scope.Scope>, thread?: Thread) =>
+export const promise = <A, E>(world: World, effect: Effect.Effect<A, E, Scope.Scope>, thread?: Thread) =>
   new Promise<A>((resolve, reject) => {
     const kept = Effect.flatMap(Scope.make(), (scope) => Scope.extend(effect, scope))
     world.fork(Effect.match(kept, { onSuccess: resolve, onFailure: reject }), "", thread)
   })
 
-const startServers = async (world: World) => {
+export const startServers = async (world: World, played: AnyGame = game) => {
   const lan = await promise(world, VirtualLan.make({ latencyMs: 2 }))
   const nodes = await Promise.all([1, 2, 3].map(async (rank) => {
     const [peerId, thread] = [VirtualNode.peerIdOf(rank), new Thread(world)]
     const identity = NodeIdentityFixed.layer({ peerId })
-    const layer = VirtualNode.serverLayerOf(lan, { identity, game, settings: { quorum: false } })
+    const layer = VirtualNode.serverLayerOf(lan, { identity, game: played, settings: { quorum: false } })
     return { peerId, thread, services: await promise(world, Layer.build(layer), thread) as Context.Context<never> }
   }))
   await world.sleep(3_000)
@@ -109,9 +110,8 @@ const startServers = async (world: World) => {
   return { lan, nodes, killHost, split }
 }
 
-const connected = async (world: World): Promise<Cluster> => {
-  const { killHost, nodes, split } = await startServers(world)
-  const endpoints = nodes.map(({ peerId, services, thread }): Endpoint => ({
+export const endpointsOf = (world: World, nodes: Awaited<ReturnType<typeof startServers>>["nodes"]) =>
+  nodes.map(({ peerId, services, thread }): Endpoint => ({
     address: peerId,
     probe: async () => thread.process.isRunning ? "open" : null,
     open: (events) => {
@@ -128,6 +128,10 @@ const connected = async (world: World): Promise<Cluster> => {
       return { send: (body) => carry(() => screen.receive(body)), close: () => carry(screen.gone) }
     }
   }))
+
+const connected = async (world: World): Promise<Cluster> => {
+  const { killHost, nodes, split } = await startServers(world)
+  const endpoints = endpointsOf(world, nodes)
   const storages: Array<WebStorage> = []
   const join = (n: number) => {
     const transport = { endpoints: async () => [endpoints[n % 3]!, ...endpoints] }

@@ -56,7 +56,7 @@ const start = async (world: World) => {
     const transport = { endpoints: async () => at().map(({ endpoint }) => endpoint) }
     return connectIn({ game, transport, storage: new WebStorage(), ...options }, null, new Thread(world).clock)
   }
-  return { join, pool, promise, world }
+  return { join, lan: machines.lan, pool, promise, world }
 }
 
 export const withPools = (tell: (pools: Awaited<ReturnType<typeof start>>) => Promise<void>) => {

@@ -76,6 +76,13 @@ describe("buffered inputs", () => {
     assert.deepStrictEqual(numbersOf(buffer.take(8)), [2, 3, 4, 5, 6, 7, 8, 9])
   })
 
+  it("are not limited by seats whose inputs wait for a later tick", () => {
+    const buffer = new InputBuffer()
+    for (let n = 2; n <= 256; n++) buffer.offer(seat(n), none, numbered(1, 1), [9])
+    buffer.offer(seat(1), none, numbered(1, 5), [3, 3, 3, 3, 4])
+    assert.deepStrictEqual(buffer.take(8, undefined, 3).map(([, number]) => number as number), [1, 2, 3, 4])
+  })
+
   it("can be drained all at once", () => {
     const buffer = new InputBuffer()
     buffer.offer(seat(2), none, numbered(1, 2))

@@ -35,6 +35,16 @@ test.each([["2♥", 4], ["Q♥", 2]])("after %s the next player is skipped, and 
   expect(room.view).toMatchObject({ turn: 3, handSizes: { [bo]: size } })
 })
 
+test("a card that is shown at once looks as it does when the host has applied it", () => {
+  for (const action of [{ _tag: "play", card: "7♠" }, { _tag: "claim", card: "9♦", suit: "♣" }] as const) {
+    const room = table("7♠", "9♦")
+    const { privateView, view } = game.predictAction(room.view, action, ada, room.privateView(ada))
+    room.send(ada, action)
+    expect(room.view).toMatchObject({ top: view.top, faceDown: view.faceDown, handSizes: view.handSizes })
+    expect(room.privateView(ada)).toEqual(privateView)
+  }
+})
+
 test("a bluff looks exactly like a real eight", () => {
   const [real, bluff] = [claimed("8♦"), claimed("K♣")]
   expect([bluff.view, bluff.privateView(bo)]).toEqual([real.view, real.privateView(bo)])

@@ -162,6 +162,16 @@ export default define({
   }),
   PrivateView,
   privateView: (state, seat) => ({ hand: allCards.filter((card) => state.hands[seat]?.includes(card)) }),
+  /** Shows your own card on the pile at once. What follows from it arrives with the host's answer. */
+  predictAction: (view, action, seat, { hand }) => {
+    if (!("card" in action) || view.turn !== seat || !hand.includes(action.card)) return { view }
+    const faceDown = action._tag === "claim"
+    const handSizes = { ...view.handSizes, [seat]: hand.length - 1 }
+    return {
+      view: { ...view, top: faceDown ? `8${action.suit}` : action.card, faceDown, suspect: null, handSizes },
+      privateView: { hand: hand.filter((card) => card !== action.card) }
+    }
+  },
   outcome,
   bot
 })

@@ -13,7 +13,7 @@ import { hash } from "../StateHash.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { list, record } from "./Collections.ts"
 import { foreign } from "./Foreign.ts"
-import { float, stepped, whole } from "./Numbers.ts"
+import { float, stepped, whole, withSignedZero } from "./Numbers.ts"
 import { type Part, readChange, writeChange } from "./Part.ts"
 import { type Field, struct } from "./Structs.ts"
 import { literal, text } from "./Texts.ts"
@@ -43,9 +43,12 @@ export interface Codec<A> {
 /** Increase it whenever the encoding changes. */
 const layout = 1
 
-/** Compiles a codec. Do this once per schema, since it costs as much as a few hundred messages. */
-export const compile = <A, I>(schema: Schema.Schema<A, I>): Codec<A> => {
-  const part: Part<A> = partOf(schema.ast, new Map())
+/**
+ * Compiles a codec. Do this once per schema, since it costs as much as a few hundred messages. An exact codec is for
+ * values that rules compute with: it rounds nothing, and keeps the sign of zero and the order of a record's keys.
+ */
+export const compile = <A, I>(schema: Schema.Schema<A, I>, { isExact = false } = {}): Codec<A> => {
+  const part: Part<A> = partOf(schema.ast, { isExact, suspended: new Map() })
   return {
     hash: hash([layout, part.shape]),
     write: (out, value, base) =>
@@ -55,12 +58,18 @@ export const compile = <A, I>(schema: Schema.Schema<A, I>): Codec<A> => {
   }
 }
 
-/** The placeholders for the recursive schemas being compiled. */
-type Suspended = Map<SchemaAST.AST, Part>
+interface Within {
+  readonly isExact: boolean
+  /** The placeholders for the recursive schemas being compiled. */
+  readonly suspended: Map<SchemaAST.AST, Part>
+}
 
-const partOf = (ast: SchemaAST.AST, within: Suspended): Part => {
+const literalPart = (values: ReadonlyArray<unknown>, { isExact }: Within): Part =>
+  isExact && values.includes(0) ? withSignedZero(literal(values)) : literal(values)
+
+const partOf = (ast: SchemaAST.AST, within: Within): Part => {
   const literals = literalsOf(ast)
-  if (literals !== null) return literal(literals)
+  if (literals !== null) return literalPart(literals, within)
   switch (ast._tag) {
     case "NumberKeyword":
     case "Refinement":
@@ -108,11 +117,11 @@ const isPlain = (ast: SchemaAST.AST): boolean => {
 const jsonSchema = Symbol.for("effect/annotation/JSONSchema")
 const noOptions: SchemaAST.ParseOptions = {}
 
-const refined = (ast: SchemaAST.AST, within: Suspended): Part => {
+const refined = (ast: SchemaAST.AST, within: Within): Part => {
   const filters: Array<SchemaAST.Refinement> = []
   let inner = ast
   for (; inner._tag === "Refinement"; inner = inner.from) filters.unshift(inner)
-  const part = inner._tag === "NumberKeyword" ? number([inner, ...filters]) : partOf(inner, within)
+  const part = inner._tag === "NumberKeyword" ? number([inner, ...filters], within) : partOf(inner, within)
   return filters.length === 0 ? part : {
     ...part,
     read: (from, base) => {
@@ -135,7 +144,7 @@ interface Bounds {
   readonly exclusiveMaximum?: number
 }
 
-const number = (layers: ReadonlyArray<SchemaAST.Annotated>): Part<number> => {
+const number = (layers: ReadonlyArray<SchemaAST.Annotated>, { isExact }: Within): Part<number> => {
   let packing: Packing | undefined
   let [isWhole, min, max] = [false, -Infinity, Infinity]
   for (const { annotations } of layers) {
@@ -145,9 +154,11 @@ const number = (layers: ReadonlyArray<SchemaAST.Annotated>): Part<number> => {
     min = Math.max(min, bounds.minimum ?? -Infinity, bounds.exclusiveMinimum ?? -Infinity)
     max = Math.min(max, bounds.maximum ?? Infinity, bounds.exclusiveMaximum ?? Infinity)
   }
-  if (packing !== undefined) return stepped(packing, min >= 0)
-  if (!isWhole) return float
-  return whole(Math.max(Math.ceil(min), Number.MIN_SAFE_INTEGER), Math.min(Math.floor(max), Number.MAX_SAFE_INTEGER))
+  if (packing !== undefined && !isExact) return stepped(packing, min >= 0)
+  const part = isWhole
+    ? whole(Math.max(Math.ceil(min), Number.MIN_SAFE_INTEGER), Math.min(Math.floor(max), Number.MAX_SAFE_INTEGER))
+    : float
+  return isExact ? withSignedZero(part) : part
 }
 
 // --- containers ------------------------------------------------------------------------------------------------------
@@ -159,7 +170,7 @@ const withoutUndefined = (ast: SchemaAST.AST): ReadonlyArray<SchemaAST.AST> =>
 const fieldOf = (
   name: string,
   { annotations, isOptional, type }: SchemaAST.OptionalType,
-  within: Suspended
+  within: Within
 ): Field => ({
   name,
   isOptional,
@@ -167,7 +178,7 @@ const fieldOf = (
   part: isOptional && type._tag === "Union" ? unionOf(withoutUndefined(type), within) : partOf(type, within)
 })
 
-const tuple = (ast: SchemaAST.TupleType, within: Suspended): Part => {
+const tuple = (ast: SchemaAST.TupleType, within: Within): Part => {
   const { elements, rest: [rest, ...others] } = ast
   if (rest === undefined) {
     return struct(elements.map((element, at) => ({ ...fieldOf(`${at}`, element, within), isRare: false })), () => [])
@@ -175,12 +186,12 @@ const tuple = (ast: SchemaAST.TupleType, within: Suspended): Part => {
   return elements.length > 0 || others.length > 0 ? foreign(ast) : list(partOf(rest.type, within))
 }
 
-const structOrRecord = (ast: SchemaAST.TypeLiteral, within: Suspended): Part => {
+const structOrRecord = (ast: SchemaAST.TypeLiteral, within: Within): Part => {
   const { indexSignatures: [entries, ...others], propertySignatures: fields } = ast
   if (entries !== undefined) {
     if (fields.length > 0 || others.length > 0) return foreign(ast)
     const isKey = entries.parameter._tag === "StringKeyword" ? () => true : guardOf(entries.parameter)
-    return record(isKey, partOf(entries.type, within))
+    return record(isKey, partOf(entries.type, within), within.isExact)
   }
   // Symbol keys and names inherited from `Object.prototype` cannot be handled as ordinary fields.
   const isOrdinary = fields.every(({ name }) => typeof name === "string" && !(name in {}))
@@ -189,24 +200,24 @@ const structOrRecord = (ast: SchemaAST.TypeLiteral, within: Suspended): Part => 
     : foreign(ast)
 }
 
-const unionOf = (types: ReadonlyArray<SchemaAST.AST>, within: Suspended): Part => {
+const unionOf = (types: ReadonlyArray<SchemaAST.AST>, within: Within): Part => {
   const values = types.flatMap((type) => literalsOf(type) ?? [])
   const others = types.filter((type) => literalsOf(type) === null)
   const guards = guardsOf(others)
   const members = others.map((type, at) => ({ is: guards[at]!, part: partOf(type, within) }))
   if (values.length === 0) return members.length === 1 ? members[0]!.part : union(members)
   return members.length === 0
-    ? literal(values)
-    : union([{ is: (value) => values.includes(value), part: literal(values) }, ...members])
+    ? literalPart(values, within)
+    : union([{ is: (value) => values.includes(value), part: literalPart(values, within) }, ...members])
 }
 
 /** Compiles a recursive schema. */
-const suspended = (ast: SchemaAST.AST, within: Suspended): Part => {
-  const known = within.get(ast)
+const suspended = (ast: SchemaAST.AST, within: Within): Part => {
+  const known = within.suspended.get(ast)
   if (known !== undefined) return known
   let inner: Part | null = null
   const part: Part = {
-    shape: `^${within.size}`,
+    shape: `^${within.suspended.size}`,
     write: (out, value, base) => {
       if (++out.depth > depthMax) throw new RangeError(`nested deeper than ${depthMax}`)
       const changed = inner!.write(out, value, base)
@@ -221,7 +232,7 @@ const suspended = (ast: SchemaAST.AST, within: Suspended): Part => {
     },
     held: (value) => inner!.held?.(value) ?? value
   }
-  within.set(ast, part)
+  within.suspended.set(ast, part)
   inner = partOf(ast, within)
   return { ...part, shape: `${part.shape}=${inner.shape}` }
 }

@@ -66,7 +66,7 @@ const isIndex = (key: string): boolean => String(Number(key) >>> 0) === key
 /**
  * The keys in a canonical order: numerically if all are integers, such as seats, and otherwise by UTF-16 code units.
  */
-const keysOf = (value: object): ReadonlyArray<string> => {
+const canonicalKeys = (value: object): ReadonlyArray<string> => {
   const keys = Object.keys(value)
   return keys.length === 0 || isIndex(keys[keys.length - 1]!) ? keys : keys.sort()
 }
@@ -90,8 +90,7 @@ const readKey = (from: BitReader, before: string | undefined): string =>
 
 const numberOf = (key: string | undefined): number => key !== undefined && isIndex(key) ? Number(key) : 0
 
-/** A record with any string keys except `__proto__`. `isKey` checks a key against the schema. */
-export const record = <A>(isKey: (key: string) => boolean, item: Part<A>): Part<Entries<A>> => {
+const newEntries = <A>(isKey: (key: string) => boolean, item: Part<A>) => {
   /** Writes the entries that the base lacks. `last` is the key of the last entry already written, if any. */
   const writeNew = (out: BitWriter, value: Entries<A>, keys: ReadonlyArray<string>, last: string | undefined): void => {
     writeWhole(out, keys.length, 0)
@@ -112,6 +111,16 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>): Part<
       before = key
     }
   }
+  return { readNew, writeNew }
+}
+
+/**
+ * A record with any string keys except `__proto__`. `isKey` checks a key against the schema. If the record `isOrdered`, an
+ * entry that has moved is removed and added again.
+ */
+export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrdered = false): Part<Entries<A>> => {
+  const keysOf = isOrdered ? Object.keys : canonicalKeys
+  const { readNew, writeNew } = newEntries(isKey, item)
   return {
     ...heldEach(item),
     shape: `<${item.shape}>`,
@@ -127,14 +136,23 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>): Part<
       out.bits(isOther ? 1 : 0, 1)
       let changed = isOther
       let last: string | undefined
+      let kept = 0
       for (const key of known) {
-        const stays = !isOther || Object.hasOwn(value, key)
+        const stays = !isOther || (isOrdered ? keys[kept] === key : Object.hasOwn(value, key))
         if (isOther) out.bits(stays ? 1 : 0, 1)
         if (!stays) continue
         if (writeChange(item, out, value[key]!, base[key]!)) changed = true
         last = key
+        kept++
       }
-      if (isOther) writeNew(out, value, keys.filter((key) => !Object.hasOwn(base, key)), last)
+      if (isOther) {
+        writeNew(
+          out,
+          value,
+          keys.filter((key, at) => isOrdered ? at >= kept : !Object.hasOwn(base, key)),
+          last
+        )
+      }
       return changed
     },
     read: (from, base) => {

@@ -158,6 +158,20 @@ export const float: Part<number> = {
   read: (from, base) => readFloat(from, base ?? 0)
 }
 
+/** Tells −0 from 0, as `Maths.atan2` does, for one more bit per number. */
+export const withSignedZero = (part: Part): Part => {
+  const usable = (base: unknown): unknown => Object.is(base, -0) ? undefined : base
+  return {
+    shape: `signed ${part.shape}`,
+    write: (out, value, base) => {
+      const isMinusZero = Object.is(value, -0)
+      out.bits(isMinusZero ? 1 : 0, 1)
+      return isMinusZero ? !Object.is(base, -0) : part.write(out, value, usable(base))
+    },
+    read: (from, base) => from.bits(1) === 1 ? -0 : part.read(from, usable(base))
+  }
+}
+
 const turn = 2 * Math.PI
 
 /** Quantised numbers; see `Wire.fixed` and `Wire.angle`. Both ends round the base to its nearest step. */

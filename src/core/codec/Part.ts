@@ -44,7 +44,7 @@ export const heldEach = <A extends object>({ held }: Part): { readonly held?: (v
 export const writeChange = <A>(part: Part<A>, out: BitWriter, value: A, base: A): boolean => {
   const { at } = out
   out.bits(1, 1)
-  if (value !== base && part.write(out, value, base)) return true
+  if (!Object.is(value, base) && part.write(out, value, base)) return true
   out.at = at
   out.bits(0, 1)
   return false

@@ -52,7 +52,7 @@ const writeGroup = ({ fields, isRare }: Group, out: BitWriter, value: Values, ba
 const writeField = ({ isOptional, name, part }: Field, out: BitWriter, value: Values, base: Values): boolean => {
   const before = base[name]
   const after = value[name]
-  if (after === before) return false
+  if (Object.is(after, before)) return false
   const { at } = out
   const mayGo = isOptional && before !== undefined
   if (mayGo) out.bits(after === undefined ? 1 : 0, 1)

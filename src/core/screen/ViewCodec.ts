@@ -6,6 +6,9 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import { gameViewOf, hasSecrets, type OwnView, ownViewOf, type SharedView, sharedViewOf } from "../../protocol/View.ts"
 import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { type Codec, compile } from "../codec/Codec.ts"
+import { stateOf } from "../Commands.ts"
+import { type PredictedRules, predicts } from "../prediction/PredictedRules.ts"
+import { isSame } from "../prediction/Same.ts"
 import { hash } from "../StateHash.ts"
 
 /** The parts of a game that the view codec needs. */
@@ -65,8 +68,8 @@ const isChecked = (base: SharedView, view: SharedView): boolean =>
  * A checksum of the game's view after encoding. If `ahead` gives different results in a browser and on its node, for
  * example because it uses `Math.sin`, the browser detects that and requests a full view.
  */
-const checksumOf = (game: Viewed): (view: SharedView) => number => {
-  const codec = compile(gameViewOf(game))
+const checksumOf = (game: Viewed, isExact: boolean): (view: SharedView) => number => {
+  const codec = compile(gameViewOf(game), { isExact })
   const out = new BitWriter()
   return (view) => {
     out.clear()
@@ -76,14 +79,15 @@ const checksumOf = (game: Viewed): (view: SharedView) => number => {
   }
 }
 
-const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewCodec => {
-  const checksum = checksumOf(game)
+const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExact: boolean): ViewCodec => {
+  const checksum = checksumOf(game, isExact)
   const next = (before: SharedView): SharedView => {
-    const { ended, lineage, match, moderation, options, room, seats } = before
+    const { ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
     const [seq, clock] = [before.seq + 1 as SharedView["seq"], before.clock + 1 as SharedView["clock"]]
     const game = match === null || match.stage === "playing" ? ahead(before) : before.game
     const rare = { ...(moderation && { moderation }), ...(options && { options }) }
-    return codec.held({ room, seq, clock, lineage, seats, match, ended, game, ...rare })
+    const announced = { ...(events && { events }), ...(seatEvents && { seatEvents }) }
+    return codec.held({ room, seq, clock, lineage, seats, match, ended, game, ...rare, ...announced })
   }
   const after = (view: SharedView, ticks: number): SharedView => ticks === 0 ? view : after(next(view), ticks - 1)
   const writerFrom: ViewCodec["writerFrom"] = (base) => {
@@ -114,14 +118,35 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewC
   }
 }
 
-const sharedCodec = (game: Viewed): ViewCodec => {
-  const codec = compile(sharedViewOf(game))
+const sharedCodec = (game: Viewed, isExact = false): ViewCodec => {
+  const codec = compile(sharedViewOf(game), { isExact })
   const ahead = aheadOf(game)
-  return ahead !== null ? foreseeing(game, codec, ahead) : {
+  return ahead !== null ? foreseeing(game, codec, ahead, isExact) : {
     ...codec,
     tellsAcks: game.ordering === "committed",
     next: null,
     writerFrom: (base) => (out, view) => codec.write(out, view, base)
+  }
+}
+
+/** With `prediction`, the state travels in the place of the game's view, which the client computes from it. */
+const stateCodec = (game: Viewed & PredictedRules): ViewCodec => {
+  const codec = sharedCodec({ ...game, View: game.State, ahead: (state) => stateOf(game.step(state, [])) }, true)
+  const packed = (view: SharedView): SharedView => ({ ...view, game: view.state })
+  const unpacked = (view: SharedView, base?: SharedView): SharedView => {
+    const shown = game.view(view.game)
+    return { ...view, game: base !== undefined && isSame(base.game, shown) ? base.game : shown, state: view.game }
+  }
+  return {
+    ...codec,
+    hash: hash([codec.hash, "state"]),
+    next: (view) => unpacked(codec.next!(packed(view))),
+    write: (out, view, base) => codec.write(out, packed(view), base && packed(base)),
+    read: (from, base) => unpacked(codec.read(from, base && packed(base)), base),
+    writerFrom: (base) => {
+      const write = codec.writerFrom(packed(base))
+      return (out, view, onlyIfNews) => write(out, packed(view), onlyIfNews)
+    }
   }
 }
 
@@ -130,6 +155,7 @@ const sharedCodec = (game: Viewed): ViewCodec => {
  * MessagePack patches.
  */
 export const viewCodec = (game: Viewed): ViewCodec => {
+  if (predicts(game)) return stateCodec(game)
   const shared = sharedCodec(game)
   if (!hasSecrets(game)) return shared
   const own = compile(ownViewOf(game))

@@ -32,6 +32,40 @@ export const valid = (
   return copies
 }
 
+/** The parts of a game that decide when its inputs count. */
+export interface Timed {
+  readonly tickRate: number
+  readonly prediction?: boolean | { readonly inputDelayTicks?: number }
+}
+
+/** How far from the room's clock an input may aim, besides the input delay. */
+const aimMsMax = 1_000
+
+const delayOf = ({ prediction }: Timed): number => typeof prediction === "object" ? prediction.inputDelayTicks ?? 0 : 0
+
+const ticksIn = ({ tickRate }: Timed, ms: number): number => Math.ceil(ms * tickRate / 1_000)
+
+/**
+ * Enforces the input delay at a client's node, which is showing `clock`. The client had seen at least the tick of a round
+ * trip ago, so an input that names less than the delay after that one counts as a typical honest input would.
+ */
+export const notBeforeSeen = (game: Timed, clock: number, roundTripMs: number | null) => (named: number): number => {
+  const earliest = clock - Math.max(1, ticksIn(game, roundTripMs ?? Infinity)) + 1 + delayOf(game)
+  return named < earliest ? earliest + 1 : named
+}
+
+/**
+ * The tick at which an input counts that arrives at `clock` and names the tick `named`. An early input waits, and a late
+ * one counts at once. If it names no plausible tick, it counts as made now, and so waits for the whole input delay.
+ */
+export const tickOf = (game: Timed, clock: number, named: number | undefined): number => {
+  const [delayTicks, aimTicks] = [delayOf(game), ticksIn(game, aimMsMax)]
+  const next = clock + 1
+  const isPlausible = named !== undefined && Number.isInteger(named) && named > Math.max(0, clock - aimTicks)
+    && named <= next + delayTicks + aimTicks
+  return isPlausible ? Math.max(next, named) : next + delayTicks
+}
+
 /**
  * The inputs that a committed game applies: those that are next in sequence for a present seat of `node` (null for any
  * node). Inputs of a seat that is away stay unacknowledged, so its client resends them.

@@ -16,7 +16,9 @@ import { decide, type Decision, type Request } from "./Requests.ts"
 import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
 
-export interface SequencedGame extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules> {}
+export interface SequencedGame
+  extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules>, Pick<Inputs.Timed, "prediction">
+{}
 
 export interface SequencerSettings extends AbsenceTimes {
   /** The most inputs of one seat in one tick. */
@@ -53,15 +55,20 @@ export class Sequencer {
   offer(
     state: Room.RoomState,
     from: PeerId,
-    { inputs, seat }: Pick<typeof SeatInputs.Type, "inputs" | "seat">,
+    { inputs, seat, ticks }: Pick<typeof SeatInputs.Type, "inputs" | "seat" | "ticks">,
     isForwarding = false
   ): void {
     const record = state.seats.find((one) => one.seat === seat)
     if (record === undefined || (record.node !== from && !isForwarding)) return
     let buffer = this.buffers.get(state.room)
     if (buffer === undefined) this.buffers.set(state.room, buffer = new InputBuffer())
-    const { counters } = this
-    counters.inputsDuplicate += buffer.offer(seat, record.lastInput, Inputs.valid(inputs, this.game.Input, counters))
+    const { counters, game } = this
+    const valid = Inputs.valid(inputs, game.Input, counters)
+    // A committed game ticks only for inputs, so one that waited for a tick would wait for ever.
+    const due = game.prediction && game.ordering !== "committed"
+      ? valid.map((_, index) => Inputs.tickOf(game, state.clock, ticks?.[index]))
+      : undefined
+    counters.inputsDuplicate += buffer.offer(seat, record.lastInput, valid, due)
   }
 
   /** The event that brings the room's time up to date, if it needs one. Call it when a room wakes. */
@@ -108,7 +115,8 @@ export class Sequencer {
       const timed = this.catchUp(state, 1)
       const drafts = timed.length > 0 ? timed : this.absences.due(state, nowMs, keepsSeats)
       if (drafts.length === 0 && Sleep.isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
-      const given = takesInputs ? this.buffers.get(state.room)?.take(this.settings.inputsPerTick) ?? [] : []
+      const buffer = takesInputs ? this.buffers.get(state.room) : undefined
+      const given = buffer?.take(this.settings.inputsPerTick, undefined, state.clock + 1) ?? []
       if (this.game.ordering !== "committed") return [...drafts, ...this.substitutes.tick(state, given)]
       const inputs = Inputs.committable(state, null, given, this.isInput)
       // The inputs come first, because they were given while their seats were still present.

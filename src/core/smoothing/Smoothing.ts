@@ -56,7 +56,8 @@ export const distance = (a: Point, b: Point): number => {
   return most
 }
 
-const mix = (a: Point, b: Point, share: number): Point =>
+/** The point that lies this share of the way from `a` to `b`. */
+export const mix = (a: Point, b: Point, share: number): Point =>
   a.map((value, axis) => value + ((b[axis] ?? value) - value) * share)
 
 /** Per-object errors that fade out, so that a corrected object glides to its true position instead of jumping. */

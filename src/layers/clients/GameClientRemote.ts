@@ -285,13 +285,18 @@ const take = (screen: RemoteScreen, { Input }: AnyGame): Client["take"] =>
       within: ({ view }) => screen.holder === holder ? Session.seatIn(screen.session, view) : null,
       privateView: ({ own, view }) =>
         screen.holder === holder && own?.seat === Session.seatIn(screen.session, view) ? own.privateView : null,
-      input: (inputs) =>
+      input: (inputs, ticks) =>
         unlessGone(() => {
           // A node drops the unknown fields of its own programs' inputs, but refuses those of a remote client.
           const [first, ...rest] = inputs.map(([number, input]) => [number, stripped(Input, input)] as const)
           const { shown } = screen.session.views
           if (first !== undefined && shown !== null) {
-            screen.say({ _tag: "inputs", epoch: shown.epoch, inputs: [first, ...rest] })
+            screen.say({
+              _tag: "inputs",
+              epoch: shown.epoch,
+              inputs: [first, ...rest],
+              ...(ticks !== undefined && { ticks })
+            })
           }
         }),
       action: (action) =>

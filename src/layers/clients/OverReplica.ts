@@ -115,7 +115,7 @@ export const make = Effect.fnUntraced(
       take: (room, player) =>
         Effect.map(take(room, player), (held) => {
           const ownIn = viewer(player.token, player.renewal)
-          return { ...held, privateView: (shown) => ownIn(shown)?.privateView ?? null }
+          return { ...held, own: ownIn, privateView: (shown) => ownIn(shown)?.privateView ?? null }
         }),
       isOutdated,
       ...(replica.barred && { barred: replica.barred }),

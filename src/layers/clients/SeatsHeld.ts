@@ -162,15 +162,16 @@ const inputSender = (
   submit: (of: (seat: SeatId) => Request) => Effect.Effect<void>
 ): HeldSeat["input"] => {
   const submitNow = shortcutOf(server.submit)
-  const requestFor = (seat: SeatId, inputs: ReadonlyArray<NumberedInput>): Request => (reign) => (
-    { _tag: "inputs", reign, room, seat, inputs }
-  )
+  const requestFor =
+    (seat: SeatId, inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>): Request => (reign) => (
+      { _tag: "inputs", reign, room, seat, inputs, ...(ticks !== undefined && { ticks }) }
+    )
   return withShortcut(
-    (inputs: ReadonlyArray<NumberedInput>) =>
-      inputs.length === 0 ? Effect.void : submit((mine) => requestFor(mine, inputs)),
-    (inputs) => {
+    (inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>) =>
+      inputs.length === 0 ? Effect.void : submit((mine) => requestFor(mine, inputs, ticks)),
+    (inputs, ticks?) => {
       const stands = standing()
-      return stands._tag === "here" && submitNow(requestFor(stands.seat, inputs))
+      return stands._tag === "here" && submitNow(requestFor(stands.seat, inputs, ticks))
     }
   )
 }

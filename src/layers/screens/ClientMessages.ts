@@ -2,12 +2,13 @@
 import { Effect, type Schema } from "effect"
 import { fingerprintOf } from "../../core/InputLedger.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
+import { notBeforeSeen, type Timed } from "../../core/sequencer/Inputs.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { type BotLevel, type Ping, ScreenMessage } from "../../protocol/Session.ts"
+import { type BotLevel, type Inputs, type Ping, ScreenMessage } from "../../protocol/Session.ts"
 import { isShowing } from "../../protocol/Showing.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
@@ -65,6 +66,10 @@ const sifted = (Input: Schema.Schema.AnyNoContext, inputs: ReadonlyArray<Numbere
   return { valid, refusal: null }
 }
 
+/** The ticks to forward. A game without `prediction` may share a cluster with older releases, which refuse them. */
+const ticksFor = (game: Timed, { feed, roundTripMs }: Screen, ticks: ReadonlyArray<number> | undefined) =>
+  game.prediction ? ticks?.map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, roundTripMs)) : undefined
+
 const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): void => {
   if (holds !== undefined) screen.views.confirm(holds)
   if (answer === undefined) screen.send(encode({ _tag: "pong", at }))
@@ -101,13 +106,13 @@ export const make = Effect.fnUntraced(function*(
     }
   }
 
-  const sendInputs = (screen: Screen, epoch: number, inputs: ReadonlyArray<NumberedInput>): void => {
+  const sendInputs = (screen: Screen, { epoch, inputs, ticks }: typeof Inputs.Type): void => {
     const { feed, seating } = screen
     if (seating === null) return
     // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
     // the new epoch.
     if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
-    if (!areConsecutive(inputs)) return reject(screen)
+    if (!areConsecutive(inputs) || (ticks ?? inputs).length !== inputs.length) return reject(screen)
     const { refusal, valid } = sifted(game.Input, inputs)
     // A mistake in the game's own client causes this, so the client learns the field and stays connected.
     if (refusal !== null) {
@@ -117,8 +122,9 @@ export const make = Effect.fnUntraced(function*(
     }
     if (valid.length === 0) return
     if (!seating.audit.sent(valid)) return reject(screen)
+    const named = ticksFor(game, screen, ticks?.slice(0, valid.length))
     // An input must not overtake the same client's earlier requests.
-    if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid)) submit(seating.held.input(valid))
+    if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
@@ -142,7 +148,7 @@ export const make = Effect.fnUntraced(function*(
     switch (message._tag) {
       case "inputs":
         if (message.at !== undefined) screen.pongLater(message.at)
-        return sendInputs(screen, message.epoch, message.inputs)
+        return sendInputs(screen, message)
       case "actions":
         screen.actions ??= new ScreenActions(screen, game, client, submit)
         return screen.actions.receive(message) ? undefined : reject(screen)

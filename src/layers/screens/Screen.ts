@@ -236,6 +236,12 @@ export class Screen implements Watcher {
     this.askedAtMs = null
   }
 
+  /** An upper estimate of the round trip to the client. Null before a probe is answered, and over UDP, which has none. */
+  get roundTripMs(): number | null {
+    const { deviationMs, meanMs, samples } = this.path
+    return samples === 0 || this.socket.sendNewest !== null ? null : meanMs + 4 * deviationMs
+  }
+
   /** The allowance of the path to the client, or 0 on a LAN. */
   get allowanceMs(): number {
     return (this.socket.isNearby ?? this.source.isHere) ? 0 : Path.allowanceMs(this.path)

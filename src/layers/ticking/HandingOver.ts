@@ -28,8 +28,9 @@ export const handOverTo = (
       return yield* Effect.as(running.open, false)
     }
     for (const [room, buffer] of buffers) {
-      for (const [seat, inputs] of buffer.drain()) {
-        yield* links.send(to, "input", { _tag: "inputs", reign: mine.reign, room, seat, inputs })
+      for (const [seat, inputs, ticks] of buffer.drain()) {
+        const named = ticks !== undefined && { ticks }
+        yield* links.send(to, "input", { _tag: "inputs", reign: mine.reign, room, seat, inputs, ...named })
       }
     }
     return true

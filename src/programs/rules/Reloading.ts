@@ -17,8 +17,9 @@ const settledMs = 100
 const fixedParts = (game: AnyGame): string => {
   const { Action, Input, match, name, ordering, PrivateView, seats, tickRate, version, View } = game
   const schemas = [Input, Action, ...hasSecrets(game) ? [View, PrivateView] : []].map((schema) => String(schema?.ast))
-  const features = [game.Effect, game.Answer, game.AccountData].map((schema) => String(schema?.ast))
+  const features = [game.Effect, game.Answer, game.AccountData, game.Event].map((schema) => String(schema?.ast))
     .concat(`${game.actionBytesMax} ${match?.lateJoin} ${!game.onLobbyAction} ${!game.onAnswer}`)
+    .concat(JSON.stringify(game.prediction || false))
   return JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, schemas, features])
 }
 
@@ -85,7 +86,7 @@ export const follow = (
     if (fixedParts(next) !== fixedParts(first)) {
       const schemas = hasSecrets(first) || hasSecrets(next) ? "Input, Action, View or PrivateView" : "Input or Action"
       return report(
-        `${name} has changed its name, version, seats, tickRate, ordering, lobby, effects, ${schemas}. Restart to apply that.`
+        `${name} has changed its name, version, seats, tickRate, ordering, prediction, lobby, effects, ${schemas}. Restart to apply that.`
       )
     }
     now = next

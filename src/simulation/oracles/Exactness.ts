@@ -1,6 +1,6 @@
 /**
  * Checks that the view a client decodes from deltas, baselines and the game's `ahead` equals the server's state
- * exactly.
+ * exactly. In a game with `prediction`, so does the game's state, which nothing may round.
  */
 import * as Room from "../../core/Room.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
@@ -72,7 +72,9 @@ export class ExactnessOracle {
     const folded = Room.view(this.game, state)
     const acks = Object.fromEntries(Object.keys(view.acks).map((seat) => [seat, folded.acks[seat]!]))
     const { held } = this.codec
-    return firstDifferences(held({ ...folded, acks }), held(view), 3).map(({ path }) => path).join(", ")
+    const inState = this.game.prediction ? firstDifferences({ state: state.game }, { state: view.state }, 3) : []
+    const found = inState.length > 0 ? inState : firstDifferences(held({ ...folded, acks }), held(view), 3)
+    return found.map(({ path }) => path).join(", ")
   }
 
   private beats(player: SimulatedPlayer, { epoch, view }: ShownView): void {

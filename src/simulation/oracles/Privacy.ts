@@ -20,10 +20,13 @@ export const leakIn = (
   if (secret !== undefined && [secret, derive(secret, match?.round ?? 0).key].some((key) => received.includes(key))) {
     return "the secret generator's key"
   }
+  if (view.seatEvents !== undefined) return "the events of other seats"
   if (own === undefined) return null
   const record = seats.find(({ seat }) => seat === own.seat)
   if (record?.profile.name !== name) return `the private view of seat ${own.seat}, which is not its own`
-  const expected = codec.held({ ...own, privateView: privateView(game, state, own.seat) })
+  const { ack, seat } = own
+  const events = state.seatEvents?.[seat]
+  const expected = codec.held({ seat, ack, privateView: privateView(game, state, seat), ...(events && { events }) })
   const [difference] = firstDifferences(expected, codec.held(own), 1)
   return difference === undefined ? null : `a private view that differs from its seat's in ${difference.path}`
 }

@@ -6,6 +6,7 @@ import type { Atom, Registry } from "@effect-atom/atom-react"
 import { Effect } from "effect"
 import {
   ClientError,
+  type Frame,
   reloadForUpdate,
   type RoomSession,
   type SavedSeat,
@@ -44,6 +45,8 @@ export class Controller {
   /** The seat that this page had last, which another window may have taken since. */
   private lastSeat: SavedSeat | null = null
   private about: Promise<Response> | null = null
+  /** How the latest frame was predicted, for the debug panel. */
+  prediction: Frame<unknown>["prediction"]
   private framedAtMs = performance.now()
 
   constructor(private readonly registry: Registry.Registry, readonly session: RoomSession, arrival: Arrival) {
@@ -220,8 +223,10 @@ export class Controller {
     const { details: { cluster, epoch, seat, silentMs, view }, room } = this.session
     if (room !== null && view !== null) {
       if (this.field.scene !== null) this.notices.drawn()
+      const frame = room.frame()
+      this.prediction = frame.prediction
       this.field.draw({
-        ...room.frame(),
+        ...frame,
         players: this.display.players,
         seat,
         seq: view.seq,

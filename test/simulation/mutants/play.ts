@@ -3,6 +3,7 @@ import { games } from "../../../src/games/index.ts"
 import * as Simulation from "../../../src/simulation/Simulation.ts"
 import { scribbling } from "../../actions/notebook.ts"
 import { market } from "../../backend/shop.ts"
+import { chimes } from "../../events/chimes.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { showdown } from "../../secrets/showdown.ts"
 import { tallies } from "../upgraded.ts"
@@ -13,7 +14,13 @@ import type { CatchUp, Rule, Scenario } from "./scenario.ts"
 /** Each variation delays the faults by this much more, so that they hit another phase of the ticks and heartbeats. */
 const shiftMs = 3.7
 
-const testGames = { notebook: scribbling, showdown, market } as Record<string, typeof market>
+const chiming = {
+  chimes: () => chimes(),
+  secretChimes: () => chimes({ hasSecrets: true }),
+  predictedChimes: () => chimes({ prediction: true })
+}
+
+const testGames = { notebook: scribbling, showdown, market, ...chiming } as Record<string, typeof market>
 
 export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace) => {
   if ("rule" in scenario) return rules[scenario.rule]()

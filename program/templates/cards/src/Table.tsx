@@ -23,7 +23,7 @@ const Player = ({ player: { away, color, name, seat, self }, view }: { player: S
   </li>
 )
 
-/** Your cards and moves. `send` resolves once the move is applied, and `error` has the reason for a refusal. */
+/** Your cards and moves. A card shows at once. If the rules refuse it, it comes back, and `error` has the reason. */
 const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) => {
   const { error, pending, send } = useAction(room)
   const [chosen, choose] = useState<string | null>(null)

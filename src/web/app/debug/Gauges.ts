@@ -48,6 +48,7 @@ export class Gauges {
       simulateNetwork(this.controller.session),
       this.controller.session.details
     ]
+    const { prediction } = this.controller
     const totals = {
       "Ticks/s": view?.clock ?? NaN,
       "Mispredicted px/s": counters.mispredicted,
@@ -64,7 +65,9 @@ export class Gauges {
         ...Object.entries({
           "Slowest frame, ms": this.slowestMs,
           "Round trip, ms": pingMs,
-          Epoch: epoch ?? 0
+          Epoch: epoch ?? 0,
+          ...prediction &&
+            { "Ticks predicted": prediction.depthTicks, "Corrections/s": prediction.correctionsPerSecond }
         }),
         ...rates
       ]

@@ -17,6 +17,8 @@ export const phrases: ReadonlyArray<readonly [en: string, de: string, es: string
   ["Epochs", "Epochen", "Épocas"],
   ["Ticks/s", "Ticks/s", "Ticks/s"],
   ["Mispredicted px/s", "Korrigierte px/s", "Px corregidos/s"],
+  ["Ticks predicted", "Ticks im Voraus", "Ticks predichos"],
+  ["Corrections/s", "Korrekturen/s", "Correcciones/s"],
   ["Bytes in/s", "Bytes ein/s", "Bytes recib./s"],
   ["Bytes out/s", "Bytes aus/s", "Bytes env./s"],
   ["Messages in/s", "Nachrichten ein/s", "Mensajes recib./s"],

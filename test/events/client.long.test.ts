@@ -1,0 +1,195 @@
+// @duration 15 s
+/** `room.onEvent`, in virtual time. */
+import { Context, Effect, Stream } from "effect"
+import { assert, describe, it } from "vitest"
+import type { Room } from "../../src/client/index.ts"
+import type { AnyGame } from "../../src/games/index.ts"
+import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
+import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
+import * as Clusters from "../backend/clusters.ts"
+import { promise } from "../client/clients.ts"
+import { Browser } from "../evenings/Browser.ts"
+import { internetIn, Tab } from "../evenings/Tab.ts"
+import { World } from "../evenings/World.ts"
+import { Bells, SecretBells } from "./bells.ts"
+import { tableOf, textOf } from "./table.ts"
+
+const story = (title: string, test: (world: World) => Promise<void>) =>
+  it(title, () => {
+    const world = new World(1)
+    return world.run(() => Promise.race([test(world), world.sleep(120_000).then(() => assert.fail("timed out"))]))
+  })
+
+const listen = (room: Room<typeof Bells>) => {
+  const heard: Array<string> = []
+  room.onEvent((event) => heard.push(event.type === "ring" ? event.text : "welcome"), {
+    onGap: () => heard.push("gap")
+  })
+  room.onRollback(() => heard.push("rollback"))
+  return heard
+}
+
+const ring = (room: Room<typeof Bells>, text: string, to?: number) =>
+  room.send({ text, times: 1, ...(to !== undefined && { to }) })
+
+describe.each<[string, AnyGame]>([
+  ["an open game", Bells],
+  ["a game with secrets", SecretBells],
+  ["a committed game", { ...Bells, ordering: "committed" }]
+])("in %s", (_name, given) => {
+  const game = given as typeof Bells
+
+  story("each client gets its events once and in order, through a failover, and no backlog", async (world) => {
+    const table = await tableOf(world, game)
+    const players = []
+    for (const node of [0, 1, 2]) {
+      const { room } = await table.join(node, { room: "hall" })
+      players.push({ room, heard: listen(room) })
+    }
+    const { room } = players[0]!
+    const sent = []
+    for (let n = 0; n < 40; n++) {
+      sent.push(ring(room, `${n}`, n % 4 === 3 ? undefined : players[n % 4]!.room.seat!))
+      if (n === 20) table.killHost()
+      await world.sleep(n % 3 * 40)
+    }
+    await Promise.all(sent)
+    const late = listen(room)
+    const watcher = listen((await table.join(0, { room: "hall", spectate: true })).room)
+    await ring(room, "last")
+    await world.sleep(5_000)
+    players.forEach(({ heard }, at) => {
+      const due = Array.from({ length: 40 }, (_, n) => n).filter((n) => n % 4 === 3 || n % 4 === at)
+      assert.deepEqual(heard, ["welcome", ...due.map(String), "last"])
+    })
+    assert.deepEqual([late, watcher], [["last"], ["last"]])
+  })
+})
+
+story("a client catches up after a short absence, and reports a gap after a long one", async (world) => {
+  const table = await tableOf(world, Bells)
+  const [{ room }, away] = [await table.join(0), await table.join(1)]
+  const heard = listen(away.room)
+  const during = async (rings: () => Promise<unknown>) => {
+    away.wire.isDown = true
+    away.wire.cut()
+    await rings()
+    away.wire.isDown = false
+    await world.sleep(6_000)
+  }
+  await during(() => Promise.all([ring(room, "a"), ring(room, "b", away.room.seat!), ring(room, "c")]))
+  assert.deepEqual(heard.splice(0), ["welcome", "a", "b", "c"])
+  await during(() => room.send({ text: "x", times: 1_100 }))
+  assert.deepEqual(heard, ["gap", ...Array(1_024).fill("x")])
+})
+
+story("a reloaded page gets no event again, and a very late first listener is told of the gap", async (world) => {
+  const table = await tableOf(world, Bells)
+  const first = await table.join(0)
+  await ring(first.room, "old", first.room.seat!)
+  await world.sleep(3_000)
+  const tardy = listen(first.room)
+  await world.sleep(10)
+  first.room.close()
+  const { room } = await table.join(0, { storage: first.storage })
+  const heard: Array<unknown> = []
+  room.onEvent(() => assert.fail("removed"))()
+  room.onEvent((event, info) => heard.push([event, info.predicted, info.tick > 60, room.view]))
+  await ring(room, "new")
+  await world.sleep(100)
+  assert.deepEqual([tardy, heard], [["gap"], [[{ type: "ring", number: 2, text: "new" }, false, true, 2]]])
+})
+
+story("after a rollback, a client gets the events of the play that continues", async (world) => {
+  const table = await tableOf(world, Bells)
+  const [{ room: loser }, { room: winner }] = [await table.join(0), await table.join(1)]
+  const heard = [listen(loser), listen(winner)]
+  await ring(loser, "before")
+  table.split(true)
+  await world.sleep(4_000)
+  await Promise.all([ring(loser, "undone"), ring(winner, "kept")])
+  table.split(false)
+  await world.sleep(15_000)
+  assert.sameMembers(heard[0]!.splice(3), ["rollback", "kept"])
+  assert.deepEqual(heard, [["welcome", "before", "undone"], ["welcome", "before", "kept"]])
+})
+
+story("a new room of the same name begins with a gap", async (world) => {
+  const onAction: typeof Bells.onAction = (state, action, seat) =>
+    action.text === "boom" ? assert.fail("boom") : Bells.onAction(state, action, seat)
+  const table = await tableOf(world, { ...Bells, onAction })
+  const { room } = await table.join(0)
+  const heard = listen(room)
+  const ended = new Promise((resolve) => room.onError(resolve))
+  await ring(room, "old")
+  await Promise.allSettled([ring(room, "boom"), ended])
+  await world.sleep(3_000)
+  await room.join()
+  await ring(room, "new")
+  assert.deepEqual(heard, ["welcome", "old", "gap", "welcome", "new"])
+})
+
+story("with secrets, a seat's event is never on another client's wire", async (world) => {
+  const table = await tableOf(world, SecretBells)
+  // With another schema than its node's, a client gets MessagePack, in which a text can be found.
+  const game = { ...SecretBells, ahead: undefined } as never
+  const clients = [await table.join(0, { game }), await table.join(1, { game })]
+  clients.push(await table.join(2, { game, spectate: true }))
+  await ring(clients[1]!.room, "for the first", clients[0]!.room.seat!)
+  await ring(clients[1]!.room, "for everyone")
+  for (const { wire } of clients) wire.cut()
+  await world.sleep(3_000)
+  const has = (text: string) => clients.map(({ wire }) => wire.received.some((body) => textOf(body).includes(text)))
+  assert.deepEqual([has("for the first"), has("for everyone")], [[true, false, false], [true, true, true]])
+})
+
+story("an Effect program on a node gets its seat's events", async (world) => {
+  const table = await tableOf(world, SecretBells)
+  const { room } = await table.join(1)
+  const client = Context.unsafeGet(table.nodes[0]!.services, GameClient)
+  const player = { token: "1".repeat(32) as SeatToken, profile: { name: "Bot", color: "#e8503a" } }
+  const held = await promise(world, client.take(mainRoom, player))
+  const all = Stream.runCollect(Stream.take(GameEvents.stream(mainRoom, held), 2))
+  const items = promise(world, Effect.provideService(all, GameClient, client))
+  await world.sleep(100)
+  await Promise.all([ring(room, "a", room.seat!), ring(room, "b", held.seat), ring(room, "c")])
+  assert.deepEqual(Array.from(await items, (item) => item._tag === "event" && item.event), [
+    { type: "ring", number: 2, text: "b" },
+    { type: "ring", number: 3, text: "c" }
+  ])
+})
+
+it("on runners, events outlive the room's owner", () =>
+  Clusters.story("runners", SecretBells, null, async (cluster, world) => {
+    const [one, other] = await Promise.all([1, 2].map(async () => {
+      const room = await cluster.join({ room: "hall" }) as Room<typeof Bells>
+      return { room, heard: listen(room) }
+    }))
+    await ring(one!.room, "a")
+    const owner = await cluster.hostOf("hall")
+    const sent = [ring(one!.room, "b", other!.room.seat!), ring(one!.room, "c")]
+    owner.kill()
+    await Promise.all(sent)
+    await world.sleep(1_000)
+    assert.deepEqual([one!.heard, other!.heard], [["welcome", "a", "c"], ["welcome", "a", "b", "c"]])
+  }))
+
+story("between tabs, events outlive the host's tab", async (world) => {
+  const internet = await internetIn(world)
+  const players: Array<{ tab: Tab; room: Room<typeof Bells>; heard: Array<string> }> = []
+  for (const name of ["Ada", "Bo", "Cleo"]) {
+    const tab = new Tab(world, internet, new Browser(""), name, players[0]?.tab.url)
+    const room = await tab.host({ game: Bells, name })
+    players.push({ tab, room, heard: listen(room) })
+  }
+  await world.sleep(1_000)
+  const host = players.find(({ room }) => room.connection.host === room.connection.node)!
+  const [one, other] = players.filter((player) => player !== host)
+  await ring(one!.room, "a")
+  const sent = [ring(one!.room, "b", other!.room.seat!), ring(one!.room, "c")]
+  host.tab.close("crash")
+  await Promise.all(sent)
+  await world.sleep(2_000)
+  assert.deepEqual([one!.heard, other!.heard], [["welcome", "a", "c"], ["welcome", "a", "b", "c"]])
+})

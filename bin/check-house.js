@@ -85,15 +85,15 @@ const mayImport = {
 /** The folders of src/layers by level, lowest first. A folder may import only from lower levels. */
 const floors = [
   ["queues", "sockets"],
-  ["udp"],
+  ["udp", "http"],
   ["identity", "discovery", "health", "links"],
-  ["raft", "broker", "journal", "webrtc"],
+  ["raft", "broker", "journal", "webrtc", "assets", "postgres"],
   ["group"],
   ["election", "ticking", "backend"],
   ["committed"],
   ["clients"],
   ["screens", "sleeping"],
-  ["engine", "eventrelay", "meet"],
+  ["engine", "page", "eventrelay", "meet"],
   ["cluster"],
   ["runner", "gateway"],
   ["virtual"],

@@ -1,9 +1,9 @@
 /** `hostless demo`: interactive demos of a failover, and of the event relay with smoothing. */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect, Option } from "effect"
+import { built } from "../layers/assets/PageFiles.ts"
+import * as StaticPage from "../layers/assets/StaticPage.ts"
 import * as EventRelayTcp from "../layers/eventrelay/EventRelayTcp.ts"
-import { built } from "../layers/screens/PageFiles.ts"
-import * as StaticPage from "../layers/screens/StaticPage.ts"
 import { EventRelay } from "../services/EventRelay.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as NodeOptions from "./NodeOptions.ts"

@@ -1,7 +1,7 @@
 /** The operator token, which nodes require and commands send: its options, variables and file. */
 import type { Options } from "@effect/cli"
 import { Context, Effect, Either } from "effect"
-import { operatorTokenProblem } from "../layers/screens/RequestChecks.ts"
+import { operatorTokenProblem } from "../layers/http/RequestChecks.ts"
 import * as SecretOption from "./SecretOption.ts"
 
 const optionOf = (description: string): Options.Options<string | undefined> =>

@@ -7,7 +7,7 @@ import type { Socket } from "node:net"
 import { type RawData, type WebSocket, WebSocketServer } from "ws"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { lineBytesMax, parse } from "../../protocol/EventRelay.ts"
-import { refuseUpgrade } from "../screens/RequestChecks.ts"
+import { refuseUpgrade } from "../http/RequestChecks.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import type { Wire, WireEnd } from "./RelayWire.ts"
 

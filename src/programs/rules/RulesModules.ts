@@ -5,7 +5,7 @@ import { readFile, realpath, stat } from "node:fs/promises"
 import { basename, join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import type { AnyGame } from "../../games/Game.ts"
-import * as RulesFiles from "../../layers/screens/RulesFiles.ts"
+import * as RulesFiles from "../../layers/assets/RulesFiles.ts"
 import { compiledMark } from "../../vite/Rules.ts"
 
 interface Found {

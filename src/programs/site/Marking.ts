@@ -1,7 +1,7 @@
 /** Marks a site's pages as part of it, and lets them load in parallel the modules that they will need. */
 import * as Fs from "node:fs"
 import { join, posix, sep } from "node:path"
-import { withHeadTags } from "../../layers/screens/AppFiles.ts"
+import { withHeadTags } from "../../layers/assets/AppFiles.ts"
 import type { NodeFolder } from "./NodeFolder.ts"
 
 /** These modules and all that they import statically. The Worker's entry also needs its dynamic import, the rules. */

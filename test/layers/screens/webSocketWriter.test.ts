@@ -3,7 +3,7 @@ import { once } from "node:events"
 import type { AddressInfo } from "node:net"
 import { assert, it, onTestFinished } from "vitest"
 import { WebSocket, WebSocketServer } from "ws"
-import * as WebSocketWriter from "../../../src/layers/screens/WebSocketWriter.ts"
+import * as WebSocketWriter from "../../../src/layers/http/WebSocketWriter.ts"
 
 const connected = async () => {
   const server = new WebSocketServer({ host: "127.0.0.1", port: 0 })

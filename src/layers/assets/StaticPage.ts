@@ -3,11 +3,11 @@ import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import { Effect, type Scope } from "effect"
 import { GatewayError } from "../../services/PageServer.ts"
+import * as LimitedServer from "../http/LimitedServer.ts"
+import { closedWithScope, urlOf } from "../http/RequestChecks.ts"
 import { listen } from "../links/LinkPlace.ts"
 import * as Warnings from "../sockets/Warnings.ts"
-import * as LimitedServer from "./LimitedServer.ts"
 import * as PageFiles from "./PageFiles.ts"
-import { closedWithScope, urlOf } from "./RequestChecks.ts"
 
 /**
  * Serves `directory` until the scope closes, and returns the URL. `index` is the entry page within it. Port 0 picks a

@@ -5,8 +5,8 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
 import { ClusterMembers } from "../../services/ClusterMembers.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
+import { urlOf } from "../http/RequestChecks.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
-import { urlOf } from "./RequestChecks.ts"
 
 const noModerator = "Runners and gateways have no moderator. To keep a machine out, give the others a new invitation."
 

@@ -11,9 +11,9 @@ import { GameClient, type Notice } from "../../services/GameClient.ts"
 import { JoinCommand } from "../../services/JoinCommand.ts"
 import { errand } from "../../services/Organs.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
+import { PageStore } from "../screens/PageStore.ts"
 import * as PageAccess from "./PageAccess.ts"
 import { fresh } from "./PageOperations.ts"
-import { PageStore } from "./PageStore.ts"
 
 /** Callers without the key learn only whether the page is shared. */
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {

@@ -7,16 +7,9 @@ import * as Invitation from "../../protocol/Invitation.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/PageServer.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
-import { listen } from "../links/LinkPlace.ts"
-import * as Networks from "../sockets/Networks.ts"
-import * as Turns from "../sockets/Turns.ts"
-import * as Warnings from "../sockets/Warnings.ts"
-import * as Embedding from "./Embedding.ts"
-import * as GatewayMetrics from "./GatewayMetrics.ts"
-import * as LimitedServer from "./LimitedServer.ts"
-import { keysOf } from "./PageAccess.ts"
-import * as PageFiles from "./PageFiles.ts"
-import { PageStore } from "./PageStore.ts"
+import * as PageFiles from "../assets/PageFiles.ts"
+import * as Embedding from "../http/Embedding.ts"
+import * as LimitedServer from "../http/LimitedServer.ts"
 import {
   type AllowLists,
   allowListsOf,
@@ -32,7 +25,14 @@ import {
   outsideOf,
   refusalOf,
   refuseUpgrade
-} from "./RequestChecks.ts"
+} from "../http/RequestChecks.ts"
+import { listen } from "../links/LinkPlace.ts"
+import * as GatewayMetrics from "../screens/GatewayMetrics.ts"
+import { PageStore } from "../screens/PageStore.ts"
+import * as Networks from "../sockets/Networks.ts"
+import * as Turns from "../sockets/Turns.ts"
+import * as Warnings from "../sockets/Warnings.ts"
+import { keysOf } from "./PageAccess.ts"
 import * as Tickets from "./Tickets.ts"
 
 export interface PageServerOptions {

@@ -4,8 +4,8 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, type Schema } from "effect"
 import { Luggage, luggageBytesMax, Ticket } from "../../protocol/Moving.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
+import { isSecret } from "../http/RequestChecks.ts"
 import { wrongKey } from "./PageAccess.ts"
-import { isSecret } from "./RequestChecks.ts"
 
 const fresh = { "cache-control": "no-store" }
 

@@ -14,14 +14,14 @@ import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
 import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
+import { refuseUpgrade } from "../http/RequestChecks.ts"
+import * as WebSocketWriter from "../http/WebSocketWriter.ts"
+import { atOnce } from "../screens/Screen.ts"
 import * as PageInfo from "./PageInfo.ts"
 import * as PageMembers from "./PageMembers.ts"
 import * as PageOperations from "./PageOperations.ts"
 import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
-import { refuseUpgrade } from "./RequestChecks.ts"
-import { atOnce } from "./Screen.ts"
-import * as WebSocketWriter from "./WebSocketWriter.ts"
 
 /** WebSocket close codes (RFC 6455, 7.4.1). */
 const closeCodes: { readonly [why in ScreenEnd]: number } = { leaving: 1001, invalid: 1008, slow: 1013, silent: 1001 }

@@ -8,7 +8,7 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Redacted } from "effect"
 import { createHash } from "node:crypto"
 import type { PageSocket } from "../../services/PageServer.ts"
-import { hasKey, hasOperatorToken, isAtThisMachine, isSecret, keyHeader } from "./RequestChecks.ts"
+import { hasKey, hasOperatorToken, isAtThisMachine, isSecret, keyHeader } from "../http/RequestChecks.ts"
 
 type Request = HttpServerRequest.HttpServerRequest
 

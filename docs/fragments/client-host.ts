@@ -15,17 +15,3 @@ const own = await host({
   relays: ["wss://relay.example"]
 })
 own.close()
-
-// The player who is in the game
-const stop = room.offerCode(({ code, guests }) => {
-  show(`Join with ${code}`)
-  for (const { admit, check, decline, name } of guests) {
-    if (confirm(`Does ${name} see ${check}?`)) admit()
-    else decline()
-  }
-})
-
-// The guest
-const joined = await host({ game, name: "Bo", code: "K7M-4QX", onCheck: show })
-joined.close()
-stop()

@@ -12,56 +12,58 @@ const sidebars = {
   "/tutorial/": { "Tutorial": ["tutorial/index.md", "tutorial/"] },
   "/api/": { "API": ["api/index.md"], "Advanced": ["api/"] },
   "/": {
-    "Start": guide(
-      "overview",
-      "getting-started",
-      "play-in-tabs",
-      "inviting-players",
-      "internet",
-      "lab",
-      "guarantees",
-      "performance"
-    ),
-    "Build": guide(
+    "Play": guide("overview", "getting-started", "inviting-players"),
+    "Build a game": guide(
       "write-your-own-game",
-      "browser-client",
-      "actions",
-      "prediction",
-      "events",
-      "hidden-information",
-      "finding-rooms",
-      "server-file",
-      "long-matches",
-      "updates",
-      "ship-a-game",
-      "rules",
       "from-scratch",
       "coming-from",
+      "actions",
+      "hidden-information",
+      "rules",
+      "long-matches",
+      "browser-client",
+      "prediction",
+      "events",
+      "finding-rooms",
+      "play-in-tabs",
+      "server-file",
+      "ship-a-game",
+      "updates"
+    ),
+    "Use the library": guide(
       "test-your-program",
       "simulate-your-own-program",
       "write-your-own-transport",
       "raft-log",
       "event-relay"
     ),
-    "Run": guide(
-      "operations",
+    "Operate": guide(
+      "guarantees",
+      "performance",
       "latency",
+      "internet",
+      "operations",
       "private-clusters",
       "members",
+      "journal",
+      "brokers",
       "run-a-cluster",
       "monitoring",
       "postgresql",
-      "brokers",
-      "journal",
       "containers",
-      "one-file"
+      "one-file",
+      "formats"
     ),
-    "Internals": [
-      "guide/architecture/index.md",
+    "Learn": guide("lab", "who-computes", "glossary"),
+    "Contribute": [
+      "project/contributing.md",
+      ...guide(
+        ...["index", "modules", "walks", "rooms", "tabs", "webrtc", "cluster"].map((name) => `architecture/${name}`)
+      ),
       "guide/architecture/",
-      ...guide("wire", "formats", "who-computes", "how-it-is-tested")
+      ...guide("wire", "how-it-is-tested", "release"),
+      "project/"
     ],
-    "Project": ["project/contributing.md", "project/", ...guide("release")],
     "More": [""]
   }
 }

@@ -1,4 +1,4 @@
-/** The instances of the model that are checked. `docs/architecture/promises.md` lists the same bounds and rules. */
+/** The instances of the model that are checked. `docs/architecture/promises.md` lists the same rules. */
 import type { Bounds } from "./spin.ts"
 
 export const small: Bounds = { NODES: 3, FOUNDERS: 3, EPOCHS: 3, MOVES: 1, FAULTS: 1 }

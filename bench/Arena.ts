@@ -107,6 +107,6 @@ const json = Options.boolean("json").pipe(Options.withDescription("prints the re
 
 export const command = Command.make("arena", { json }, (given) =>
   Effect.scoped(study).pipe(
-    Effect.flatMap(Figures.tell(given, describe, ({ server }) => server.players === clients)),
+    Effect.flatMap(Figures.printReport(given, describe, ({ server }) => server.players === clients)),
     Effect.catchTag("BenchError", ExitCode.complain)
   )).pipe(Command.withDescription("Bytes per tick and the host's CPU for the arena template with 16 clients."))

@@ -110,6 +110,6 @@ const describe = (
 
 export const command = Command.make("blackout", options, (given) =>
   Effect.scoped(run(given)).pipe(
-    Effect.flatMap(Figures.tell(given, describe, ({ lost, otherSeats }) => lost + otherSeats === 0)),
+    Effect.flatMap(Figures.printReport(given, describe, ({ lost, otherSeats }) => lost + otherSeats === 0)),
     Effect.catchAll(ExitCode.complain)
   )).pipe(Command.withDescription("Repeatedly kills all nodes at once, and measures data loss and recovery time."))

@@ -54,7 +54,7 @@ export const command = Command.make("feel", options, (given) =>
         yield* Effect.sleep(1)
       }
     }
-    yield* Figures.tell(given, describe, (all) => all.every(({ figures }) => figures.inputs > 0))(reports)
+    yield* Figures.printReport(given, describe, (all) => all.every(({ figures }) => figures.inputs > 0))(reports)
   })).pipe(
     Command.withDescription(
       `Plays the arena over paths of 50 to 200 ms with ${jitterMs} ms of jitter, and compares both kinds of prediction.`

@@ -43,7 +43,7 @@ const inputMsMax = 100
 
 export const command = Command.make("flood", options, (given) =>
   Effect.scoped(run(given)).pipe(
-    Effect.flatMap(Figures.tell(given, describe, (rows) => rows.every(isSound))),
+    Effect.flatMap(Figures.printReport(given, describe, (rows) => rows.every(isSound))),
     Effect.catchTag("BenchError", ExitCode.complain)
   )).pipe(Command.withDescription("Measures a host's ticks while its ports are flooded."))
 

@@ -38,7 +38,7 @@ export const command = Command.make("journal", options, (given) =>
       Object.assign(report, yield* parts[name])
     }
     Figures.progress(chosen.length, chosen.length, "measured")
-    yield* Figures.tell(given, describe, () => true)(report)
+    yield* Figures.printReport(given, describe, () => true)(report)
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Measures a journal's CPU time and size, and the speed of its replays.")
   )

@@ -23,7 +23,7 @@ export const command = Command.make("lab", options, (given) =>
       ? yield* sideBySide("a trace", 3, (has) => ["--bots", "1", ...(has ? [] : ["--no-trace"])])
       : yield* inBrowser
     Figures.progress(1, 1, "measured")
-    yield* Figures.tell(given, describe, () => true)(report)
+    yield* Figures.printReport(given, describe, () => true)(report)
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Measures the lab's speed in Chromium, or the cost of tracing on a node.")
   )

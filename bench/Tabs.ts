@@ -98,6 +98,6 @@ const run = Effect.fnUntraced(function*(given: Given) {
 
 export const command = Command.make("tabs", options, (given) =>
   Effect.scoped(run(given)).pipe(
-    Effect.flatMap(Figures.tell(given, describe, () => true)),
+    Effect.flatMap(Figures.printReport(given, describe, () => true)),
     Effect.catchAll(ExitCode.complain)
   )).pipe(Command.withDescription("Measures failover between browser tabs, beside Trystero."))

@@ -56,6 +56,6 @@ export const command = Command.make("traffic", options, (given) =>
   Effect.forEach(given.nodes, (nodes, at) => {
     Figures.progress(at, given.nodes.length, `${nodes} nodes`)
     return measure(nodes, given.seconds)
-  }).pipe(Effect.flatMap(Figures.tell(given, describe, () => true)), Effect.catchAll(ExitCode.complain))).pipe(
+  }).pipe(Effect.flatMap(Figures.printReport(given, describe, () => true)), Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Counts the packets and bytes between 3 to 16 nodes while four bots play.")
   )

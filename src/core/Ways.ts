@@ -18,9 +18,9 @@ const missingMs = 100
 /** How long to wait before relaying to a silent peer, which may only have been paused. */
 const silentMs = 30
 /** The extra delay for the node with the higher id, so that the other one dials first. */
-const courtesyMs = 100
+const tieBreakDelayMs = 100
 /** How long changes are batched before they are advertised. */
-const tellAfterMs = 50
+const advertiseAfterMs = 50
 /** The initial and maximum backoff between failed dials. */
 const againMsMin = 100
 const againMsMax = 3_200
@@ -28,7 +28,7 @@ const againMsMax = 3_200
 /** Roughly how many links a node offers to relay. Each costs 40 frames a second in heartbeats alone. */
 const carriedMax = 256
 /** The minimum number of peers that a node advertises, despite `carriedMax`. */
-const toldMin = 4
+const advertisedMin = 4
 
 interface Linked {
   readonly via: Carriers
@@ -73,17 +73,17 @@ export class Ways {
     const before = this.offered
     if (before?.size === peers.length && peers.every((peerId) => before.has(peerId))) return
     this.offered = new Set(peers)
-    this.tellAt ??= now + tellAfterMs
+    this.tellAt ??= now + advertiseAfterMs
   }
 
   linked(peerId: PeerId, via: Carriers, now: number): void {
     this.links.set(peerId, { via, heard: true, hosts: false })
-    this.tellAt ??= now + tellAfterMs
+    this.tellAt ??= now + advertiseAfterMs
   }
 
   lost(peerId: PeerId, now: number): void {
     this.links.delete(peerId)
-    this.tellAt ??= now + tellAfterMs
+    this.tellAt ??= now + advertiseAfterMs
   }
 
   /** Records whether a linked peer is currently heard. */
@@ -91,7 +91,7 @@ export class Ways {
     const link = this.links.get(peerId)
     if (link === undefined) return
     link.heard = heard
-    this.tellAt ??= now + tellAfterMs
+    this.tellAt ??= now + advertiseAfterMs
   }
 
   /** Records whether a peer reports itself as the host. */
@@ -99,7 +99,7 @@ export class Ways {
     const link = this.links.get(peerId)
     if (link === undefined || link.hosts === hosts) return
     link.hosts = hosts
-    if (this.links.size > this.toldMost) this.tellAt ??= now + tellAfterMs
+    if (this.links.size > this.toldMost) this.tellAt ??= now + advertiseAfterMs
   }
 
   hasTold(from: PeerId, { heard }: WaysMessage): void {
@@ -175,7 +175,7 @@ export class Ways {
   private searchFor(peerId: PeerId, now: number): Search {
     const known = this.searches.get(peerId)
     if (known !== undefined) return known
-    const patienceMs = (this.links.has(peerId) ? silentMs : missingMs) + (this.self < peerId ? 0 : courtesyMs)
+    const patienceMs = (this.links.has(peerId) ? silentMs : missingMs) + (this.self < peerId ? 0 : tieBreakDelayMs)
     const search: Search = { dueAt: now + patienceMs, tries: 0, dialled: null }
     this.searches.set(peerId, search)
     return search
@@ -187,7 +187,7 @@ export class Ways {
   }
 
   private get toldMost(): number {
-    return this.offered?.size ?? Math.max(toldMin, Math.floor(carriedMax / this.links.size))
+    return this.offered?.size ?? Math.max(advertisedMin, Math.floor(carriedMax / this.links.size))
   }
 
   /**

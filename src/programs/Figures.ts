@@ -55,7 +55,7 @@ export const progress = (done: number, total: number, note: string): void => {
 }
 
 /** Prints a report as text or JSON, and fails unless it is sound. */
-export const tell = <Report>(
+export const printReport = <Report>(
   { json }: { readonly json: boolean },
   describe: (report: Report) => string,
   isSound: (report: Report) => boolean

@@ -3,9 +3,9 @@
  * lines per option and is as wide as the longest usage line.
  */
 import { CliConfig, CommandDescriptor, type HelpDoc, type Span } from "@effect/cli"
-import { meant } from "./Guess.ts"
 import type { Ink } from "./Ink.ts"
 import { optionGroupsOf } from "./OptionGroups.ts"
+import { didYouMean } from "./Suggestions.ts"
 
 export type Descriptor = CommandDescriptor.Command<unknown>
 
@@ -234,7 +234,9 @@ export const usageError = (root: Descriptor, program: string, args: ReadonlyArra
   if (names.length === 0) return optionError(command, rest)
   const [word = "-"] = rest
   if (word.startsWith("-")) return null
-  return `Unknown command "${name} ${word.slice(0, 60)}".${meant(word, names)} The commands are ${names.join(", ")}.`
+  return `Unknown command "${name} ${word.slice(0, 60)}".${didYouMean(word, names)} The commands are ${
+    names.join(", ")
+  }.`
 }
 
 const optionError = (command: Descriptor, args: ReadonlyArray<string>): string | null => {
@@ -244,7 +246,7 @@ const optionError = (command: Descriptor, args: ReadonlyArray<string>): string |
     if (!/^--[a-z]/.test(word)) continue
     const { choices = [], placeholder: value } = options.get(word) ?? {}
     if (value === undefined) {
-      return `Unknown option ${word.slice(0, 60)}.${meant(word, [...options.keys()])}`
+      return `Unknown option ${word.slice(0, 60)}.${didYouMean(word, [...options.keys()])}`
     }
     if (value === "") continue
     const given = own ?? args[++at]

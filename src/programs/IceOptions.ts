@@ -11,7 +11,7 @@ import * as OptionChecks from "./OptionChecks.ts"
 const urls =
   (split: (text: string) => ReadonlyArray<string>) =>
   (option: string, example: string, isValid: (text: string) => boolean, description: string) =>
-    OptionChecks.understood(
+    OptionChecks.parsedOption(
       Options.map(Options.repeated(Options.text(option)), (all) => all.flatMap(split)),
       (all) => all.every(isValid) ? [...new Set(all)] : null,
       () => `--${option} takes a URL such as ${example}. It must have a scheme, and no password.`
@@ -44,7 +44,7 @@ export const turn = {
   turnUser: OptionChecks.optional(Options.text("turn-user"), "NAME", "the user name for --turn"),
   turnPassword: OptionChecks.optional(Options.text("turn-password"), "TEXT", "the password for --turn"),
   turnCredentials: OptionChecks.optional(
-    OptionChecks.understood(
+    OptionChecks.parsedOption(
       Options.text("turn-credentials"),
       (text) => credentialsUrl(text, baseFor(text)) === null ? null : text,
       () => "--turn-credentials takes a URL such as https://example.org/turn, without a password."

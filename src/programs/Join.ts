@@ -12,7 +12,6 @@ import { mainRoom, type RoomId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { CurrentGame } from "../services/CurrentGame.ts"
 import { GameClient } from "../services/GameClient.ts"
-import * as AtServers from "./AtServers.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as LogFile from "./LogFile.ts"
 import * as NodeOptions from "./NodeOptions.ts"
@@ -23,6 +22,7 @@ import { stateDirectory } from "./StateDirectory.ts"
 import * as Terminal from "./terminal/Terminal.ts"
 import * as TerminalPlay from "./terminal/TerminalPlay.ts"
 import { sceneOf } from "./terminal/TerminalScene.ts"
+import * as ThinClientOptions from "./ThinClientOptions.ts"
 
 /** How long to look for a server before printing advice. */
 const adviseAfterMs = 5_000
@@ -38,8 +38,8 @@ const options = {
     "#RRGGBB",
     "your colour (default: one that is not taken)"
   ),
-  cluster: AtServers.options.cluster,
-  playerKey: AtServers.options.playerKey,
+  cluster: ThinClientOptions.options.cluster,
+  playerKey: ThinClientOptions.options.playerKey,
   room: OptionChecks.room.pipe(
     Options.withPseudoName("ROOM"),
     Options.withDescription("the room to play in, created if it does not exist (default: main)"),
@@ -52,9 +52,9 @@ const options = {
     ),
     Options.withDefault("terminal" as const)
   ),
-  ip: AtServers.options.ip,
-  discoveryPort: AtServers.options.discoveryPort,
-  peer: AtServers.options.peer,
+  ip: ThinClientOptions.options.ip,
+  discoveryPort: ThinClientOptions.options.discoveryPort,
+  peer: ThinClientOptions.options.peer,
   dataDir: Options.text("data-dir").pipe(
     Options.withPseudoName("DIR"),
     Options.withDescription(
@@ -89,9 +89,9 @@ const whileLooking = (given: Given) =>
     yield* Console.error(`Looking for servers of ${given.cluster}…`)
     const advice = Effect.zipRight(
       Effect.sleep(adviseAfterMs),
-      Console.error(`No server has answered yet. ${AtServers.advice(given)}`)
+      Console.error(`No server has answered yet. ${ThinClientOptions.advice(given)}`)
     )
-    const client = Layer.build(AtServers.client(given))
+    const client = Layer.build(ThinClientOptions.client(given))
     const context = yield* Effect.raceFirst(client, Effect.zipRight(advice, Effect.never))
     return Layer.succeedContext(context)
   }))

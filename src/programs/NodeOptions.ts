@@ -11,12 +11,12 @@ import { outsideOf } from "../layers/http/RequestChecks.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
-import { meant } from "./Guess.ts"
 import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as PerAddress from "./PerAddress.ts"
+import { didYouMean } from "./Suggestions.ts"
 
 export const portMax = 65_535
 
@@ -39,7 +39,7 @@ export const gameIfAny = (command: string) =>
           ? `To join a game by its link or invitation, run "hostless ${command} --join LINK".`
           : /[./\\]/.test(name)
           ? `Put the game's file first: hostless ${command} ${name}, then the options.`
-          : `Unknown game ${JSON.stringify(name.slice(0, 60))}.${meant(name, Object.keys(games))} ${
+          : `Unknown game ${JSON.stringify(name.slice(0, 60))}.${didYouMean(name, Object.keys(games))} ${
             chooseGame(command)
           }`
       ))
@@ -79,7 +79,7 @@ export const discoveryPort = OptionChecks.integer("discovery-port", 1, portMax).
 
 /** The link protocol or a broker URL. The error does not echo the value, which may contain a password. */
 export const transport = (usual: "tcp" | "udp") =>
-  OptionChecks.understood(
+  OptionChecks.parsedOption(
     Options.text("transport").pipe(
       Options.withPseudoName("NAME|URL"),
       Options.withDescription(
@@ -97,7 +97,7 @@ export const transport = (usual: "tcp" | "udp") =>
 
 /** `--allow-embed`, whose default depends on the command. */
 export const allowEmbed = (description: string): Options.Options<ReadonlyArray<string>> =>
-  OptionChecks.understood(
+  OptionChecks.parsedOption(
     Options.repeated(Options.text("allow-embed")),
     (all) => all.every((one) => Embedding.ancestorOf(one) !== null) ? all : null,
     (all) => Embedding.problemOf("--allow-embed", all)!
@@ -148,7 +148,7 @@ export const all = {
         + "from this machine then get no special rights"
     )
   ),
-  proxyIp: OptionChecks.understood(
+  proxyIp: OptionChecks.parsedOption(
     Options.repeated(Options.text("proxy-ip")),
     (all) => all.every((one) => isIP(one) !== 0) ? all : null,
     (all) =>
@@ -208,7 +208,7 @@ export const all = {
     "DIR",
     "serves your own built app, such as Vite's dist, in place of the built-in page"
   ),
-  allowOrigin: OptionChecks.understood(
+  allowOrigin: OptionChecks.parsedOption(
     Options.repeated(Options.text("allow-origin")),
     (all) => all.every((one) => originOf(one) !== null) ? all : null,
     (all) =>

@@ -7,7 +7,7 @@ import { Name, Profile } from "../protocol/Ids.ts"
 import { roomIdOf } from "../protocol/RoomName.ts"
 
 /** Parses an option's value. If `parse` returns null, the value is rejected with the message from `problem`. */
-export const understood = <A, B>(
+export const parsedOption = <A, B>(
   option: Options.Options<A>,
   parse: (given: A) => B | null,
   problem: (given: A) => string
@@ -20,7 +20,7 @@ export const understood = <A, B>(
   })
 
 const printable = (isName: (value: string) => boolean, most: number) => (option: string): Options.Options<string> =>
-  understood(
+  parsedOption(
     Options.text(option),
     (value) => isName(value.normalize("NFC")) ? value.normalize("NFC") : null,
     (value) =>
@@ -68,14 +68,14 @@ export const optional = <A>(option: Options.Options<A>, placeholder: string, des
 
 /** A text option parsed by `parse`, which returns null to reject it. It is then tried on the plain spelling (`2 S` as `2s`). `what` describes the accepted values. */
 export const parsed = <A>(option: string, what: string, parse: (text: string) => A | null): Options.Options<A> =>
-  understood(
+  parsedOption(
     Options.text(option),
     (text) => parse(text) ?? parse(plainSpelling(text)),
     (text) => `--${option} takes ${what}, not ${JSON.stringify(text.slice(0, 60))}.`
   )
 
 /** A room's name in any script, as its id. */
-export const room = understood(
+export const room = parsedOption(
   Options.text("room"),
   roomIdOf,
   (text) =>

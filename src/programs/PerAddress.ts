@@ -14,7 +14,7 @@ const limit = (text: string): readonly [keyof PerAddress, number] | null => {
   return known === undefined || count < 1 || count > most ? null : [known, count]
 }
 
-export const option: Options.Options<Partial<PerAddress>> = OptionChecks.understood(
+export const option: Options.Options<Partial<PerAddress>> = OptionChecks.parsedOption(
   Options.repeated(Options.text("per-address")).pipe(
     Options.withPseudoName("WHAT=N"),
     Options.withDescription(

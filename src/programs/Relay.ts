@@ -35,7 +35,7 @@ const options = {
   ),
   perAddress: OptionChecks.count("per-address", 1, 100_000, 64, "the maximum number of clients per remote address"),
   rate: OptionChecks.count("rate", 1, 1_000, 30, "the rate limit per sender and kind of event, in events per second"),
-  origin: OptionChecks.understood(
+  origin: OptionChecks.parsedOption(
     Options.map(Options.repeated(Options.text("origin")), (lists) => lists.flatMap((list) => list.split(","))),
     (all) => all.every((one) => originOf(one) !== null) ? all : null,
     (all) =>

@@ -4,9 +4,9 @@ import { Effect, Schema, SchemaAST } from "effect"
 import { tidy } from "../core/text/Typed.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
-import * as Guess from "./Guess.ts"
 import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import * as Suggestions from "./Suggestions.ts"
 
 /** Parses an option such as `points=7`. */
 const option = (text: string): readonly [name: string, value: RoomOptions[string]] | null => {
@@ -17,7 +17,7 @@ const option = (text: string): readonly [name: string, value: RoomOptions[string
   return [match[1]!, /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : value]
 }
 
-export const set: Options.Options<RoomOptions> = OptionChecks.understood(
+export const set: Options.Options<RoomOptions> = OptionChecks.parsedOption(
   Options.repeated(Options.text("set")).pipe(
     Options.withPseudoName("NAME=VALUE"),
     Options.withDescription("an option for a new room, such as seats=4 or points=7; repeatable")
@@ -64,7 +64,7 @@ export const check = ({ match, name }: AnyGame, given: RoomOptions): Effect.Effe
   }
   const problem = unknown === undefined
     ? "does not accept these room options."
-    : `has no room option "${unknown}".${Guess.meant(unknown, known)}`
+    : `has no room option "${unknown}".${Suggestions.didYouMean(unknown, known)}`
   const others = known.filter((option) => match?.defaults[option] === undefined)
   const also = others.length === 0 ? "" : ` It also takes ${others.join(", ")}.`
   const takes = match === undefined

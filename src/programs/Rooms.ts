@@ -5,7 +5,6 @@ import type { RoomList } from "../protocol/RoomList.ts"
 import type { RoomSummary } from "../protocol/Session.ts"
 import { CurrentGame } from "../services/CurrentGame.ts"
 import { GameClient } from "../services/GameClient.ts"
-import * as AtServers from "./AtServers.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Ink from "./Ink.ts"
 import * as List from "./List.ts"
@@ -16,12 +15,13 @@ import * as OptionChecks from "./OptionChecks.ts"
 import * as RoomSet from "./RoomSet.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Table from "./Table.ts"
+import * as ThinClientOptions from "./ThinClientOptions.ts"
 
 /** Ample, since servers answer immediately and the request is retried. */
 const answerWithinMs = 5_000
 
 const options = {
-  ...AtServers.options,
+  ...ThinClientOptions.options,
   url: OptionChecks.optional(
     Options.text("url"),
     "URL",
@@ -41,13 +41,15 @@ const find = (given: Given) =>
     const known = yield* Stream.runHead(Stream.filter(cluster, ({ host }) => host !== null))
     return { game: name, rooms: Option.match(known, { onNone: () => [], onSome: ({ rooms }) => rooms }) }
   }).pipe(
-    Effect.provide(AtServers.client(given)),
+    Effect.provide(ThinClientOptions.client(given)),
     Effect.timeoutFail({
       duration: Duration.millis(answerWithinMs),
       onTimeout: () =>
         new NodeProgram.StartError({
           detail:
-            `No server of ${given.cluster} answered within ${answerWithinMs / 1_000} s. ${AtServers.advice(given)} ` +
+            `No server of ${given.cluster} answered within ${answerWithinMs / 1_000} s. ${
+              ThinClientOptions.advice(given)
+            } ` +
             "For runners, give the address of a runner or gateway with --url."
         })
     })

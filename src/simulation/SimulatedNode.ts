@@ -2,8 +2,8 @@
 import { Context, Effect, FiberId, Layer, Runtime, type Scope, Stream } from "effect"
 import type { RoomState } from "../core/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
-import * as AtEnd from "../layers/engine/AtEnd.ts"
 import * as HostPlacement from "../layers/engine/HostPlacement.ts"
+import * as Shutdown from "../layers/engine/Shutdown.ts"
 import * as Updating from "../layers/health/Updating.ts"
 import { twinCheck } from "../layers/links/TwinCheck.ts"
 import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
@@ -217,7 +217,7 @@ export class SimulatedNode extends SimulatedProcess {
           )
         )
       }))
-      yield* AtEnd.handOver
+      yield* Shutdown.handOver
     })
   }
 }

@@ -32,7 +32,7 @@ const wiringOf = (layer: Layer.Layer<Broker, BrokerError>): Wiring => {
   const broker = Layer.fresh(Layer.orDie(layer))
   const mortal = Effect.gen(function*() {
     const context = yield* Layer.build(broker)
-    return DatagramPeers.mortal(yield* BrokerDatagrams.make(yield* Effect.provide(Broker, context)))
+    return DatagramPeers.killable(yield* BrokerDatagrams.make(yield* Effect.provide(Broker, context)))
   })
   return {
     links: ({ format }) =>

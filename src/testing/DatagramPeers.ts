@@ -7,7 +7,7 @@ import type { Place } from "../services/Discovery.ts"
 import { RawConnection } from "./LinkNodes.ts"
 
 /** The sockets of a simulated process. */
-export interface Mortal {
+export interface Killable {
   readonly datagrams: Datagrams
   /** Stops receiving. */
   readonly pause: () => void
@@ -17,7 +17,7 @@ export interface Mortal {
   readonly die: () => void
 }
 
-export const mortal = (datagrams: Datagrams): Mortal => {
+export const killable = (datagrams: Datagrams): Killable => {
   const sockets = new Set<DatagramSocket>()
   let reads = true
   let speaks = true
@@ -87,7 +87,7 @@ export interface Dialled {
 
 /** Dials a node from a separate simulated process. */
 export const dialled = (
-  { datagrams, die, pause }: Mortal,
+  { datagrams, die, pause }: Killable,
   address: string,
   to: Place
 ): Effect.Effect<Dialled, never, Scope.Scope> =>
@@ -110,7 +110,7 @@ export const dial = (...args: Parameters<typeof dialled>): Effect.Effect<RawConn
 
 /** Accepts connections. */
 export const listen = (
-  { datagrams, pause }: Mortal,
+  { datagrams, pause }: Killable,
   address: string,
   take: (raw: RawConnection) => void
 ): Effect.Effect<Place, never, Scope.Scope> =>

@@ -11,13 +11,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a stale tab's wait for the players who stayed",
-    edits: [edit("core/tab/Company.ts", "this.away === null || this.isDismissed", "true")],
+    edits: [edit("core/tab/LastSeenPeers.ts", "this.away === null || this.isDismissed", "true")],
     scenario: "random",
     caughtBy: /^no surprise:/
   },
   {
     lacks: "noticing that the tab was frozen",
-    edits: [edit("core/tab/Company.ts", "this.away ??= \"frozen\"", "")],
+    edits: [edit("core/tab/LastSeenPeers.ts", "this.away ??= \"frozen\"", "")],
     scenario: "a phone wakes after the friend has played on and left",
     caughtBy: /^no surprise:/
   },

@@ -1,7 +1,7 @@
 /** The debug panel's translations cover its own texts and those of a real failover. */
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
-import { fateOf, sayings } from "../../src/core/trace/Words.ts"
+import { describeTiming, descriptions } from "../../src/core/trace/Words.ts"
 import { translatorOf } from "../../src/web/app/debug/translate.ts"
 import { played, scenarioOf } from "./probes.ts"
 
@@ -18,8 +18,8 @@ const traced = story.filter(({ kind }) => kind === "state").filter(({ ignored })
 test.each(["de", "es"])("every text has a translation into %s", (locale) => {
   const texts = [
     ...literals,
-    ...sayings.values(),
-    ...traced.flatMap((note) => [note.label, note.detail, fateOf(note, 0)])
+    ...descriptions.values(),
+    ...traced.flatMap((note) => [note.label, note.detail, describeTiming(note, 0)])
   ]
   assert.isAbove(literals.length, 12)
   // "Pause" is German too.

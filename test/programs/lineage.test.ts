@@ -54,11 +54,11 @@ describe("play", () => {
     }) as unknown as Status
 
   it("counts as resumed after a completed host change", () => {
-    assert.isTrue(Lineage.goingOn()(following(100, 12)))
+    assert.isTrue(Lineage.progressCheck()(following(100, 12)))
   })
 
   it("counts as resumed in a node's first reign when its clock advances", () => {
-    const goesOn = Lineage.goingOn()
+    const goesOn = Lineage.progressCheck()
     assert.isFalse(goesOn(following(100, null)))
     assert.isFalse(goesOn(following(100, null)))
     assert.isTrue(goesOn(following(101, null)))

@@ -5,7 +5,7 @@ import type { Endpoint } from "../../src/client/index.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as ServerFile from "../../src/layers/backend/ServerFile.ts"
-import * as AtEnd from "../../src/layers/engine/AtEnd.ts"
+import * as Shutdown from "../../src/layers/engine/Shutdown.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as ScreensServed from "../../src/layers/screens/ScreensServed.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
@@ -127,7 +127,7 @@ export class Servers {
       ...(signsIn && { onAuth: ({ token }) => ({ id: token! }) }),
       onEffect: (move, { key }) => void this.effects.set(move, (this.effects.get(move) ?? new Set<string>()).add(key))
     })
-    const layer = Layer.merge(ScreensServed.layer, AtEnd.layer).pipe(
+    const layer = Layer.merge(ScreensServed.layer, Shutdown.layer).pipe(
       Layer.provideMerge(node),
       Layer.provide([hooks, Layer.succeed(Capacity, { screens: 4_096, rooms: roomsMax })])
     )

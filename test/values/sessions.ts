@@ -6,7 +6,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { assert, inject } from "vitest"
 import * as InputLedger from "../../src/core/InputLedger.ts"
-import { goesOn } from "../../src/core/journal/Segment.ts"
+import { continues } from "../../src/core/journal/Segment.ts"
 import * as Match from "../../src/core/Match.ts"
 import * as Replay from "../../src/core/replay/Replay.ts"
 import { verify } from "../../src/core/replay/Verify.ts"
@@ -144,7 +144,7 @@ const reopen = Effect.fnUntraced(function*(game: AnyGame, { journal }: Machine, 
   const main = log.newestOf(mainRoom)!
   const segments = yield* Reading.read(journal!, game, idOf(main))
   // A host that died with events which nobody else had returns by a snapshot. No other gap is allowed.
-  const beforeGaps = segments.slice(0, -1).filter((segment, at) => !goesOn(segment, segments[at + 1]!))
+  const beforeGaps = segments.slice(0, -1).filter((segment, at) => !continues(segment, segments[at + 1]!))
   assert.isAtMost(beforeGaps.length, isRestarted ? 1 : 0)
   for (const { last } of beforeGaps) assert.isAtLeast(last, main.lineage[1]!.seq, "the next host replaced its events")
   assert.isNull(verify(game, Replay.encode(game, Replay.seal(game, segments)), { allowGaps: beforeGaps.length > 0 }))

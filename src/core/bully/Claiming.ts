@@ -3,8 +3,8 @@ import type { Epoch, PeerId } from "../../protocol/Ids.ts"
 import type { Reign, ReignCause, ReignRef } from "../../protocol/Reign.ts"
 import * as Reigns from "../../protocol/Reign.ts"
 import type { Draft } from "./Draft.ts"
-import { believes, heeds } from "./Epochs.ts"
-import { resume, tell } from "./Hosting.ts"
+import { shouldOutbid, trustsEpoch } from "./Epochs.ts"
+import { resume, sendCoordinator } from "./Hosting.ts"
 import { type Grounds, livePeers } from "./State.ts"
 import { baseOf, hasVotes, isBystander, isStranger, membersOf, recovered } from "./Votes.ts"
 
@@ -91,7 +91,7 @@ const announce = (draft: Draft, reign: Reign, { cause, over }: Grounds): void =>
   draft.set({ pending: null, deferrals: 0 })
   if (over.length > 0 && !options.quorum) {
     begin(draft, reign, { cause, over })
-    for (const id of livePeers(draft.state)) tell(draft, id)
+    for (const id of livePeers(draft.state)) sendCoordinator(draft, id)
     return
   }
   const base = baseOf(draft.state)
@@ -142,18 +142,18 @@ const begin = (draft: Draft, reign: Reign, grounds: Grounds): void => {
 export const takeBack = (draft: Draft): void => {
   draft.raise(draft.state.highest + 1)
   // Not by consent: the successor may have ordered events, so the logs must be synced first.
-  goOnAbove(draft, "silence")
+  claimHigherEpoch(draft, "silence")
 }
 
 /** A peer is bound to a higher reign that has no host, so this node continues its own above it. */
 export const overtake = (draft: Draft, from: PeerId, reign: ReignRef): void => {
-  if (!heeds(draft, from)) return
-  if (believes(draft, from, reign)) draft.raise(reign.epoch)
-  goOnAbove(draft, "heal")
+  if (!shouldOutbid(draft, from)) return
+  if (trustsEpoch(draft, from, reign)) draft.raise(reign.epoch)
+  claimHigherEpoch(draft, "heal")
 }
 
 /** Continues this node's reign above all epochs seen. */
-const goOnAbove = (draft: Draft, cause: ReignCause): void => {
+const claimHigherEpoch = (draft: Draft, cause: ReignCause): void => {
   const { accepted, options } = draft.state
   return accepted === null ? elect(draft) : claim(draft, cause, options.quorum ? [] : [Reigns.ref(accepted)])
 }

@@ -14,13 +14,13 @@ export const see = (draft: Draft, epoch: number): void =>
 
 /** Notes a reign that a peer has accepted. */
 export const learn = (draft: Draft, from: PeerId, reign: Reign): void => {
-  if (!believes(draft, from, reign)) return see(draft, reign.epoch)
+  if (!trustsEpoch(draft, from, reign)) return see(draft, reign.epoch)
   draft.raise(reign.epoch)
   draft.set({ newest: newestAfter(draft.state, from, reign) })
 }
 
 /** A peer reports that it is bound to a higher reign. Returns whether to answer with a still higher one. */
-export const heeds = (draft: Draft, from: PeerId): boolean => {
+export const shouldOutbid = (draft: Draft, from: PeerId): boolean => {
   const overruled = (draft.state.peers.get(from)?.overruled ?? 0) + 1
   draft.peer(from, { overruled })
   if (overruled <= overruledMax) return true
@@ -35,7 +35,7 @@ export const heeds = (draft: Draft, from: PeerId): boolean => {
  * raises the plausible limit by a step, so a peer that insists is believed eventually. A host that reports being in
  * another reign counts as no host.
  */
-export const believes = (draft: Draft, from: PeerId, reign: ReignRef): boolean => {
+export const trustsEpoch = (draft: Draft, from: PeerId, reign: ReignRef): boolean => {
   const { accepted, believed, peers } = draft.state
   if (reign.epoch <= (accepted?.epoch ?? 0)) return true
   const peer = peers.get(from)

@@ -8,7 +8,7 @@ import { follows, hosts } from "./State.ts"
 /** A peer that refused is retried this many intervals later than one that has not answered. */
 const refusedPauses = 9
 /** After this many unanswered messages, a peer's stream is considered stuck. */
-const tellsMax = 10
+const resendsMax = 10
 
 /** Starts or resumes hosting the accepted reign. */
 export const resume = (draft: Draft): void => {
@@ -18,23 +18,23 @@ export const resume = (draft: Draft): void => {
 }
 
 /** Sends COORDINATOR to a peer that may not know this node's reign. The reign has begun, so no other can precede it. */
-export const tell = (draft: Draft, to: PeerId): void => {
+export const sendCoordinator = (draft: Draft, to: PeerId): void => {
   const { accepted, cause, over } = draft.state
   if (accepted === null) return
   const unanswered = (draft.state.peers.get(to)?.unanswered ?? 0) + 1
-  if (unanswered % tellsMax === 0) draft.outputs.push({ _tag: "renew", peer: to })
+  if (unanswered % resendsMax === 0) draft.outputs.push({ _tag: "renew", peer: to })
   draft.peer(to, { toldAt: draft.moment.now, unanswered })
   draft.send(to, { _tag: "coordinator", reign: accepted, cause, over, after: ref(accepted) })
 }
 
 /** Repeats COORDINATOR to the peers that do not follow yet. */
-export const tellAgain = (draft: Draft): void => {
+export const resendCoordinator = (draft: Draft): void => {
   const { options, peers, self } = draft.state
   for (const [id, peer] of peers) {
     const patience = draft.timeoutMs("repeatMs", [id]) + (peer.refused ? refusedPauses * options.repeatMs : 0)
-    if (peer.live && !follows(draft.state, id) && draft.moment.now - peer.toldAt >= patience) tell(draft, id)
+    if (peer.live && !follows(draft.state, id) && draft.moment.now - peer.toldAt >= patience) sendCoordinator(draft, id)
   }
-  if (draft.moment.tooSlow.includes(self)) wishPreemption(draft)
+  if (draft.moment.tooSlow.includes(self)) requestPreemption(draft)
 }
 
 /** Sets a timer for when a higher node may preempt. */
@@ -53,7 +53,7 @@ export const armPreemption = (draft: Draft): void => {
 }
 
 /** Asks for a handover if a peer should preempt this host. */
-export const wishPreemption = (draft: Draft): void => {
+export const requestPreemption = (draft: Draft): void => {
   const { departed, options, peers, phase, self } = draft.state
   if (phase._tag !== "hosting" || !options.preempt) return
   const ready = [...peers].filter(([id, { live, preempts, upSince }]) =>

@@ -4,10 +4,10 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
 import { claim, overtake, recover, settleClaim, wait } from "./Claiming.ts"
 import type { Draft } from "./Draft.ts"
-import { believes, heeds, learn, see } from "./Epochs.ts"
+import { learn, see, shouldOutbid, trustsEpoch } from "./Epochs.ts"
 import { follow, lose, probeHost } from "./Following.ts"
 import { offerHeal, onHealOffer, onHealYield } from "./Healing.ts"
-import { tell } from "./Hosting.ts"
+import { sendCoordinator } from "./Hosting.ts"
 import type { Claiming } from "./State.ts"
 import { follows, hasQuorum, isLive, reigns } from "./State.ts"
 import { verified } from "./Verification.ts"
@@ -74,7 +74,7 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
 const onElection = (draft: Draft, from: PeerId, epoch: number): void => {
   see(draft, epoch)
   const { accepted, phase, self } = draft.state
-  if (phase._tag === "hosting") return tell(draft, from)
+  if (phase._tag === "hosting") return sendCoordinator(draft, from)
   // An OK promises a claim, which this node may be unable to make.
   if (from > self || draft.awaitsMatch || draft.isHeldBack) return
   draft.send(from, { _tag: "ok", epoch: draft.state.highest })
@@ -106,7 +106,7 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
   const { after, over, reign } = message
   // Only the claimant itself may send a claim.
   if (reign.host !== from) return
-  if (!believes(draft, from, reign)) return see(draft, reign.epoch)
+  if (!trustsEpoch(draft, from, reign)) return see(draft, reign.epoch)
   see(draft, reign.epoch)
   // The sender has moved on to a newer reign, so this message was delayed.
   const { reported = null } = draft.state.peers.get(from) ?? {}
@@ -193,12 +193,12 @@ const onClaimRefused = (
     // Another node has taken this epoch, or this claim succeeds an outdated reign.
     const base = baseOf(draft.state)
     if (other.epoch < phase.reign.epoch && (base === null || Reigns.equals(base, phase.after))) return
-    return heeds(draft, from) ? claim(draft, phase.cause, phase.over) : settleClaim(draft)
+    return shouldOutbid(draft, from) ? claim(draft, phase.cause, phase.over) : settleClaim(draft)
   }
   if (other.host === from) {
     // The refusal comes from the host itself.
     if (Reigns.equals(other, accepted)) return follow(draft, other, draft.state)
-    const isNews = isNewer(other, accepted) && believes(draft, from, other)
+    const isNews = isNewer(other, accepted) && trustsEpoch(draft, from, other)
     return isNews ? follow(draft, other, { cause: "silence", over: [] }) : wait(draft)
   }
   // There is a host that this node cannot reach yet.
@@ -230,7 +230,7 @@ const onReignAnswer = (draft: Draft, from: PeerId, message: MessageOf<"reign-ans
     draft.peer(from, { reported: Reigns.ref(reign) })
     const { accepted, phase, self } = draft.state
     const concerned = phase._tag === "verifying" || (phase._tag === "following" && accepted?.host === from)
-    const isNews = reign.host !== self && isNewer(reign, accepted) && believes(draft, from, reign)
+    const isNews = reign.host !== self && isNewer(reign, accepted) && trustsEpoch(draft, from, reign)
     if (concerned && isNews && !isForeign(draft.state, reign)) {
       if (isLive(draft.state, reign.host)) return follow(draft, reign, { cause: "silence", over: [] })
       // The current host is unreachable from this node.

@@ -8,7 +8,7 @@ import * as Reigns from "../../protocol/Reign.ts"
 import { claim, elect, overtake, recover, sendClaim, settleClaim, takeBack, wait } from "./Claiming.ts"
 import { Draft } from "./Draft.ts"
 import { lose, rejoin } from "./Following.ts"
-import { armPreemption, tell, tellAgain, wishPreemption } from "./Hosting.ts"
+import { armPreemption, requestPreemption, resendCoordinator, sendCoordinator } from "./Hosting.ts"
 import { onMessage } from "./Messages.ts"
 import type { Input, Moment, Output, State, TimerName } from "./State.ts"
 import { isLive, livePeers, reigns } from "./State.ts"
@@ -105,7 +105,7 @@ const onReturn = (draft: Draft, id: PeerId): void => {
   const { accepted, phase } = draft.state
   switch (phase._tag) {
     case "hosting":
-      tell(draft, id)
+      sendCoordinator(draft, id)
       draft.outputs.push({ _tag: "timer", name: "repeat", ms: draft.state.options.repeatMs })
       return armPreemption(draft)
     case "claiming":
@@ -198,7 +198,7 @@ const repeat = (draft: Draft): void => {
   if (phase._tag === "claiming") {
     for (const id of livePeers(draft.state)) if (!phase.accepted.has(id)) sendClaim(draft, id)
   } else if (phase._tag === "hosting") {
-    tellAgain(draft)
+    resendCoordinator(draft)
     renewMembers(draft)
   } else return
   draft.outputs.push({ _tag: "timer", name: "repeat", ms: options.repeatMs })
@@ -251,7 +251,7 @@ const onProbeTimeout = (draft: Draft): void => {
 
 const onTimer: { readonly [name in TimerName]: (draft: Draft) => void } = {
   repeat,
-  preempt: wishPreemption,
+  preempt: requestPreemption,
   probe: onProbeTimeout,
   phase: onPhaseTimeout
 }

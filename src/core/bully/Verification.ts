@@ -3,7 +3,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { ref } from "../../protocol/Reign.ts"
 import { holdBack, takeBack, wait } from "./Claiming.ts"
 import type { Draft } from "./Draft.ts"
-import { resume, tell } from "./Hosting.ts"
+import { resume, sendCoordinator } from "./Hosting.ts"
 import { livePeers } from "./State.ts"
 
 /** A host or claimant may have been deposed during its stall. */
@@ -42,7 +42,7 @@ export const settleVerification = (draft: Draft, offered: boolean): void => {
   resume(draft)
   // A restarted peer's heartbeats report this reign although it does not follow yet, so it would never be told.
   const returned = phase._tag === "verifying" ? phase.returned : undefined
-  for (const id of livePeers(draft.state)) if (returned?.has(id) === true) tell(draft, id)
+  for (const id of livePeers(draft.state)) if (returned?.has(id) === true) sendCoordinator(draft, id)
 }
 
 /** A peer that has gone may have played on during the stall. A peer that was awake knows better, and can take over. */

@@ -57,7 +57,7 @@ const sentOf = (message: typeof Event.Type | typeof Text.Type): Sent => ({
 })
 
 /** Converts a relay message to a client event, or returns null if it is internal. */
-export const toldBy = (message: FromRelay): RelayEvent | null => {
+export const toRelayEvent = (message: FromRelay): RelayEvent | null => {
   if ("event" in message || "text" in message) return sentOf(message)
   if ("welcome" in message) {
     const { channel, id, members } = message.welcome

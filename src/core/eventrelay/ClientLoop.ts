@@ -11,7 +11,7 @@ import {
   parse,
   type Reason
 } from "../../protocol/EventRelay.ts"
-import { type RelayEvent, type SendResult, toldBy } from "./ClientEvents.ts"
+import { type RelayEvent, type SendResult, toRelayEvent } from "./ClientEvents.ts"
 import { KindGate } from "./KindGate.ts"
 import { Outbox } from "./Outbox.ts"
 
@@ -231,7 +231,7 @@ export class ClientLoop {
     // Ignore unknown messages, which may come from a newer relay, and anything that precedes the welcome.
     if (message === null || (this.id === null && !("welcome" in message) && !("bye" in message))) return
     this.take(message)
-    const told = toldBy(message)
+    const told = toRelayEvent(message)
     if (told !== null) this.tell(told)
     this.flush()
   }

@@ -3,7 +3,7 @@
  *
  * A peer is suspected when it has been silent for `suspectAfterMs`, or when its heartbeats show for twice as long that
  * it does not hear this node ("deaf"), in which case no stream works in either direction. False alarms lengthen the
- * timeout (`Patience`), and so does a long path (`Path`). A peer that stays suspected for `abandonAfterMs` is disconnected.
+ * timeout (`AdaptiveTimeout`), and so does a long path (`Path`). A peer that stays suspected for `abandonAfterMs` is disconnected.
  *
  * All times are milliseconds of this node's running time (`RunningTime`), so its own pauses never make it suspect a
  * peer.
@@ -11,8 +11,8 @@
 import type { Beat, Reach, TabState } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import { type AdaptiveTimeout, mostMs } from "./AdaptiveTimeout.ts"
 import type { Path } from "./Path.ts"
-import { mostMs, type Patience } from "./Patience.ts"
 
 export interface Options {
   /**
@@ -53,7 +53,7 @@ export interface Linked {
 export interface Watched<P extends Linked> {
   peer: P
   heardAt: number
-  readonly patience: Patience
+  readonly patience: AdaptiveTimeout
   path: Path
   /** How much the path adds to `patience`, as of the last heartbeat. */
   slackMs: number

@@ -2,9 +2,9 @@
 import type { Reach } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
+import * as AdaptiveTimeout from "./AdaptiveTimeout.ts"
 import * as CutOff from "./CutOff.ts"
 import * as Path from "./Path.ts"
-import * as Patience from "./Patience.ts"
 import * as Resting from "./Resting.ts"
 import { look } from "./Stalled.ts"
 import {
@@ -54,7 +54,7 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
     case "heard": {
       const entry = state.peers.get(input.from)
       if (entry === undefined) return nothing
-      if (state.isPatient) excuse(entry, input.now)
+      if (state.isPatient) resetTimeouts(entry, input.now)
       if (input.way === "datagram") entry.direct = input.beat.number
       return [
         ...onHeard(state, entry, input.from, input.beat, input.now),
@@ -67,7 +67,7 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
 }
 
 /** Restarts a peer's timeouts, because it is allowed to be silent. */
-const excuse = <P extends Linked>(entry: Watched<P>, now: number): void => {
+const resetTimeouts = <P extends Linked>(entry: Watched<P>, now: number): void => {
   entry.heardAt = entry.echoedAt = entry.streamedAt = now
 }
 
@@ -92,7 +92,7 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: 
   state.peers.set(peer.peerId, {
     peer,
     heardAt: now,
-    patience: Patience.make(state.options.suspectAfterMs, now),
+    patience: AdaptiveTimeout.make(state.options.suspectAfterMs, now),
     path,
     slackMs: slackOf(state, path),
     suspect: false,
@@ -135,14 +135,14 @@ const onHeard = <P extends Linked>(
   const hears = beat.echo > entry.echoed
   const silentMs = now - entry.heardAt - entry.slackMs
   const deafMs = (now - Math.max(entry.echoedAt, entry.patience.backAt)) / deafFactor - entry.slackMs
-  Patience.learn(
+  AdaptiveTimeout.learn(
     entry.patience,
     hears ? Math.max(silentMs, deafMs) : silentMs,
     deafMs,
     state.options.suspectAfterMs,
     now
   )
-  if (entry.slackMs > 0) Patience.heed(entry.patience, silentMs, state.options.suspectAfterMs)
+  if (entry.slackMs > 0) AdaptiveTimeout.raiseAfterStall(entry.patience, silentMs, state.options.suspectAfterMs)
   entry.heardAt = now
   if (hears) entry.echoedAt = now
   if (beat.passed <= state.sent) entry.passed = Math.max(entry.passed, beat.passed)
@@ -188,9 +188,9 @@ const onHeard = <P extends Linked>(
  */
 const isTrueCount = <P extends Linked>(entry: Watched<P>, number: number): boolean => {
   if (entry.heardNumber - number <= lateBeats) return false
-  const goesOn = entry.behind > 0 && number > entry.behind
-  entry.behind = goesOn ? 0 : number
-  return goesOn
+  const isAdvancing = entry.behind > 0 && number > entry.behind
+  entry.behind = isAdvancing ? 0 : number
+  return isAdvancing
 }
 
 /**
@@ -235,7 +235,7 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
   const mayRest = Resting.mayRest(state, now)
   for (const entry of peers.values()) {
     entry.offeredSince = mayRest && Resting.offersRest(state, entry, now) ? entry.offeredSince ?? state.sent + 1 : null
-    if (state.isPatient || isAtRest(entry)) excuse(entry, now)
+    if (state.isPatient || isAtRest(entry)) resetTimeouts(entry, now)
   }
   const outputs = [...look(state, sight)]
   state.sent++

@@ -6,8 +6,8 @@ import { type BitReader, BitWriter, readAll, Unreadable } from "../codec/Bits.ts
 import { logsCodec } from "../codec/Logs.ts"
 import { readCount, writeCount } from "../codec/Numbers.ts"
 import type { RoomState } from "../Room.ts"
+import type { EventBatch } from "./EventBatch.ts"
 import { hashEvery, hashOf, type RecordedGame, withoutSecret, withoutSecrets } from "./Recorded.ts"
-import type { Stretch } from "./Stretch.ts"
 
 export interface Segment {
   /** The state before the first event. Null if it is the previous segment's final state. */
@@ -27,18 +27,18 @@ export interface Segment {
 
 const out = new BitWriter()
 
-/** `stretch` must have at least one event. With `standsAlone`, even an idle segment gets a snapshot. */
-export const of = (game: RecordedGame, stretch: Stretch, standsAlone: boolean): Segment => {
-  const { from, isIdle, isNew, to } = stretch
+/** `batch` must have at least one event. With `standsAlone`, even an idle segment gets a snapshot. */
+export const of = (game: RecordedGame, batch: EventBatch, standsAlone: boolean): Segment => {
+  const { from, isIdle, isNew, to } = batch
   out.clear()
-  logsCodec(game.Input).events.write(out, stretch.events.map(withoutSecret))
+  logsCodec(game.Input).events.write(out, batch.events.map(withoutSecret))
   return {
     from: standsAlone || isNew || !isIdle ? withoutSecrets(from) : null,
     first: from.seq + 1 as Seq,
     last: to.seq,
     clock: to.clock,
     hash: hashOf(to),
-    hashes: isIdle ? [] : stretch.hashes,
+    hashes: isIdle ? [] : batch.hashes,
     prints: new Uint8Array(0),
     bits: out.taken()
   }
@@ -86,7 +86,7 @@ export const read = (from: BitReader): Segment => {
 }
 
 /** Whether the second segment starts from the first one's final state. */
-export const goesOn = (before: Segment, { first, from }: Segment): boolean =>
+export const continues = (before: Segment, { first, from }: Segment): boolean =>
   first === before.last + 1 && (from === null || hashOf(from) === before.hash)
 
 /**

@@ -10,11 +10,11 @@ import { eventsWeightMax } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { isWornOut } from "../Wear.ts"
+import { EventBatch } from "./EventBatch.ts"
 import { after, type RecordedGame } from "./Recorded.ts"
 import type { Record } from "./Records.ts"
-import { Stretch } from "./Stretch.ts"
 
-type Changes = Map<RoomId, Array<Stretch | Head>>
+type Changes = Map<RoomId, Array<EventBatch | Head>>
 
 /**
  * How many stretches per room may wait for the disk, and for the archive. Beyond that, events are dropped and leave a
@@ -46,7 +46,7 @@ export class WriteAhead {
   private readonly ends = new Map<RoomId, Head>()
   /** Rooms that leave the log once their waiting changes have been taken. */
   private readonly released = new Set<RoomId>()
-  private unarchived = new Map<RoomId, Array<Stretch>>()
+  private unarchived = new Map<RoomId, Array<EventBatch>>()
 
   get hasWaiting(): boolean {
     return this.waiting.size > 0
@@ -61,15 +61,15 @@ export class WriteAhead {
     if (state.ended) this.newest.delete(state.room)
     else this.newest.set(state.room, state)
     const changes = this.changesOf(state.room)
-    if (event === null || before === undefined) changes.push(new Stretch(state, true))
+    if (event === null || before === undefined) changes.push(new EventBatch(state, true))
     else {
       let last = changes.at(-1)
-      if (!(last instanceof Stretch && last.takes(1))) changes.push(last = new Stretch(before, false))
+      if (!(last instanceof EventBatch && last.takes(1))) changes.push(last = new EventBatch(before, false))
       last.push(event, state)
     }
     if (changes.length <= waitingMax) return
-    for (const change of changes.splice(0, Infinity, new Stretch(state, true))) {
-      if (change instanceof Stretch) this.shed += change.length
+    for (const change of changes.splice(0, Infinity, new EventBatch(state, true))) {
+      if (change instanceof EventBatch) this.shed += change.length
     }
   }
 
@@ -83,7 +83,7 @@ export class WriteAhead {
     if (state === undefined) return
     const changes = this.changesOf(room)
     let last = changes.at(-1)
-    if (!(last instanceof Stretch)) changes.push(last = new Stretch(state, false))
+    if (!(last instanceof EventBatch)) changes.push(last = new EventBatch(state, false))
     last.isUndone = true
   }
 
@@ -112,7 +112,7 @@ export class WriteAhead {
     let weight = 0
     for (const [room, changes] of this.waiting) {
       for (const change of changes) {
-        const isStretch = change instanceof Stretch
+        const isStretch = change instanceof EventBatch
         if (!isStretch || change.isNew) {
           records.push(isStretch ? { _tag: "snapshot", state: change.from } : { _tag: "end", head: change })
           runs = null
@@ -147,7 +147,7 @@ export class WriteAhead {
    * Returns records that summarise everything taken so far, and the stretches since the last checkpoint, grouped by
    * room.
    */
-  checkpoint(): { readonly records: ReadonlyArray<Record>; readonly stretches: ReadonlyArray<Stretch> } {
+  checkpoint(): { readonly records: ReadonlyArray<Record>; readonly stretches: ReadonlyArray<EventBatch> } {
     const stretches = [...this.unarchived.values()].flat()
     this.unarchived = new Map()
     return { stretches, records: [...recordsOf(this.held), { _tag: "checkpoint" }] }
@@ -192,17 +192,17 @@ export class WriteAhead {
     }
   }
 
-  private changesOf(room: RoomId): Array<Stretch | Head> {
+  private changesOf(room: RoomId): Array<EventBatch | Head> {
     let changes = this.waiting.get(room)
     if (changes === undefined) this.waiting.set(room, changes = [])
     return changes
   }
 
-  private advance(stretch: Stretch): void {
-    const { to } = stretch
+  private advance(batch: EventBatch): void {
+    const { to } = batch
     const all = this.unarchived.get(to.room)
-    if (all === undefined) this.unarchived.set(to.room, [stretch])
-    else if (!all.at(-1)!.absorbs(stretch) && all.push(stretch) > unarchivedMax) all.shift()
+    if (all === undefined) this.unarchived.set(to.room, [batch])
+    else if (!all.at(-1)!.absorbs(batch) && all.push(batch) > unarchivedMax) all.shift()
     if (!to.ended) this.rooms.set(to.room, to)
     else if (isWornOut(to)) this.rooms.delete(to.room)
     else this.end(headOf(to))
@@ -216,10 +216,10 @@ export class WriteAhead {
   }
 }
 
-const keptBefore = (changes: ReadonlyArray<Stretch | Head> | undefined): number => {
+const keptBefore = (changes: ReadonlyArray<EventBatch | Head> | undefined): number => {
   let seq = Infinity
   for (const change of changes ?? []) {
-    seq = change instanceof Stretch && !change.isNew
+    seq = change instanceof EventBatch && !change.isNew
       ? Math.min(seq, change.from.seq)
       : 0
   }

@@ -3,12 +3,12 @@
  * `docs/journal.md` describes the layout.
  */
 import type { About, Desync, Trailer } from "../../protocol/Journal.ts"
+import { EventBatch } from "../journal/EventBatch.ts"
 import { FrameWriter } from "../journal/Frames.ts"
 import { after, hashOf, printOf, type RecordedGame, withoutSecret, withoutSecrets } from "../journal/Recorded.ts"
 import * as Records from "../journal/Records.ts"
 import * as Segment from "../journal/Segment.ts"
-import { Stretch } from "../journal/Stretch.ts"
-import type { Folded } from "../replica/Compared.ts"
+import type { Folded } from "../replica/CheckedStates.ts"
 import type { RoomState } from "../Room.ts"
 import { partsIn, versionsOf } from "./Parts.ts"
 
@@ -74,12 +74,12 @@ export const seal = (game: RecordedGame, segments: ReadonlyArray<Segment.Segment
 /** Builds a replay from one or more consecutive events and the states that they produced. */
 export const of = (game: RecordedGame, history: Iterable<Folded>): Replay => {
   const segments: Array<Segment.Segment> = []
-  let stretch: Stretch | undefined
+  let stretch: EventBatch | undefined
   const prints: Array<number> = []
   const close = () => segments.push({ ...Segment.of(game, stretch!, true), prints: Uint8Array.from(prints.splice(0)) })
   for (const { before, event, state } of history) {
     if (stretch?.takes(1) === false) close()
-    if (prints.length === 0) stretch = new Stretch(before, false)
+    if (prints.length === 0) stretch = new EventBatch(before, false)
     stretch!.push(event, state)
     prints.push(printOf(state))
   }

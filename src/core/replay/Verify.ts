@@ -4,7 +4,7 @@
  */
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import { after, hashOf, printOf, type RecordedGame } from "../journal/Recorded.ts"
-import { eventsOf, goesOn, hashAt, type Segment } from "../journal/Segment.ts"
+import { continues, eventsOf, hashAt, type Segment } from "../journal/Segment.ts"
 import { initialGame, type RoomState } from "../Room.ts"
 import { firstDifferences, hash } from "../StateHash.ts"
 import { decode, folded, NoReplay, type Replay, trailerOf } from "./Replay.ts"
@@ -121,7 +121,7 @@ export const verify = (game: RecordedGame, given: Replay | Uint8Array, options: 
     return flaw("rules", 0, "At tick 0 these rules begin with a different state from the recorded one.")
   }
   for (const [at, segment] of replay.segments.entries()) {
-    if (at > 0 && !goesOn(replay.segments[at - 1]!, segment)) {
+    if (at > 0 && !continues(replay.segments[at - 1]!, segment)) {
       const next = segment.from!
       const detail =
         `The snapshot of tick ${next.clock} does not follow from tick ${state.clock}: either the node missed events or the snapshot is forged.`

@@ -1,15 +1,15 @@
 /** Describes changes in the health of the Raft voters for an operator's log. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { VotersStatus } from "../../protocol/Voters.ts"
-import { Lasting } from "./Lasting.ts"
+import { ConditionTimer } from "./ConditionTimer.ts"
 import type { LogEvent } from "./RegistryEvents.ts"
 
 /** Shorter absences are not reported. Every voter is missing for a moment when a process starts. */
 const downAfterMs = 1_500
 
 export class VoterEvents {
-  private readonly down = new Lasting<PeerId>(downAfterMs)
-  private readonly lost = new Lasting<"majority">(downAfterMs)
+  private readonly down = new ConditionTimer<PeerId>(downAfterMs)
+  private readonly lost = new ConditionTimer<"majority">(downAfterMs)
   private term = 0
 
   look({ members, survives, term }: VotersStatus, nowMs: number): ReadonlyArray<LogEvent> {

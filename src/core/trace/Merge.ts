@@ -68,7 +68,12 @@ const byTime = (a: Entry, b: Entry): number => a.atMs - b.atMs
  * Infers entries for a node from the others' records: its initial role if it left no record, and its end if they lost
  * it.
  */
-const hearsay = (told: ReadonlyArray<Entry>, lane: number, name: string, heardMs: number): ReadonlyArray<Entry> => {
+const inferredEntries = (
+  told: ReadonlyArray<Entry>,
+  lane: number,
+  name: string,
+  heardMs: number
+): ReadonlyArray<Entry> => {
   const found: Array<Entry> = []
   const atMs = told.find((one) => one.lane === lane || one.to === lane)?.atMs ?? 0
   if (!told.some((one) => one.lane === lane && one.role)) {
@@ -154,6 +159,6 @@ export const merge = (records: ReadonlyArray<NodeRecord>, zeroMs = records[0]!.f
   )
   const lanes = ids.map((id) => names.get(id) ?? id.slice(0, 8))
   const told = [...notes.values(), ...messages].sort(byTime)
-  const inferred = ids.flatMap((id, lane) => hearsay(told, lane, lanes[lane]!, heardMs.get(id)!))
+  const inferred = ids.flatMap((id, lane) => inferredEntries(told, lane, lanes[lane]!, heardMs.get(id)!))
   return { hostlessTrace: 1, lanes, entries: [...inferred, ...told].sort(byTime) }
 }

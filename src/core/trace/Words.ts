@@ -80,7 +80,7 @@ export const tagOf = (message: object): string => {
 }
 
 /** What each kind of message means, by kind and label. */
-export const sayings: ReadonlyMap<string, string> = new Map(
+export const descriptions: ReadonlyMap<string, string> = new Map(
   Array.from(meanings.values(), ([kind, label, says]) => [`${kind} ${label}`, says])
 )
 
@@ -101,7 +101,7 @@ export const sentenceOf = (
   const { detail, kind, label, lane, to } = entries[0]!
   if (to === undefined) return translate(detail)
   const recipients = [...new Set(entries.map((entry) => lanes[entry.to!]))].sort().join(", ")
-  const saying = sayings.get(`${kind} ${label}`)
+  const saying = descriptions.get(`${kind} ${label}`)
   return `${lanes[lane]} → ${recipients}${saying === undefined ? "" : `: ${translate(saying)}`}`
 }
 
@@ -127,7 +127,7 @@ export const detailOf = (message: unknown, names: ReadonlyMap<string, string>): 
 export const timeOf = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`
 
 /** Describes when an entry happened and, for a message, whether it had arrived by `nowMs`. */
-export const fateOf = ({ atMs, endMs = Infinity, ignored, isLost, to }: Entry, nowMs: number): string => {
+export const describeTiming = ({ atMs, endMs = Infinity, ignored, isLost, to }: Entry, nowMs: number): string => {
   if (to === undefined) return `At ${timeOf(atMs)}.`
   const took = `took ${(endMs - atMs).toFixed(1)} ms${ignored === undefined ? "" : `; ignored: ${ignored}`}`
   return `Sent at ${timeOf(atMs)}; ${endMs > nowMs ? "has not arrived" : isLost ? "lost" : took}.`

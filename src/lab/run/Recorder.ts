@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { after } from "../../core/journal/Recorded.ts"
 import * as Replay from "../../core/replay/Replay.ts"
-import type { Folded } from "../../core/replica/Compared.ts"
+import type { Folded } from "../../core/replica/CheckedStates.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { textOf } from "../../core/trace/Repeats.ts"
 import { Gather } from "../../games/Gather.ts"
@@ -181,7 +181,7 @@ export class Recorder {
     return {
       journal: { ...noJournal, append } satisfies JournalService,
       beside: Effect.zipRight(
-        Narration.tell(
+        Narration.narrate(
           (peer) => this.names.get(peer) ?? "?",
           ({ about, host, ...note }) =>
             // Raftian has no ticks.

@@ -149,7 +149,7 @@ const open = (url: BrokerUrl, events: DriverEvents) => async (model: ChannelMode
  * Waits for published messages to be written. The library takes a few event loop turns, and a close would overtake
  * them.
  */
-const said = async (): Promise<void> => {
+const flushWrites = async (): Promise<void> => {
   for (let turn = 0; turn < 4; turn++) await new Promise<void>((done) => void setImmediate(done))
 }
 
@@ -173,7 +173,8 @@ export const driver = (url: BrokerUrl): BrokerDriver => ({
             }, { noDelay: true, timeout: patienceMs, clientProperties: { product: "hostless" } }),
           catch: failed
         }),
-        (model) => Effect.ignore(Effect.timeoutOption(Effect.tryPromise(() => said().then(() => model.close())), 500))
+        (model) =>
+          Effect.ignore(Effect.timeoutOption(Effect.tryPromise(() => flushWrites().then(() => model.close())), 500))
       )
       return yield* Effect.tryPromise({ try: () => open(url, events)(model), catch: failed })
     })

@@ -17,7 +17,7 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica } from "../../services/Replica.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import * as NodeStates from "../election/NodeStates.ts"
-import * as WaitedFor from "../election/WaitedFor.ts"
+import * as NoHostReason from "../election/NoHostReason.ts"
 import * as Networks from "../sockets/Networks.ts"
 
 /** Rules that throw end their room, but must not stop the list. */
@@ -48,7 +48,7 @@ export const make = Effect.gen(function*() {
   const links = yield* PeerLinks
   const detector = yield* FailureDetector
   const replica = yield* Replica
-  const waitedFor = yield* WaitedFor.make
+  const waitedFor = yield* NoHostReason.make
   const nodeStates = yield* NodeStates.make
   const page = yield* SharedPage
   const clientPort = yield* ClientPort

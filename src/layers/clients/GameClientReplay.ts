@@ -32,7 +32,7 @@ interface Stage {
 /**
  * Sends the replay's view to its listeners. An exception from the game pauses the replay rather than crashing the node.
  */
-const tell = ({ listeners, playback }: Stage, isNews: () => boolean = () => true): void => {
+const notifyListeners = ({ listeners, playback }: Stage, isNews: () => boolean = () => true): void => {
   try {
     const shown = isNews() ? playback.shown : null
     if (shown !== null) { for (const listener of listeners) listener(shown) }
@@ -67,7 +67,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     const watched = [...stages.values()].filter(({ listeners }) => listeners.size > 0)
     if (watched.length === 0) isWatched.unsafeClose()
     for (const stage of watched) {
-      tell(stage, () => {
+      notifyListeners(stage, () => {
         const { state } = stage.playback
         stage.playback.pass(passedMs)
         return stage.playback.state !== state
@@ -82,7 +82,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       if (stage === undefined) return Effect.void
       stage.listeners.add(listener)
       isWatched.unsafeOpen()
-      tell({ ...stage, listeners: new Set([listener]) })
+      notifyListeners({ ...stage, listeners: new Set([listener]) })
       return Effect.addFinalizer(() => Effect.sync(() => stage.listeners.delete(listener)))
     }).pipe(Effect.uninterruptible)
 
@@ -123,7 +123,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         const stage = stages.get(room)
         if (stage !== undefined && Object.keys(steering).length > 0) {
           stage.playback.steer(steering)
-          tell(stage)
+          notifyListeners(stage)
         }
         return stage?.playback.showing ?? null
       }),

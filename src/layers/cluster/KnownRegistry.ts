@@ -21,16 +21,16 @@ export const emptied = () =>
     detail: "The cluster storage was emptied or restored to an older state. Restart all runners and gateways."
   })
 
-type Told = ShardMessageOf<"registry">
+type RegistryMessage = ShardMessageOf<"registry">
 const readRegistry = bodyReader(Registry)
 
 class Known {
   now = empty
-  private told: Told | null = null
+  private told: RegistryMessage | null = null
   private readonly listeners: Array<(registry: Registry) => void> = []
 
   /** Adopts a newer registry. Throws if the storage has been recreated, because its epochs then restart from zero. */
-  learn(registry: Registry, told: Told | null = null): void {
+  learn(registry: Registry, told: RegistryMessage | null = null): void {
     const { foundedMs, version } = this.now
     if (version > 0 && registry.foundedMs > foundedMs) throw emptied()
     if (registry.version <= version || registry.foundedMs < foundedMs || !isSound(registry)) return
@@ -40,14 +40,14 @@ class Known {
   }
 
   /** Like `learn`, for a registry received from a runner. */
-  hear(told: Told): void {
+  hear(told: RegistryMessage): void {
     if (told.version <= this.now.version && told.foundedMs <= this.now.foundedMs) return
     const registry = readRegistry(told.body)
     if (registry?.version === told.version) this.learn(registry, told)
   }
 
   /** The current registry as a message for peers. */
-  get message(): Told {
+  get message(): RegistryMessage {
     const { foundedMs, version } = this.now
     return this.told ??= { _tag: "registry", foundedMs, version, body: encodeBody(this.now, "msgpack") }
   }

@@ -1,7 +1,7 @@
 /** The log lines and gauges that show an operator the health of a runner or gateway (docs/monitoring.md). */
 import { Effect, Layer, Metric, MetricLabel } from "effect"
+import { ConditionTimer } from "../../core/standby/ConditionTimer.ts"
 import type { CutChange } from "../../core/standby/Cuts.ts"
-import { Lasting } from "../../core/standby/Lasting.ts"
 import { empty } from "../../core/standby/Registry.ts"
 import * as RegistryEvents from "../../core/standby/RegistryEvents.ts"
 import { VoterEvents } from "../../core/standby/VoterEvents.ts"
@@ -106,7 +106,7 @@ export const readiness = (role: Role) =>
   Layer.scopedDiscard(Effect.gen(function*() {
     const { notReady = Effect.succeed(null) } = yield* NodeStatus
     const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), monotonic])
-    const reasons = new Lasting<string>(notReadyAfterMs)
+    const reasons = new ConditionTimer<string>(notReadyAfterMs)
     let isLoggedReady = false
     const look = Effect.map(notReady, (now) => {
       set("ready", Number(now === null))

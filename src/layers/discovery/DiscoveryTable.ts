@@ -42,7 +42,7 @@ export const otherGamesMax = 64
 /** The minimum interval between answers to one node, in milliseconds. */
 export const answerEveryMs = 100
 /** Rate limit (and burst size) for passing one node's announcements to subscribers. */
-export const toldPerSecond = 50
+export const announcementsPerSecond = 50
 
 const announcedMax = 256
 
@@ -213,7 +213,7 @@ export class DiscoveryTable {
     const known = this.peers.hear(address, name, isProven, nowMs, () => ({
       announcement,
       answeredAtNanos: null,
-      told: new TokenBucket(toldPerSecond, toldPerSecond, nowMs)
+      told: new TokenBucket(announcementsPerSecond, announcementsPerSecond, nowMs)
     }))
     if (known === null) return null
     known.announcement = announcement

@@ -9,7 +9,7 @@ import { every, organ } from "../../services/Organs.ts"
 import { inline } from "../queues/Subscribers.ts"
 
 /** Emits the member that this node should hand over to, for as long as there is one. */
-export const wishes = Effect.fnUntraced(function*(election: Pick<ElectionService, "now" | "watch">) {
+export const handoverTargets = Effect.fnUntraced(function*(election: Pick<ElectionService, "now" | "watch">) {
   const { preemptAfterMs, repeatMs } = yield* ClusterConfig
   const detector = yield* FailureDetector
   const clock = yield* Effect.clock

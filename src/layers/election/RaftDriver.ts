@@ -163,7 +163,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
   yield* Updating.watch(standings.service)
 
-  const wishes = by === "bully" && config.preempt ? yield* Preempting.wishes(standings.service) : Stream.empty
+  const wishes = by === "bully" && config.preempt ? yield* Preempting.handoverTargets(standings.service) : Stream.empty
   const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost }
   return serviceOf(post, standings, own, group, asked, peerId, by)
 })

@@ -5,9 +5,9 @@ import { RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
 import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as GameServerCommitting from "../committed/GameServerCommitting.ts"
 import * as MatchStorage from "../committed/MatchStorage.ts"
+import * as MatchSupply from "../committed/MatchSupply.ts"
 import * as ReplicaCommitted from "../committed/ReplicaCommitted.ts"
 import * as Rooms from "../committed/Rooms.ts"
-import * as Supplying from "../committed/Supplying.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
@@ -26,7 +26,7 @@ export const forPlayers: Options = { raft: { tickMs: 30, snapshotEvery: 1_024 },
 const group = (options: Options) =>
   Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine }))).pipe(
     Layer.provide(Layer.effect(RaftGroupStorage, MatchStorage.MatchStorage)),
-    (links) => Layer.provideMerge(Supplying.layer, links),
+    (links) => Layer.provideMerge(MatchSupply.layer, links),
     Layer.provide(MatchStorage.layer(options.raft?.sessions ?? RaftLogOptions.defaults.sessions))
   )
 

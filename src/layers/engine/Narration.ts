@@ -44,7 +44,7 @@ const ofHealth = (self: string, change: HealthChange, nameOf: NameOf): Words | n
 }
 
 /** Passes a note to `note` for each notable event, until the scope closes. */
-export const tell = Effect.fnUntraced(function*(nameOf: NameOf, note: (note: Omit<Note, "atMs">) => void) {
+export const narrate = Effect.fnUntraced(function*(nameOf: NameOf, note: (note: Omit<Note, "atMs">) => void) {
   const [{ peerId }, election, detector, replica] = yield* Effect.all([
     NodeIdentity,
     Election,

@@ -24,7 +24,7 @@ import { ProgramTimes } from "../../services/ProgramTimes.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as NodeStates from "../election/NodeStates.ts"
-import * as WaitedFor from "../election/WaitedFor.ts"
+import * as NoHostReason from "../election/NoHostReason.ts"
 import * as Updating from "../health/Updating.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
@@ -106,7 +106,7 @@ export const layer = Layer.scoped(
     const rejections = yield* Rejections
     const times = yield* ProgramTimes
     const clientPort = yield* ClientPort
-    const waitedFor = yield* WaitedFor.make
+    const waitedFor = yield* NoHostReason.make
     const nodeStates = yield* NodeStates.make
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6

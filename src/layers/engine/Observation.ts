@@ -28,7 +28,7 @@ import { MessageQueues } from "../../services/MessageQueues.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
-import * as WaitedFor from "../election/WaitedFor.ts"
+import * as NoHostReason from "../election/NoHostReason.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 
@@ -99,7 +99,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const queues = yield* MessageQueues
   const replica = yield* Replica
   const server = yield* GameServer
-  const { nameOf } = yield* WaitedFor.make
+  const { nameOf } = yield* NoHostReason.make
   const tracer = yield* Effect.tracer
   const clock = yield* Clock.clockWith(Effect.succeed)
   const tags = yield* NodeLabels.ofMetrics

@@ -23,7 +23,7 @@ const answerWithinMs = 500
  * Rate limit on trace requests from peers, in milliseconds of trace, so that they cannot keep a host busy. `each` is a
  * fixed cost per request.
  */
-const told = { each: 1_000, perSecond: 20_000, atOnce: 6 * traceKeptMs }
+const requestLimits = { each: 1_000, perSecond: 20_000, atOnce: 6 * traceKeptMs }
 
 const readSpan = bodyReader(Count)
 const { timeOrigin } = performance
@@ -54,7 +54,7 @@ export const layer = Layer.scoped(
         }
       })
     )
-    yield* Narration.tell(
+    yield* Narration.narrate(
       (peer) => names.get(peer) ?? peer.slice(0, 8),
       (note) => notes.push({ ...note, atMs: nowMs() }) > notesMax && notes.shift()
     )
@@ -69,11 +69,11 @@ export const layer = Layer.scoped(
         "msgpack"
       )
     }
-    const allowance = new TokenBucket(told.perSecond, told.atOnce, nowMs())
+    const allowance = new TokenBucket(requestLimits.perSecond, requestLimits.atOnce, nowMs())
     calls.serve("trace", (body) =>
       Effect.sync(() => {
         const lastMs = readSpan(body) ?? 0
-        return allowance.take(told.each + lastMs, nowMs()) ? record(lastMs) : null
+        return allowance.take(requestLimits.each + lastMs, nowMs()) ? record(lastMs) : null
       }))
     return {
       collect: Effect.fnUntraced(function*(lastMs) {

@@ -34,7 +34,7 @@ const get = "GET /"
 const methods = /^(?:HEAD|POST|PUT|DELETE|OPTIONS|PATCH|CONNECT|TRACE|PRI) \S+ HTTP\//
 
 /** Detects the protocol from the first bytes. Returns null if more are needed. */
-const spoken = (first: Buffer): "http" | "other http" | "lines" | null => {
+const detectProtocol = (first: Buffer): "http" | "other http" | "lines" | null => {
   const text = first.subarray(0, 1024).toString("latin1")
   if (text.startsWith(get)) return "http"
   if (get.startsWith(text)) return null
@@ -47,7 +47,7 @@ export class Intake {
   readonly server: Server
   private readonly sockets = new Set<Socket>()
   private readonly places: Quota
-  private readonly door: WebSocketAcceptor.Door
+  private readonly door: WebSocketAcceptor.Acceptor
 
   constructor(private readonly options: IntakeOptions) {
     const { connectionsMax, perAddressMax } = options
@@ -103,7 +103,7 @@ export class Intake {
       let first: Buffer | null = Buffer.alloc(0)
       const begin = (chunk: Uint8Array): void => {
         first = Buffer.concat([first!, chunk])
-        const what = spoken(first)
+        const what = detectProtocol(first)
         if (what === null) return
         const bytes = first
         first = null

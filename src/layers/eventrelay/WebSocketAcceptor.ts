@@ -15,14 +15,14 @@ import type { Wire, WireEnd } from "./RelayWire.ts"
 const busyBytes = 64 * 1024
 const lineFeed = Buffer.from("\n")
 
-export interface DoorOptions {
+export interface AcceptorOptions {
   /** Origins whose pages may connect, in addition to pages on the relay's own host. `*` allows all. */
   readonly origins: ReadonlyArray<string>
   readonly opened: (source: Source, wire: (end: WireEnd) => Wire) => void
   readonly refused: (socket: Socket, detail: string) => void
 }
 
-export interface Door {
+export interface Acceptor {
   /** Takes over a connection that has been identified as HTTP. */
   readonly take: (socket: Socket) => void
   readonly close: () => void
@@ -45,7 +45,7 @@ const mayConnect = ({ headers }: IncomingMessage, origins: ReadonlyArray<string>
 /** The response to a plain HTTP request. */
 const advice = "This is an event relay. Connect with a WebSocket, or over TCP with one JSON value per line."
 
-export const make = ({ opened, origins, refused }: DoorOptions): Door => {
+export const make = ({ opened, origins, refused }: AcceptorOptions): Acceptor => {
   const sockets = new WebSocketServer({
     noServer: true,
     maxPayload: lineBytesMax,

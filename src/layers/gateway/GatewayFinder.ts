@@ -5,13 +5,13 @@ import type { PlacementError, RoomPlacementService } from "../../services/RoomPl
 import * as RoomFinders from "../clients/RoomFinders.ts"
 import type { Rooms, Wishes } from "../clients/SeatsHeld.ts"
 
-const patiently = <A>(call: Effect.Effect<A, PlacementError>): Effect.Effect<A, PlacementError> =>
+const retryWhileAway = <A>(call: Effect.Effect<A, PlacementError>): Effect.Effect<A, PlacementError> =>
   Effect.retry(call, { schedule: Schedule.spaced(100), while: ({ reason }) => reason === "away" })
 
 export const make = (replica: Rooms, wishes: Wishes, placement: RoomPlacementService) => {
   const exists = (room: RoomId): Effect.Effect<boolean, PlacementError> =>
     Effect.suspend(() =>
-      replica.now(room)?.ended === false ? Effect.succeed(true) : patiently(placement.attach(room)).pipe(
+      replica.now(room)?.ended === false ? Effect.succeed(true) : retryWhileAway(placement.attach(room)).pipe(
         Effect.as(true),
         Effect.catchIf(({ reason }) => reason === "no-room", () => Effect.succeed(false))
       )
@@ -24,7 +24,7 @@ export const make = (replica: Rooms, wishes: Wishes, placement: RoomPlacementSer
         ({ reason }) => reason === "outdated" || reason === "migration",
         () => Effect.succeed(true)
       ),
-    open: (room, options) => Effect.asVoid(patiently(placement.open(room, options))),
+    open: (room, options) => Effect.asVoid(retryWhileAway(placement.open(room, options))),
     // A runner keeps every room that is being watched.
     keepOpen: () => Effect.void
   })

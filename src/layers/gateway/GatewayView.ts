@@ -3,7 +3,7 @@
  * gateways.
  */
 import { Effect, Struct } from "effect"
-import { Lasting } from "../../core/standby/Lasting.ts"
+import { ConditionTimer } from "../../core/standby/ConditionTimer.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -54,7 +54,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
   const problemOf = (runner: PeerId): "unreachable" | "paused" | "storage" | null =>
     post.health.get(runner) === "up" ? lobbies.get(runner)?.problem ?? null : "unreachable"
   const canHost = (runner: PeerId): boolean => problemOf(runner) === null || problemOf(runner) === "storage"
-  const down = new Lasting<PeerId | "all">(downAfterMs)
+  const down = new ConditionTimer<PeerId | "all">(downAfterMs)
 
   const ownerOf = (room: RoomId): PeerId | undefined =>
     memberOf(known.now, locksOf(known.now, group)[Ring.shardOf(group, room)]?.owner ?? 0)?.peerId
@@ -64,7 +64,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
   }
 
   // A failing storage stops only some rooms: those that have to open, and those that wait for the journal.
-  const blocked = new Lasting<RoomId>(downAfterMs)
+  const blocked = new ConditionTimer<RoomId>(downAfterMs)
   const unavailable = (): ReadonlyArray<RoomId> => {
     const rooms = stalled().filter((room) => {
       const owner = ownerOf(room)

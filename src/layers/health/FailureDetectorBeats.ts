@@ -29,9 +29,9 @@ import { Awaited } from "./Awaited.ts"
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
 
-type Told = Extract<Health.Output<Peer>, { readonly _tag: Exclude<HealthChange["_tag"], "up" | "down"> }>
+type PublishedOutput = Extract<Health.Output<Peer>, { readonly _tag: Exclude<HealthChange["_tag"], "up" | "down"> }>
 
-const isTold = (output: Health.Output<Peer>): output is Told => {
+const isPublished = (output: Health.Output<Peer>): output is PublishedOutput => {
   const { _tag } = output
   return _tag === "suspected" || _tag === "recovered" || _tag === "reported" || _tag === "stalled" || _tag === "leaving"
 }
@@ -172,7 +172,7 @@ export const layer = Layer.scoped(
       const outputs = step(state, input)
       invariants.check("health", Health.invariants, state)
       // Publish immediately, so that changes are in the same order as the steps.
-      for (const output of outputs) if (isTold(output)) changes.publish(output)
+      for (const output of outputs) if (isPublished(output)) changes.publish(output)
       return outputs
     }
     const advance = (input: Health.Input<Peer>): Effect.Effect<unknown> => {

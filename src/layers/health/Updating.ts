@@ -39,7 +39,7 @@ export const awaited: Effect.Effect<() => ReadonlyArray<string> | null, never, N
     migratesFrom: (version) => migratesFrom(game, version),
     company: old.length === 0 ? null : company,
     silentMs: config?.isInternet === true ? silentMs.internet : silentMs.lan,
-    // A tab waits for closed tabs until its player decides otherwise (see `core/tab/Company`).
+    // A tab waits for closed tabs until its player decides otherwise (see `core/tab/LastSeenPeers`).
     restartMs: (yield* TabPresence)() === null ? restartMs : 0
   }
   return () => update.awaited(wait, nowMs())

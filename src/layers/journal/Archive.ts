@@ -2,11 +2,11 @@
  * The archive: events that leave the write-ahead log go into per-room files, for replays, until retention removes them.
  */
 import { Clock, Effect, Option } from "effect"
+import type { EventBatch } from "../../core/journal/EventBatch.ts"
 import { type Frame, FrameWriter } from "../../core/journal/Frames.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
 import * as Segment from "../../core/journal/Segment.ts"
-import type { Stretch } from "../../core/journal/Stretch.ts"
 import { appendSynced, archiveName, type Disk, type FileInfo, idOf, type Numbered, undoneIdOf } from "./Disk.ts"
 
 /** How much of the archive to keep. The oldest files are removed first. The write-ahead log does not count. */
@@ -24,7 +24,7 @@ interface OpenFile {
 }
 
 /** Null if the stretch cannot be encoded, which must not stop the other rooms from being archived. */
-const framesOf = (game: RecordedGame, stretch: Stretch, standsAlone: boolean): ReadonlyArray<Frame> | null => {
+const framesOf = (game: RecordedGame, stretch: EventBatch, standsAlone: boolean): ReadonlyArray<Frame> | null => {
   if (stretch.length === 0) return []
   const segment = Option.liftThrowable(Segment.of)(game, stretch, standsAlone)
   if (Option.isNone(segment)) return null
@@ -56,7 +56,7 @@ export const make = (
       files.set(name, { name, bytes, atMs })
     })
 
-  const add = Effect.fnUntraced(function*(stretch: Stretch) {
+  const add = Effect.fnUntraced(function*(stretch: EventBatch) {
     // Events after an undone history go into a new file, so that the files before this one hold only that history.
     if (stretch.isUndone) open.delete(idOf(stretch.to))
     const id = stretch.isUndone ? undoneIdOf(stretch.to) : idOf(stretch.to)
@@ -95,7 +95,7 @@ export const make = (
   })
 
   /** Archives the events since the previous checkpoint, then applies retention. */
-  const store = Effect.fnUntraced(function*(stretches: ReadonlyArray<Stretch>) {
+  const store = Effect.fnUntraced(function*(stretches: ReadonlyArray<EventBatch>) {
     const going = new Set(stretches.map(({ to }) => idOf(to)))
     for (const id of open.keys()) if (!going.has(id)) open.delete(id)
     for (const stretch of stretches) if (stretch.length > 0 || stretch.isUndone) yield* add(stretch)

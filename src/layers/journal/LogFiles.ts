@@ -3,11 +3,11 @@
  * archived.
  */
 import { Effect } from "effect"
+import type { EventBatch } from "../../core/journal/EventBatch.ts"
 import { FrameWriter } from "../../core/journal/Frames.ts"
 import type { FreshStates } from "../../core/journal/FreshStates.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
-import type { Stretch } from "../../core/journal/Stretch.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import * as Archive from "./Archive.ts"
 import { appendSynced, type Disk, logName, type Numbered } from "./Disk.ts"
@@ -32,7 +32,7 @@ export const make = (
   const past = found.filter(({ kind, name }) => kind !== "log" && !names.includes(name) && !plan.spared.includes(name))
   const archive = Archive.make(disk, game, keep, past, () => ++number)
   /** If the node stops before these are archived, its last checkpoint archives them. */
-  let unarchived: ReadonlyArray<Stretch> = []
+  let unarchived: ReadonlyArray<EventBatch> = []
   let writer = new FrameWriter()
   const bytesOf = (records: ReadonlyArray<Records.Record>) =>
     writer.write(records.flatMap((record) => Records.framesInLog(game, record)))

@@ -9,7 +9,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { isOfCluster } from "../../protocol/Reign.ts"
 import type { Offered, Outbox } from "../../services/MessageQueues.ts"
 import type { DownReason, Peer } from "../../services/PeerLinks.ts"
-import { tell } from "../sockets/HandlerErrors.ts"
+import { report } from "../sockets/HandlerErrors.ts"
 import type { Ends } from "../sockets/Networks.ts"
 import {
   decodeMessage,
@@ -187,7 +187,7 @@ export class Link implements LinkEnd {
       if (this.sealed === null) this.splitter.feed(chunk, this.body)
       else this.sealed.receive(chunk)
     } catch (error) {
-      const { message } = error instanceof FrameError ? error : tell(error)
+      const { message } = error instanceof FrameError ? error : report(error)
       this.owner.broken(this, message)
     }
     this.owner.received?.()

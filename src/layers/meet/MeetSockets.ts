@@ -22,7 +22,7 @@ export type Accept = (request: IncomingMessage, duplex: Duplex, head: Buffer, so
 /** A client that has not answered one ping by the next is disconnected. */
 const pingEveryMs = 30_000
 /** How long a refused client has to send its first message, and to answer the close frame. */
-const farewellMs = 2_000
+const closeTimeoutMs = 2_000
 /** The refused clients that are waiting to learn the reason. */
 const refusedMax = { each: 64, strangers: 512, here: 512 }
 /** Close codes: "policy violation" and "try again later". */
@@ -36,7 +36,7 @@ const socketOptions: ServerOptions & { readonly closeTimeout: number } = {
   maxFragments: 32,
   maxBufferedChunks: 256,
   autoPong: false,
-  closeTimeout: farewellMs
+  closeTimeout: closeTimeoutMs
 }
 
 const advice: { readonly [cause: string]: string | undefined } = {
@@ -87,7 +87,7 @@ export const make = Effect.fnUntraced(function*(
   /** Browsers hide why an upgrade was refused, so the reason is the answer to the client's first message. */
   const refuse = (socket: WebSocket, source: Source, reason: string): void => {
     const close = (): void => socket.close(codeOf(reason), reason)
-    const timer = fork(Effect.interruptible(Effect.delay(Effect.sync(close), farewellMs)))
+    const timer = fork(Effect.interruptible(Effect.delay(Effect.sync(close), closeTimeoutMs)))
     report(reason, source.name)
     refused.enter(socket, source)?.terminate()
     socket.once("message", (data: Buffer) => {

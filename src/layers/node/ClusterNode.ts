@@ -17,10 +17,10 @@ import { labelled } from "../../services/NodeLabels.ts"
 import { errand } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import * as ClusterGround from "../cluster/ClusterGround.ts"
 import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Monitoring from "../cluster/Monitoring.ts"
+import * as SharedLayers from "../cluster/SharedLayers.ts"
 import { KnownVoters } from "../cluster/voters/KnownVoters.ts"
 import * as RunnerDirectory from "../cluster/voters/RunnerDirectory.ts"
 import * as SeenVoters from "../cluster/voters/SeenVoters.ts"
@@ -108,7 +108,7 @@ const idAt = (place: Place): PeerId =>
   )
 
 const linksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDials = false) =>
-  ClusterGround.above.pipe(
+  SharedLayers.above.pipe(
     Layer.provideMerge(PeerLinksTcp.layer({ address, port, onlyDials })),
     Layer.provide([KnownRegistry.discovery, BeatChannelNone.layer]),
     Layer.provide(DiscoveryStatic.layer({ peers }))
@@ -117,7 +117,7 @@ const linksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDia
 const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
   Layer.mergeAll(
     identity,
-    ClusterGround.below(options.game),
+    SharedLayers.below(options.game),
     ClusterConfig.layer({
       cluster: options.cluster ?? ClusterConfig.defaults.cluster,
       announceEveryMs: 500,
@@ -207,7 +207,7 @@ export const runnerLayer = (options: RunnerOptions) => {
     ),
     labelled,
     Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity))),
-    ClusterGround.apart
+    SharedLayers.apart
   )
 }
 
@@ -229,7 +229,7 @@ export const gatewayLayer = (options: GatewayOptions) =>
     Layer.provideMerge(dialling(options)),
     labelled,
     Layer.provideMerge(selfOf(options, NodeIdentityFresh.layer({ name: options.name }))),
-    ClusterGround.apart
+    SharedLayers.apart
   )
 
 const reachWithinMs = 5_000

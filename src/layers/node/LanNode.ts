@@ -13,9 +13,9 @@ import { Organs } from "../../services/Organs.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import { MessageTap } from "../../services/Tracing.ts"
 import * as GameClientReplay from "../clients/GameClientReplay.ts"
-import * as AtEnd from "../engine/AtEnd.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
+import * as Shutdown from "../engine/Shutdown.ts"
 import * as TraceKept from "../engine/TraceKept.ts"
 import * as AsideRetention from "../group/AsideRetention.ts"
 import * as MajorityMark from "../group/MajorityMark.ts"
@@ -261,7 +261,7 @@ const pageOf = (
  * server.
  */
 const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, servesClients: boolean) =>
-  AtEnd.layer.pipe(
+  Shutdown.layer.pipe(
     Layer.merge(rehearsalOf(options)),
     Layer.provideMerge(gateways),
     Layer.provideMerge(ScreensServed.layer),

@@ -91,7 +91,7 @@ const tidy = Effect.sync(() => {
   for (const flag of tidyFlags) setFlagsFromString(`--no-${flag}`)
 }).pipe(Effect.delay(pause), Effect.repeatN(1))
 
-const leisure = Effect.flatMap(
+const startDelay = Effect.flatMap(
   Journal,
   ({ found }) => Effect.sleep(found.rooms.length === 0 ? startAfter : restartAfter)
 )
@@ -99,7 +99,7 @@ const leisure = Effect.flatMap(
 export const layer = Layer.scopedDiscard(
   errand(
     "failover warm-up",
-    leisure.pipe(
+    startDelay.pipe(
       Effect.zipRight(rehearse),
       // Keep the simulated nodes out of the trace and the log.
       Effect.provideService(MessageTap, null),

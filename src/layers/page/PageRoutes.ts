@@ -55,7 +55,7 @@ const takesGzip = (request: HttpServerRequest.HttpServerRequest): boolean =>
   /\bgzip\b/.test(request.headers["accept-encoding"] ?? "")
 
 /** Reports why a WebSocket would be refused (see `NodeLink.Door`), because browsers hide the reason from the page. */
-const door = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
+const socketProbe = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
   Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
     const visitor = socket.visitor(Option.getOrElse(request.remoteAddress, () => ""), request.headers)
     const said: Door = !PageAccess.mayPlay(socket, request) ? "key" : isFull(visitor) ? "full" : "open"
@@ -63,7 +63,7 @@ const door = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
   })
 
 /**
- * Like `door`, for pages of any origin. The key is the request's body. A page that may not connect learns nothing about
+ * Like `socketProbe`, for pages of any origin. The key is the request's body. A page that may not connect learns nothing about
  * its key.
  */
 const admission = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
@@ -173,7 +173,7 @@ export const make = (
     HttpRouter.post("/move", move),
     HttpRouter.post("/arrive", arrive),
     HttpRouter.post("/api/share", decided(socket.share)),
-    HttpRouter.get("/api/door", door(socket, isFull)),
+    HttpRouter.get("/api/door", socketProbe(socket, isFull)),
     HttpRouter.post("/api/admission", admission(socket, isFull)),
     HttpRouter.post("/api/recover", forApps(decided(recovery(recover)))),
     HttpRouter.post("/api/moderate", forApps(decided(moderation(moderate)))),

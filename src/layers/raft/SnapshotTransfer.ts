@@ -59,7 +59,7 @@ export class SnapshotSending {
   answered(from: PeerId, { index, of, offset, received }: SnapshotReceived): boolean {
     const sending = this.byPeer.get(from)
     if (sending?.snapshot.index !== index || sending.snapshot.term !== of) return false
-    const goesOn = received > sending.received
+    const hasProgressed = received > sending.received
     sending.received = received
     // A moving average of the time that it takes to acknowledge a window.
     sending.patienceTicks = (3 * sending.patienceTicks + (windowParts + 1) * (sending.quietTicks + 1)) / 4
@@ -75,7 +75,7 @@ export class SnapshotSending {
       sending.inFlight = []
     }
     this.fill(from, sending)
-    return goesOn
+    return hasProgressed
   }
 
   tick(): void {

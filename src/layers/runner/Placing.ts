@@ -28,7 +28,7 @@ const warmAfterMs = 2_000
 const foundWithinMs = 5_000
 
 /** Whether the runner holds nothing that another runner could take. */
-const isRelieved = (registry: Registry, group: string, me: Member | undefined): boolean => {
+const isDrained = (registry: Registry, group: string, me: Member | undefined): boolean => {
   const staying = Ring.membersOf(registry, group).filter(({ isDraining }) => !isDraining).length
   return me === undefined || me.isDraining
       && locksOf(registry, group).every((lock) =>
@@ -69,7 +69,7 @@ export const make = Effect.fnUntraced(
           isDraining && locksOf(known.now, group).some((lock) => lock?.owner === number)
         )
       let isPrompt: boolean | undefined
-      const mayMove = () => isPrompt ??= shards.promptness.mayMove(post.nowMs(), restMs)
+      const mayMove = () => isPrompt ??= shards.moveTiming.mayMove(post.nowMs(), restMs)
       isSettled = true
       // Shards without a standby come first.
       for (
@@ -91,7 +91,7 @@ export const make = Effect.fnUntraced(
         if (next !== "copy" && next !== null) changes.push(next)
         shards.touch(owned)
       }
-      if (isSettled) shards.promptness.settled()
+      if (isSettled) shards.moveTiming.settled()
       for (const [shard, settled] of releasing) {
         if (shards.owned.has(shard) && heirs[shard] !== me!.number) continue
         releasing.delete(shard)
@@ -125,7 +125,7 @@ export const make = Effect.fnUntraced(
 
     return {
       storage,
-      isRelieved: () => isRelieved(known.now, group, membership.me),
+      isRelieved: () => isDrained(known.now, group, membership.me),
       isReady: () =>
         isSettled && membership.me?.isKnown === true && !membership.wantsToDrain
         && owners().every((number, shard) => number !== membership.me!.number || shards.owned.has(shard)),

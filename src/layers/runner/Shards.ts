@@ -11,8 +11,8 @@ import { logsCodec } from "../../core/codec/Logs.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
 import { Copies } from "../../core/standby/Copies.ts"
 import type { Membership } from "../../core/standby/Membership.ts"
+import { MoveTiming } from "../../core/standby/MoveTiming.ts"
 import { OwnedShard } from "../../core/standby/OwnedShard.ts"
-import { Promptness } from "../../core/standby/Promptness.ts"
 import { empty, locksOf, memberOf } from "../../core/standby/Registry.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
 import { roomsMax } from "../../protocol/Event.ts"
@@ -55,7 +55,7 @@ export interface RunnerContext extends RoomContext {
 export class Shards {
   readonly owned = new Map<number, OwnedShard>()
   readonly rooms = new Map<RoomId, HostedRoom>()
-  readonly promptness: Promptness
+  readonly moveTiming: MoveTiming
   readonly roomLocks = new RoomLocks()
   /** Once set, no more events are ordered. */
   isStopped = false
@@ -75,7 +75,7 @@ export class Shards {
   constructor(private readonly ground: RunnerContext) {
     const { config: { digestEvery }, game, post } = ground
     this.copies = new Copies(game)
-    this.promptness = new Promptness(1_000 / game.tickRate)
+    this.moveTiming = new MoveTiming(1_000 / game.tickRate)
     this.toStandbys = new Bundles(
       logsCodec(game.Input),
       digestEvery,
@@ -241,7 +241,7 @@ export class Shards {
     for (const [number, epoch, step, turn] of shards) {
       const shard = this.owned.get(number)
       if (shard?.lock.epoch !== epoch) continue
-      if (!waitsForJournal) this.promptness.acknowledged(shard.lagMs(nowMs), nowMs)
+      if (!waitsForJournal) this.moveTiming.acknowledged(shard.lagMs(nowMs), nowMs)
       shard.confirm(by, step, turn, nowMs)
       this.changed.add(shard)
     }

@@ -16,10 +16,10 @@ import { runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { queued } from "../queues/HandleEach.ts"
 import { shortcutOf } from "../queues/Shortcuts.ts"
-import * as Companions from "./Companions.ts"
+import type { AddressQuotas } from "./AddressQuotas.ts"
 import type { Gate } from "./Gate.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
-import type { Holdings } from "./Holdings.ts"
+import * as PageBots from "./PageBots.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
 import { ScreenActions } from "./ScreenActions.ts"
@@ -53,7 +53,7 @@ const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
   inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)
 
 /** The inputs before the first invalid one, in normal form, and the message that refuses that one. */
-const sifted = (Input: Schema.Schema.AnyNoContext, inputs: ReadonlyArray<NumberedInput>) => {
+const validateInputs = (Input: Schema.Schema.AnyNoContext, inputs: ReadonlyArray<NumberedInput>) => {
   const valid: Array<NumberedInput> = []
   for (const [number, input] of inputs) {
     const checked = Boundary.unchangedInput(Input, input)
@@ -85,7 +85,7 @@ const otherVersion = ({ subscription, version }: ScreenSeats.Join): Uint8Array =
 export const make = Effect.fnUntraced(function*(
   feeds: Effect.Effect.Success<ReturnType<typeof RoomFeeds.make>>,
   seats: Effect.Effect.Success<ReturnType<typeof ScreenSeats.make>>,
-  holdings: Holdings,
+  quotas: AddressQuotas,
   gate: Gate,
   metrics: GatewayMetrics,
   now: () => number
@@ -94,7 +94,7 @@ export const make = Effect.fnUntraced(function*(
   const game = yield* CurrentGame
   const rejections = yield* Rejections
   const run = yield* runner("client messages")
-  const companions = yield* Companions.make
+  const pageBots = yield* PageBots.make
   const submit = yield* queued("client inputs", inputsWaitingMax)
 
   const reject = (screen: Screen): void => {
@@ -113,7 +113,7 @@ export const make = Effect.fnUntraced(function*(
     // the new epoch.
     if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
     if (!areConsecutive(inputs) || (ticks ?? inputs).length !== inputs.length) return reject(screen)
-    const { refusal, valid } = sifted(game.Input, inputs)
+    const { refusal, valid } = validateInputs(game.Input, inputs)
     // A mistake in the game's own client causes this, so the client learns the field and stays connected.
     if (refusal !== null) {
       rejections.add()
@@ -179,13 +179,13 @@ export const make = Effect.fnUntraced(function*(
     const options = Boundary.options(game, given)
     if (options === null) return reject(screen)
     // The client learns the reason when it tries to join the room.
-    if (holdings.enter(room, screen.source) !== null) return
+    if (quotas.enter(room, screen.source) !== null) return
     run(Effect.timeoutOption(client.open(room, options), openWithinMs))
   }
 
   /** Only a seated player may add a bot. */
   const addBot = ({ feed, seating }: Screen, level: BotLevel): void => {
-    if (seating !== null && feed?.newest != null) run(companions.add(feed.newest.view, level))
+    if (seating !== null && feed?.newest != null) run(pageBots.add(feed.newest.view, level))
   }
 
   /** Handles one message. `body` is null for a frame that cannot hold one, such as a WebSocket text frame. */

@@ -3,7 +3,7 @@ import { Effect, type Scope } from "effect"
 import type { ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { CurrentGame } from "../../services/CurrentGame.ts"
 import type { GameClient } from "../../services/GameClient.ts"
-import type { Holdings } from "./Holdings.ts"
+import type { AddressQuotas } from "./AddressQuotas.ts"
 import type { Screen } from "./Screen.ts"
 
 export interface Gate {
@@ -20,15 +20,15 @@ export interface Gate {
 }
 
 /** What a gate can do with a client. */
-export interface Desk {
-  readonly holdings: Holdings
+export interface GateContext {
+  readonly quotas: AddressQuotas
   /** Starts sending it the cluster's rooms and notices. */
   readonly admit: (screen: Screen) => void
   /** Stops sending it anything, and releases its seat. */
   readonly expel: (screen: Screen) => void
 }
 
-export type GateMaker = (desk: Desk) => Effect.Effect<Gate, never, CurrentGame | GameClient | Scope.Scope>
+export type GateMaker = (desk: GateContext) => Effect.Effect<Gate, never, CurrentGame | GameClient | Scope.Scope>
 
 /** Lets everything through, as a tab does for its own page. */
 export const noGate: GateMaker = () =>

@@ -10,9 +10,9 @@ import { Accounts } from "../../services/Accounts.ts"
 import { SeatError } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
-import * as Finding from "./Finding.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import { refuse } from "./Refusals.ts"
+import * as RoomSearch from "./RoomSearch.ts"
 import { encode, type Screen } from "./Screen.ts"
 import * as SignIns from "./SignIns.ts"
 
@@ -36,7 +36,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
   const accounts = yield* Accounts
   const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
   const signIns = accounts && (yield* SignIns.make(accounts, desk))
-  const finding = finder && (yield* Finding.make(finder, desk.holdings))
+  const finding = finder && (yield* RoomSearch.make(finder, desk.quotas))
   const run = yield* runner("client requests")
   const visitors = new WeakMap<Screen, Visitor>()
 

@@ -10,7 +10,7 @@ import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
-import type { Holdings } from "./Holdings.ts"
+import type { AddressQuotas } from "./AddressQuotas.ts"
 import * as Refusals from "./Refusals.ts"
 import { encode, type Screen } from "./Screen.ts"
 import { SeatAudit } from "./SeatAudit.ts"
@@ -31,7 +31,7 @@ export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNul
     account: access.account
   }
 
-export const make = Effect.fnUntraced(function*(holdings: Holdings) {
+export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const client = yield* GameClient
   const { peerId } = yield* NodeIdentity
   const run = yield* runner("client seats")
@@ -46,7 +46,7 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
   const releaseSeat = (screen: Screen, isKept = true): Effect.Effect<unknown> => {
     const join = joined.get(screen)
     joined.delete(screen)
-    if (join !== undefined) holdings.rise(join.room, join.seat.token, isKept)
+    if (join !== undefined) quotas.rise(join.room, join.seat.token, isKept)
     if (screen.token !== null && playing.get(screen.token) === screen) playing.delete(screen.token)
     screen.token = null
     screen.seating = null
@@ -74,7 +74,7 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
       ),
       Effect.catchTag("SeatError", ({ reason }) =>
         Effect.sync(() => {
-          holdings.rise(room, seat.token, false)
+          quotas.rise(room, seat.token, false)
           if (!ofWholeRoom.has(reason)) refuse(screen, subscription, reason)
         })),
       Effect.scoped
@@ -98,8 +98,8 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
       released = Effect.zipRight(released, releaseSeat(other))
     }
     // An unlisted room was charged to whoever asked for it.
-    const shut = isUnlisted(room) ? null : holdings.enter(room, screen.source)
-    if (shut !== null || !holdings.sit(room, seat.token, screen.source)) {
+    const shut = isUnlisted(room) ? null : quotas.enter(room, screen.source)
+    if (shut !== null || !quotas.sit(room, seat.token, screen.source)) {
       run(released)
       return refuse(screen, subscription, shut ?? "address")
     }

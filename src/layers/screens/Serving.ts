@@ -21,11 +21,11 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
+import * as AddressQuotas from "./AddressQuotas.ts"
 import * as ClientMessages from "./ClientMessages.ts"
-import * as ClusterNews from "./ClusterNews.ts"
+import * as ClusterUpdates from "./ClusterUpdates.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
-import * as Holdings from "./Holdings.ts"
 import { PageStore } from "./PageStore.ts"
 import { refuse } from "./Refusals.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
@@ -130,9 +130,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const { screens: strangers } = yield* Capacity
   const places = new Quota({ each: (yield* AddressLimits).screens, strangers, here: Math.max(strangers, ownLeast) })
   const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
-  const holdings = yield* Holdings.make(keptMs, now)
+  const quotas = yield* AddressQuotas.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
-  const seats = yield* ScreenSeats.make(holdings)
+  const seats = yield* ScreenSeats.make(quotas)
   const feeds = yield* RoomFeeds.make(metrics, (room, error): void => {
     for (const screen of screens) {
       if (screen.room !== room) continue
@@ -141,7 +141,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       seats.release(screen)
     }
   })
-  const cluster = yield* ClusterNews.make(admitted, now)
+  const cluster = yield* ClusterUpdates.make(admitted, now)
   const admit = (screen: Screen): void => {
     if (!admitted.has(screen)) cluster.greet(screen)
     admitted.add(screen)
@@ -151,12 +151,12 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     feeds.unwatch(screen)
     seats.release(screen)
   }
-  const gate = yield* makeGate({ holdings, admit, expel })
+  const gate = yield* makeGate({ quotas, admit, expel })
   const entered = (screen: Screen): void => {
     gate.entered(screen)
     cluster.entered(screen)
   }
-  const receive = yield* ClientMessages.make(feeds, seats, holdings, { ...gate, entered }, metrics, now)
+  const receive = yield* ClientMessages.make(feeds, seats, quotas, { ...gate, entered }, metrics, now)
 
   const welcome = yield* welcomeOf(keptMs, gate.offers)
 
@@ -202,7 +202,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   yield* errand(
     "cluster view sender",
     Stream.runForEach(client.cluster, (view) => {
-      holdings.look(view.rooms.map(({ room }) => room))
+      quotas.look(view.rooms.map(({ room }) => room))
       return cluster.tell(view)
     })
   )

@@ -6,7 +6,7 @@ import { type AccountsService, AuthError } from "../../services/Accounts.ts"
 import { paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { organ } from "../../services/Organs.ts"
-import type { Desk } from "./Gate.ts"
+import type { GateContext } from "./Gate.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 type SignIn = Extract<ScreenMessage, { readonly _tag: "sign-in" }>
@@ -19,7 +19,7 @@ const failed = (detail: string): AuthError => new AuthError({ reason: "failed", 
 const refused = (detail: string): AuthError => new AuthError({ reason: "refused", detail })
 const expired = "Your sign-in has expired."
 
-export const make = Effect.fnUntraced(function*({ authenticate }: AccountsService, { admit, expel }: Desk) {
+export const make = Effect.fnUntraced(function*({ authenticate }: AccountsService, { admit, expel }: GateContext) {
   const { AccountData } = yield* CurrentGame
   const expiries = new Map<Screen, number>()
 

@@ -10,7 +10,7 @@ import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { SyncAnswer } from "../../protocol/Replication.ts"
 import { type Mark, marksPerReplyMax } from "../../protocol/Sleeper.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
-import { giveWay, type Parts, received } from "./Parts.ts"
+import { dropAwakeCopy, type Parts, received } from "./Parts.ts"
 
 /** Two of the largest files fit into a link's queue. */
 const filesAtOnce = { concurrency: 2, discard: true } as const
@@ -60,7 +60,7 @@ const exchanging = (parts: Parts, fetched: (exchange: Exchange, room: RoomId) =>
     const settle = Effect.suspend(() => {
       if (context.hosting !== mine) return Effect.void
       progressed(mine)
-      giveWay(parts, file, mine.reign)
+      dropAwakeCopy(parts, file, mine.reign)
       return fetched(exchange, room)
     })
     // A stored file must take effect even if its peer has just gone.

@@ -40,7 +40,7 @@ export const evict = ({ context }: Host, room: RoomId): void => {
 }
 
 /** Call it with the lock held, after the file was stored. Drops the awake copy of its room, unless that is newer. */
-export const giveWay = (parts: Parts, { sleeper, state }: SleeperFile.SleeperFile, reign: ReignRef): void => {
+export const dropAwakeCopy = (parts: Parts, { sleeper, state }: SleeperFile.SleeperFile, reign: ReignRef): void => {
   const { context: { game, rooms, store }, stored: { index, outranks } } = parts
   const [latest, awake] = [index.get(sleeper.room), store.get(sleeper.room)?.state]
   if (latest === undefined || awake === undefined) return

@@ -17,9 +17,9 @@ import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import type { Hooks } from "../ticking/HostContext.ts"
 import { SleepHooks } from "../ticking/SleepHooks.ts"
-import * as Answering from "./Answering.ts"
 import { Calls } from "./Calls.ts"
 import * as Copying from "./Copying.ts"
+import * as CopyRequests from "./CopyRequests.ts"
 import * as Journaling from "./Journaling.ts"
 import * as KnownPeers from "./KnownPeers.ts"
 import type { Parts } from "./Parts.ts"
@@ -37,7 +37,7 @@ const hooksOf = Effect.fnUntraced(
     const { calls, context, known, run, stored } = parts
     const resting = Resting.make(parts, copying)
     const waking = Waking.make(parts, copying, resting)
-    const answer = Answering.make(parts, election)
+    const answer = CopyRequests.make(parts, election)
 
     const watched = (rooms: ReadonlyArray<RoomId>): void => {
       const mine = context.hosting

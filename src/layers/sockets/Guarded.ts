@@ -9,7 +9,7 @@ import type { EventEmitter } from "node:events"
 import * as Http from "node:http"
 import * as Net from "node:net"
 import * as Tls from "node:tls"
-import { tell } from "./HandlerErrors.ts"
+import { report } from "./HandlerErrors.ts"
 
 interface Closable {
   readonly destroy: (error: Error) => unknown
@@ -27,7 +27,7 @@ const guarded = <Emitter extends EventEmitter>(emitter: Emitter): Emitter => {
     try {
       return emit(name, ...details)
     } catch (thrown) {
-      const fault = tell(thrown)
+      const fault = report(thrown)
       for (const one of [emitter, ...details]) if (isClosable(one)) one.destroy(fault)
       return true
     }

@@ -8,7 +8,7 @@ const logged = new Set<string>()
  * Reports an exception from a network handler as a process warning. It is a bug in this program, so the stack trace is
  * included.
  */
-export const tell = (thrown: unknown): Error => {
+export const report = (thrown: unknown): Error => {
   const fault = thrown instanceof Error ? thrown : new Error(String(thrown))
   const detail = fault.stack ?? fault.message
   if (!logged.has(detail) && logged.size < loggedMax) {
@@ -27,6 +27,6 @@ export const attempt = (handle: () => void): void => {
   try {
     handle()
   } catch (thrown) {
-    tell(thrown)
+    report(thrown)
   }
 }

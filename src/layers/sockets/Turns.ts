@@ -27,7 +27,7 @@ const restFactor = 3
 
 interface Reader {
   /** Delivers the next chunk of queued input. */
-  readonly goOn: () => void
+  readonly resume: () => void
 }
 
 /** The two queues: `first` for connections within the rate limit, and `last` for the others. */
@@ -65,10 +65,10 @@ const schedule = (): void => {
   setImmediate(next)
 }
 
-const goOn = (readers: Set<Reader>): number => {
+const resumeNext = (readers: Set<Reader>): number => {
   const reader = readers.values().next().value!
   readers.delete(reader)
-  return spend(reader.goOn)
+  return spend(reader.resume)
 }
 
 /** Starts the next turn. Timers have run since the previous one. */
@@ -79,9 +79,9 @@ const next = (): void => {
   turnMs = Math.min(turnMsMost, Math.max(turnMsLeast, (active - workedMs - tookMs) / 2))
   workedMs = active
   tookMs = 0
-  while (first.size > 0 && !isOver()) goOn(first)
+  while (first.size > 0 && !isOver()) resumeNext(first)
   if (last.size > 0 && !isOver() && performance.now() >= lastFromMs) {
-    lastFromMs = performance.now() + restFactor * goOn(last)
+    lastFromMs = performance.now() + restFactor * resumeNext(last)
   }
   if (first.size > 0) schedule()
   if (last.size > 0) {
@@ -101,7 +101,7 @@ export const keep = (socket: Socket): void => {
   let rest: Buffer | null = null
 
   const reader: Reader = {
-    goOn: () => {
+    resume: () => {
       if (rest === null || socket.destroyed) return
       const portion = rest.subarray(0, portionBytes)
       rest = rest.length > portionBytes ? rest.subarray(portionBytes) : null

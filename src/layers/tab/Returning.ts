@@ -1,7 +1,7 @@
-/** Decides when a tab that was closed or frozen may host again (see `core/tab/Company`), and stores what that needs. */
+/** Decides when a tab that was closed or frozen may host again (see `core/tab/LastSeenPeers`), and stores what that needs. */
 import { Effect, Layer, Schema } from "effect"
-import { Company, type Peer } from "../../core/tab/Company.ts"
 import { connectMs, type Facts } from "../../core/tab/Joining.ts"
+import { LastSeenPeers, type Peer } from "../../core/tab/LastSeenPeers.ts"
 import { type Linked, listenMsAfter } from "../../core/tab/Settings.ts"
 import { PeerId } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -59,7 +59,7 @@ export const make = Effect.fnUntraced(function*(store: Store, self: PeerId, isCo
   const clock = yield* Effect.clock
   // The monotonic clock of a phone stops while it sleeps.
   const nowMs = (): number => clock.unsafeCurrentTimeMillis()
-  const company = new Company(self, isIds(present) ? present : [], nowMs())
+  const lastSeen = new LastSeenPeers(self, isIds(present) ? present : [], nowMs())
   let [awaited, heardWithinMs] = [[] as ReadonlyArray<PeerId>, Infinity]
 
   const peersOf = (health: ReadonlyMap<PeerId, PeerHealth>): ReadonlyMap<PeerId, Peer> =>
@@ -68,35 +68,35 @@ export const make = Effect.fnUntraced(function*(store: Store, self: PeerId, isCo
       { awaits, isHeard: state === "up" && rttMs !== null && silentMs < heardWithinMs }
     ]))
   const isConnecting = (): boolean =>
-    company.away !== null && nowMs() - company.backAtMs < connectMs && options.isConnecting?.() === true
+    lastSeen.away !== null && nowMs() - lastSeen.backAtMs < connectMs && options.isConnecting?.() === true
   const isHeldBack = (health: ReadonlyMap<PeerId, PeerHealth>): boolean => {
-    company.look(nowMs())
-    if (company.away === null) return false
-    return company.absent(peersOf(health)).length > 0 ||
-      (company.away === "closed" && linked !== "never" && isConnecting())
+    lastSeen.look(nowMs())
+    if (lastSeen.away === null) return false
+    return lastSeen.absent(peersOf(health)).length > 0 ||
+      (lastSeen.away === "closed" && linked !== "never" && isConnecting())
   }
 
   const watch = Effect.gen(function*() {
     const [election, detector, replica] = [yield* Election, yield* FailureDetector, yield* Replica]
     const { beatEveryMs, suspectAfterMs } = yield* ClusterConfig
     heardWithinMs = Math.max(1_000, 4 * beatEveryMs)
-    company.suspectAfterMs = suspectAfterMs
+    lastSeen.suspectAfterMs = suspectAfterMs
     const position = Effect.map(replica.rooms, (rooms) => rooms.reduce((sum, { seq }) => sum + seq, 0))
     const last = { position: yield* position, record: JSON.stringify(present), wait: "" }
     const look = Effect.gen(function*() {
-      company.look(nowMs())
+      lastSeen.look(nowMs())
       const [peers, now] = [peersOf(yield* detector.health), yield* position]
       const hasHost = election.now().role !== "electing"
-      if (hasHost && now !== last.position) company.played(peers, nowMs())
+      if (hasHost && now !== last.position) lastSeen.played(peers, nowMs())
       last.position = now
-      if (options.takeChoice?.() === true) company.dismiss()
-      awaited = company.absent(peers)
-      const isAsking = awaited.length > 0 && !hasHost && nowMs() - company.backAtMs >= askAfterMs && !isConnecting()
-      const isReconnecting = company.away === "frozen" && (!hasHost || company.frozenForMs >= noticedMs)
+      if (options.takeChoice?.() === true) lastSeen.dismiss()
+      awaited = lastSeen.absent(peers)
+      const isAsking = awaited.length > 0 && !hasHost && nowMs() - lastSeen.backAtMs >= askAfterMs && !isConnecting()
+      const isReconnecting = lastSeen.away === "frozen" && (!hasHost || lastSeen.frozenForMs >= noticedMs)
       const wait = { absent: isAsking ? yield* namesAt(awaited) : null, isReconnecting }
       if (JSON.stringify(wait) !== last.wait) options.onWait?.(wait)
       last.wait = JSON.stringify(wait)
-      const record = company.record(peers)
+      const record = lastSeen.record(peers)
       if (JSON.stringify(record) === last.record) return
       last.record = JSON.stringify(record)
       unsaved = record

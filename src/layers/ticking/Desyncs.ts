@@ -4,7 +4,7 @@
  */
 import { Effect, Option } from "effect"
 import * as Replay from "../../core/replay/Replay.ts"
-import { Compared, type Folded } from "../../core/replica/Compared.ts"
+import { CheckedStates, type Folded } from "../../core/replica/CheckedStates.ts"
 import * as Room from "../../core/Room.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import { firstDifferences } from "../../core/StateHash.ts"
@@ -18,7 +18,7 @@ import { runner } from "../../services/Organs.ts"
 /** Rules that diverge once diverge every second, so reports are rate-limited. */
 const reportEveryMs = 60_000
 /** How long the page and the status show the warning. */
-const toldMs = 10_000
+const warningMs = 10_000
 
 export type Desyncs = Effect.Effect.Success<ReturnType<typeof make>>
 
@@ -29,7 +29,7 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
   const clock = yield* Effect.clock
   const run = yield* runner("desync reporter")
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const compared = new Compared(game, rooms)
+  const compared = new CheckedStates(game, rooms)
   /** Kept until the host answers. */
   let history: ReadonlyArray<Folded> = []
   let reportedAtMs = -Infinity
@@ -64,6 +64,6 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
         run(Effect.flatMap(report(history.slice(0, at + 1), theirs), () => Effect.logWarning(detail)))
         history = []
       }),
-    trouble: (): Trouble | null => nowMs() - reportedAtMs < toldMs ? { what: "differed", detail } : null
+    trouble: (): Trouble | null => nowMs() - reportedAtMs < warningMs ? { what: "differed", detail } : null
   }
 })

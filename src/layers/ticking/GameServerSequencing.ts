@@ -192,7 +192,7 @@ export const layer = Layer.scoped(
         Effect.sync(() => context.hosting?.followers.lag(room, store.get(room)?.state.seq ?? 0 as Seq) ?? new Map()),
       retire: Effect.suspend(() =>
         medium.away() !== null ? Effect.void : Succession.retire({
-          heirs: Effect.sync(() => HandingOver.heirs(context)),
+          heirs: Effect.sync(() => HandingOver.eligibleSuccessors(context)),
           handOver: (heir) => alone(handOverTo(heir)),
           election,
           detector,

@@ -6,7 +6,7 @@ import type { HostContext } from "./HostContext.ts"
 import type { Syncing } from "./Syncing.ts"
 
 /** The peers that could take over now. */
-export const heirs = ({ hosting, store }: HostContext): ReadonlyArray<PeerId> =>
+export const eligibleSuccessors = ({ hosting, store }: HostContext): ReadonlyArray<PeerId> =>
   hosting === null ? [] : hosting.followers.inStep(store)
 
 /** Returns false if the peer lags or is gone. `running` is reopened if this node keeps hosting. */

@@ -5,7 +5,7 @@
 import { Cause, Effect } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import { longestOf } from "../../core/health/Path.ts"
-import { Compared } from "../../core/replica/Compared.ts"
+import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
 import { emptyRoomMs, isEmpty, opening } from "../../core/sequencer/Opening.ts"
@@ -50,7 +50,7 @@ export type Ordering = ReturnType<typeof make>
  */
 export const make = (context: HostContext, own: TokenHash | null) => {
   const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store } = context
-  const compared = new Compared(game, store)
+  const compared = new CheckedStates(game, store)
   /** Errors that the game threw in host-only code during this tick. */
   const faults: Array<{ readonly room: RoomId; readonly thrown: unknown }> = []
   const turns = new RoomTurns()

@@ -6,8 +6,8 @@ import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import type { ClusterStorage } from "../../services/ClusterStorage.ts"
-import * as ClusterGround from "../cluster/ClusterGround.ts"
 import type { Routes } from "../cluster/Routes.ts"
+import * as SharedLayers from "../cluster/SharedLayers.ts"
 import type { KnownVoters } from "../cluster/voters/KnownVoters.ts"
 import * as GatewayEngine from "../gateway/GatewayEngine.ts"
 import * as BeatChannelNone from "../health/BeatChannelNone.ts"
@@ -21,13 +21,13 @@ export interface Options extends NodeIdentityFixed.Options {
   readonly settings?: Partial<ClusterSettings> | undefined
 }
 
-const groundOf = (lan: VirtualLan, options: Options) =>
-  ClusterGround.above.pipe(
+const baseLayerOf = (lan: VirtualLan, options: Options) =>
+  SharedLayers.above.pipe(
     Layer.provideMerge(lan.links),
     Layer.provide([lan.discovery, BeatChannelNone.layer]),
     Layer.provideMerge(
       Layer.mergeAll(
-        ClusterGround.below(options.game),
+        SharedLayers.below(options.game),
         NodeIdentityFixed.layer(options),
         ClusterConfig.layer(options.settings)
       )
@@ -38,13 +38,13 @@ const groundOf = (lan: VirtualLan, options: Options) =>
 export type Storage = Layer.Layer<
   ClusterStorage,
   unknown,
-  Exclude<Layer.Layer.Success<ReturnType<typeof groundOf>>, Affiliation | KnownVoters | Routes>
+  Exclude<Layer.Layer.Success<ReturnType<typeof baseLayerOf>>, Affiliation | KnownVoters | Routes>
 >
 
 export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>
-  ClusterGround.apart(
-    RunnerEngine.layer(options).pipe(Layer.provideMerge(storage), Layer.provideMerge(groundOf(lan, options)))
+  SharedLayers.apart(
+    RunnerEngine.layer(options).pipe(Layer.provideMerge(storage), Layer.provideMerge(baseLayerOf(lan, options)))
   )
 
 export const gatewayLayer = (lan: VirtualLan, options: Options) =>
-  ClusterGround.apart(Layer.provideMerge(GatewayEngine.layer, groundOf(lan, options)))
+  SharedLayers.apart(Layer.provideMerge(GatewayEngine.layer, baseLayerOf(lan, options)))

@@ -68,7 +68,7 @@ interface Basics {
 }
 
 /** The services that an engine requires. */
-const groundOf = (lan: VirtualLan, { game, identity, journal, settings, sleeping }: Basics) =>
+const baseLayerOf = (lan: VirtualLan, { game, identity, journal, settings, sleeping }: Basics) =>
   lan.links.pipe(
     Layer.provideMerge(lan.discovery),
     Layer.provideMerge(lan.beats),
@@ -101,10 +101,10 @@ export const layerOf = (
     ? Engine.abrupt.raft.pipe(
       Layer.provide(groups),
       Layer.provideMerge(
-        groundOf(lan, { ...basics, settings: { ...basics.settings, election, quorum: true, preempt: false } })
+        baseLayerOf(lan, { ...basics, settings: { ...basics.settings, election, quorum: true, preempt: false } })
       )
     )
-    : Engine.abrupt.bully.pipe(Layer.provide(groups), Layer.provideMerge(groundOf(lan, basics)))
+    : Engine.abrupt.bully.pipe(Layer.provide(groups), Layer.provideMerge(baseLayerOf(lan, basics)))
 
 /** Like `layerOf`, for a committed game. Its log outlives the node only if `groups` stores it. */
 export const committedLayerOf = (
@@ -117,7 +117,7 @@ export const committedLayerOf = (
       readonly disk?: RaftGroupStorageMemory.GroupDisk | undefined
       readonly groups?: Layer.Layer<RaftGroupStorage> | undefined
     }
-) => EngineCommitted.abrupt(log).pipe(Layer.provideMerge(groundOf(lan, basics)), Layer.provide(groups))
+) => EngineCommitted.abrupt(log).pipe(Layer.provideMerge(baseLayerOf(lan, basics)), Layer.provide(groups))
 
 /** Like `layerOf`, for a node that also serves thin clients. */
 export const serverLayerOf = (lan: VirtualLan, options: Parameters<typeof layerOf>[1]) =>

@@ -27,7 +27,7 @@ export interface Findings {
 }
 
 /** What all sessions of an endpoint share. */
-export interface Surroundings extends Pick<ConnectionOwner, "driver" | "after" | "iceError"> {
+export interface Dependencies extends Pick<ConnectionOwner, "driver" | "after" | "iceError"> {
   readonly meeting: MeetingService
   readonly keyPair: KeyPair
   readonly randomBytes: (length: number) => Uint8Array
@@ -63,7 +63,7 @@ export class RtcConnections {
   private readonly upgrades: Upgrades
   private readonly owner: ConnectionOwner
 
-  constructor(private readonly around: Surroundings, private readonly session: Session) {
+  constructor(private readonly around: Dependencies, private readonly session: Session) {
     this.upgrades = new Upgrades(around.nowMs())
     this.owner = {
       driver: around.driver,

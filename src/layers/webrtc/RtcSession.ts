@@ -9,7 +9,7 @@ import type { Neighbour } from "../../services/Meeting.ts"
 import { channelClosed, Kind, type RtcCommand, type RtcRole } from "../../webrtc/Driver.ts"
 import type { Detours } from "./Detours.ts"
 import { negotiateMs, type RtcConnection } from "./RtcConnection.ts"
-import { type Findings, RtcConnections, type Session, type Surroundings } from "./RtcConnections.ts"
+import { type Dependencies, type Findings, RtcConnections, type Session } from "./RtcConnections.ts"
 import { RtcStream, windowBytes } from "./RtcStream.ts"
 
 /** A direct connection has this long to open before detours are tried, so that a LAN never uses them. */
@@ -27,7 +27,7 @@ const freshMs = 1_500
 
 const goodbye = encode({ kind: PacketKind.goodbye, number: 0, received: 0, payload: new Uint8Array(0) })
 
-export interface SessionOwner extends Surroundings {
+export interface SessionOwner extends Dependencies {
   readonly detours: Detours
   readonly opened: (session: RtcSession, stream: RtcStream) => void
   readonly failed: (session: RtcSession, detail: string) => void

@@ -8,7 +8,7 @@ import * as Spares from "./Spares.ts"
 export interface BenchCluster {
   readonly cluster: string
   readonly discoveryPort: number
-  readonly ground: NodeProcess.Ground
+  readonly ground: NodeProcess.NodePlacement
   readonly nodes: () => ReadonlyArray<NodeProcess.NodeProcess>
   /** The status of each node, or null for a node that does not answer. */
   readonly look: Effect.Effect<ReadonlyArray<Status | null>>
@@ -26,11 +26,14 @@ const settleTimeoutMs = 60_000
 const settleEveryMs = 150
 
 /** Loopback addresses in a random subnet, so that concurrent benchmarks are unlikely to collide. */
-export const loopback: Effect.Effect<NodeProcess.Ground> = Effect.map(Random.nextIntBetween(1, 250), (subnet) => ({
-  address: (index) => `127.${subnet}.0.${index + 1}`,
-  runner: () => [],
-  read: () => undefined
-}))
+export const loopback: Effect.Effect<NodeProcess.NodePlacement> = Effect.map(
+  Random.nextIntBetween(1, 250),
+  (subnet) => ({
+    address: (index) => `127.${subnet}.0.${index + 1}`,
+    runner: () => [],
+    read: () => undefined
+  })
+)
 
 export interface ClusterOptions {
   /** The command that the nodes run. By default they play `game`, with one bot each. */
@@ -45,7 +48,7 @@ export interface ClusterOptions {
    * The minimum uptime of a settled node, which lets its start-up and failover rehearsal finish. The default is 5,000.
    */
   readonly startedMs?: number
-  readonly ground?: NodeProcess.Ground
+  readonly ground?: NodeProcess.NodePlacement
   /** Extra environment variables for every node. */
   readonly env?: Readonly<Record<string, string>>
   /** Extra arguments for the node with this index, and for its replacements. */

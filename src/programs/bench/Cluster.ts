@@ -140,5 +140,6 @@ const isSound = ({ disconnected, disputed, mode, ticksLost, undone }: Report): b
 export const command = Command.make(
   "cluster",
   options,
-  (given) => run(given).pipe(Effect.flatMap(Figures.tell(given, describe, isSound)), Effect.catchAll(ExitCode.complain))
+  (given) =>
+    run(given).pipe(Effect.flatMap(Figures.printReport(given, describe, isSound)), Effect.catchAll(ExitCode.complain))
 ).pipe(Command.withDescription("Measures rooms on runners and gateways, and kills runners under that load."))

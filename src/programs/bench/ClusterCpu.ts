@@ -69,5 +69,8 @@ export const command = Command.make(
   "cluster-cpu",
   options,
   (given) =>
-    run(given).pipe(Effect.flatMap(Figures.tell(given, describe, () => true)), Effect.catchAll(ExitCode.complain))
+    run(given).pipe(
+      Effect.flatMap(Figures.printReport(given, describe, () => true)),
+      Effect.catchAll(ExitCode.complain)
+    )
 ).pipe(Command.withDescription("Measures the CPU time of runners and gateways, idle or with rooms."))

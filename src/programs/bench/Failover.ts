@@ -70,7 +70,7 @@ const failover = (given: Given) => {
     : given.shape === "cluster"
     ? Effect.flatMap(
       FailoverServers.run(given.nodes, given.kills, linked("udp"), chosen),
-      Figures.tell(given, FailoverServers.describe, FailoverServers.isSound)
+      Figures.printReport(given, FailoverServers.describe, FailoverServers.isSound)
     )
     : inMesh({ ...given, file: chosen?.file }, linked("tcp"))
   return Effect.scoped(measured).pipe(Effect.catchTag("BenchError", ExitCode.complain))
@@ -89,7 +89,7 @@ export const inMesh = (given: InMesh, linked: Transport.Linked) =>
   Against.builds(given.against ?? Option.none()).pipe(
     Effect.flatMap((builds) => Rounds.run(given, linked, builds)),
     Effect.map((measured) => Report.of(given, linked.name, measured)),
-    Effect.flatMap(Figures.tell(given, Report.describe, Report.isSound))
+    Effect.flatMap(Figures.printReport(given, Report.describe, Report.isSound))
   )
 
 /** Runs the cluster benchmark with packet loss. */

@@ -51,7 +51,7 @@ export const command = Command.make(
     Effect.transposeMapOption(given.chart, (file) => OutputFile.check(file, chartFile)).pipe(
       Effect.mapError((detail) => new BenchError({ detail })),
       Effect.zipRight(Effect.scoped(run(given))),
-      Effect.tap(Figures.tell(given, describe, () => true)),
+      Effect.tap(Figures.printReport(given, describe, () => true)),
       Effect.flatMap((report) => Option.isNone(given.chart) ? Effect.void : draw(given.chart.value, report)),
       Effect.catchTag("BenchError", ExitCode.complain)
     )

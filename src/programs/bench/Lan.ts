@@ -76,7 +76,11 @@ export const command = Command.make(
   (given) =>
     Effect.scoped(run(given)).pipe(
       Effect.flatMap(
-        Figures.tell(given, Report.describe, ({ findings }) => findings.every(({ broken }) => broken.length === 0))
+        Figures.printReport(
+          given,
+          Report.describe,
+          ({ findings }) => findings.every(({ broken }) => broken.length === 0)
+        )
       ),
       Effect.catchTag("BenchError", ExitCode.complain)
     )

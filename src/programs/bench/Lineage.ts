@@ -22,7 +22,7 @@ const hasGoneOn = (status: Status): boolean => {
  * Returns a test, to be called with successive statuses, of whether a node is playing under its current host. A node
  * that has only known one host has seen no change, so its clock must advance between two statuses.
  */
-export const goingOn = (): (status: Status) => boolean => {
+export const progressCheck = (): (status: Status) => boolean => {
   const clocks = new Map<string, number>()
   return (status) => {
     if (hasGoneOn(status)) return true

@@ -31,7 +31,7 @@ const readHere: Read = (url, timeoutMs) =>
   )
 
 /** Where the nodes run, by index. */
-export interface Ground {
+export interface NodePlacement {
   readonly address: (index: number) => string
   /** A command prefix that execs the node in its namespace, keeping the process id. Empty to run it directly. */
   readonly runner: (index: number) => ReadonlyArray<string>
@@ -45,7 +45,7 @@ export interface StartOptions {
   /** The name or file of a game. The default is Gather. */
   readonly game?: string | undefined
   readonly index: number
-  readonly ground: Ground
+  readonly ground: NodePlacement
   readonly cluster: string
   /** Null for runners and gateways. */
   readonly discoveryPort: number | null

@@ -55,5 +55,8 @@ export const command = Command.make(
   "start",
   options,
   (given) =>
-    run(given).pipe(Effect.flatMap(Figures.tell(given, describe, () => true)), Effect.catchAll(ExitCode.complain))
+    run(given).pipe(
+      Effect.flatMap(Figures.printReport(given, describe, () => true)),
+      Effect.catchAll(ExitCode.complain)
+    )
 ).pipe(Command.withDescription("Measures how long a node takes from its start to its first tick."))

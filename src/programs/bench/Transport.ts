@@ -4,7 +4,7 @@ import type { Option } from "effect"
 import { parse } from "../../layers/broker/BrokerUrl.ts"
 import * as OptionChecks from "../OptionChecks.ts"
 
-export const option: Options.Options<Option.Option<string>> = OptionChecks.understood(
+export const option: Options.Options<Option.Option<string>> = OptionChecks.parsedOption(
   Options.text("transport").pipe(
     Options.withPseudoName("NAME|URL"),
     Options.withDescription("the transport between nodes: tcp, udp or a broker URL")

@@ -20,7 +20,7 @@ export const command = Command.make(
   options,
   (given) =>
     Effect.scoped(run(given.nodes, given.minutes)).pipe(
-      Effect.flatMap(Figures.tell(given, describe, isSound)),
+      Effect.flatMap(Figures.printReport(given, describe, isSound)),
       Effect.catchTag("BenchError", ExitCode.complain)
     )
 ).pipe(Command.withDescription("Counts host changes in a cluster without faults. There should be none."))

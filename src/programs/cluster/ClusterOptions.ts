@@ -26,7 +26,7 @@ const parse = (text: string): Storage | null => {
 /** The error does not echo the value, which may contain a password. */
 export const storage = (description: string) =>
   OptionChecks.optional(
-    OptionChecks.understood(
+    OptionChecks.parsedOption(
       Options.withFallbackConfig(Options.text("storage"), Config.string("GAME_STORAGE")),
       parse,
       () =>

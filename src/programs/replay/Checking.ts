@@ -49,7 +49,7 @@ export const verify = Command.make(
       const words = verdicts.map((verdict) =>
         (parts.length === 1 ? "" : `${headingOf(game.name, verdict)}\n  `) + wordsOf(verdict, given.allowGaps)
       )
-      yield* Figures.tell(given, () => words.join("\n"), () => flaw === null)({ flaw, parts: verdicts })
+      yield* Figures.printReport(given, () => words.join("\n"), () => flaw === null)({ flaw, parts: verdicts })
     }).pipe(Effect.catchAll(ExitCode.complain))
 ).pipe(
   Command.withDescription(
@@ -96,7 +96,9 @@ export const diff = Command.make("diff", { file, other, game, json }, (given) =>
     }
     const sides = second === null ? ["this node", "its host"] : [given.file, second]
     const words = parting === "same" ? "The replays are identical where they overlap." : describe(sides, parting)
-    yield* Figures.tell(given, () => words, () => parting === "same")({ parting: parting === "same" ? null : parting })
+    yield* Figures.printReport(given, () => words, () => parting === "same")({
+      parting: parting === "same" ? null : parting
+    })
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Shows the tick at which two replays diverge, its inputs and the first fields that differ.")
   )

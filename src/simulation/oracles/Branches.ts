@@ -4,8 +4,8 @@
  */
 import * as Room from "../../core/Room.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
+import { BoundedMap } from "./BoundedMap.ts"
 import { keyOf, stateOf } from "./Known.ts"
-import { Remembered } from "./Remembered.ts"
 
 const rememberedMin = 8_192
 
@@ -24,7 +24,7 @@ const nameOf = (state: Room.RoomState): string => {
 }
 
 export class Branches {
-  private readonly points = new Remembered<Point>(rememberedMin)
+  private readonly points = new BoundedMap<Point>(rememberedMin)
   private readonly last = new WeakMap<SimulatedNode, Room.RoomState>()
   private isEmpty = true
 

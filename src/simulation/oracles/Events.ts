@@ -13,8 +13,8 @@ import { lineageShownMax, type RoomView } from "../../protocol/View.ts"
 import type { Notice, ShownView } from "../../services/GameClient.ts"
 import type { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
+import { BoundedMap } from "./BoundedMap.ts"
 import { keyOf } from "./Known.ts"
-import { Remembered } from "./Remembered.ts"
 import { Setbacks } from "./Setbacks.ts"
 import type { World } from "./World.ts"
 
@@ -69,7 +69,7 @@ const listed = (events: ReadonlyArray<Announcement>): string => `[${events.map((
 
 export class EventOracle {
   readonly counts = { delivered: 0, gaps: 0, rollbacks: 0 }
-  private readonly states = new Remembered<Room.RoomState>(rememberedMin)
+  private readonly states = new BoundedMap<Room.RoomState>(rememberedMin)
   private readonly accounts = new WeakMap<SimulatedPlayer, Account>()
   private readonly setbacks = new Setbacks(() => this.world.nowMs())
   /** Rounds an event as the wire does, for each version of the game. */

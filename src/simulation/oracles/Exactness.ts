@@ -10,9 +10,9 @@ import type { RoomView } from "../../protocol/View.ts"
 import { heartbeatMs } from "../../protocol/ViewBits.ts"
 import type { ShownView } from "../../services/GameClient.ts"
 import type { SimulatedPlayer } from "../SimulatedPlayer.ts"
+import { BoundedMap } from "./BoundedMap.ts"
 import { keyOf } from "./Known.ts"
 import { leakIn } from "./Privacy.ts"
-import { Remembered } from "./Remembered.ts"
 import type { World } from "./World.ts"
 
 /** How many states to keep for comparison. No view is in flight for longer. */
@@ -29,7 +29,7 @@ export class ExactnessOracle {
    * Almost always one state per key. A server that missed a room's end closes the log at its own position, which adds
    * another.
    */
-  private readonly states = new Remembered<ReadonlyArray<Room.RoomState>>(rememberedMin)
+  private readonly states = new BoundedMap<ReadonlyArray<Room.RoomState>>(rememberedMin)
   private readonly newest = new WeakMap<SimulatedPlayer, ShownView>()
   private readonly codec: ReturnType<typeof viewCodec>
 

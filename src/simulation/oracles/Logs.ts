@@ -1,8 +1,8 @@
 /** Promise 4, and log agreement: nodes with the same event number in the same reign have the same state. */
 import * as Room from "../../core/Room.ts"
 import { compare, equals } from "../../protocol/Reign.ts"
+import { BoundedMap } from "./BoundedMap.ts"
 import { keyOf, type Known } from "./Known.ts"
-import { Remembered } from "./Remembered.ts"
 import { isLossless, type World } from "./World.ts"
 
 /** Every Nth state is compared by its full hash, the others by a cheap fingerprint. */
@@ -17,7 +17,7 @@ const backsOffMs = 5_000
 
 export class LogOracle {
   /** The first state seen for each reign and event number. */
-  private readonly seen = new Remembered<{ readonly node: string; readonly print: number }>(rememberedMin)
+  private readonly seen = new BoundedMap<{ readonly node: string; readonly print: number }>(rememberedMin)
 
   constructor(private readonly world: World) {}
 

@@ -10,9 +10,9 @@ import type { SimulatedCluster } from "../SimulatedCluster.ts"
 import type { SimulatedDisk } from "../SimulatedDisk.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
+import { BoundedMap } from "./BoundedMap.ts"
 import { keyOf, shownOf, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"
-import { Remembered } from "./Remembered.ts"
 import type { World } from "./World.ts"
 
 const rememberedMin = 8_192
@@ -27,7 +27,7 @@ const holds = (state: Room.RoomState, earlier: Room.RoomState): boolean =>
   state.seed === earlier.seed && Room.contains(state, earlier)
 
 export class UpgradeOracle {
-  private readonly oldStates = new Remembered<Room.RoomState>(rememberedMin)
+  private readonly oldStates = new BoundedMap<Room.RoomState>(rememberedMin)
   private readonly oldSeeds = new Set<number>()
   private readonly looked = new WeakMap<SimulatedNode, Room.RoomState | null>()
   /** The last process of the old version that had the room, for each disk. */

@@ -49,12 +49,12 @@ export class Owners {
       this.fail(`one owner: ${room} has two logs in epoch ${epoch}`)
     }
     for (const [other, { first, last, sinceMs }] of reigns) {
-      if (other < epoch && own === undefined) this.goesOn(last, state)
+      if (other < epoch && own === undefined) this.checkContinues(last, state)
       if (other <= epoch) continue
       if (nowMs - ageMs * (1 + ageErrorMax) > sinceMs) {
         this.fail(`one owner: ${room} still ticks in epoch ${epoch} while epoch ${other} is shown`)
       }
-      this.goesOn(state, first)
+      this.checkContinues(state, first)
     }
     if (own !== undefined) return void (own.last = state)
     if (reigns.size > 0) this.counts[this.isColdBetween(room, Math.max(...reigns.keys()), epoch) ? "cold" : "hot"]++
@@ -79,7 +79,7 @@ export class Owners {
     return [...this.coldStarts.get(shardOf(this.group, room)) ?? []].some((epoch) => epoch > from && epoch <= to)
   }
 
-  private goesOn(older: RoomState, newer: RoomState): void {
+  private checkContinues(older: RoomState, newer: RoomState): void {
     const [from, to] = [older.reign.epoch, newer.reign.epoch]
     if (older.seed === newer.seed ? contains(newer, older) : newer.predecessor !== undefined && newer.seq > older.seq) {
       return

@@ -2,7 +2,7 @@
 import { type JSX, type MouseEvent, useContext, useEffect, useEffectEvent, useRef, useState } from "react"
 import type { Recording } from "../../core/trace/Recording.ts"
 import { textOf } from "../../core/trace/Repeats.ts"
-import { fateOf, sentenceOf } from "../../core/trace/Words.ts"
+import { describeTiming, sentenceOf } from "../../core/trace/Words.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 import "./diagram.css"
 import { Diagram } from "./Diagram.ts"
@@ -75,7 +75,7 @@ export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JS
             {tip.entry.to !== undefined && `${translate(textOf(tip.entry))} · `}
             {sentenceOf([tip.entry], recording.lanes, translate)}
           </b>
-          {translate(fateOf(tip.entry, outlook().nowMs))}
+          {translate(describeTiming(tip.entry, outlook().nowMs))}
           {tip.entry.to !== undefined && <code>{tip.entry.detail}</code>}
         </p>
       )}

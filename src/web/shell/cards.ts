@@ -85,7 +85,7 @@ export const noMajority = ({ needed, of, open }: Majority, recover: () => void):
   const ask = (isAsked: boolean): void => {
     advice.textContent = isAsked ? words.isItCertain : todo
     choices.replaceChildren(
-      ...isAsked ? [button("primary", words.goOnWithout, recover)] : [],
+      ...isAsked ? [button("primary", words.continueWithout, recover)] : [],
       button("secondary", isAsked ? words.wait : words.forGood, () => ask(!isAsked))
     )
     choices.querySelector<HTMLElement>(".secondary")?.focus()

@@ -30,7 +30,7 @@ const input = (number: number, dx: -1 | 0 | 1): NumberedInput => [number, { dx, 
 /** A game server, with controls for stopping it. */
 const serve = Effect.fnUntraced(function*(game: MemoryGame, address: string) {
   const scope = yield* Scope.fork(yield* Effect.scope, ExecutionStrategy.sequential)
-  const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
+  const mortal = UdpRaw.killable(yield* DatagramsDgram.make)
   const endpoint = UdpEndpoint.make(mortal.datagrams, {
     address,
     port: 0,

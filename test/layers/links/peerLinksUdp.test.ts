@@ -20,9 +20,9 @@ const udp: Wiring = {
   links: ({ format }) =>
     Layer.provideMerge(PeerLinksUdp.layer({ address: "127.0.0.1", port: 0, format }), BeatChannelNone.layer),
   dial: (place) =>
-    Effect.flatMap(DatagramsDgram.make, (datagrams) => UdpRaw.dial(UdpRaw.mortal(datagrams), "127.0.0.1", place)),
+    Effect.flatMap(DatagramsDgram.make, (datagrams) => UdpRaw.dial(UdpRaw.killable(datagrams), "127.0.0.1", place)),
   listen: (_n, take) =>
-    Effect.flatMap(DatagramsDgram.make, (datagrams) => UdpRaw.listen(UdpRaw.mortal(datagrams), "127.0.0.1", take)),
+    Effect.flatMap(DatagramsDgram.make, (datagrams) => UdpRaw.listen(UdpRaw.killable(datagrams), "127.0.0.1", take)),
   drive: (effect) => effect
 }
 
@@ -51,7 +51,7 @@ const virtual = (conditions: Partial<Conditions>) =>
             machine,
             () => words = Math.imul(words, 0x01000193) >>> 0
           )
-          return { address: machine.place.address, mortal: UdpRaw.mortal(datagrams) }
+          return { address: machine.place.address, mortal: UdpRaw.killable(datagrams) }
         }
       )
     const wiring: Wiring = {

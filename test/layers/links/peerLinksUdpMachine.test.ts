@@ -80,7 +80,7 @@ describe("the newest-wins channel", () => {
   it.scopedLive("carries only hints, and only on links that are up", () =>
     Effect.gen(function*() {
       const node = yield* new World(wiring(() => ({ address: "127.0.5.11", port: 0 }))).node({ n: 9 })
-      const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
+      const mortal = UdpRaw.killable(yield* DatagramsDgram.make)
       const { connection, raw } = yield* UdpRaw.dialled(mortal, "127.0.5.12", node.links.place)
       const beat = { hostless: protocolVersion, cluster: "test", from: idOf(1), to: idOf(9), number: 1 } as const
       const hint = encodeBody(
@@ -134,7 +134,7 @@ describe("a process", () => {
   it.scopedLive("stops promptly even if a peer reads nothing", () =>
     Effect.gen(function*() {
       const node = yield* new World(wiring(() => ({ address: "127.0.5.6", port: 0 }))).node({ n: 9 })
-      const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
+      const mortal = UdpRaw.killable(yield* DatagramsDgram.make)
       const raw = yield* UdpRaw.dial(mortal, "127.0.5.7", node.links.place)
       yield* shake(raw, introductionOf(1))
       yield* linkedTo(node, 1)
@@ -148,7 +148,7 @@ describe("a process", () => {
   it.scopedLive("that is not running is detected without a timeout", () =>
     Effect.gen(function*() {
       const closed = yield* Effect.scoped(listener("127.0.5.9"))
-      const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
+      const mortal = UdpRaw.killable(yield* DatagramsDgram.make)
       const place = { address: "127.0.5.9", port: closed }
       const exit = yield* Effect.exit(UdpRaw.dial(mortal, "127.0.5.10", place))
       assert.include(String(exit), "connection refused")

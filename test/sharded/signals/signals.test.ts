@@ -3,7 +3,7 @@ import { Context, Effect, Logger, LogLevel, type Scope, Stream } from "effect"
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { assert, it } from "vitest"
-import { Lasting } from "../../../src/core/standby/Lasting.ts"
+import { ConditionTimer } from "../../../src/core/standby/ConditionTimer.ts"
 import * as Registry from "../../../src/core/standby/Registry.ts"
 import * as RegistryEvents from "../../../src/core/standby/RegistryEvents.ts"
 import * as OperatorLog from "../../../src/layers/cluster/OperatorLog.ts"
@@ -108,7 +108,7 @@ it("a flood of events is cut short, and the next line counts the dropped ones", 
 })
 
 it("a condition is reported once it has lasted, and its end only then", () => {
-  const lasting = new Lasting<string>(100)
+  const lasting = new ConditionTimer<string>(100)
   lasting.look(["short", "long"], 0)
   assert.deepEqual(lasting.look(["long"], 99), { began: [], ended: [] })
   assert.deepEqual(lasting.look(["short", "long"], 100), { began: ["long"], ended: [] })

@@ -20,7 +20,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "any allowance for overload",
     edits: [
       noStallAllowance,
-      edit("core/health/Patience.ts", "patience.ms = Math.min(2 * ms, mostMs(leastMs))", "patience.ms = leastMs")
+      edit("core/health/AdaptiveTimeout.ts", "patience.ms = Math.min(2 * ms, mostMs(leastMs))", "patience.ms = leastMs")
     ],
     scenario: {
       nodes: 2,

@@ -48,7 +48,7 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "checkpoints that include the last write",
-    edits: [edit("core/journal/WriteAhead.ts", "this.rooms.set(to.room, to)", "this.rooms.set(to.room, stretch.from)")],
+    edits: [edit("core/journal/WriteAhead.ts", "this.rooms.set(to.room, to)", "this.rooms.set(to.room, batch.from)")],
     scenario: restartAfterCheckpoint,
     caughtBy: /^kept:/
   },

@@ -39,11 +39,11 @@ export const untilOneHost = Effect.fnUntraced(function*(
   epoch = -1
 ) {
   const began = performance.now()
-  const goesOn = Lineage.goingOn()
+  const isProgressing = Lineage.progressCheck()
   const statuses = yield* NodeProcess.until(
     Effect.map(Effect.forEach(places, cluster.lookAt, { concurrency: "unbounded" }), (all) => {
       const known = all.filter((status) => status !== null)
-      const playing = known.filter(goesOn)
+      const playing = known.filter(isProgressing)
       return playing.length === all.length && isOneHost(known) && known[0]!.epoch! > epoch ? known : null
     }),
     what,

@@ -4,13 +4,13 @@
  */
 import { Effect, Exit, Random, type Scope } from "effect"
 import { everywhere } from "../../../layers/sockets/Networks.ts"
-import type { BenchError, Ground, Read } from "../NodeProcess.ts"
+import type { BenchError, NodePlacement, Read } from "../NodeProcess.ts"
 import * as Commands from "./Commands.ts"
 import * as Faults from "./Faults.ts"
 import * as NamespaceProxy from "./NamespaceProxy.ts"
 
 export interface LanNetwork {
-  readonly ground: Ground
+  readonly ground: NodePlacement
   /** Replaces the current faults with these. A fault that affects several nodes reaches them all within about 20 ms. */
   readonly apply: (faults: Faults.Faults) => Effect.Effect<void, BenchError>
   /** Drops this fraction of one node's loopback packets, in place of its other faults. */

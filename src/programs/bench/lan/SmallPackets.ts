@@ -22,7 +22,7 @@ const lostMs = 300
 /** The range of time for which the black hole stays after the followers play again. */
 const holeMs = [5_000, 25_000] as const
 
-const toldMsMax = 3_000
+const reportedMsMax = 3_000
 const playsMsMax = 5_000
 const healingMsMax = 3_000
 
@@ -87,7 +87,7 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, rounds: numb
   return Finding.make("small-packets", rounds, tally, {
     distributions: { toldMs: told, standstillMs: standstill, healingMs: healing },
     goals: ({ healingMs, standstillMs, toldMs }) => [
-      Finding.goal("time until the stall is reported (ms)", toldMs!.max, toldMsMax),
+      Finding.goal("time until the stall is reported (ms)", toldMs!.max, reportedMsMax),
       Finding.goal("longest pause (ms)", standstillMs!.max, playsMsMax),
       Finding.goal("longest healing time (ms)", healingMs!.max, healingMsMax)
     ]

@@ -7,7 +7,7 @@ import { words } from "../words/words.ts"
 export const measureForMs = 6_000
 
 /** `name` is the name of the affected player. */
-const told = ({ measure, name }: Told): string | null => {
+const describeMeasure = ({ measure, name }: Told): string | null => {
   switch (measure._tag) {
     case "lock":
       return measure.on ? words.charge.locked : words.charge.unlocked
@@ -34,7 +34,7 @@ export class Measures {
   viewed({ moderation, room }: RoomView, nowMs: number): void {
     const last = moderation?.last ?? null
     const isNews = room === this.room && last !== null && last.seq !== this.seq
-    const text = isNews ? told(last) : null
+    const text = isNews ? describeMeasure(last) : null
     if (text !== null) this.last = { text, atMs: nowMs }
     this.room = room
     this.seq = last?.seq ?? null

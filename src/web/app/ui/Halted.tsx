@@ -28,7 +28,9 @@ const Recover = ({ ask, isAsked }: {
   return isAsked
     ? (
       <div className="card-actions">
-        <button type="button" className="primary" onClick={() => controller.recover()}>{words.halt.goOnWithout}</button>
+        <button type="button" className="primary" onClick={() => controller.recover()}>
+          {words.halt.continueWithout}
+        </button>
         <button type="button" className="secondary" onClick={() => ask(false)}>{words.halt.wait}</button>
       </div>
     )

@@ -155,7 +155,7 @@ const Offers = (): JSX.Element | null => {
           className="primary"
           onClick={() => controller.resume(seat)}
         >
-          {words.lobby.goOnAs(seat.profile.name)}
+          {words.lobby.continueAs(seat.profile.name)}
         </button>
       ))}
     </div>

@@ -71,7 +71,7 @@ const Player = ({ isMuted, player, take }: {
                 aria-pressed={isMuted}
                 onClick={() => take({ _tag: "mute", seat, on: !isMuted })}
               >
-                {isMuted ? words.charge.goOn : words.charge.pause}
+                {isMuted ? words.charge.resume : words.charge.pause}
               </button>
               <button type="button" className="secondary" onClick={() => take({ _tag: "remove", seat })}>
                 {words.charge.remove}

@@ -15,7 +15,7 @@ interface Props {
 
 const jumpSeconds = 5
 /** How long a marker's caption stays below the timeline. */
-const toldSeconds = 4
+const captionSeconds = 4
 
 /** The markers that P and N jump to. There are too many points to include them. */
 const notable = ({ marks }: Showing) => marks.filter(({ kind }) => kind !== "point")
@@ -69,7 +69,7 @@ const TimeLine = (props: Props): JSX.Element => {
     addEventListener("keydown", press)
     return () => removeEventListener("keydown", press)
   })
-  const mark = notable(showing).findLast(({ clock }) => clock <= at && at - clock < toldSeconds * tickRate)
+  const mark = notable(showing).findLast(({ clock }) => clock <= at && at - clock < captionSeconds * tickRate)
   return (
     <>
       <input

@@ -95,7 +95,7 @@ export const english = {
     paused: "paused",
     play: "Play",
     watch: "Just watch",
-    goOnAs: (name: string) => `Continue as ${name}`,
+    continueAs: (name: string) => `Continue as ${name}`,
     elsewhere: "Playing in another window",
     elsewhereBecause: "Your seat is now being used in another window.",
     playHere: "Play here",
@@ -168,7 +168,7 @@ export const english = {
     newName: (name: string) => `New name for ${name}`,
     rename: "Rename",
     pause: "Pause",
-    goOn: "Resume",
+    resume: "Resume",
     remove: "Remove",
     lock: "Lock the room",
     unlock: "Unlock the room",
@@ -373,7 +373,7 @@ export const english = {
     forGood: "Not coming back?",
     isItCertain: (names: string) =>
       `Are you sure that ${names} will not come back? Anything played there in the meantime will be discarded.`,
-    goOnWithout: "Continue without them",
+    continueWithout: "Continue without them",
     wait: "Keep waiting"
   },
 

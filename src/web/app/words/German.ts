@@ -94,7 +94,7 @@ export const german: Words = {
     paused: "pausiert",
     play: "Spielen",
     watch: "Nur zuschauen",
-    goOnAs: (name) => `Weiter als ${name}`,
+    continueAs: (name) => `Weiter als ${name}`,
     elsewhere: "In einem anderen Fenster geöffnet",
     elsewhereBecause: "Dein Platz wird jetzt in einem anderen Fenster verwendet.",
     playHere: "Hier spielen",
@@ -167,7 +167,7 @@ export const german: Words = {
     newName: (name) => `Neuer Name für ${name}`,
     rename: "Umbenennen",
     pause: "Pausieren",
-    goOn: "Fortsetzen",
+    resume: "Fortsetzen",
     remove: "Entfernen",
     lock: "Raum sperren",
     unlock: "Raum entsperren",
@@ -379,7 +379,7 @@ export const german: Words = {
     forGood: "Kommen sie nicht zurück?",
     isItCertain: (names) =>
       `Wirklich nicht mehr auf ${names} warten? Was dort inzwischen gespielt wurde, wird verworfen.`,
-    goOnWithout: "Ohne sie weiterspielen",
+    continueWithout: "Ohne sie weiterspielen",
     wait: "Weiter warten"
   },
 

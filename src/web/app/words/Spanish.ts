@@ -93,7 +93,7 @@ export const spanish: Words = {
     paused: "en pausa",
     play: "Jugar",
     watch: "Solo mirar",
-    goOnAs: (name) => `Continuar como ${name}`,
+    continueAs: (name) => `Continuar como ${name}`,
     elsewhere: "Abierto en otra ventana",
     elsewhereBecause: "Tu puesto se está usando en otra ventana.",
     playHere: "Jugar aquí",
@@ -165,7 +165,7 @@ export const spanish: Words = {
     newName: (name) => `Nuevo nombre para ${name}`,
     rename: "Cambiar nombre",
     pause: "Pausar",
-    goOn: "Reanudar",
+    resume: "Reanudar",
     remove: "Expulsar",
     lock: "Bloquear la sala",
     unlock: "Desbloquear la sala",
@@ -375,7 +375,7 @@ export const spanish: Words = {
     forGood: "¿No van a volver?",
     isItCertain: (names) =>
       `¿Seguro que quieres dejar de esperar a ${names}? Se descartará lo que se haya jugado allí mientras tanto.`,
-    goOnWithout: "Continuar sin ellos",
+    continueWithout: "Continuar sin ellos",
     wait: "Seguir esperando"
   },
 

@@ -51,7 +51,7 @@ export const english = {
     `The game needs ${needed} of its ${of} tabs, but only ${open} ${open === 1 ? "is" : "are"} open.`,
   forGood: "Not coming back?",
   isItCertain: "Are you sure? Anything played in the closed tabs in the meantime will be discarded.",
-  goOnWithout: "Continue without them",
+  continueWithout: "Continue without them",
   wait: "Keep waiting",
   invalid: ["This link is not valid", "It is incomplete or has a typing error. Ask for it again, and copy all of it."],
   unsupported: ["WebRTC is turned off", "This game needs WebRTC. Turn it on, or use another browser."],

@@ -54,7 +54,7 @@ export const german: Words = {
     `Das Spiel braucht ${needed} seiner ${of} Tabs, aber nur ${open} ${open === 1 ? "ist" : "sind"} geöffnet.`,
   forGood: "Kommen sie nicht zurück?",
   isItCertain: "Bist du sicher? Was in den geschlossenen Tabs inzwischen gespielt wurde, wird verworfen.",
-  goOnWithout: "Ohne sie weiterspielen",
+  continueWithout: "Ohne sie weiterspielen",
   wait: "Weiter warten",
   invalid: [
     "Dieser Link ist ungültig",

@@ -59,7 +59,7 @@ export const spanish: Words = {
     }.`,
   forGood: "¿No van a volver?",
   isItCertain: "¿Seguro? Se descartará lo que se haya jugado mientras tanto en las pestañas cerradas.",
-  goOnWithout: "Continuar sin ellos",
+  continueWithout: "Continuar sin ellos",
   wait: "Seguir esperando",
   invalid: ["Este enlace no es válido", "Está incompleto o tiene una errata. Pídelo de nuevo y cópialo entero."],
   unsupported: ["WebRTC está desactivado", "Este juego necesita WebRTC. Actívalo o usa otro navegador."],

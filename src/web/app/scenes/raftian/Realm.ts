@@ -27,7 +27,7 @@ import { Victory } from "./Victory.ts"
 export type RaftianFrame = Frame<RaftianView>
 
 /** How many events the panel lists. */
-const toldMax = 12
+const eventsShownMax = 12
 /** Bounds the cache of names, which lets recent events mention players who have left. */
 const personsMax = 64
 /** Half the width and height of a city's touch target. */
@@ -86,7 +86,7 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
     this.updateCities(frame)
     this.hear(frame)
     for (const act of this.timeline.due(nowMs)) {
-      if (act.kind === "happening") this.told = [...this.told, act.happening].slice(-toldMax)
+      if (act.kind === "happening") this.told = [...this.told, act.happening].slice(-eventsShownMax)
       perform(act, frame, { stage, cities, shots, blasts, person })
     }
     if (this.timeline.isIdle) this.settle(view)

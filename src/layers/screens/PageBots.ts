@@ -16,9 +16,9 @@ import * as BotsPlaying from "../clients/BotsPlaying.ts"
 import { PageStore, type SavedBot } from "./PageStore.ts"
 
 /** The maximum number of such bots on one node. */
-export const companionsMax = 8
+export const botsMax = 8
 
-interface Company {
+interface RoomBots {
   /** Oldest first. */
   readonly bots: Array<Fiber.RuntimeFiber<unknown, unknown>>
   people: number
@@ -46,7 +46,7 @@ export const make = Effect.gen(function*() {
   const { seatKeptAfterRestartMs } = yield* ClusterConfig
   const store = yield* PageStore
   const run = yield* runner<GameClient | CurrentGame>("added bots")
-  const companies = new Map<RoomId, Company>()
+  const byRoom = new Map<RoomId, RoomBots>()
 
   const saved = new Set(store?.found.bots)
   // Bots that stop because the node does must stay in the file.
@@ -61,39 +61,39 @@ export const make = Effect.gen(function*() {
   }
 
   /** Removes one bot for each person who joins, and all bots when the last person leaves. */
-  const makeRoom = (company: Company, view: RoomView): Effect.Effect<unknown> => {
+  const makeRoom = (inRoom: RoomBots, view: RoomView): Effect.Effect<unknown> => {
     const people = peopleIn(view)
-    const gone = people === 0 ? company.bots.length : Math.max(0, people - company.people)
-    company.people = people
-    return Fiber.interruptAll(company.bots.splice(Math.max(0, company.bots.length - gone)))
+    const gone = people === 0 ? inRoom.bots.length : Math.max(0, people - inRoom.people)
+    inRoom.people = people
+    return Fiber.interruptAll(inRoom.bots.splice(Math.max(0, inRoom.bots.length - gone)))
   }
 
-  const lookAfter = (room: RoomId, company: Company) =>
+  const followRoom = (room: RoomId, inRoom: RoomBots) =>
     client.watch(room).pipe(
-      Stream.takeWhile(({ view }) => company.bots.length > 0 && !view.ended),
-      Stream.runForEach(({ view }) => makeRoom(company, view)),
+      Stream.takeWhile(({ view }) => inRoom.bots.length > 0 && !view.ended),
+      Stream.runForEach(({ view }) => makeRoom(inRoom, view)),
       Effect.ensuring(Effect.suspend(() => {
-        companies.delete(room)
-        return Fiber.interruptAll(company.bots.splice(0))
+        byRoom.delete(room)
+        return Fiber.interruptAll(inRoom.bots.splice(0))
       }))
     )
 
-  const isFull = (): boolean => [...companies.values()].reduce((sum, { bots }) => sum + bots.length, 0) >= companionsMax
+  const isFull = (): boolean => [...byRoom.values()].reduce((sum, { bots }) => sum + bots.length, 0) >= botsMax
 
   const start = (bot: SavedBot, view: RoomView): void => {
     const { room } = bot
     const fiber = run(Effect.ignore(BotsPlaying.play(bot)))
-    const before = companies.get(room)
-    const company = before ?? { bots: [], people: peopleIn(view) }
-    company.bots.push(fiber)
+    const before = byRoom.get(room)
+    const inRoom = before ?? { bots: [], people: peopleIn(view) }
+    inRoom.bots.push(fiber)
     fiber.addObserver(() => {
-      const at = company.bots.indexOf(fiber)
-      if (at !== -1) company.bots.splice(at, 1)
+      const at = inRoom.bots.indexOf(fiber)
+      if (at !== -1) inRoom.bots.splice(at, 1)
       forget(bot)
     })
     if (before !== undefined) return
-    companies.set(room, company)
-    run(lookAfter(room, company))
+    byRoom.set(room, inRoom)
+    run(followRoom(room, inRoom))
   }
 
   const resume = Effect.fnUntraced(function*(bot: SavedBot) {

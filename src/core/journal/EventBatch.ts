@@ -7,11 +7,11 @@ import { eventsWeightMax, weightOfEvent } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { hashEvery, hashOf } from "./Recorded.ts"
 
-export class Stretch {
+export class EventBatch {
   /** The state after the last event. */
   to: RoomState
   readonly hashes: Array<number> = []
-  /** Whether the history that ends with this stretch was replaced by another one. */
+  /** Whether the history that ends with this batch was replaced by another one. */
   isUndone = false
   /** An upper bound on the size of the events in bytes. */
   weight = 0
@@ -21,7 +21,7 @@ export class Stretch {
   private readonly busy: Array<Event> = []
 
   /**
-   * `from` is the state before the first event. `isNew` means that it does not continue the room's previous stretch.
+   * `from` is the state before the first event. `isNew` means that it does not continue the room's previous batch.
    */
   constructor(readonly from: RoomState, readonly isNew: boolean) {
     this.to = from
@@ -58,8 +58,8 @@ export class Stretch {
     this.to = state
   }
 
-  /** Appends the next stretch if it continues this one and fits. */
-  absorbs(next: Stretch): boolean {
+  /** Appends the next batch if it continues this one and fits. */
+  absorbs(next: EventBatch): boolean {
     if (next.isNew || !this.takes(next.length, next.weight)) return false
     for (const event of next.busy) this.busy.push(event)
     for (const hash of next.hashes) this.hashes.push(hash)

@@ -1,5 +1,5 @@
 /** Tracks how long conditions have held, so that a failover or a short pause is not reported as a problem. */
-export class Lasting<Key> {
+export class ConditionTimer<Key> {
   private sinceMs = new Map<Key, number>()
   private lasting = new Set<Key>()
 

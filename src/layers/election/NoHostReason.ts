@@ -12,7 +12,7 @@ import { inline } from "../queues/Subscribers.ts"
 /** How many node names are remembered, including those of nodes that have left. */
 const namesMax = 256
 
-export interface WaitedFor {
+export interface NoHostReason {
   readonly broker: string | null
   /** The names of the missing members. */
   readonly missing: ReadonlyArray<string>
@@ -47,7 +47,7 @@ export const make = Effect.gen(function*() {
   const updating = yield* Updating.awaited
   const now = Effect.map(
     missing,
-    (missing): WaitedFor => ({ broker: medium.away(), missing, updating: updating() ?? [] })
+    (missing): NoHostReason => ({ broker: medium.away(), missing, updating: updating() ?? [] })
   )
   return { nameOf, now }
 })

@@ -95,4 +95,4 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   }
 })
 
-export type Holdings = Effect.Effect.Success<ReturnType<typeof make>>
+export type AddressQuotas = Effect.Effect.Success<ReturnType<typeof make>>

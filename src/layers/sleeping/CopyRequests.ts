@@ -5,7 +5,7 @@ import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { Reply, Request } from "../../protocol/Sleeper.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Failed } from "./Calls.ts"
-import { giveWay, type Parts, received } from "./Parts.ts"
+import { dropAwakeCopy, type Parts, received } from "./Parts.ts"
 
 /** A host has at most two requests open, but repeats them if this node's disk hangs. */
 const openMax = 16
@@ -29,7 +29,7 @@ export const make = (parts: Parts, election: ElectionService) => {
         const file = yield* received(context.game, request.file)
         yield* stored.keep(file)
         // A newer host may have been told that the room is awake here, and be about to fetch it.
-        if (request.evicts) yield* alone(Effect.sync(() => isCurrent(reign) && giveWay(parts, file, reign)))
+        if (request.evicts) yield* alone(Effect.sync(() => isCurrent(reign) && dropAwakeCopy(parts, file, reign)))
         return { _tag: "put" }
       }
     }

@@ -17,7 +17,7 @@ export interface Folded {
   readonly state: Room.RoomState
 }
 
-export class Compared {
+export class CheckedStates {
   private readonly states = new Map<RoomId, ReadonlyArray<Room.RoomState>>()
 
   constructor(private readonly game: Room.AnyRules, private readonly rooms: HeldRooms) {}

@@ -12,7 +12,7 @@ import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
-import type { Holdings } from "./Holdings.ts"
+import type { AddressQuotas } from "./AddressQuotas.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
@@ -49,7 +49,7 @@ const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem =>
 const seatErrorOf = ({ cause, detail }: Problem): SeatError =>
   new SeatError(cause === undefined ? { reason: "no-room" } : { reason: cause, explanation: detail })
 
-export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdings: Holdings) {
+export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quotas: AddressQuotas) {
   const game = yield* CurrentGame
   const client = yield* GameClient
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
@@ -65,7 +65,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, holdi
   })
 
   const opened = ({ source }: Screen, room: RoomId, options: RoomOptions): Effect.Effect<RoomId, Problem> => {
-    const reason = holdings.enter(room, source)
+    const reason = quotas.enter(room, source)
     return reason === null
       ? Effect.mapBoth(finder.open(room, options), { onSuccess: () => room, onFailure: problemOf })
       : Effect.fail({ reason, detail: new SeatError({ reason }).detail })

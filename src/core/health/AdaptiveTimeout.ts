@@ -6,7 +6,7 @@
  * A silence of at least twice the timeout is a real outage. It does not change the timeout, so the next outage is
  * detected just as quickly. All times are in milliseconds.
  */
-export interface Patience {
+export interface AdaptiveTimeout {
   ms: number
   /** When the last silence of at least half the timeout ended. */
   neededAt: number
@@ -25,7 +25,7 @@ const calmMs = 60_000
 const youngMs = 10_000
 const youngCalmMs = 5_000
 
-export const make = (leastMs: number, now: number): Patience => ({
+export const make = (leastMs: number, now: number): AdaptiveTimeout => ({
   ms: leastMs,
   neededAt: now,
   bornAt: now,
@@ -38,7 +38,13 @@ export const mostMs = (leastMs: number): number => Math.max(leastMs, suspectAfte
 /**
  * Updates the timeout when the peer is heard after `silentMs`. `deafMs` is how long it has not been hearing this node.
  */
-export const learn = (patience: Patience, silentMs: number, deafMs: number, leastMs: number, now: number): void => {
+export const learn = (
+  patience: AdaptiveTimeout,
+  silentMs: number,
+  deafMs: number,
+  leastMs: number,
+  now: number
+): void => {
   const { bornAt, ms, neededAt } = patience
   if (silentMs >= 2 * ms) {
     patience.backAt = now
@@ -58,6 +64,6 @@ export const learn = (patience: Patience, silentMs: number, deafMs: number, leas
  * Raises the timeout to twice a silence that came close to it. Beyond a LAN, retransmissions and congestion control hold
  * heartbeats back, and short stalls are a warning of longer ones. Call it after `learn`.
  */
-export const heed = (patience: Patience, silentMs: number, leastMs: number): void => {
+export const raiseAfterStall = (patience: AdaptiveTimeout, silentMs: number, leastMs: number): void => {
   if (silentMs < patience.ms) patience.ms = Math.min(Math.max(patience.ms, 2 * silentMs), mostMs(leastMs))
 }

@@ -11,7 +11,7 @@ const calmMs = 100
 /** How long all moves after one change in the cluster may wait in total. */
 export const waitMsMax = 4_000
 
-export class Promptness {
+export class MoveTiming {
   private lateAtMs = -Infinity
   private waitedMs = 0
 

@@ -19,7 +19,7 @@ const bufferedMsMax = 1_000
 /** Shorter pauses between two looks are normal. */
 const pauseMsMin = 400
 
-export class Company {
+export class LastSeenPeers {
   /** Why the tab cannot be sure that its match is the newest, or null once it has played again. */
   away: "closed" | "frozen" | null = "closed"
   /** When the tab came back. */

@@ -1,5 +1,5 @@
 /** A map that keeps only its newest entries: at least `least`, and at most twice as many. */
-export class Remembered<A> {
+export class BoundedMap<A> {
   private newer = new Map<string, A>()
   private older = new Map<string, A>()
 

@@ -2,7 +2,8 @@
  * Tracks which machines can reach each other under overlapping network faults. Faults are keyed by slot, so they also
  * apply to a process that restarts there.
  */
-import { type Conditions, type VirtualNetwork, wholeCable } from "../layers/virtual/VirtualNetwork.ts"
+import type { VirtualNetwork } from "../layers/virtual/VirtualNetwork.ts"
+import { type Conditions, wholeCable } from "../layers/virtual/VirtualPaths.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import * as Paths from "./Paths.ts"
 

@@ -1,5 +1,5 @@
 /** Wide-area paths between the machines of a run. They are not faults: they last for the whole run. */
-import { type Conditions, wholeCable } from "../layers/virtual/VirtualNetwork.ts"
+import { type Conditions, wholeCable } from "../layers/virtual/VirtualPaths.ts"
 import type { Chance } from "./time/Chance.ts"
 
 /** The internet between a run's machines. Lists are indexed by slot, and times are in milliseconds. */

@@ -1,66 +1,24 @@
 /** The machines of a run, their processes, and the operations that faults perform on them. */
-import { Layer } from "effect"
 import type { RoomState } from "../core/Room.ts"
 import { listenMsAfter } from "../core/tab/Settings.ts"
 import type { AnyGame } from "../games/Game.ts"
-import type { ElectionBy } from "../layers/engine/Engine.ts"
-import * as RaftGroupStorageMemory from "../layers/group/RaftGroupStorageMemory.ts"
-import * as NodeIdentityFixed from "../layers/identity/NodeIdentityFixed.ts"
-import { MachineId, type VirtualLan } from "../layers/virtual/VirtualLan.ts"
-import type { Conditions } from "../layers/virtual/VirtualNetwork.ts"
-import { PeerId } from "../protocol/Ids.ts"
-import { ClusterConfig, type ClusterSettings } from "../services/ClusterConfig.ts"
+import type { VirtualLan } from "../layers/virtual/VirtualLan.ts"
+import type { ClusterSettings } from "../services/ClusterConfig.ts"
 import { Cables } from "./Cables.ts"
 import { FaultyRules } from "./faults/FaultyRules.ts"
-import { lieIn } from "./faults/Lies.ts"
-import { areConnected, type Paths } from "./Paths.ts"
-import { SimulatedDisk } from "./SimulatedDisk.ts"
+import { Liars } from "./faults/Lies.ts"
+import { areConnected } from "./Paths.ts"
+import { type ClusterObserver, type ClusterOptions, letterOf, type Machine, ProcessFactory } from "./ProcessFactory.ts"
+import type { SimulatedDisk } from "./SimulatedDisk.ts"
 import { type NodeObserver, SimulatedNode } from "./SimulatedNode.ts"
-import { type PlayerObserver, SimulatedPlayer } from "./SimulatedPlayer.ts"
+import { SimulatedPlayer } from "./SimulatedPlayer.ts"
 import type { SimulatedProcess } from "./SimulatedProcess.ts"
 import type { Chance } from "./time/Chance.ts"
 import { MachineClock, type VirtualClock } from "./time/VirtualClock.ts"
-import { VirtualProcess, type VirtualScheduler } from "./time/VirtualScheduler.ts"
+import type { VirtualScheduler } from "./time/VirtualScheduler.ts"
 
-export interface Options {
-  readonly nodes: number
-  /**
-   * The number of thin clients, each on its own machine. With 0 the cluster is a mesh, and `bots` play at each node.
-   */
-  readonly players: number
-  readonly game: AnyGame
-  /** The version that each machine runs once it has been upgraded. */
-  readonly upgrade?: AnyGame | undefined
-  /** Whether a player may send an input that makes the rules throw. */
-  readonly mayThrow: boolean
-  readonly settings: Partial<ClusterSettings>
-  readonly election: ElectionBy
-  readonly bots: number
-  /** Whether nodes keep their ids and accepted reigns across restarts. */
-  readonly kept: boolean
-  /** The journal's sync mode, or null if nodes have no journal. */
-  readonly journal: "100ms" | "ack" | null
-  readonly driftPpm: ReadonlyArray<number>
-  readonly base: Conditions
-  /** Wide-area paths on top of `base`. */
-  readonly paths?: Paths | undefined
-  readonly verbose: boolean
-  /** The id of a node that keeps its id across restarts. Random by default. */
-  readonly idOf?: (slot: number) => PeerId
-  /** Whether random ids increase with the slot. */
-  readonly ranked?: boolean
-  readonly handler?: ConstructorParameters<typeof SimulatedNode>[0]["handler"]
-  /** Adds to or replaces parts of a node. */
-  readonly extras?: (slot: number) => Pick<ConstructorParameters<typeof SimulatedNode>[0], "beside" | "journal" | "log">
-}
-
-interface Slot {
-  readonly index: number
-  readonly clock: MachineClock
-  disk: SimulatedDisk | null
+interface Slot extends Machine {
   process: SimulatedProcess | null
-  starts: number
-  game: AnyGame
   /** Whether the machine is out of the cluster, so that nothing starts on it. */
   isVacant: boolean
   /** How many faults are pausing the process, and since when. */
@@ -76,7 +34,8 @@ export class SimulatedCluster {
   private readonly slots: ReadonlyArray<Slot>
   /** Makes the game's rules throw on demand. */
   readonly rules = new FaultyRules()
-  private readonly liars = new Map<PeerId, number>()
+  readonly liars: Liars
+  private readonly factory: ProcessFactory
   /** Processes that stopped by themselves or on request. The liveness check looks for leaked fibers in them. */
   readonly ended: Array<SimulatedProcess> = []
   /** The last node that was started from a copied directory, on an extra machine beside the original's. */
@@ -88,13 +47,13 @@ export class SimulatedCluster {
   constructor(
     readonly lan: VirtualLan,
     private readonly time: VirtualClock,
-    private readonly scheduler: VirtualScheduler,
-    private readonly chance: Chance,
-    private readonly observer: NodeObserver & PlayerObserver & {
-      readonly started: (process: SimulatedProcess) => void
-    },
-    readonly options: Options
+    scheduler: VirtualScheduler,
+    chance: Chance,
+    private readonly observer: ClusterObserver,
+    readonly options: ClusterOptions
   ) {
+    this.factory = new ProcessFactory(lan, scheduler, chance, observer, options)
+    this.liars = new Liars(lan.network, chance)
     const game = this.faulty(options.game)
     this.slots = Array.from({ length: options.nodes + options.players }, (_, index) => ({
       index,
@@ -179,39 +138,12 @@ export class SimulatedCluster {
     if (slot.isVacant || hasProcess(slot)) return
     // The players of an upgraded process return under the same names.
     if (slot.process?.keepsSeats !== true) slot.starts++
-    slot.process = index < this.options.nodes ? this.newNode(slot) : this.newPlayer(slot)
+    slot.process = index < this.options.nodes ? this.factory.node(slot, this.arrival()) : this.factory.player(slot)
     slot.pauses = 0
     slot.process.mayEnd = slot.disk?.isFull === true
     this.observer.started(slot.process)
     this.cables.reconcile()
     slot.process.start()
-  }
-
-  private newNode(slot: Slot): SimulatedNode {
-    const { bots, election, kept, players, settings } = this.options
-    const name = `${letterOf(slot.index)}${slot.starts}`
-    if (kept) {
-      slot.disk ??= new SimulatedDisk(
-        this.options.idOf?.(slot.index) ?? this.freshId(slot),
-        this.chance.stream(`disk ${slot.index}`),
-        this.options.journal
-      )
-    }
-    const peerId = slot.disk?.peerId ?? this.freshId(slot)
-    return new SimulatedNode({
-      ...this.shell(slot, name, peerId),
-      bots,
-      serves: players > 0,
-      isFar: this.options.paths !== undefined,
-      settings: { ...settings, ...this.arrival() },
-      election,
-      identity: slot.disk?.identity(name) ?? NodeIdentityFixed.layer({ peerId, name }),
-      disk: slot.disk,
-      journal: slot.disk?.journal(),
-      groups: slot.disk?.groups() ?? RaftGroupStorageMemory.layer,
-      handler: this.options.handler,
-      ...this.options.extras?.(slot.index)
-    })
   }
 
   /**
@@ -227,22 +159,7 @@ export class SimulatedCluster {
 
   /** Starts a node without players from a copy of a slot's disk. Partitions treat its machine like that slot. */
   startTwin(index: number, disk: SimulatedDisk, observer: NodeObserver): SimulatedNode {
-    const slot = this.slots[index]!
-    const { election, settings } = this.options
-    const [name, machine] = [`${letterOf(index)}${slot.starts}-copy`, this.freshId(slot)]
-    this.twin = new SimulatedNode({
-      ...this.shell(slot, name, machine),
-      observer,
-      bots: 0,
-      serves: false,
-      settings: { ...settings, ...this.arrival() },
-      election,
-      identity: Layer.merge(disk.identity(name), Layer.succeed(MachineId, machine)),
-      disk,
-      journal: disk.journal(),
-      groups: disk.groups(),
-      handler: this.options.handler
-    })
+    this.twin = this.factory.twin(this.slots[index]!, disk, observer, this.arrival())
     this.cables.reconcile()
     this.twin.start()
     return this.twin
@@ -278,31 +195,6 @@ export class SimulatedCluster {
     slot.isVacant = false
     this.start(index)
     return true
-  }
-
-  private newPlayer(slot: Slot): SimulatedPlayer {
-    const { nodes, settings } = this.options
-    const name = `P${slot.index - nodes + 1}.${slot.starts}`
-    const cluster = settings.cluster ?? ClusterConfig.defaults.cluster
-    const { invitation } = settings
-    return new SimulatedPlayer({ ...this.shell(slot, name, this.freshId(slot)), cluster, invitation })
-  }
-
-  private shell({ clock, game, index }: Slot, name: string, peerId: PeerId) {
-    return {
-      slot: index,
-      peerId,
-      name,
-      game,
-      mayReturn: this.options.upgrade !== undefined,
-      lan: this.lan,
-      process: new VirtualProcess(this.scheduler),
-      clock,
-      // An upgraded process has the name of the one before it, but must not repeat its random numbers.
-      chance: this.chance.stream(`node ${name}${game.version === this.options.game.version ? "" : " upgraded"}`),
-      observer: this.observer,
-      verbose: this.options.verbose
-    }
   }
 
   /** Kills the process immediately. Returns false if there is none. */
@@ -401,20 +293,6 @@ export class SimulatedCluster {
     return killed
   }
 
-  /** Makes a node send wrong numbers. Returns a function that ends the fault. */
-  tellsLies(peerId: PeerId): () => void {
-    const { network } = this.lan
-    const chance = this.chance.stream(`lies of ${peerId}`)
-    this.liars.set(peerId, (this.liars.get(peerId) ?? 0) + 1)
-    network.tamper = (from, frame) => this.liars.has(from) ? lieIn(frame, () => chance.float()) : frame
-    return () => {
-      const left = (this.liars.get(peerId) ?? 1) - 1
-      if (left > 0) this.liars.set(peerId, left)
-      else this.liars.delete(peerId)
-      if (this.liars.size === 0) network.tamper = null
-    }
-  }
-
   stepClock(index: number, ms: number): boolean {
     this.slots[index]!.clock.step(ms)
     this.hasSteppedClock = true
@@ -467,17 +345,7 @@ export class SimulatedCluster {
     // A resumed process finishes its pending work before it reads its sockets.
     this.time.at(this.time.elapsedNanos + 1_000, () => this.lan.network.resume(process.peerId))
   }
-
-  private freshId({ index }: Slot): PeerId {
-    const random = Array.from({ length: 4 }, () => this.chance.uint32().toString(16).padStart(8, "0")).join("")
-    const hex = this.options.ranked === true ? index.toString(16).padStart(2, "0") + random.slice(2) : random
-    return PeerId.make(
-      `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-8${hex.slice(17, 20)}-${hex.slice(20, 32)}`
-    )
-  }
 }
 
 const hasProcess = ({ process }: Slot): boolean =>
   process !== null && process.state !== "ended" && process.state !== "crashed"
-
-const letterOf = (index: number): string => String.fromCharCode("A".charCodeAt(0) + index)

@@ -107,7 +107,7 @@ export class Faults {
       case "attack":
         return [note("attacks", "'s player attacks"), this.attack(lane)]
       case "lie":
-        return [note("lies", ` sends impossible numbers for ${amount} ms`), later(cluster.tellsLies(process.peerId))]
+        return [note("lies", ` sends impossible numbers for ${amount} ms`), later(cluster.liars.add(process.peerId))]
     }
   }
 }

@@ -8,12 +8,13 @@ import { Gather } from "../../games/Gather.ts"
 import { defaults as groupDefaults } from "../../layers/group/RaftGroupOptions.ts"
 import { defaults as logDefaults } from "../../layers/raft/RaftLogOptions.ts"
 import * as VirtualLan from "../../layers/virtual/VirtualLan.ts"
-import { wholeCable } from "../../layers/virtual/VirtualNetwork.ts"
 import { peerIdOf } from "../../layers/virtual/VirtualNode.ts"
+import { wholeCable } from "../../layers/virtual/VirtualPaths.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { Journal } from "../../services/Journal.ts"
 import { Disturbances } from "../../simulation/faults/Disturbances.ts"
 import { Oracles } from "../../simulation/oracles/Oracles.ts"
+import type { ClusterObserver } from "../../simulation/ProcessFactory.ts"
 import { SimulatedCluster } from "../../simulation/SimulatedCluster.ts"
 import { SimulatedNode } from "../../simulation/SimulatedNode.ts"
 import type { SimulatedProcess } from "../../simulation/SimulatedProcess.ts"
@@ -215,7 +216,7 @@ export class Run {
     this.time.at(this.time.elapsedNanos + 1e9 / Gather.tickRate, () => process.isUp && this.drawClient(process))
   }
 
-  private observer(): ConstructorParameters<typeof SimulatedCluster>[4] {
+  private observer(): ClusterObserver {
     const { fail, nowMs, oracles, recorder } = this
     const isGather = this.scenario.game === "gather"
     return {

@@ -10,7 +10,7 @@ import type { DiscoveryService, Place } from "../../services/Discovery.ts"
 import { errand, watched } from "../../services/Organs.ts"
 import { DialTargets, type Target } from "./DialTargets.ts"
 import type { DialOutcome, Link, LinkEnd, Wire } from "./Link.ts"
-import type { ManagedMesh } from "./LinkMesh.ts"
+import type { ManagedMesh } from "./ManagedMesh.ts"
 import * as Unanswered from "./Unanswered.ts"
 
 /** The initial delay between two dials, in milliseconds. */

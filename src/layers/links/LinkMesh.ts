@@ -2,7 +2,7 @@
  * Takes a node's links through their lives, for all transports. It implements all of `PeerLinks` except moving bytes.
  * `LinkTable` decides which connection becomes the link to a peer.
  */
-import { Cause, Effect, FiberId } from "effect"
+import { Cause, Effect } from "effect"
 import { allowanceAfter } from "../../core/health/Path.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import type { Unanswered } from "../../protocol/Discovery.ts"
@@ -11,31 +11,30 @@ import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts
 import type { PeerId } from "../../protocol/Ids.ts"
 import { encodeMessage } from "../../protocol/LinkBody.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"
-import { AddressLimits, usual } from "../../services/AddressLimits.ts"
-import { BeatChannel } from "../../services/BeatChannel.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { usual } from "../../services/AddressLimits.ts"
 import type { Place } from "../../services/Discovery.ts"
-import { MessageQueues, type Offered, type Queues } from "../../services/MessageQueues.ts"
-import { Organs, runner } from "../../services/Organs.ts"
+import type { Offered, Queues } from "../../services/MessageQueues.ts"
+import { Organs } from "../../services/Organs.ts"
 import { carriersOf } from "../../services/PeerLinks.ts"
-import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
-import { MessageTap, type Tap } from "../../services/Tracing.ts"
+import type { DownReason, LinkChange, Links } from "../../services/PeerLinks.ts"
+import type { Tap } from "../../services/Tracing.ts"
 import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
-import { Affiliation, type AffiliationService } from "./Affiliation.ts"
+import type * as OtherProtocols from "../sockets/OtherProtocols.ts"
+import type { AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
 import type { Incoming, Refusal, Role, Stage } from "./LinkProtocol.ts"
 import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
 import { LinkSender } from "./LinkSender.ts"
 import { LinkTable } from "./LinkTable.ts"
-import * as OwnIntroduction from "./OwnIntroduction.ts"
+import type * as OwnIntroduction from "./OwnIntroduction.ts"
 import * as Privacy from "./Privacy.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
 import { RefusalLog } from "./RefusalLog.ts"
+import { Renewals } from "./Renewals.ts"
 import { SealedBeats } from "./SealedBeats.ts"
 import * as TwinCheck from "./TwinCheck.ts"
 
@@ -43,8 +42,6 @@ import * as TwinCheck from "./TwinCheck.ts"
 const healingMs = 5_000
 /** How long a replaced connection stays open, in milliseconds. */
 const renewedMs = 1_000
-/** Nothing is relayed to a peer whose outbox holds this many bytes. */
-const relayBytesMax = 4 * 1024 * 1024
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
 
@@ -65,12 +62,6 @@ export interface MeshOptions {
   readonly otherProtocols?: OtherProtocols.OtherProtocols
 }
 
-const peerOf = (other: Introduction, { via, wire }: Link, page: string | null): Peer => {
-  const { incarnation, name, peerId, preempts } = other
-  const seen = wire.ends?.there ?? wire.seen ?? null
-  return { peerId, incarnation, name, ...ProvenPlace.reached(other, seen, page), preempts, via }
-}
-
 /** Runs an effect in a fiber of the mesh's scope. */
 type Fork = (effect: Effect.Effect<void>) => void
 
@@ -79,7 +70,7 @@ export class LinkMesh implements LinkOwner {
   private readonly links: Map<PeerId, Link>
   private readonly sender: LinkSender
   private readonly subscribers = new Subscribers<LinkChange>("links", changesMax, "dying")
-  private readonly renewals = new Subscribers<PeerId>("renewed links", changesMax, "sliding")
+  private readonly renewals: Renewals
   private readonly refusals: RefusalLog
   /** Used only in a private cluster. */
   readonly beats: SealedBeats
@@ -101,18 +92,14 @@ export class LinkMesh implements LinkOwner {
     this.links = this.table.links
     this.inboxes = Object.values(inboxesOf.get(queues) ?? {})
     this.sender = new LinkSender(this.links, options, fork)
+    this.renewals = new Renewals(this.table, changesMax)
     this.beats = new SealedBeats(this.links, this.table.pending)
     this.refusals = new RefusalLog(options.otherProtocols)
     this.relay = new LinkRelay({
       peerId: me.peerId,
       nowMs: () => Number(nowNanos()) / 1e6,
       addressOf: (peer) => this.links.get(peer)?.wire.ends?.there ?? null,
-      sendDirectly: (to, message) => {
-        const link = this.links.get(to)
-        // Relayed traffic must not overflow a slow peer's outbox, which would end its link.
-        const takes = link !== undefined && link.via.length === 0 && link.outbox.bytes() < relayBytesMax
-        return takes && this.sender.send(to, "relay", message)
-      },
+      sendDirectly: (to, message) => this.sender.relay(to, message),
       connected: attach,
       later: (run) => fork(Effect.sync(run))
     })
@@ -204,23 +191,11 @@ export class LinkMesh implements LinkOwner {
     return this.options.place
   }
 
-  readonly watchRenewals = (observer: (peerId: PeerId) => Effect.Effect<unknown>) =>
-    this.renewals.watch(() => [], observer)
+  readonly watchRenewals = (observer: (peerId: PeerId) => Effect.Effect<unknown>) => this.renewals.watch(observer)
 
-  /**
-   * Call when this machine's addresses change. Replaces every link that uses a local address that has gone, which only
-   * this node can know.
-   */
+  /** Call when this machine's addresses change. */
   moved(isOwn: (address: string) => boolean): void {
-    for (const [peerId, { wire: { ends } }] of this.links) {
-      if (ends !== null && !isOwn(ends.here)) this.makeStale(peerId)
-    }
-  }
-
-  private makeStale(peerId: PeerId): void {
-    if (this.table.stale.has(peerId)) return
-    this.table.stale.add(peerId)
-    this.renewals.publish(peerId)
+    this.renewals.moved(isOwn)
   }
 
   // ------------------------------------------------------------------------------------------------ the link's owner
@@ -275,7 +250,7 @@ export class LinkMesh implements LinkOwner {
   }
 
   up(link: Link, other: Introduction, say: HandshakeMessage | null): void {
-    const peer = { ...peerOf(other, link, this.me.page), ...link.session && { key: Privacy.keyOf(link) } }
+    const peer = { ...ProvenPlace.peerOf(other, link, this.me.page), ...link.session && { key: Privacy.keyOf(link) } }
     const { name, peerId } = peer
     const before = this.links.get(peerId)
     if (before !== undefined) this.giveWay(before, link, other)
@@ -380,11 +355,7 @@ export class LinkMesh implements LinkOwner {
         })
         return this.links.get(peerId)?.wire.isHealing?.() === true ? Effect.delay(dial, healingMs) : dial
       }),
-    renew: (peerId) =>
-      this.ifLinked(peerId, ({ role, via, wire }) => {
-        if (via.length > 0) this.renewals.publish(peerId)
-        else if (role === "dialer" && wire.isHealing?.() !== true) this.makeStale(peerId)
-      }),
+    renew: (peerId) => Effect.sync(() => this.renewals.renew(peerId)),
     received: (peerId) => this.links.get(peerId)?.bytesIn ?? 0,
     allowanceMs: this.table.allowanceMs,
     disconnect: (peerId, reason) =>
@@ -444,42 +415,3 @@ export class LinkMesh implements LinkOwner {
     link.settle({ _tag: "failed", detail })
   }
 }
-
-/** A mesh that enforces the handshake timeout while its scope is open. */
-export interface ManagedMesh {
-  readonly mesh: LinkMesh
-  /** `LinkMesh.begin`, plus the handshake timeout. */
-  readonly attach: LinkMesh["begin"]
-}
-
-/** Creates this node's mesh. Closing the scope notifies all peers that the node has left. */
-export const make = Effect.fnUntraced(function*(options: MeshOptions) {
-  const clock = yield* Effect.clock
-  const me = yield* OwnIntroduction.make(options.nonce)
-  const run = yield* runner("peer links")
-  const nowNanos = () => clock.unsafeCurrentTimeNanos()
-  const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via = []) => {
-    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), mesh.table.handshakeMs(via)))
-    const onSettled = (outcome: DialOutcome) => {
-      timer.unsafeInterruptAsFork(FiberId.none)
-      settled?.(outcome)
-    }
-    const link: Link = mesh.begin(role, expected, wire, onSettled, via)
-    return link
-  }
-  const { links: perAddressMax } = yield* AddressLimits
-  const affiliation = yield* Affiliation
-  const [privacy, otherProtocols] = [yield* Privacy.make(run), yield* OtherProtocols.ofNode]
-  const mesh = new LinkMesh(
-    { perAddressMax, affiliation, privacy, tap: yield* MessageTap, otherProtocols, ...options },
-    me,
-    yield* MessageQueues,
-    nowNanos,
-    (effect) => run(effect),
-    attach
-  )
-  if (privacy !== undefined) (yield* BeatChannel).protect?.(mesh.beats)
-  if (privacy !== undefined && (yield* ClusterConfig).guest === true) run(Privacy.warnIfNobodyFound(mesh.service()))
-  yield* Effect.addFinalizer(() => Effect.sync(() => mesh.close()))
-  return { mesh, attach }
-})

@@ -7,6 +7,9 @@ import { encodeMessage } from "../../protocol/LinkBody.ts"
 import type { Tap } from "../../services/Tracing.ts"
 import type { Link } from "./Link.ts"
 
+/** Nothing is relayed to a peer whose outbox holds this many bytes. */
+const relayBytesMax = 4 * 1024 * 1024
+
 export class LinkSender {
   constructor(
     private readonly links: ReadonlyMap<PeerId, Link>,
@@ -30,6 +33,13 @@ export class LinkSender {
       if (frame === null) return
       this.put(link, frame, conversation, message)
     }
+  }
+
+  /** Sends over a direct link only. Relayed traffic must not overflow a slow peer's outbox, which would end its link. */
+  relay(to: PeerId, message: MessageOf<"relay">): boolean {
+    const link = this.links.get(to)
+    const takes = link !== undefined && link.via.length === 0 && link.outbox.bytes() < relayBytesMax
+    return takes && this.send(to, "relay", message)
   }
 
   private put(link: Link, frame: Uint8Array, conversation: Conversation, message: object): boolean {

@@ -6,6 +6,7 @@
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { Peer } from "../../services/PeerLinks.ts"
 import * as Networks from "../sockets/Networks.ts"
+import type { Link } from "./Link.ts"
 
 /** The URL fragment that holds a page's access key: 128 bits in hex. */
 const keyed = /^#key=[0-9a-f]{32}$/
@@ -45,3 +46,10 @@ export const reached = (
     // Keep `clientPort` even without an address: it shows that the node serves thin clients.
     ? { address: "", beatPort: null, clientPort, page: null }
     : { address: seen, beatPort, clientPort, page: page === null ? null : pageAt(page, seen, own) }
+
+/** The peer at the other end of a link. */
+export const peerOf = (other: Introduction, { via, wire }: Link, own: string | null): Peer => {
+  const { incarnation, name, peerId, preempts } = other
+  const seen = wire.ends?.there ?? wire.seen ?? null
+  return { peerId, incarnation, name, ...reached(other, seen, own), preempts, via }
+}

@@ -6,8 +6,8 @@ import { Discovery, type DiscoveryService, type Place } from "../../services/Dis
 import type { LinkError, Peer } from "../../services/PeerLinks.ts"
 import type { Wire } from "./Link.ts"
 import * as LinkDialer from "./LinkDialer.ts"
-import * as LinkMesh from "./LinkMesh.ts"
 import { announce, type LinkNeeds, nonce as randomNonce } from "./LinkPlace.ts"
+import * as ManagedMesh from "./ManagedMesh.ts"
 
 /** A source of connections that deliver bytes in order and report when they close. */
 export interface Transport<Connection> extends LinkDialer.Dialling<Connection> {
@@ -47,7 +47,7 @@ export class SecondTransport extends Context.Reference<SecondTransport>()("hostl
 }) {}
 
 const join = Effect.fnUntraced(function*<Connection>(
-  managed: LinkMesh.ManagedMesh,
+  managed: ManagedMesh.ManagedMesh,
   { discovery, transport }: Network<Connection>
 ) {
   const { listen, place, wire } = transport
@@ -65,7 +65,7 @@ export const make = Effect.fnUntraced(function*<Connection>(
   const discovery = yield* Discovery
   // Opened before the mesh, so that it is still there for the mesh's goodbyes.
   const second = yield* (yield* SecondTransport) ?? Effect.succeed(null)
-  const managed = yield* LinkMesh.make({ place: transport.place, format, nonce })
+  const managed = yield* ManagedMesh.make({ place: transport.place, format, nonce })
   yield* join(managed, { transport, discovery })
   if (second !== null) yield* join(managed, second)
   return managed.mesh

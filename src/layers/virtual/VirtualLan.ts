@@ -21,7 +21,8 @@ import * as Transport from "../links/Transport.ts"
 import type { Datagrams } from "../udp/Datagrams.ts"
 import * as VirtualDatagrams from "./VirtualDatagrams.ts"
 import type { Handlers, Neighbour, VirtualMachine, VirtualSocket } from "./VirtualMachine.ts"
-import { type Conditions, type Stats, VirtualNetwork, wholeCable } from "./VirtualNetwork.ts"
+import { type Stats, VirtualNetwork } from "./VirtualNetwork.ts"
+import { type Conditions, wholeCable } from "./VirtualPaths.ts"
 
 export interface Options {
   /**

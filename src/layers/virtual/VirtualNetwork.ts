@@ -5,46 +5,16 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { VirtualAgenda } from "./VirtualAgenda.ts"
+import { dial } from "./VirtualDial.ts"
 import {
   type Cables,
   isSecond,
   type Neighbour,
-  retransmitNanos,
   secondNetwork,
   VirtualMachine,
-  VirtualSocket
+  type VirtualSocket
 } from "./VirtualMachine.ts"
-
-/** The initial retry delay for a connection attempt across a cut. It doubles on each retry (RFC 6298). */
-const synAgainNanos = 1_000_000_000
-const retransmissionsMax = 4
-
-/** The quality of the network, applied to each direction separately. */
-export interface Conditions {
-  /** The one-way latency, in milliseconds. */
-  readonly latencyMs: number
-  /** The maximum random extra latency, in milliseconds. It reorders datagrams. */
-  readonly jitterMs: number
-  /** The fraction of packets lost, from 0 to 1. A lost datagram is gone, while a stream waits for a retransmission. */
-  readonly loss: number
-  /** The fraction of datagrams that arrive twice. */
-  readonly duplication: number
-  /** The fraction of datagrams with flipped bits. On a stream, the checksum turns this into packet loss. */
-  readonly corruption: number
-  /** The bandwidth. */
-  readonly bytesPerSecond: number
-  /** How long a stream takes to resend a lost packet, if that is more than the usual 200 ms. */
-  readonly retransmitMs?: number
-}
-
-export const wholeCable: Conditions = {
-  latencyMs: 1,
-  jitterMs: 0,
-  loss: 0,
-  duplication: 0,
-  corruption: 0,
-  bytesPerSecond: Infinity
-}
+import { type Conditions, VirtualPaths, wholeCable } from "./VirtualPaths.ts"
 
 export interface Stats {
   readonly datagrams: number
@@ -64,24 +34,6 @@ export interface Delivery {
   readonly to: PeerId
   readonly bytes: Uint8Array
 }
-
-/** The state of the path in one direction. Times are in nanoseconds. */
-interface Direction {
-  /** When everything sent so far will have been transmitted. */
-  busyUntil: number
-  /** Nothing arrives before this time. */
-  cloggedUntil: number
-  /** No stream data arrives before this time. */
-  stuckUntil: number
-  /** Heartbeat datagrams sent before this time are dropped. */
-  blockedUntil: number
-  /** Packets larger than `passingBytes` are dropped until this time. */
-  narrowUntil: number
-  passingBytes: number
-}
-
-/** A queueing delay longer than this counts as congestion. */
-const jamNanos = 100_000_000
 
 /** How long a process takes to notice that its machine's address has changed. */
 const noticedNanos = 100_000_000
@@ -111,9 +63,7 @@ export class VirtualNetwork implements Cables {
   /** The peers that each machine cannot send to. A null entry cuts it off from all peers, in both directions. */
   private readonly cuts = new Map<PeerId, Set<PeerId | null>>()
   private readonly ownConditions = new Map<string, Conditions>()
-  private readonly directions = new Map<PeerId, Map<PeerId, Direction>>()
-  /** When the last data delayed by congestion or retransmissions arrives, in nanoseconds. */
-  private jammedUntil = -Infinity
+  private readonly paths: VirtualPaths
   private readonly counts = { datagrams: 0, datagramsLost: 0, connections: 0, frames: 0, bytes: 0 }
   /** Sockets of ended processes that still have data in flight. */
   private readonly orphans = new Set<VirtualSocket>()
@@ -125,6 +75,7 @@ export class VirtualNetwork implements Cables {
     private readonly chance: () => number
   ) {
     this.agenda = new VirtualAgenda(nowNanos, wake)
+    this.paths = new VirtualPaths(nowNanos, chance)
   }
 
   // ---------------------------------------------------------------------------------------------------- machines
@@ -256,11 +207,11 @@ export class VirtualNetwork implements Cables {
 
   heal(from: PeerId, to: PeerId | null): void {
     this.cuts.get(from)?.delete(to)
-    this.goOn()
+    this.resumeStreams()
   }
 
   /** Resumes the held streams whose paths are no longer cut. */
-  private goOn(): void {
+  private resumeStreams(): void {
     for (const machine of this.machines.values()) {
       for (const socket of machine.sockets) {
         if (!this.isCut(machine, socket.other.machine, socket.other.address)) socket.resend()
@@ -295,17 +246,17 @@ export class VirtualNetwork implements Cables {
 
   /** Delays all traffic in this direction until `ms` from now, without losing any. */
   clog(from: PeerId, to: PeerId, ms: number): void {
-    this.direction(from, to).cloggedUntil = this.agenda.nowNanos() + ms * 1e6
+    this.paths.direction(from, to).cloggedUntil = this.agenda.nowNanos() + ms * 1e6
   }
 
   /** Like `clog`, for streams only, as when TCP waits to retransmit while datagrams still pass. */
   stick(from: PeerId, to: PeerId, ms: number): void {
-    this.direction(from, to).stuckUntil = this.agenda.nowNanos() + ms * 1e6
+    this.paths.direction(from, to).stuckUntil = this.agenda.nowNanos() + ms * 1e6
   }
 
   /** Drops heartbeat datagrams in this direction for `ms`, like a firewall. All other traffic passes. */
   block(from: PeerId, to: PeerId, ms: number): void {
-    this.direction(from, to).blockedUntil = this.agenda.nowNanos() + ms * 1e6
+    this.paths.direction(from, to).blockedUntil = this.agenda.nowNanos() + ms * 1e6
   }
 
   /**
@@ -313,68 +264,27 @@ export class VirtualNetwork implements Cables {
    * at its first such frame.
    */
   narrow(from: PeerId, to: PeerId, passingBytes: number, ms: number): void {
-    const direction = this.direction(from, to)
+    const direction = this.paths.direction(from, to)
     direction.passingBytes = passingBytes
     direction.narrowUntil = this.agenda.nowNanos() + ms * 1e6
-    this.agenda.post(direction.narrowUntil, () => this.goOn())
+    this.agenda.post(direction.narrowUntil, () => this.resumeStreams())
   }
 
   vanishes(from: VirtualMachine, to: VirtualMachine, address: string, bytes: number): boolean {
-    if (this.isCut(from, to, address)) return true
-    if (this.directions.size === 0) return false
-    const { narrowUntil, passingBytes } = this.direction(from.peerId, to.peerId)
-    return bytes > passingBytes && narrowUntil > this.agenda.nowNanos()
-  }
-
-  private isBlocked(from: VirtualMachine, to: VirtualMachine): boolean {
-    return this.directions.size > 0 && this.direction(from.peerId, to.peerId).blockedUntil > this.agenda.nowNanos()
+    return this.isCut(from, to, address) || this.paths.isTooLarge(from.peerId, to.peerId, bytes)
   }
 
   /** The time since congestion ended, in milliseconds. Congestion can outlast the fault that caused it. */
   get unjammedForMs(): number {
-    return (this.agenda.nowNanos() - this.jammedUntil) / 1e6
-  }
-
-  private direction(from: PeerId, to: PeerId): Direction {
-    let outward = this.directions.get(from)
-    if (outward === undefined) this.directions.set(from, outward = new Map())
-    let direction = outward.get(to)
-    if (direction === undefined) {
-      direction = {
-        busyUntil: 0,
-        cloggedUntil: 0,
-        stuckUntil: 0,
-        blockedUntil: 0,
-        narrowUntil: 0,
-        passingBytes: Infinity
-      }
-      outward.set(to, direction)
-    }
-    return direction
+    return (this.agenda.nowNanos() - this.paths.jammedUntil) / 1e6
   }
 
   arrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number {
-    const { bytesPerSecond, jitterMs, latencyMs } = this.conditionsOf(from, to)
-    const now = this.agenda.nowNanos()
-    const delayMs = jitterMs === 0 ? latencyMs : latencyMs + this.chance() * jitterMs
-    const delay = Math.round(delayMs * 1e6)
-    if (bytesPerSecond === Infinity && this.directions.size === 0) return now + delay
-    const direction = this.direction(from.peerId, to.peerId)
-    direction.busyUntil = Math.max(now, direction.busyUntil) + Math.round(bytes / bytesPerSecond * 1e9)
-    if (direction.busyUntil - now > jamNanos) this.jammedUntil = Math.max(this.jammedUntil, direction.busyUntil)
-    return Math.max(direction.busyUntil + delay, direction.cloggedUntil)
+    return this.paths.arrival(from.peerId, to.peerId, this.conditionsOf(from, to), bytes)
   }
 
   streamArrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number {
-    const { corruption, loss, retransmitMs = 0 } = this.conditionsOf(from, to)
-    const firstNanos = Math.max(retransmitNanos, Math.round(retransmitMs * 1e6))
-    const isLost = (): boolean => loss + corruption > 0 && this.chance() < loss + corruption
-    let late = 0
-    for (let i = 0; i < retransmissionsMax && isLost(); i++) late += firstNanos * 2 ** i
-    const arrival = this.arrival(from, to, bytes) + late
-    if (late > 0 && this.onResend !== null) this.onResend(late / 1e6)
-    else if (late > jamNanos) this.jammedUntil = Math.max(this.jammedUntil, arrival)
-    return this.directions.size === 0 ? arrival : Math.max(arrival, this.direction(from.peerId, to.peerId).stuckUntil)
+    return this.paths.streamArrival(from.peerId, to.peerId, this.conditionsOf(from, to), bytes, this.onResend)
   }
 
   lateNanos(kind: Delivery["kind"], from: VirtualMachine, to: VirtualMachine, bytes: Uint8Array): number {
@@ -400,7 +310,7 @@ export class VirtualNetwork implements Cables {
     // Heartbeats ignore the size limit. They are smaller than a real game's ticks, though not a simulated game's.
     const isBeat = kind === "beat"
     const vanishes = this.vanishes(from, to, address, isBeat ? 0 : datagram.length) ||
-      (isBeat && this.isBlocked(from, to))
+      (isBeat && this.paths.isBlocked(from.peerId, to.peerId))
     if (vanishes || (loss > 0 && this.chance() < loss)) {
       this.counts.datagramsLost += 1
       return ended?.(true)
@@ -443,52 +353,7 @@ export class VirtualNetwork implements Cables {
     connected: (socket: VirtualSocket) => void,
     refused: (detail: string) => void
   ): () => void {
-    let waiting = true
-    const target = () => this.at(to.address)
-    const arrival = () => {
-      const machine = target()
-      return machine === null
-        ? this.agenda.nowNanos() + this.conditions.latencyMs * 1e6
-        : this.arrival(from, machine, 64)
-    }
-    let againNanos = synAgainNanos
-    const attempt = (now: number): void => {
-      if (!waiting || !from.isAlive) return
-      const machine = target()
-      if (
-        machine !== null &&
-        (this.isCut(from, machine, to.address) || this.isCut(machine, from, from.towards(to.address)))
-      ) {
-        this.agenda.post(now + againNanos, attempt)
-        againNanos *= 2
-        return
-      }
-      const nobody = machine === null || machine.place.port !== to.port
-        || (machine.isRunning && machine.onConnection === null)
-      if (nobody) {
-        return this.agenda.post(arrival(), () =>
-          from.enter(() => {
-            if (waiting) refused("connection refused")
-          }))
-      }
-      const near = new VirtualSocket(this, from, from.towards(to.address))
-      const far = new VirtualSocket(this, machine, to.address)
-      near.other = far
-      far.other = near
-      from.sockets.add(near)
-      machine.sockets.add(far)
-      this.counts.connections += 1
-      machine.enter(() => machine.onConnection?.(far))
-      this.agenda.post(arrival(), () =>
-        from.enter(() => {
-          if (waiting) connected(near)
-          else near.end()
-        }))
-    }
-    this.agenda.post(arrival(), attempt)
-    return () => {
-      waiting = false
-    }
+    return dial(this, from, to, { connected, refused, opened: () => void (this.counts.connections += 1) })
   }
 
   delivered(from: VirtualMachine, to: VirtualMachine, bytes: Uint8Array): void {

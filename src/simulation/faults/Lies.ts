@@ -1,8 +1,10 @@
 /** Replaces the numbers in a peer's messages with impossible ones. The messages still parse. */
 import { stepMax } from "../../core/EpochLimits.ts"
+import type { VirtualNetwork } from "../../layers/virtual/VirtualNetwork.ts"
 import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
-import { countMax } from "../../protocol/Ids.ts"
+import { countMax, type PeerId } from "../../protocol/Ids.ts"
 import { decodeLinkBody } from "../../protocol/LinkBody.ts"
+import type { Chance } from "../time/Chance.ts"
 
 /**
  * Messages whose numbers can be wrong without anyone losing game state. A host's events, votes and acknowledgements are
@@ -12,6 +14,32 @@ const harmless: Readonly<Record<string, ReadonlyArray<string>>> = {
   bully: ["election", "hosted", "ok", "refused", "reign-answer"],
   progress: ["sync-answer", "missing"],
   beat: ["beat"]
+}
+
+/** The nodes whose messages the network rewrites. */
+export class Liars {
+  /** The number of active faults per node. */
+  private readonly counts = new Map<PeerId, number>()
+
+  constructor(private readonly network: VirtualNetwork, private readonly chance: Chance) {}
+
+  /** Makes a node send wrong numbers. Returns a function that ends the fault. */
+  add(peerId: PeerId): () => void {
+    const { counts, network } = this
+    const chance = this.chance.stream(`lies of ${peerId}`)
+    counts.set(peerId, (counts.get(peerId) ?? 0) + 1)
+    network.tamper = (from, frame) => counts.has(from) ? lieIn(frame, () => chance.float()) : frame
+    return () => {
+      const left = (counts.get(peerId) ?? 1) - 1
+      if (left > 0) counts.set(peerId, left)
+      else counts.delete(peerId)
+      if (counts.size === 0) network.tamper = null
+    }
+  }
+
+  clear(): void {
+    this.counts.clear()
+  }
 }
 
 /** Replaces some of the numbers in a frame, if it carries one of those messages. */

@@ -1,5 +1,5 @@
 /** A hand-written scenario for `Simulation.run`, which replaces the fault plan and the setup that a seed would generate. */
-import type { Conditions } from "../../layers/virtual/VirtualNetwork.ts"
+import type { Conditions } from "../../layers/virtual/VirtualPaths.ts"
 import type { Standing } from "../../services/Election.ts"
 import type { Paths } from "../Paths.ts"
 import type { Restart } from "../Rollout.ts"

@@ -3,8 +3,8 @@ import { assert, it } from "@effect/vitest"
 import { Effect, Layer } from "effect"
 import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import * as LinkMesh from "../../../src/layers/links/LinkMesh.ts"
 import type { Role } from "../../../src/layers/links/LinkProtocol.ts"
+import * as ManagedMesh from "../../../src/layers/links/ManagedMesh.ts"
 import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
@@ -23,7 +23,7 @@ const node = (n: number) =>
 /** Opens connections with node `peer`, and plays that node's part in their handshakes. */
 const connectionsWith = Effect.fnUntraced(function*(peer: number) {
   const place = { address: "10.0.0.9", port: 1 }
-  const { mesh } = yield* LinkMesh.make({ place, format: "msgpack", nonce: () => nonce })
+  const { mesh } = yield* ManagedMesh.make({ place, format: "msgpack", nonce: () => nonce })
   const me = introductionOf(peer)
   const messages: Record<"hello" | "welcome" | "confirm", HandshakeMessage> = {
     hello: { _tag: "hello", me },

@@ -2,7 +2,7 @@ import { assert, it } from "@effect/vitest"
 import { Effect, Layer } from "effect"
 import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import * as LinkMesh from "../../../src/layers/links/LinkMesh.ts"
+import * as ManagedMesh from "../../../src/layers/links/ManagedMesh.ts"
 import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
 import type { HandshakeMessage } from "../../../src/protocol/Handshake.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
@@ -14,7 +14,7 @@ import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
 
 /** A node at 10.0.0.1, and a way to connect to it from any address as node n. */
 const house = Effect.gen(function*() {
-  const { mesh } = yield* LinkMesh.make({
+  const { mesh } = yield* ManagedMesh.make({
     place: { address: "10.0.0.1", port: 1 },
     format: "msgpack",
     nonce: () => nonce

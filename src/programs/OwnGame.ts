@@ -11,6 +11,7 @@ import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import * as ChildNode from "./ChildNode.ts"
 import * as Compiled from "./rules/Compiled.ts"
 import * as Libraries from "./rules/Libraries.ts"
+import { misspellings } from "./rules/Misspellings.ts"
 import * as MutationWatch from "./rules/MutationWatch.ts"
 import * as Reloading from "./rules/Reloading.ts"
 import * as RulesModules from "./rules/RulesModules.ts"
@@ -89,6 +90,7 @@ const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reload
   // Released games run with such defaults, so `define` cannot refuse them.
   const problem = game.match && schemaProblem(game.match.Options, game.match.defaults, true)
   if (problem) console.error(`hostless: match.defaults in ${file} does not match match.Options: ${problem}`)
+  for (const warning of misspellings(game)) console.error(`hostless: in ${file}, ${warning}`)
   return { ...compiled, game }
 }
 

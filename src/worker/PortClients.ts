@@ -20,6 +20,7 @@ export const attach = (screens: ScreensService, port: MessagePort): void => {
     bufferedBytes: () => 0,
     send: (body) => postBytes(port, body),
     sendNewest: null,
+    isNearby: true,
     ask: () => signal("ping"),
     end
   }, { name: "this tab", isHere: true })

@@ -67,7 +67,7 @@ export const startServers = async (world: World, game: AnyGame, count: number, l
     const identity = NodeIdentityFixed.layer({ peerId })
     const layer = VirtualNode.serverLayerOf(lan, { identity, game, settings: { quorum: false } })
     const services = await promise(world, Layer.build(layer), thread) as Context.Context<never>
-    const endpoint = (wayMs = 1): Endpoint => ({
+    const endpoint = (wayMs = 1, isNearby = false): Endpoint => ({
       address: peerId,
       probe: async () => "open",
       open: (events) => {
@@ -78,6 +78,7 @@ export const startServers = async (world: World, game: AnyGame, count: number, l
           bufferedBytes: () => 0,
           send: (body) => ((copy) => carry(() => events.message(copy)))(body.slice()),
           sendNewest: null,
+          isNearby,
           ask: () => carry(() => carry(() => screen.heard())),
           end: () => carry(() => events.closed(false))
         }, sourceOf("127.0.0.1"))

@@ -2,7 +2,7 @@
 /** The inputs of the public client count at the tick at which its frames showed them, whatever lies on their way. */
 import { assert, it } from "vitest"
 import { connectIn } from "../../src/client/connect.ts"
-import type { Endpoint, Room } from "../../src/client/index.ts"
+import { type Endpoint, type Room, simulateNetwork } from "../../src/client/index.ts"
 import { withPools } from "../client/pools.ts"
 import { Browser, WebStorage } from "../evenings/Browser.ts"
 import { internetIn, Tab } from "../evenings/Tab.ts"
@@ -72,6 +72,20 @@ it("applies the input delay to both tabs, including the host's", () => {
     for (const { missed } of await Promise.all(rooms.map((room) => press(world, room, 30)))) {
       assert.deepEqual(missed, Array(30).fill(3))
     }
+  })
+})
+
+it.each(["server", "tab"])("lets the input delay shorten the prediction under simulateNetwork, at a %s", (where) => {
+  const [world, game] = [new World(1), stamping({ inputDelayTicks: 3 })]
+  return world.run(async () => {
+    const room = where === "tab"
+      ? await new Tab(world, await internetIn(world), new Browser(""), "A").host({ game, name: "A" })
+      : await join(world, game, (await startServers(world, game, 1)).servers[0]!.endpoint(1, true))
+    simulateNetwork(room, { delay: 100 })
+    await world.sleep(20_000)
+    const { depthTicks, missed } = await press(world, room, 40)
+    assert.deepEqual(missed, Array(40).fill(3))
+    assert.isAtMost(depthTicks, 3)
   })
 })
 

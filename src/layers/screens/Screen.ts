@@ -236,10 +236,13 @@ export class Screen implements Watcher {
     this.askedAtMs = null
   }
 
-  /** An upper estimate of the round trip to the client. Null before a probe is answered, and over UDP, which has none. */
+  /**
+   * An upper estimate of the round trip to the client. Null before a probe is answered, over UDP, which has none, and for a
+   * page on this machine, whose only delay is that of `simulateNetwork`, which probes bypass.
+   */
   get roundTripMs(): number | null {
     const { deviationMs, meanMs, samples } = this.path
-    return samples === 0 || this.socket.sendNewest !== null ? null : meanMs + 4 * deviationMs
+    return samples === 0 || this.socket.sendNewest !== null || this.isNearby ? null : meanMs + 4 * deviationMs
   }
 
   /** The allowance of the path to the client, or 0 on a LAN. */

@@ -37,6 +37,7 @@ const bundle = (dir, input, output = {}) =>
       target: "node20",
       // A bundle cannot find the optional native add-ons of `ws` and `msgpackr`, which have JavaScript fallbacks.
       define: {
+        "import.meta.env": "undefined",
         "process.env.WS_NO_BUFFER_UTIL": "\"1\"",
         "process.env.WS_NO_UTF_8_VALIDATE": "\"1\"",
         "process.env.MSGPACKR_NATIVE_ACCELERATION_DISABLED": "\"true\""

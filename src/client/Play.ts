@@ -12,8 +12,8 @@ import type { ReceivedView } from "../core/screen/Views.ts"
 import { foreseenMsMax, type Points, Smoothing } from "../core/smoothing/Smoothing.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { NumberedInput } from "../protocol/Input.ts"
+import { isShowing } from "../protocol/RoomName.ts"
 import type { InputRefused, Inputs } from "../protocol/Session.ts"
-import { isShowing } from "../protocol/Showing.ts"
 import type { SharedView } from "../protocol/View.ts"
 
 /** The game counts as stalled after this long without a new view. */

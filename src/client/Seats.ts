@@ -12,6 +12,7 @@ import * as KeptSeats from "../core/screen/KeptSeats.ts"
 import type { TokenStore } from "../core/screen/TokenChain.ts"
 import type { Position } from "../core/screen/Views.ts"
 import { mainRoom, Profile, RoomId, SeatId, SeatToken } from "../protocol/Ids.ts"
+import { optional } from "../protocol/Optional.ts"
 import { TokenChain } from "../protocol/SeatTokens.ts"
 import { guard } from "../protocol/Validation.ts"
 import { RoomView } from "../protocol/View.ts"
@@ -36,7 +37,7 @@ export type Wanted = typeof Wanted.Type
 
 const [isWanted, isChain] = [guard(Wanted), guard(TokenChain)]
 const isKept = guard(Schema.Array(
-  Schema.Struct({ ...place, token: SeatToken, seat: SeatId, tokens: Schema.optionalWith(TokenChain, { exact: true }) })
+  Schema.Struct({ ...place, token: SeatToken, seat: SeatId, tokens: optional(TokenChain) })
 ))
 const { clock, lineage, seq } = RoomView.fields
 const isPosition = guard(Schema.Struct({ clock, lineage, seq }))

@@ -6,7 +6,7 @@ import type { SecretRandom } from "../core/SecretRandom.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { AnyGame, Backend, Bot, Game, MatchRules } from "./Contract.ts"
-import { problemOf } from "./GameChecks.ts"
+import { check } from "./GameChecks.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
 export type { AnyGame, Backend, Bot, Game, MatchRules, Migration, Outcome, PredictionOptions } from "./Contract.ts"
@@ -139,11 +139,17 @@ type BackendOf<Given, Effect, Value, Data> = [Given & keyof Backend] extends [ne
   "AccountData" extends Given ? Data : any
 >
 
+/** What Vite replaces in a module. */
+interface Bundled {
+  readonly env?: { readonly PROD?: boolean; readonly SSR?: boolean }
+}
+
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
 export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)
 
 /**
- * Defines a game, inferring its types and validating it.
+ * Defines a game, inferring its types and validating it. Vite's production build of a page leaves the validation out,
+ * because the node that runs the game repeats it.
  * @example
  * ```ts
  * import { Schema } from "effect"
@@ -211,8 +217,7 @@ export const define = <
   >,
   Given
 > => {
-  const game = definition as AnyGame
-  const wrong = problemOf(game)
-  if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)
-  return game as never
+  // Written out, because a bundler must see it here to drop the checks.
+  if (!(import.meta as Bundled).env?.PROD || (import.meta as Bundled).env?.SSR) check(definition as AnyGame)
+  return definition as never
 }

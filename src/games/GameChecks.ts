@@ -131,7 +131,7 @@ const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null =
 }
 
 /** Returns the first problem, or null. */
-export const problemOf = (game: AnyGame): string | null => {
+const problemOf = (game: AnyGame): string | null => {
   const { match, name, ordering, seats: { max, min }, tickRate, version } = game
   if (!/^[a-z0-9-]{1,48}$/.test(name)) return "name must be 1 to 48 characters from a-z, 0-9 and -"
   if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `version is ${version}, but must be a positive integer`
@@ -160,4 +160,10 @@ export const problemOf = (game: AnyGame): string | null => {
     return `a match has ${players.min} to ${players.max} players by default, but needs 1 <= min <= max`
   }
   return players.max > max ? `a match has ${players.max} players by default, but a room has only ${max} seats` : null
+}
+
+/** @throws TypeError that names the game's first problem. */
+export const check = (game: AnyGame): void => {
+  const problem = problemOf(game)
+  if (problem !== null) throw new TypeError(`Invalid game "${game.name}": ${problem}.`)
 }

@@ -1,6 +1,7 @@
 /** Schemas shared by the built-in games. */
 import { Schema } from "effect"
 import { SeatId } from "../protocol/Ids.ts"
+import { optional } from "../protocol/Optional.ts"
 
 /** An annotation that rejects extra fields. */
 export const strict = { parseOptions: { onExcessProperty: "error" } } as const
@@ -16,10 +17,10 @@ export const bySeat = <A>(value: Schema.Schema<A>) =>
   })
 
 export const Count = Schema.NonNegativeInt
-export const Ordinal = Schema.Int.pipe(Schema.positive())
+export const Ordinal = /* @__PURE__ */ Schema.Int.pipe(Schema.positive())
 
 /** An optional flag that is either `true` or absent. */
-export const flag = Schema.optionalWith(Schema.Literal(true), { exact: true })
+export const flag = optional(Schema.Literal(true))
 
 const Word = Schema.Int.pipe(Schema.between(0, 0xffffffff))
 

@@ -4,6 +4,7 @@
  */
 import { Schema } from "effect"
 import { Clock, Count, Seq } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 export interface Announcement {
   /** The event of the room's log whose rule announced it. */
@@ -39,12 +40,12 @@ const listOf = (event: Schema.Schema.AnyNoContext): Schema.Schema<Announced> =>
     last: Count,
     forgottenUpTo: Seq,
     pages: keyed(
-      keyed(Schema.Struct({ seq: Seq, tick: Clock, after: Schema.optionalWith(Count, { exact: true }), event }))
+      keyed(Schema.Struct({ seq: Seq, tick: Clock, after: optional(Count), event }))
     )
   }) as Schema.Schema.AnyNoContext
 
 /** The fields that hold the events for everyone, and those for each seat. They appear with their first event. */
 export const announcedFields = (event: Schema.Schema.AnyNoContext = Schema.Unknown) => ({
-  events: Schema.optionalWith(listOf(event), { exact: true }),
-  seatEvents: Schema.optionalWith(Schema.Record({ key: Schema.String, value: listOf(event) }), { exact: true })
+  events: optional(listOf(event)),
+  seatEvents: optional(Schema.Record({ key: Schema.String, value: listOf(event) }))
 })

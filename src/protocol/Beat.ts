@@ -4,6 +4,7 @@
  */
 import { Schema } from "effect"
 import { Count, Name, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { ReignRef } from "./Reign.ts"
 
 /** The maximum size of a heartbeat datagram, in bytes. */
@@ -35,24 +36,24 @@ export const Beat = Schema.Struct({
   /** The reign that the sender has accepted. */
   reign: Schema.NullOr(ReignRef),
   /** The total number of events in the sender's logs, across all rooms. */
-  held: Schema.optionalWith(Count, { exact: true }),
+  held: optional(Count),
   /** Set if the sender is stalled: how many events it is behind its host. */
-  behind: Schema.optionalWith(Count, { exact: true }),
+  behind: optional(Count),
   /** The sender is shutting down, so peers should stop depending on it while it is still running. */
-  leaving: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+  leaving: optional(Schema.Literal(true)),
   /**
    * The sender has a good connection to its host and needs only occasional heartbeats from the recipient, another
    * follower.
    */
-  rests: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+  rests: optional(Schema.Literal(true)),
   /** Set if the sender is a runner or gateway without work. `patient`: its peers may slow down. */
-  idle: Schema.optionalWith(Schema.Literal("idle", "patient"), { exact: true }),
+  idle: optional(Schema.Literal("idle", "patient")),
   /** Set if the sender runs in a browser tab. */
-  tab: Schema.optionalWith(TabState, { exact: true }),
+  tab: optional(TabState),
   /** The absent nodes that a returning tab is waiting for, because they may have played on without it. */
-  awaits: Schema.optionalWith(Schema.Array(PeerId).pipe(Schema.maxItems(4)), { exact: true }),
+  awaits: optional(Schema.Array(PeerId).pipe(Schema.maxItems(4))),
   /** Set beyond a LAN if the sender hears all its peers: how many they are, and the longest round trip to one. */
-  reach: Schema.optionalWith(Reach, { exact: true }),
+  reach: optional(Reach),
   /** Reserved for a message authentication code. */
   mac: Schema.NullOr(Schema.String.pipe(Schema.maxLength(64)))
 })

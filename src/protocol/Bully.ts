@@ -5,6 +5,7 @@
 import { Schema } from "effect"
 import { Cuts } from "./Event.ts"
 import { Count, Epoch, PeerId, Seq } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { Declaration, marks, Reign, ReignRef } from "./Reign.ts"
 
 /** Starts an election. A node sends it to all live nodes with higher ids. */
@@ -59,7 +60,7 @@ export const ProbeAnswer = Schema.TaggedStruct("probe-answer", { nonce: Count })
 /** Decides which of two reigns survives when a partition heals. The fields are compared in order. */
 export const Weight = Schema.Struct({
   /** The number of forced recoveries without a majority. Absent if there were none. */
-  recoveries: Schema.optionalWith(Count, { exact: true }),
+  recoveries: optional(Count),
   seated: Schema.Boolean,
   members: Count,
   seq: Seq

@@ -1,6 +1,7 @@
 /** The entries and snapshots with which a committed game's log carries its match over to a new version of the game. */
 import { Schema } from "effect"
 import { Count, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { membersMax } from "./Reign.ts"
 
 export const format = 4
@@ -44,6 +45,6 @@ export const Tip = Schema.Struct({
   /** A snapshot of the rooms, or `Awaiting`. */
   state: Schema.Uint8ArrayFromSelf,
   /** The age of the earlier version's log that this one continues. */
-  origin: Schema.optionalWith(Age, { exact: true })
+  origin: optional(Age)
 })
 export type Tip = typeof Tip.Type

@@ -10,6 +10,7 @@ import { AppliedInput, inputsPerTickMax, Predecessor, RoomSecret, roomsMax, Room
 import { PeerId, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { TakeSeat } from "./Input.ts"
 import { Measure } from "./Moderation.ts"
+import { optional } from "./Optional.ts"
 import { salt, Settlement } from "./Outbox.ts"
 import { MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
@@ -38,9 +39,9 @@ export const Wish = Schema.Union(
     room: RoomId,
     seed: Schema.Int.pipe(Schema.between(0, 0xffffffff)),
     /** Set if the game has secrets. */
-    secret: Schema.optionalWith(RoomSecret, { exact: true }),
+    secret: optional(RoomSecret),
     /** If this is the first room, the holder of this secret moderates all rooms. */
-    moderator: Schema.optionalWith(TokenHash, { exact: true }),
+    moderator: optional(TokenHash),
     salt
   }),
   /** Reports how an effect ended. */
@@ -84,12 +85,11 @@ export const CommittedSnapshot = Schema.Struct({
   format: formatUpTo(formats.committed),
   reign: Schema.NullOr(ReignRef),
   /** The hash of the secret whose holder moderates all rooms. */
-  moderator: Schema.optionalWith(TokenHash, { exact: true }),
+  moderator: optional(TokenHash),
   rooms: Schema.Array(RoomSnapshot).pipe(Schema.maxItems(roomsMax)),
   /** The most recently ended rooms, oldest first, each with the number of its last event. */
-  ended: Schema.optionalWith(
-    Schema.Array(Schema.Struct({ room: RoomId, seq: Seq, ...Predecessor.fields })).pipe(Schema.maxItems(roomsMax)),
-    { exact: true }
+  ended: optional(
+    Schema.Array(Schema.Struct({ room: RoomId, seq: Seq, ...Predecessor.fields })).pipe(Schema.maxItems(roomsMax))
   )
 })
 export type CommittedSnapshot = typeof CommittedSnapshot.Type

@@ -1,14 +1,13 @@
 /** The LAN discovery messages. Each is one JSON datagram, so it can be read with tcpdump or from any language. */
 import { Schema } from "effect"
 import { Name, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
+import { Port, protocolVersion } from "./Reachability.ts"
 
-/** Increased when releases become incompatible. Checked in announcements, link handshakes and client sessions. */
-export const protocolVersion = 2
+export { Port, protocolVersion, Unanswered } from "./Reachability.ts"
 
 /** The maximum size of an announcement, in bytes. Larger datagrams are not parsed. */
 export const announcementBytesMax = 1200
-
-export const Port = Schema.Int.pipe(Schema.between(1, 65535))
 
 /** A dotted IPv4 address. */
 export const Address = Schema.String.pipe(
@@ -39,21 +38,9 @@ export const Announcement = Schema.Struct({
   /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
   /** The echoed cookie, in an `answer` to `Prove`. */
-  proof: Schema.optionalWith(Cookie, { exact: true })
+  proof: optional(Cookie)
 })
 export type Announcement = typeof Announcement.Type
-
-/** A node that announces itself but cannot be linked to, most likely because of a firewall. */
-export const Unanswered = Schema.Struct({
-  name: Name,
-  /** The address that its announcement came from. */
-  address: Schema.String,
-  /** The `HOST:PORT` at which it could reach this node. */
-  here: Schema.String,
-  /** Whether connections to it succeed, which rules out a firewall. */
-  connects: Schema.Boolean
-})
-export type Unanswered = typeof Unanswered.Type
 
 /** A node that speaks another protocol version, so that no link with it is possible. */
 export const OtherProtocol = Schema.Struct({

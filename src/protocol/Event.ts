@@ -12,6 +12,7 @@ import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId,
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
+import { optional } from "./Optional.ts"
 import { Outbox, salt, Settlement } from "./Outbox.ts"
 import { Fillings, MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
@@ -22,8 +23,8 @@ import { CurrentToken } from "./SeatTokens.ts"
 export const inputsPerTickMax = 512
 
 const numbered = { seq: Seq }
-const current = Schema.optionalWith(CurrentToken, { exact: true })
-const account = Schema.optionalWith(Account, { exact: true })
+const current = optional(CurrentToken)
+const account = optional(Account)
 
 /**
  * Why a room ended while it still had players.
@@ -42,7 +43,7 @@ export type EndReason = typeof EndReason.Type
  */
 export const Predecessor = Schema.Struct({
   seed: Schema.Int,
-  why: Schema.optionalWith(EndReason, { exact: true })
+  why: optional(EndReason)
 })
 
 export { RoomSecret }
@@ -53,11 +54,11 @@ export const Opened = Schema.TaggedStruct("opened", {
   room: RoomId,
   seed: Schema.Int.pipe(Schema.between(0, 0xffffffff)),
   /** Set if the game has secrets. */
-  secret: Schema.optionalWith(RoomSecret, { exact: true }),
-  options: Schema.optionalWith(RoomOptions, { exact: true }),
+  secret: optional(RoomSecret),
+  options: optional(RoomOptions),
   /** The hash of the moderator's secret. Without it the room has no moderator. */
-  moderator: Schema.optionalWith(TokenHash, { exact: true }),
-  predecessor: Schema.optionalWith(Predecessor, { exact: true }),
+  moderator: optional(TokenHash),
+  predecessor: optional(Predecessor),
   /** Set if the room's effects are delivered. */
   salt
 })
@@ -101,7 +102,7 @@ export const ActionsTaken = Schema.TaggedStruct("actions", {
   ...numbered,
   by: Actor,
   actions: Actions,
-  batch: Schema.optionalWith(Schema.Struct({ sender: TokenHash, number: Count }), { exact: true })
+  batch: optional(Schema.Struct({ sender: TokenHash, number: Count }))
 })
 
 /** An action by the moderator. */
@@ -135,7 +136,7 @@ export const Tick = Schema.TaggedStruct("tick", {
 /** The room's last event. Without `why`, the room ended because it was empty. */
 export const Ended = Schema.TaggedStruct("ended", {
   ...numbered,
-  why: Schema.optionalWith(EndReason, { exact: true })
+  why: optional(EndReason)
 })
 
 export const Event = Schema.Union(
@@ -198,34 +199,34 @@ export const RoomSnapshot = Schema.Struct({
   lineage: Schema.Array(LineageEntry).pipe(Schema.minItems(1), Schema.maxItems(lineageMax)),
   seed: Schema.Int,
   /** Set if the game has secrets. */
-  secret: Schema.optionalWith(RoomSecret, { exact: true }),
+  secret: optional(RoomSecret),
   /** The options that the room was opened with, or that its lobby has chosen since. */
   options: Schema.NullOr(RoomOptions),
   ended: Schema.Boolean,
   /** Set if the room is over for its players, and ends once its effects have been handled. */
-  closing: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+  closing: optional(Schema.Literal(true)),
   /** Set if the room ended while it had players. */
-  why: Schema.optionalWith(EndReason, { exact: true }),
-  predecessor: Schema.optionalWith(Predecessor, { exact: true }),
+  why: optional(EndReason),
+  predecessor: optional(Predecessor),
   nextSeat: SeatId,
   seats: Schema.Array(SeatRecord).pipe(Schema.maxItems(seatsMax)),
   /** Null for drop-in games, which have no matches. */
   match: Schema.NullOr(Match),
   /** Set if the room has a moderator, or its rules have locked it or removed a player. */
-  moderation: Schema.optionalWith(Moderation, { exact: true }),
+  moderation: optional(Moderation),
   /** Set if the game has actions. */
-  receipts: Schema.optionalWith(Receipts, { exact: true }),
+  receipts: optional(Receipts),
   /** Set if the room's effects are delivered. */
-  outbox: Schema.optionalWith(Outbox, { exact: true }),
+  outbox: optional(Outbox),
   ...announcedFields(),
   /** The rooms that quick match is filling. */
-  fillings: Schema.optionalWith(Fillings, { exact: true }),
+  fillings: optional(Fillings),
   /** Set if the game has a lifetime or deadlines. */
-  time: Schema.optionalWith(RoomTime, { exact: true }),
+  time: optional(RoomTime),
   /** Set once the room has been given up to this version of the game. */
-  sealed: Schema.optionalWith(Count, { exact: true }),
+  sealed: optional(Count),
   /** The latest migration: the version that the room came from, and its last event there. */
-  migrated: Schema.optionalWith(Schema.Struct({ from: Count, seq: Seq }), { exact: true }),
+  migrated: optional(Schema.Struct({ from: Count, seq: Seq })),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type
@@ -239,11 +240,11 @@ export const Head = Schema.Struct({
   room: RoomId,
   reign: ReignRef,
   seq: Seq,
-  seed: Schema.optionalWith(Schema.Int, { exact: true }),
-  ended: Schema.optionalWith(Schema.Literal(true), { exact: true }),
-  why: Schema.optionalWith(EndReason, { exact: true }),
+  seed: optional(Schema.Int),
+  ended: optional(Schema.Literal(true)),
+  why: optional(EndReason),
   /** The log was restored from the journal at start-up and, as far as the node knows, has not advanced since. */
-  restored: Schema.optionalWith(Schema.Literal(true), { exact: true })
+  restored: optional(Schema.Literal(true))
 })
 export type Head = typeof Head.Type
 

@@ -6,8 +6,8 @@
  * private clusters), 3 and 7 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
  * frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
-import { Encoder } from "@msgpack/msgpack"
-import { encoding, unpack } from "./Msgpack.ts"
+import { unpack } from "./Msgpack.ts"
+import { MsgpackWriter } from "./MsgpackWriter.ts"
 import { checkJson, FrameError, fromJson, toJson } from "./PlainData.ts"
 
 export { depthMax, FrameError } from "./PlainData.ts"
@@ -29,7 +29,7 @@ export const formatPackedAsking = 5
 export const formatHolds = 6
 export const formatOwnView = 7
 
-const encoder = new Encoder(encoding)
+const writer = new MsgpackWriter()
 const utf8 = new TextEncoder()
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 
@@ -38,7 +38,7 @@ const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
  * as functions and cycles. Other non-plain values, such as dates and maps, are rejected by the receiver.
  */
 export const encodeBody = (value: unknown, format: Format): Uint8Array => {
-  const payload = format === "json" ? utf8.encode(toJson(value)) : encoder.encodeSharedRef(value)
+  const payload = format === "json" ? utf8.encode(toJson(value)) : writer.write(value)
   const body = new Uint8Array(payload.length + 1)
   body[0] = format === "json" ? formatJson : formatMsgpack
   body.set(payload, 1)
@@ -114,7 +114,7 @@ export const frameOf = (body: Uint8Array): Uint8Array => {
 export const encodeFrame = (value: unknown, format: Format): Uint8Array =>
   format === "json"
     ? framed(formatJson, utf8.encode(toJson(value)))
-    : framed(formatMsgpack, encoder.encodeSharedRef(value))
+    : framed(formatMsgpack, writer.write(value))
 
 /** Frames a payload that is already encoded in `format`. */
 export const framed = (format: number, payload: Uint8Array): Uint8Array => {

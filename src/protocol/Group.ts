@@ -4,6 +4,7 @@
  */
 import { Schema } from "effect"
 import { Count, GroupId, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { membersMax, Reign, ReignRef } from "./Reign.ts"
 
 /** The maximum number of dissolved groups that a node remembers. */
@@ -12,7 +13,7 @@ export const dissolvedMax = 16
 const Members = Schema.Array(PeerId).pipe(Schema.maxItems(membersMax))
 
 /** Whether any player is present. Earlier releases do not send it, and count as having one. */
-const seated = Schema.optionalWith(Schema.Boolean, { exact: true })
+const seated = optional(Schema.Boolean)
 
 /** Decides which group survives when two meet (see `core/Weight`). The higher group id wins a tie. */
 export const GroupWeight = Schema.Struct({ recoveries: Count, seated, voters: Count, seq: Count, group: GroupId })
@@ -37,9 +38,9 @@ export const Presence = Schema.TaggedStruct("presence", {
   learners: Members,
   seq: Count,
   seated,
-  stake: Schema.optionalWith(Stake, { exact: true }),
+  stake: optional(Stake),
   /** The newest reign that the sender has accepted, if it has no stake. */
-  accepted: Schema.optionalWith(ReignRef, { exact: true }),
+  accepted: optional(ReignRef),
   /** The number of forced recoveries without a majority. */
   recoveries: Count,
   /** How up to date the sender's copy of the group is. Members of one group compare it lexicographically. */

@@ -10,6 +10,7 @@
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
 import { Count, GroupId, Name, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 export const AuthSuite = Schema.Literal("none")
 
@@ -23,16 +24,16 @@ export const Introduction = Schema.Struct({
   game: Name,
   gameVersion: Schema.Int,
   /** The oldest version whose matches this one continues. Set if the game has migrations. */
-  migratesFrom: Schema.optionalWith(Count, { exact: true }),
+  migratesFrom: optional(Count),
   /** A hash of the game's schemas, which catches changes made without a new game version. */
   gameShape: Count,
   /** A hash of the rules' code. Only pages that `hostless build` has written have one. */
-  fingerprint: Schema.optionalWith(Schema.String.pipe(Schema.maxLength(64)), { exact: true }),
+  fingerprint: optional(Schema.String.pipe(Schema.maxLength(64))),
   /** How the cluster elects its host. */
   election: Schema.Literal("bully", "raft"),
   quorum: Schema.Boolean,
   /** Set if the node admits only clients that have signed in. */
-  accounts: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+  accounts: optional(Schema.Literal(true)),
   peerId: PeerId,
   /** Increases with each restart of a node that keeps its id. */
   incarnation: Count,
@@ -50,9 +51,7 @@ export const Introduction = Schema.Struct({
   /** Whether the node wants to host when it has the highest id. */
   preempts: Schema.Boolean,
   /** For runners and gateways, the cluster that the node has found, and whether it holds that cluster's log. */
-  founding: Schema.optionalWith(Schema.NullOr(Schema.Struct({ id: GroupId, by: Name, hasLog: Schema.Boolean })), {
-    exact: true
-  }),
+  founding: optional(Schema.NullOr(Schema.Struct({ id: GroupId, by: Name, hasLog: Schema.Boolean }))),
   nonce: Nonce,
   auth: AuthSuite
 })
@@ -87,7 +86,7 @@ export type RefusalReason = typeof RefusalReason.Type
 
 /** Padding that fills one TCP segment on Ethernet. */
 export const pad = " ".repeat(1_460)
-const Pad = Schema.optionalWith(Schema.String.pipe(Schema.maxLength(pad.length)), { exact: true })
+const Pad = optional(Schema.String.pipe(Schema.maxLength(pad.length)))
 
 export const Hello = Schema.TaggedStruct("hello", { me: Introduction, pad: Pad })
 export const Welcome = Schema.TaggedStruct("welcome", {

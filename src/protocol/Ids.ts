@@ -1,5 +1,6 @@
 /** The identifiers used in messages. They are branded types, so one cannot be passed as another. */
 import { Schema } from "effect"
+import { optional } from "./Optional.ts"
 
 /** A node's id: a lower-case UUID. It is opaque, except that the election ranks nodes by its string order. */
 export const PeerId = Schema.String.pipe(
@@ -119,6 +120,6 @@ export const Profile = Schema.Struct({
   name: printable(24),
   color: Schema.String.pipe(Schema.pattern(/^#[0-9a-f]{6}$/)),
   /** Marks a bot, which gives up its seat when a person needs it. */
-  bot: Schema.optionalWith(Schema.Literal(true), { exact: true })
+  bot: optional(Schema.Literal(true))
 })
 export type Profile = typeof Profile.Type

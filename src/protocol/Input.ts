@@ -6,6 +6,7 @@ import { Count, InputNumber, PeerId, Profile, RoomId, SeatId, SeatToken, TokenHa
 import { inputsPerMessageMax } from "./Limits.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { Measure } from "./Moderation.ts"
+import { optional } from "./Optional.ts"
 import { Settlement } from "./Outbox.ts"
 import { MatchRequest } from "./QuickMatch.ts"
 import { ReignRef } from "./Reign.ts"
@@ -28,7 +29,7 @@ export const SeatInputs = Schema.TaggedStruct("inputs", {
    * In a game with `prediction`, the tick at which each input should count. The ticks are hints to the host, and enter
    * neither the log nor the input hash.
    */
-  ticks: Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(inputsPerMessageMax)), { exact: true })
+  ticks: optional(Schema.Array(Count).pipe(Schema.maxItems(inputsPerMessageMax)))
 })
 
 /**
@@ -40,13 +41,13 @@ export const TakeSeat = Schema.TaggedStruct("take-seat", {
   profile: Profile,
   node: PeerId,
   /** The seat's current token, without which an existing seat does not move. */
-  proof: Schema.optionalWith(SeatToken, { exact: true }),
+  proof: optional(SeatToken),
   /** The token that the seat has afterwards. */
-  next: Schema.optionalWith(CurrentToken, { exact: true }),
+  next: optional(CurrentToken),
   /** The account that the node has verified. It takes the place of `proof`. */
-  account: Schema.optionalWith(Account, { exact: true }),
+  account: optional(Account),
   /** With `account`, the hash of the seat's current token, so that a delayed request cannot take the seat back. */
-  replaces: Schema.optionalWith(TokenHash, { exact: true })
+  replaces: optional(TokenHash)
 })
 
 /** Opens a room with the given game options unless it exists. Repeated until the log shows it. */

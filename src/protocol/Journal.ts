@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { Event, Head, LineageEntry, RoomSnapshot } from "./Event.ts"
 import { Count, Name, Profile, RoomId, roomText, SeatId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
+import { optional } from "./Optional.ts"
 
 /** Increased with every change that older releases cannot read. */
 export const formatVersion = 1
@@ -65,7 +66,7 @@ export const PlainRecord = Schema.Union(
    * The preceding records supersede all older files of the write-ahead log. With `onlyTicksFollow`, the file has no
    * other event from here to its next checkpoint or its end.
    */
-  Schema.TaggedStruct("checkpoint", { onlyTicksFollow: Schema.optionalWith(Schema.Literal(true), { exact: true }) })
+  Schema.TaggedStruct("checkpoint", { onlyTicksFollow: optional(Schema.Literal(true)) })
 )
 export type PlainRecord = typeof PlainRecord.Type
 
@@ -79,7 +80,7 @@ export const Recording = Schema.Struct({
    * Set if the match is not an ordinary past one: its log was set `aside` for another version, cluster or node, is
    * `damaged`, or was `replaced` by a longer one; or it is a history that was `undone`.
    */
-  note: Schema.optionalWith(Schema.Literal("aside", "damaged", "replaced", "undone"), { exact: true })
+  note: optional(Schema.Literal("aside", "damaged", "replaced", "undone"))
 })
 export type Recording = typeof Recording.Type
 

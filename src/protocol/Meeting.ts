@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { announcementBytesMax } from "./Discovery.ts"
 import { Count, PeerId } from "./Ids.ts"
 import { NetworkReport } from "./NetworkReport.ts"
+import { optional } from "./Optional.ts"
 import { membersMax } from "./Reign.ts"
 
 /**
@@ -32,15 +33,12 @@ export const Signal = Schema.TaggedStruct("signal", {
     Schema.maxItems(candidatesMax)
   ),
   /** Missing if the sender predates sessions, so that its link ends with the connection. */
-  session: Schema.optionalWith(
-    Schema.Struct({
-      /** The number of the session's first connection. */
-      number: Count,
-      /** For the first connection, the sender's public key. For a later one, a MAC of its number and description. */
-      proof: bytes(32)
-    }),
-    { exact: true }
-  )
+  session: optional(Schema.Struct({
+    /** The number of the session's first connection. */
+    number: Count,
+    /** For the first connection, the sender's public key. For a later one, a MAC of its number and description. */
+    proof: bytes(32)
+  }))
 })
 export type Signal = typeof Signal.Type
 

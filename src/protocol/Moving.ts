@@ -5,6 +5,7 @@
  */
 import { Schema } from "effect"
 import { Profile, RoomId, SeatToken } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { TokenChain } from "./SeatTokens.ts"
 
 /** 128 random bits in hex: a page's key, or a ticket. */
@@ -20,7 +21,7 @@ export const Luggage = Schema.Struct({
       room: RoomId,
       token: Schema.NullOr(SeatToken),
       profile: Profile,
-      tokens: Schema.optionalWith(TokenChain, { exact: true })
+      tokens: optional(TokenChain)
     })
   )
 })

@@ -2,14 +2,11 @@
  * MessagePack for plain data. A library's decoder would need a separate scan first, to limit nesting and
  * allocation and to refuse extension types, and every page would download both.
  */
-import { Encoder } from "@msgpack/msgpack"
+import { MsgpackWriter } from "./MsgpackWriter.ts"
 import { depthMax, FrameError, refuseProto } from "./PlainData.ts"
 
-/** With `useBigInt64`, integers beyond 32 bits are written as floats. Input hashes depend on the exact bytes. */
-export const encoding = { useBigInt64: true, maxDepth: 1_000 }
-
-/** Bare MessagePack, which `unpack` reads. It has its own encoder, so that a snapshot's large buffer is not kept. */
-export const pack = (value: unknown): Uint8Array => new Encoder(encoding).encode(value)
+/** Bare MessagePack, which `unpack` reads. It has its own writer, so that a snapshot's large buffer is not kept. */
+export const pack = (value: unknown): Uint8Array => new MsgpackWriter().write(value).slice()
 
 const refuse = (problem: string): never => {
   throw new FrameError(problem)
@@ -18,7 +15,7 @@ const refuse = (problem: string): never => {
 const utf8 = new TextDecoder()
 const floats = new DataView(new ArrayBuffer(8))
 
-/** The encoder writes a lone surrogate in a short string as it is, and `TextDecoder` would replace it. */
+/** The writer leaves a lone surrogate in a short string as it is, and `TextDecoder` would replace it. */
 const shortBytesMax = 200
 
 const shortText = (bytes: Uint8Array, from: number, end: number): string => {

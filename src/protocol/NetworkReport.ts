@@ -1,5 +1,6 @@
 /** What a node has found out about its own network. Nodes that cannot connect exchange it, so it holds no address. */
 import { Schema } from "effect"
+import { optional } from "./Optional.ts"
 
 export const NetworkReport = Schema.Struct({
   /** Whether any STUN server answered over UDP. `unnamed` if there was none to ask. */
@@ -14,6 +15,6 @@ export const NetworkReport = Schema.Struct({
   hasCredentialsFailed: Schema.Boolean,
   isRelayOnly: Schema.Boolean,
   /** Set in a browser that has no WebRTC. */
-  lacksWebRtc: Schema.optionalWith(Schema.Literal(true), { exact: true })
+  lacksWebRtc: optional(Schema.Literal(true))
 })
 export type NetworkReport = typeof NetworkReport.Type

@@ -6,6 +6,7 @@ import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { Count, Profile, RoomSecret, SeatId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
+import { optional } from "./Optional.ts"
 
 /** The hard limit. A room pauses well before it. */
 export const pendingMax = 1_024
@@ -13,7 +14,7 @@ export const failureLengthMax = 256
 
 /** 128 random bits that each epoch logs. Log positions repeat after a rollback or a recovery, but these do not. */
 export const Salt = RoomSecret
-export const salt = Schema.optionalWith(Salt, { exact: true })
+export const salt = optional(Salt)
 
 /** The salt, a hyphen and the effect's number. */
 export const EffectKey = Schema.String.pipe(Schema.maxLength(64))
@@ -64,8 +65,8 @@ export const Settlement = Schema.Struct({
   // One struct, because `Validation` can only compile a union of structs that have a `_tag`.
   answer: Schema.Struct({
     ok: Schema.Boolean,
-    value: Schema.optionalWith(Schema.Unknown, { exact: true }),
-    reason: Schema.optionalWith(Schema.String.pipe(Schema.maxLength(failureLengthMax)), { exact: true })
+    value: optional(Schema.Unknown),
+    reason: optional(Schema.String.pipe(Schema.maxLength(failureLengthMax)))
   }).pipe(Schema.filter((answer): answer is Answer => (answer.ok ? "value" : "reason") in answer))
 })
 export type Settlement = typeof Settlement.Type

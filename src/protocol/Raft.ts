@@ -4,6 +4,7 @@
  */
 import { Schema } from "effect"
 import { Count, GroupId, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 
 /** The maximum size of a command, in bytes. `commandHeaderBytesMax` limits the header that precedes it in an entry. */
@@ -49,7 +50,7 @@ export const Append = Schema.TaggedStruct("append", {
   prevIndex: Count,
   prevTerm: Count,
   /** The checksum of the entry at `prevIndex`, sent while the leader looks for the place where the logs agree. */
-  prevChecksum: Schema.optionalWith(Count, { exact: true }),
+  prevChecksum: optional(Count),
   entries: Schema.Array(Entry).pipe(Schema.maxItems(appendEntriesMax)),
   commit: Count
 })
@@ -135,7 +136,7 @@ export const RaftFrame = Schema.Struct({
   group: GroupId,
   message: RaftMessage,
   /** The sender's and the recipient's ids in the log, where they differ from their peer ids. */
-  from: Schema.optionalWith(PeerId, { exact: true }),
-  to: Schema.optionalWith(PeerId, { exact: true })
+  from: optional(PeerId),
+  to: optional(PeerId)
 })
 export type RaftFrame = typeof RaftFrame.Type

@@ -6,6 +6,7 @@ import { bodyBytesMax } from "./Frame.ts"
 import { Nonce } from "./Handshake.ts"
 import { Count, countMax, Epoch, Name, PeerId, RoomId, Seq } from "./Ids.ts"
 import { Listing } from "./Listing.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 
@@ -16,7 +17,7 @@ export const Shard = Schema.Int.pipe(Schema.between(0, shardCount - 1))
 /** Names the runners and shards of one game version: `v`, the version, `-` and a hash of the game's schemas. */
 export const ShardGroup = Schema.String.pipe(Schema.pattern(/^v\d{1,16}-\d{1,16}$/))
 
-const flag = Schema.optionalWith(Schema.Literal(true), { exact: true })
+const flag = optional(Schema.Literal(true))
 
 /** A runner that asks to join. `peerId` identifies its address and port, and `process` identifies one run there. */
 export const Applicant = Schema.Struct({
@@ -110,7 +111,7 @@ export const JournalRow = Schema.Struct({
   isSnapshot: Schema.Boolean,
   bytes: bytesUpTo(bodyBytesMax),
   /** Replaces the room's listing, or removes it if it has no `wakeAtMs`. It is not returned with the journal. */
-  listing: Schema.optionalWith(Listing, { exact: true })
+  listing: optional(Listing)
 })
 export type JournalRow = typeof JournalRow.Type
 export const JournalRows = Schema.Array(JournalRow)

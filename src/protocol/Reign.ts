@@ -4,14 +4,11 @@
  */
 import { Schema } from "effect"
 import { Count, Epoch, PeerId, RoomId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
+import { membersMax, ReignRef } from "./ReignRef.ts"
 
-/** The maximum number of nodes in a cluster. */
-export const membersMax = 64
-
-/** Identifies a reign. A node accepts at most one host per epoch. */
-export const ReignRef = Schema.Struct({ epoch: Epoch, host: PeerId })
-export type ReignRef = typeof ReignRef.Type
+export { equals, membersMax, ReignRef } from "./ReignRef.ts"
 
 /**
  * A reign, with the members that its host counted when it began. `root` is the first reign in its line of succession,
@@ -23,9 +20,9 @@ export const Reign = Schema.Struct({
   members: Schema.Array(PeerId).pipe(Schema.maxItems(membersMax)),
   root: ReignRef,
   /** The number of forced recoveries without a majority. Absent if there were none. */
-  recoveries: Schema.optionalWith(Count, { exact: true }),
+  recoveries: optional(Count),
   /** Set if the latest change of members was a removal: that node, and the first epoch without it. */
-  removed: Schema.optionalWith(Schema.Struct({ peer: PeerId, epoch: Epoch }), { exact: true })
+  removed: optional(Schema.Struct({ peer: PeerId, epoch: Epoch }))
 })
 export type Reign = typeof Reign.Type
 
@@ -53,8 +50,8 @@ const proofBytesMax = 128
  * keys can be added without changing the messages. A message with a scope has no effect on the cluster.
  */
 export const marks = {
-  scope: Schema.optionalWith(RoomId, { exact: true }),
-  proof: Schema.optionalWith(bytesUpTo(proofBytesMax), { exact: true })
+  scope: optional(RoomId),
+  proof: optional(bytesUpTo(proofBytesMax))
 }
 
 /** Whether a message concerns the whole cluster, that is, has no `scope`. */
@@ -63,9 +60,6 @@ export const isOfCluster = (message: object): boolean => !("scope" in message)
 /** Total order: by epoch, then by the host's id. Negative when `a` is older. */
 export const compare = (a: ReignRef, b: ReignRef): number =>
   a.epoch !== b.epoch ? a.epoch - b.epoch : a.host < b.host ? -1 : a.host > b.host ? 1 : 0
-
-export const equals = (a: ReignRef | null, b: ReignRef | null): boolean =>
-  a === b || (a !== null && b !== null && a.epoch === b.epoch && a.host === b.host)
 
 export const ref = (reign: ReignRef): ReignRef => ({ epoch: reign.epoch, host: reign.host })
 

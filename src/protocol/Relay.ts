@@ -6,6 +6,7 @@ import { Schema } from "effect"
 import { IpAddress } from "./Discovery.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Count, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { membersMax } from "./Reign.ts"
 
@@ -34,7 +35,7 @@ export const RelayMessage = Schema.Union(
      * The sender's address as seen by the relaying node. Set only by that node, and only if it is the only one on the
      * route.
      */
-    seen: Schema.optionalWith(IpAddress, { exact: true })
+    seen: optional(IpAddress)
   }),
   /** The connection has ended: the sender closed it, or the route is broken. */
   Schema.TaggedStruct("closed", { ...ends, detail: Schema.String.pipe(Schema.maxLength(128)) })

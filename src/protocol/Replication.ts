@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { Cuts, Event, Head, roomsMax, RoomSnapshot } from "./Event.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Count, RoomId, Seq } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { marks, ReignRef } from "./Reign.ts"
 
@@ -33,9 +34,9 @@ export const SyncAnswer = Schema.TaggedStruct("sync-answer", {
    * The hash of the node's codec for `packed` events. If it is missing or differs from the host's, the node gets
    * `events`.
    */
-  codec: Schema.optionalWith(Count, { exact: true }),
+  codec: optional(Count),
   /** Set if the node stores sleeping rooms, which `heads` does not list. */
-  sleeps: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+  sleeps: optional(Schema.Literal(true)),
   heads: Schema.Array(Head).pipe(Schema.maxItems(roomsMax))
 })
 
@@ -66,7 +67,7 @@ export const Differs = Schema.TaggedStruct("differs", {
   reign: ReignRef,
   room: RoomId,
   seq: Seq,
-  hashes: Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(eventsPerFrameMax)), { exact: true })
+  hashes: optional(Schema.Array(Count).pipe(Schema.maxItems(eventsPerFrameMax)))
 })
 
 /** An encoded `SleepMessage`, between a host and a peer that both store sleeping rooms. */
@@ -108,7 +109,7 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
   shown: Seq,
   why: Schema.Literal("join", "lag", "differs"),
   /** In reply to `differs`: the host's state after the first event at which the two diverged. */
-  compared: Schema.optionalWith(RoomSnapshot, { exact: true })
+  compared: optional(RoomSnapshot)
 })
 
 /** Advances what clients may see without sending new events. Used with a quorum. */

@@ -1,7 +1,11 @@
 /** Turns a room name as a person typed it into a `RoomId`. */
 import { Schema } from "effect"
 import { RoomId } from "./Ids.ts"
-import { isShowing } from "./Showing.ts"
+
+/** The prefix of replay rooms. Room names entered by users never contain two consecutive hyphens. */
+export const showingPrefix = "replay--"
+
+export const isShowing = (room: string | null): boolean => room?.startsWith(showingPrefix) === true
 
 const isRoomId = Schema.is(RoomId)
 

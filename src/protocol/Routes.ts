@@ -1,6 +1,7 @@
 /** How a node reaches its peers over the internet, and what it has learnt while trying. Part of its status. */
 import { Schema } from "effect"
 import { Count, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 /**
  * The routes to a peer, best first: a direct connection, through another player, through a TURN server, and through
@@ -50,7 +51,7 @@ export const RelayRoute = Schema.Struct({
   state: Schema.Literal("connecting", "connected", "failed"),
   detail: Schema.NullOr(Schema.String),
   /** Set if `detail` is a refusal: `rate-limited`, `full`, `blocked`, `clock` or `other`. It is `invalid` if the URL is. */
-  refusal: Schema.optionalWith(Schema.String, { exact: true }),
+  refusal: optional(Schema.String),
   /** Null unless the relay is `hostless meet`. Other relays are never sent frames. */
   frames: Schema.NullOr(FrameQuota)
 })

@@ -7,12 +7,13 @@
  */
 import { Schema } from "effect"
 import { Count, SeatToken, TokenHash } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 /** The token that the seat's next move must reveal. */
 export const CurrentToken = Schema.Struct({
   hash: TokenHash,
   /** Set if the client does not replace its own token. A node then derives this one from the first token and the salt. */
-  salt: Schema.optionalWith(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/)), { exact: true })
+  salt: optional(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/)))
 })
 export type CurrentToken = typeof CurrentToken.Type
 

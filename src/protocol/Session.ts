@@ -33,6 +33,7 @@ export {
   ScreenMessage,
   SendActions
 } from "./SessionRequests.ts"
+import { optional } from "./Optional.ts"
 export { Subscription }
 
 /** A node as shown in the page's cluster panel. */
@@ -44,12 +45,12 @@ export const NodeView = Schema.Struct({
   role: Schema.Literal("host", "peer"),
   state: NodeState,
   /** Set if the node is stalled: how many events it is behind its host. */
-  behind: Schema.optionalWith(Count, { exact: true }),
+  behind: optional(Count),
   rttMs: Schema.NullOr(Schema.Number),
   /** Over the internet, the route to the node: `direct`, `player`, `turn` or `meet`. */
-  route: Schema.optionalWith(Label, { exact: true }),
+  route: optional(Label),
   /** On the route `player`, the name of the node that forwards. */
-  via: Schema.optionalWith(Name, { exact: true }),
+  via: optional(Name),
   /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
   /** The last epoch that the node is known to have accepted. */
@@ -62,16 +63,16 @@ export const RoomSummary = Schema.Struct({
   players: Count,
   seatsMax: Count,
   /** Set if a match can begin with fewer players than that. */
-  seatsMin: Schema.optionalWith(Count, { exact: true }),
+  seatsMin: optional(Count),
   clock: Count,
   /** Null for drop-in games, which have no matches. */
   stage: Schema.NullOr(Stage),
   /** The options that the room was opened with. */
   options: Schema.NullOr(RoomOptions),
   /** The room's host, in clusters where each room has its own. */
-  host: Schema.optionalWith(PeerId, { exact: true }),
+  host: optional(PeerId),
   /** Set if this node moderates the room. */
-  isOurs: Schema.optionalWith(Schema.Literal(true), { exact: true })
+  isOurs: optional(Schema.Literal(true))
 })
 export type RoomSummary = typeof RoomSummary.Type
 
@@ -93,24 +94,24 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   cluster: Name,
   game: Name,
   /** The version of the game's rules. Older releases do not send it. */
-  gameVersion: Schema.optionalWith(Schema.Int, { exact: true }),
+  gameVersion: optional(Schema.Int),
   tickRate: Schema.Int,
   peerId: PeerId,
   name: Name,
   /** How long the cluster keeps a disconnected player's seat, in milliseconds. */
-  seatKeptMs: Schema.optionalWith(Count, { exact: true }),
+  seatKeptMs: optional(Count),
   /** Whether the node answers a ping that is part of an `inputs` message. */
-  pingsInInputs: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  pingsInInputs: optional(Schema.Boolean),
   /** Whether the game has a bot. */
-  hasBots: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  hasBots: optional(Schema.Boolean),
   /** Whether a node needs an invitation to join the cluster. */
-  isPrivate: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  isPrivate: optional(Schema.Boolean),
   /** Whether the node has a data directory. */
-  saves: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  saves: optional(Schema.Boolean),
   /** Whether clients must send `sign-in` first. */
-  accounts: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  accounts: optional(Schema.Boolean),
   /** Whether the node answers `find`. */
-  finds: Schema.optionalWith(Schema.Boolean, { exact: true })
+  finds: optional(Schema.Boolean)
 })
 
 /** The cluster as this node sees it. Sent on every change, except to round-trip times and clocks. */
@@ -121,36 +122,30 @@ export const Cluster = Schema.TaggedStruct("cluster", {
     Schema.Struct({ peerId: PeerId, name: Name, self: Schema.Boolean, rttMs: Schema.NullOr(Schema.Number) })
   ),
   /** Describes an outage that blocks the whole cluster, such as an unavailable broker. */
-  waitsFor: Schema.optionalWith(Schema.String.pipe(Schema.maxLength(512)), { exact: true }),
+  waitsFor: optional(Schema.String.pipe(Schema.maxLength(512))),
   /**
    * Set only by a gateway: whether any runner can host rooms. A failover is too short to count. In the session's
    * output it is also `unavailable` if the client's own room is in `unavailableRooms`.
    */
-  servers: Schema.optionalWith(Schema.Literal("available", "unavailable"), { exact: true }),
+  servers: optional(Schema.Literal("available", "unavailable")),
   /** Set only by a gateway: its clients' rooms that cannot open or advance, because their runner or its storage is failing. */
-  unavailableRooms: Schema.optionalWith(Schema.Array(RoomId).pipe(Schema.maxItems(1_024)), { exact: true }),
+  unavailableRooms: optional(Schema.Array(RoomId).pipe(Schema.maxItems(1_024))),
   /** The names of the missing members, when their absence leaves no majority and so no host. */
-  missing: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
-    exact: true
-  }),
+  missing: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),
   /** The nodes or players whose older version of the game may have a newer match. Play begins once they have updated. */
-  updating: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
-    exact: true
-  }),
+  updating: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),
   /** The total number of voters. Set only while members are missing. */
-  voters: Schema.optionalWith(Count, { exact: true }),
+  voters: optional(Count),
   /** Nodes that announce themselves but do not answer when dialled. */
-  unanswered: Schema.optionalWith(Schema.Array(Unanswered).pipe(Schema.minItems(1)), { exact: true }),
+  unanswered: optional(Schema.Array(Unanswered).pipe(Schema.minItems(1))),
   /** Why this node cannot connect over the internet. */
-  diagnoses: Schema.optionalWith(Schema.Array(Diagnosis), { exact: true }),
+  diagnoses: optional(Schema.Array(Diagnosis)),
   /** A problem at this node that does not stop play. */
-  trouble: Schema.optionalWith(Trouble.fields.what, { exact: true }),
+  trouble: optional(Trouble.fields.what),
   /** The names of overloaded nodes. */
-  tooSlow: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
-    exact: true
-  }),
+  tooSlow: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),
   /** How many events this node is behind, if it gets the host's heartbeats but not its events. */
-  behind: Schema.optionalWith(Count, { exact: true }),
+  behind: optional(Count),
   nodes: Schema.Array(NodeView),
   rooms: Schema.Array(RoomSummary),
   /** Null unless the host is elected with Raft. */
@@ -170,7 +165,7 @@ export const Seated = Schema.TaggedStruct("seated", {
   room: RoomId,
   seat: SeatId,
   /** The name of an account's seat, which the client may not have chosen. */
-  name: Schema.optionalWith(Profile.fields.name, { exact: true })
+  name: optional(Profile.fields.name)
 })
 
 /** The node has admitted the client. The token should be renewed after `renewInMs`, unless that is null. */
@@ -186,7 +181,7 @@ const SignedOut = Schema.TaggedStruct("signed-out", {
  * A more exact reason. Older clients drop a message whose `reason` they do not know, so that stays the closest old one.
  * See `SeatError`.
  */
-const cause = Schema.optionalWith(Schema.Literal("outdated", "migration", "expired"), { exact: true })
+const cause = optional(Schema.Literal("outdated", "migration", "expired"))
 
 /** An `OwnRoom`. Importing that schema would add those of a room's events to every page. */
 const Listed = Schema.Struct({
@@ -220,7 +215,7 @@ export const Refused = Schema.TaggedStruct("refused", {
    * Set if the room has been sealed, so that no further action can be applied. It is the result of the connection's
    * latest batch, or null if that has not been applied.
    */
-  last: Schema.optionalWith(Schema.NullOr(Action.Result), { exact: true })
+  last: optional(Schema.NullOr(Action.Result))
 })
 
 export const Snapshot = Schema.TaggedStruct("snapshot", {
@@ -229,7 +224,7 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
   number: Count,
   view: RoomView,
   /** In a game with secrets, the part for this client's seat. */
-  own: Schema.optionalWith(OwnView, { exact: true })
+  own: optional(OwnView)
 })
 
 /** `patch` (core/Delta) turns view `base` into view `number`. */
@@ -240,13 +235,13 @@ export const Delta = Schema.TaggedStruct("delta", {
   number: Count,
   patch: Schema.Unknown,
   /** A patch to the base's `own` part, which is null if there was none. Missing if that part is unchanged. */
-  own: Schema.optionalWith(Schema.Unknown, { exact: true })
+  own: optional(Schema.Unknown)
 })
 
 /** Reports a change of host once play has resumed. `interregnumMs` is the failover time. */
 export const HostChanged = Schema.TaggedStruct("host-changed", {
   /** The affected room, in clusters where each room has its own host. */
-  room: Schema.optionalWith(RoomId, { exact: true }),
+  room: optional(RoomId),
   epoch: Epoch,
   cause: ReignCause,
   from: Schema.NullOr(Schema.Struct({ peerId: PeerId, name: Name })),
@@ -275,7 +270,7 @@ export const LostHere = Schema.Struct({
   ...Lost.fields,
   subscription: Subscription,
   /** The play was from before the node's restart. */
-  wasStored: Schema.optionalWith(Schema.Literal(true), { exact: true })
+  wasStored: optional(Schema.Literal(true))
 })
 
 /** Sent only to the client whose batch it answers, because a refusal's reason may reveal hidden information. */
@@ -295,7 +290,7 @@ export type InputRefused = typeof InputRefused.Type
 export const Pong = Schema.TaggedStruct("pong", {
   at: Schema.Number,
   /** How long the pong waited for a view, which is not part of the round trip. */
-  heldMs: Schema.optionalWith(Schema.Number, { exact: true })
+  heldMs: optional(Schema.Number)
 })
 
 export const NodeMessage = Schema.Union(

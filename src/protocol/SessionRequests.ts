@@ -5,13 +5,14 @@ import { Count, Epoch, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
 import { NumberedInput, SeatInputs } from "./Input.ts"
 import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
 import { Act, RoomOptions } from "./Match.ts"
+import { optional } from "./Optional.ts"
 import { Renewal } from "./SeatTokens.ts"
 import { Subscription } from "./Subscription.ts"
 
 /**
  * The hash of the client's view codec. If it is missing or the node lacks that codec, views are sent as MessagePack.
  */
-const views = Schema.optionalWith(Schema.Int, { exact: true })
+const views = optional(Schema.Int)
 
 /** A client's first message. With a null `seat`, the client is a spectator. */
 export const Join = Schema.TaggedStruct("join", {
@@ -19,19 +20,19 @@ export const Join = Schema.TaggedStruct("join", {
   subscription: Subscription,
   room: RoomId,
   seat: Schema.NullOr(
-    Schema.Struct({ token: SeatToken, profile: Profile, renewal: Schema.optionalWith(Renewal, { exact: true }) })
+    Schema.Struct({ token: SeatToken, profile: Profile, renewal: optional(Renewal) })
   ),
   /**
    * The client's previous seat. Views acknowledge its inputs until `seated` arrives, so a player who changes node has
    * no gap.
    */
-  had: Schema.optionalWith(SeatId, { exact: true }),
+  had: optional(SeatId),
   views,
   /**
    * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a
    * heartbeat.
    */
-  foresees: Schema.optionalWith(Schema.Literal(true), { exact: true })
+  foresees: optional(Schema.Literal(true))
 })
 
 /** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */
@@ -40,7 +41,7 @@ export const Inputs = Schema.TaggedStruct("inputs", {
   inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
   ticks: SeatInputs.fields.ticks,
   /** Makes this message a `Ping` too, to be answered `later`. See `Welcome.pingsInInputs`. */
-  at: Schema.optionalWith(Schema.Number, { exact: true })
+  at: optional(Schema.Number)
 })
 
 /** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
@@ -53,9 +54,9 @@ export const Leave = Schema.TaggedStruct("leave", {})
 export const Ping = Schema.TaggedStruct("ping", {
   at: Schema.Number,
   /** On lossy transports, the number of the latest view received. The node may use it as the base of later deltas. */
-  holds: Schema.optionalWith(Count, { exact: true }),
+  holds: optional(Count),
   /** `later` lets the pong wait briefly for the next view. Older releases ignore this and answer at once. */
-  answer: Schema.optionalWith(Schema.Literal("later", "never"), { exact: true })
+  answer: optional(Schema.Literal("later", "never"))
 })
 
 /** A match action (see `Match.due`), repeated until the view shows it. */

@@ -7,6 +7,7 @@ import { Head, roomsMax, RoomSnapshot } from "./Event.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Introduction } from "./Handshake.ts"
 import { Count, Epoch, RoomId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { Registry, Shard, shardCount, ShardGroup } from "./Registry.ts"
 import { membersMax } from "./Reign.ts"
@@ -56,7 +57,7 @@ export const ShardMessage = Schema.Union(
   Schema.TaggedStruct("lobby", {
     rooms: upTo(roomsMax, RoomSummary),
     /** `paused`: the runner has no lease, so it hosts nothing. `storage`: its rooms play, but its storage fails. */
-    problem: Schema.optionalWith(Schema.Literal("paused", "storage"), { exact: true }),
+    problem: optional(Schema.Literal("paused", "storage")),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),
   // Every runner broadcasts the registry, so receivers decode `body` only if the version is new.

@@ -3,11 +3,6 @@ import { Schema } from "effect"
 import { Count, type RoomId, SeatId } from "./Ids.ts"
 import type { Recording } from "./Journal.ts"
 
-/** The prefix of replay rooms. Room names entered by users never contain two consecutive hyphens. */
-export const showingPrefix = "replay--"
-
-export const isShowing = (room: string | null): boolean => room?.startsWith(showingPrefix) === true
-
 export const speeds = [0.25, 0.5, 1, 2, 4, 8, 16] as const
 
 /** Playback controls. Omitted fields are left unchanged. */

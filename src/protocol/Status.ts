@@ -5,6 +5,7 @@ import { Diagnosis } from "./Diagnosis.ts"
 import { OtherProtocol, Unanswered } from "./Discovery.ts"
 import { Clock, Count, Epoch, GroupId, Name, PeerId, RoomId, SeatId, Seq } from "./Ids.ts"
 import { Stage } from "./Match.ts"
+import { optional } from "./Optional.ts"
 import { ReignCause } from "./Reign.ts"
 import { RoutesStatus } from "./Routes.ts"
 import { VotersStatus } from "./Voters.ts"
@@ -45,7 +46,7 @@ export const RoomStatus = Schema.Struct({
   /** On the host, how many events each follower (by id) has not yet acknowledged. Empty on other nodes. */
   lag: Schema.Record({ key: Schema.String, value: Count }),
   /** If the room's effects are delivered: how many are waiting, and whether the room is paused until there are fewer. */
-  effects: Schema.optionalWith(Schema.Struct({ pending: Count, isFull: Schema.Boolean }), { exact: true })
+  effects: optional(Schema.Struct({ pending: Count, isFull: Schema.Boolean }))
 })
 
 export const PlayerStatus = Schema.Struct({
@@ -93,7 +94,7 @@ export const ElectionStatus = Schema.Struct({
    * Set on runners and gateways, whose hosts are not elected but assigned in the cluster's registry. `term` and
    * `voters` then describe the Raft log that holds it. With PostgreSQL they are empty, and `by` is still `raft`.
    */
-  assignedBy: Schema.optionalWith(Schema.Literal("registry"), { exact: true }),
+  assignedBy: optional(Schema.Literal("registry")),
   group: Schema.NullOr(GroupId),
   term: Schema.NullOr(Count),
   /** The nodes of which a host needs a majority, as this node knows them. Empty if no quorum is required. */
@@ -110,11 +111,11 @@ export const ShardingStatus = Schema.Struct({
    */
   isReady: Schema.Boolean,
   /** Why this node is not ready. Missing if it is, and in the status of releases before 0.3.0. */
-  notReady: Schema.optionalWith(Schema.String, { exact: true }),
+  notReady: optional(Schema.String),
   /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
   /** With Raft storage, once this node has heard from a voter. */
-  voters: Schema.optionalWith(VotersStatus, { exact: true }),
+  voters: optional(VotersStatus),
   runners: Schema.Array(
     Schema.Struct({
       peerId: PeerId,
@@ -149,13 +150,13 @@ export const Status = Schema.Struct({
   /** Nodes that announce themselves but do not answer when dialled. */
   unanswered: Schema.Array(Unanswered),
   /** Why this node cannot connect over the internet. Missing if there is no such problem. */
-  diagnoses: Schema.optionalWith(Schema.Array(Diagnosis), { exact: true }),
+  diagnoses: optional(Schema.Array(Diagnosis)),
   /** Nodes heard in the last 10 s that speak another protocol version. Missing in the status of releases before 0.3.0. */
-  otherProtocols: Schema.optionalWith(Schema.Array(OtherProtocol), { exact: true }),
+  otherProtocols: optional(Schema.Array(OtherProtocol)),
   /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */
   tooSlow: Schema.Array(Name),
   /** A problem at this node that does not stop play. */
-  trouble: Schema.optionalWith(Trouble, { exact: true }),
+  trouble: optional(Trouble),
   /** `seq` and `clock` describe the room `main`, or the first room if there is no `main`. */
   seq: Seq,
   clock: Clock,
@@ -167,11 +168,11 @@ export const Status = Schema.Struct({
   loadMs: Schema.NullOr(Schema.Number),
   peers: Schema.Array(PeerStatus),
   /** On a node that uses WebRTC, the route to each peer and the state of the servers. */
-  routes: Schema.optionalWith(RoutesStatus, { exact: true }),
+  routes: optional(RoutesStatus),
   players: Schema.Array(PlayerStatus),
   rooms: Schema.Array(RoomStatus),
   reigns: Schema.Array(ReignStatus),
   counters: Counters,
-  sharding: Schema.optionalWith(ShardingStatus, { exact: true })
+  sharding: optional(ShardingStatus)
 })
 export type Status = typeof Status.Type

@@ -1,5 +1,6 @@
 /** Format versions of stored data. `docs/formats.md` lists them all. Data without a version counts as version 1. */
 import { Option, Schema } from "effect"
+import { optional } from "./Optional.ts"
 import { bodyReader } from "./Reading.ts"
 
 /** Raise one of these with every change that an older release would misread. */
@@ -20,8 +21,7 @@ export const formats = {
 } as const
 
 /** The schema of a `format` field that may be missing, and must not be newer than `supported`. */
-export const formatUpTo = (supported: number) =>
-  Schema.optionalWith(Schema.Int.pipe(Schema.between(1, supported)), { exact: true })
+export const formatUpTo = (supported: number) => optional(Schema.Int.pipe(Schema.between(1, supported)))
 
 /** The one field that every future format keeps. */
 export const Versioned = Schema.Struct({ format: Schema.Int })

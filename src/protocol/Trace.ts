@@ -2,10 +2,10 @@
 import { Option, Schema } from "effect"
 import { bodyBytesMax } from "./Frame.ts"
 import { Count, Name, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 
 const Text = Schema.String.pipe(Schema.maxLength(2_000))
-const maybe = <A, I>(schema: Schema.Schema<A, I>) => Schema.optionalWith(schema, { exact: true })
 
 /**
  * The kind of a message or note. Notes are `state` (a node's observation), `fault` (an injected fault) and `broken` (a
@@ -21,8 +21,8 @@ const common = {
   /** The decoded message, or the text of the note. */
   detail: Text,
   /** The node's role and epoch from this point on. */
-  role: maybe(Schema.Literal("host", "peer", "electing", "stopped", "dead")),
-  epoch: maybe(Count)
+  role: optional(Schema.Literal("host", "peer", "electing", "stopped", "dead")),
+  epoch: optional(Count)
 }
 
 /**
@@ -32,18 +32,18 @@ const common = {
 export const Entry = Schema.Struct({
   ...common,
   lane: Count,
-  to: maybe(Count),
-  about: maybe(Count),
+  to: optional(Count),
+  about: optional(Count),
   /** Set with `role`: the lane of the node's host, which may be its own. */
-  host: maybe(Count),
+  host: optional(Count),
   /** A message's content in a few words. It is shown in place of `label`. */
-  caption: maybe(Text),
+  caption: optional(Text),
   /** Why the recipient ignored this message. On a note: why its node has just ignored a message. */
-  ignored: maybe(Text),
-  endMs: maybe(Schema.Finite),
-  isLost: maybe(Schema.Boolean),
+  ignored: optional(Text),
+  endMs: optional(Schema.Finite),
+  isLost: optional(Schema.Boolean),
   /** Why the message was lost, if that is known. */
-  lost: maybe(Text)
+  lost: optional(Text)
 })
 export type Entry = typeof Entry.Type
 
@@ -60,7 +60,7 @@ export const readTrace = (text: string): Trace | null =>
   Option.getOrNull(Schema.decodeOption(Schema.parseJson(Trace))(text))
 
 /** A note as a node records it, with peer ids instead of lanes. */
-export const Note = Schema.Struct({ ...common, about: maybe(PeerId), host: maybe(PeerId) })
+export const Note = Schema.Struct({ ...common, about: optional(PeerId), host: optional(PeerId) })
 export type Note = typeof Note.Type
 
 /** One real node's record from `fromMs` to `toMs` on its own wall clock. */
@@ -77,7 +77,7 @@ export const NodeRecord = Schema.Struct({
   /** The contents of some messages, by their index in `messages`. */
   details: Schema.Array(Schema.Tuple(Count, Text)),
   /** The captions of some of those messages. 0.2.0 sends none. */
-  captions: maybe(Schema.Array(Schema.Tuple(Count, Text))),
+  captions: optional(Schema.Array(Schema.Tuple(Count, Text))),
   notes: Schema.Array(Note)
 })
 export type NodeRecord = typeof NodeRecord.Type

@@ -5,6 +5,7 @@ import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq } from 
 import { LineageEntry } from "./Lineage.ts"
 import { MatchView, RoomOptions } from "./Match.ts"
 import { ModerationView } from "./Moderation.ts"
+import { optional } from "./Optional.ts"
 import { rare } from "./Wire.ts"
 
 /** The public part of a seat, without its token or token hash. */
@@ -38,9 +39,9 @@ export const RoomView = Schema.Struct({
   /** The state of the room's match. Null for drop-in games, which have no matches. */
   match: Schema.NullOr(MatchView).annotations(rare),
   /** The moderation state, once the moderator or the rules have taken an action. */
-  moderation: Schema.optionalWith(ModerationView, { exact: true }).annotations(rare),
+  moderation: optional(ModerationView).annotations(rare),
   /** Set if the game's lobby can change the options. */
-  options: Schema.optionalWith(RoomOptions, { exact: true }).annotations(rare),
+  options: optional(RoomOptions).annotations(rare),
   ended: Schema.Boolean.annotations(rare),
   /** The recent events that the rules have announced to everyone. */
   events: announced.events,
@@ -49,7 +50,7 @@ export const RoomView = Schema.Struct({
   /** The game's own view. */
   game: Schema.Unknown,
   /** In a game with `prediction`, the game's whole state. */
-  state: Schema.optionalWith(Schema.Unknown, { exact: true })
+  state: optional(Schema.Unknown)
 })
 export type RoomView = typeof RoomView.Type
 

@@ -5,6 +5,7 @@
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
 import { Count, GroupId, Name, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { Configuration } from "./Raft.ts"
 
 /** Enough for 64 voters and a successor for each. */
@@ -41,7 +42,7 @@ export const Origin = Schema.Struct({
   /** The first Raft configuration. */
   founders: upTo(Runner),
   /** The cluster whose log this one continues, after a forced recovery. */
-  recovers: Schema.optionalWith(GroupId, { exact: true })
+  recovers: optional(GroupId)
 })
 export type Origin = typeof Origin.Type
 

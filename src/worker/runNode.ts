@@ -1,7 +1,15 @@
 /** Runs any game in a tab's Worker. Only this module imports both engines. */
 import type { AnyGame } from "../games/Game.ts"
+import { check } from "../games/GameChecks.ts"
 import * as TabEngines from "../layers/tab/TabEngines.ts"
 import { runWith } from "./runWith.ts"
 
+/** In a production build, `define` has not validated the game. */
+const checked = async (loading: AnyGame | Promise<AnyGame>): Promise<AnyGame> => {
+  const game = await loading
+  check(game)
+  return game
+}
+
 /** Call it once, at the top level of a Worker's module and before any `await`, so that it gets the first message. */
-export const runNode = (game: AnyGame | Promise<AnyGame>): void => runWith(TabEngines.either, game)
+export const runNode = (game: AnyGame | Promise<AnyGame>): void => runWith(TabEngines.either, checked(game))

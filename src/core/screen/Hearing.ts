@@ -5,7 +5,7 @@
 import { type Announced, type Announcement, announcementAt } from "../../protocol/Announced.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
-import { isShowing } from "../../protocol/Showing.ts"
+import { isShowing } from "../../protocol/RoomName.ts"
 import { goesOn, type Position, type ReceivedView } from "./Views.ts"
 
 export interface Listener {

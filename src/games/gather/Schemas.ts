@@ -1,5 +1,6 @@
 /** Gather's schemas for inputs, views and states. */
 import { Schema } from "effect"
+import { optional } from "../../protocol/Optional.ts"
 import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, flag, Random, Seat, strict } from "../Schemas.ts"
 import { gatherRules, onLattice, xMax, yMax } from "./Field.ts"
@@ -35,7 +36,7 @@ const Player = Schema.Struct({
   /**
    * Ticks until the player can dash again, or absent if it can now. Above `breathTicks` the dash is still in progress.
    */
-  rest: Schema.optionalWith(Schema.Int.pipe(Schema.between(1, dashTicks + breathTicks)), { exact: true }),
+  rest: optional(Schema.Int.pipe(Schema.between(1, dashTicks + breathTicks))),
   /** Set while the player is disconnected, and so neither moves nor collects. */
   away: flag.annotations(Wire.rare)
 })

@@ -1,6 +1,7 @@
 /** Pong's schemas for options, inputs, views and states. */
 import { Schema } from "effect"
 import { unhashed } from "../../core/Shape.ts"
+import { optional } from "../../protocol/Optional.ts"
 import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, Random, Seat, strict } from "../Schemas.ts"
 import { ballHalf, boardOf, guardsOf, paddleHalf, pongRules, rangeOf, sides } from "./Board.ts"
@@ -22,10 +23,10 @@ const Points = Schema.Int.pipe(Schema.between(1, pongRules.pointsMax))
  */
 export const PongOptions = Schema.Struct({
   seats: Schema.optionalWith(Seats, { default: () => 2 as const }),
-  seatsMax: Schema.optionalWith(Seats, { exact: true }),
+  seatsMax: optional(Seats),
   points: Schema.optionalWith(Points, { default: () => 5 }),
   absence: Schema.optionalWith(Schema.Literal("bot", "forfeit"), { default: () => "bot" as const }),
-  lagMs: Schema.optionalWith(Schema.Int.pipe(Schema.between(0, lagMsMax)), { exact: true })
+  lagMs: optional(Schema.Int.pipe(Schema.between(0, lagMsMax)))
 }).annotations(strict)
 export type PongOptions = typeof PongOptions.Type
 
@@ -108,9 +109,9 @@ export interface PongLate extends Schema.Schema.Type<typeof Late> {}
 const State = Schema.Struct({
   ...PongView.fields,
   random: Random,
-  late: Schema.optionalWith(Late, { exact: true }),
+  late: optional(Late),
   /** Only rooms with the option `seatsMax` have it. */
-  seatsMax: Schema.optionalWith(Seats.annotations(unhashed), { exact: true })
+  seatsMax: optional(Seats.annotations(unhashed))
 })
 export interface PongState extends Schema.Schema.Type<typeof State> {}
 

@@ -6,7 +6,7 @@ import { Context, Effect, Layer, Stream } from "effect"
 import { Playback } from "../../core/replay/Playback.ts"
 import type { Sequel } from "../../core/replay/Sequel.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { isShowing, showingPrefix } from "../../protocol/Showing.ts"
+import { isShowing, showingPrefix } from "../../protocol/RoomName.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import {
   ActionError,

@@ -1,7 +1,7 @@
 /** Derives the atoms for players, scores, the match and moderation from the client's latest view. */
 import type { Registry } from "@effect-atom/atom-react"
 import type { RoomSession } from "../../client/index.ts"
-import { isShowing } from "../../protocol/Showing.ts"
+import { isShowing } from "../../protocol/RoomName.ts"
 import type { ScenePlayer } from "../Scene.ts"
 import * as Place from "./net/Place.ts"
 import * as Evening from "./play/Evening.ts"

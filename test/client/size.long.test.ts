@@ -2,11 +2,13 @@
 import { fileURLToPath } from "node:url"
 import { gzipSync } from "node:zlib"
 import { build, type Rollup } from "vite"
-import { assert, it } from "vitest"
+import { assert, it, vi } from "vitest"
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 it("the client and the arena's rules take at most 100 KiB gzipped, without React or Phaser", async () => {
+  // As in `vite build`. Under Vitest, Vite would make a development build.
+  vi.stubEnv("NODE_ENV", "production")
   const entry = `export { connect } from "hostless/client"; export { default } from ${
     JSON.stringify(at("../../program/templates/arena/game.ts"))
   }`

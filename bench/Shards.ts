@@ -4,7 +4,7 @@ import { Console, Effect } from "effect"
 import * as ExitCode from "../src/programs/ExitCode.ts"
 import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
-import * as ShardedSimulation from "../src/simulation/sharded/ShardedSimulation.ts"
+import * as Runs from "../src/simulation/sharded/Runs.ts"
 
 const options = {
   seed: OptionChecks.count("seed", 0, 1e9, 1, "the first run's seed"),
@@ -26,7 +26,7 @@ export const command = Command.make(
       let [hours, findings] = [0, 0]
       for (let done = 0; done < seeds; done++) {
         const lines: Array<string> = []
-        const outcome = (deploys ? ShardedSimulation.runWithDeploys : ShardedSimulation.run)(
+        const outcome = (deploys ? Runs.runWithDeploys : Runs.run)(
           seed + done,
           seconds * 1_000,
           trace ? (line) => lines.push(line) : undefined

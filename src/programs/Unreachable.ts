@@ -79,12 +79,3 @@ export const certificateAt = (url: string | undefined): Effect.Effect<string | n
   url !== undefined && /^(?:https|wss):/i.test(url)
     ? Effect.map(reasonAt(url), (reason) => reason?.isCertificate ? reason.text : null)
     : Effect.succeed(null)
-
-/** The message for a site whose settings could not be read. `folder` is the URL of its page's folder. */
-export const explainSite = (folder: string, { message }: Error): Effect.Effect<string> =>
-  message.endsWith("fetch failed")
-    ? Effect.map(
-      reasonAt(`${folder}hostless.json`),
-      (reason) => reason === null ? message : `Cannot read ${folder}hostless.json. ${reason.text}`
-    )
-    : Effect.succeed(message)

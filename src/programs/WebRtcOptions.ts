@@ -1,18 +1,16 @@
 /** How `play` and `serve` join a game that is played in browser tabs. */
 import type { Command } from "@effect/cli"
 import { Effect } from "effect"
-import { readSite } from "../client/tab/SiteSettings.ts"
 import { listenMsAfter, tabSettings } from "../core/tab/Settings.ts"
 import { games } from "../games/index.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { ClusterConfig, type Timeouts } from "../services/ClusterConfig.ts"
 import type { Servers } from "../webrtc/Driver.ts"
-import { credentialsUrl, relayUrl, splitRelays } from "../webrtc/ServerUrls.ts"
 import * as IceOptions from "./IceOptions.ts"
 import type { Joining } from "./Invitations.ts"
+import * as LinkedSite from "./LinkedSite.ts"
 import { StartError } from "./NodeProgram.ts"
 import type { Chosen } from "./OwnGame.ts"
-import * as Unreachable from "./Unreachable.ts"
 
 export const all = {
   relay: IceOptions.relay(
@@ -33,31 +31,16 @@ export interface Site extends Servers {
 
 const fetchTimeoutMs = 10_000
 
-/** Makes the site's URLs absolute. */
-export const resolved = <A extends Servers>(site: A, folder: string): A => ({
-  ...site,
-  relays: site.relays.flatMap(splitRelays).map((text) => relayUrl(text, folder) ?? text),
-  turnCredentials: site.turnCredentials && (credentialsUrl(site.turnCredentials, folder) ?? site.turnCredentials)
-})
-
 const fetchSite = Effect.fnUntraced(function*(link: string) {
-  const folder = new URL(".", link).href
-  const fail = (problem: string) =>
-    new StartError({ detail: `${problem.replace(/\.?$/, ".")} Check the link, or name the game's relay with --relay.` })
-  const site = yield* Effect.tryPromise({
-    try: (signal) => readSite(`${folder}node/`, signal),
-    catch: (error) => error as Error
-  }).pipe(
-    Effect.timeoutFail({ duration: fetchTimeoutMs, onTimeout: () => new Error(`${folder} does not answer`) }),
-    Effect.catchAll((error) => Effect.flatMap(Unreachable.explainSite(folder, error), fail))
+  const { folder, ...site } = yield* Effect.mapError(
+    LinkedSite.read(link, fetchTimeoutMs),
+    (problem) => new StartError({ detail: `${problem} Check the link, or name the game's relay with --relay.` })
   )
-  if (site.relays.length === 0) {
-    return yield* new StartError({
-      detail: `${folder} names no relay, so only tabs of one browser can play. `
-        + "Build it with --relay, or serve it with \"hostless meet\"."
-    })
-  }
-  return resolved(site, folder)
+  if (site.relays.length > 0) return site
+  return yield* new StartError({
+    detail: `${folder} names no relay, so only tabs of one browser can play. `
+      + "Build it with --relay, or serve it with \"hostless meet\"."
+  })
 })
 
 /** `--stun` replaces only the page's STUN servers, and `--turn` only its TURN servers. */

@@ -106,7 +106,6 @@ export {
   type Shown,
   shownAs
 } from "./Replica.ts"
-export { RoomFinder, type RoomFinderService } from "./RoomFinder.ts"
 export { RoomOrdering, type RoomOrderingService } from "./RoomOrdering.ts"
 export { Placement, PlacementError, RoomPlacement, type RoomPlacementService } from "./RoomPlacement.ts"
 export { type AttachedScreen, type ScreenEnd, Screens, type ScreenSocket, type ScreensService } from "./Screens.ts"

@@ -35,7 +35,8 @@ const start = async (world: World, shape: Shape, game: AnyGame, hooks: ServerHoo
   const machine = async (rank: number, layer: Layer.Layer<never, unknown>) => {
     const [peerId, thread] = [VirtualNode.peerIdOf(rank), new Thread(world)]
     const built = Layer.build(hooks === null ? layer : Layer.provide(layer, ServerFile.layer(hooks)))
-    const services = await promise(built, thread)
+    // Inside a span, as in a program that is traced, Effect wraps each error in a proxy.
+    const services = await promise(Effect.withSpan(built, "main"), thread)
     const kill = () => {
       thread.process.crash()
       lan.network.crash(peerId)

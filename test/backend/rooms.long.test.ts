@@ -103,6 +103,14 @@ it("a hand-written client can neither open an unlisted room nor guess without pa
     assert.equal(client.heard.findLast(({ _tag }) => _tag === "found").result.reason, "busy")
   }))
 
+it("a player who returns to an unlisted room waits while others at that address have used up its guesses", () =>
+  story("servers", shop, hooks, async (cluster) => {
+    const { id } = await cluster.join({ unlisted: true })
+    const place = { address: "192.0.2.1", door: 0 }
+    for (let at = 10; !/^busy/.test(await failureOf(cluster.join({ code: `AAA-A${at}`, ...place })));) at++
+    assert.equal(await failureOf(cluster.join({ room: id, ...place })), "no failure")
+  }))
+
 it("quick match and codes work in a committed game", () =>
   story("servers", { ...market("committed"), seats: { min: 1, max: 2 } }, hooks, async (cluster, world) => {
     assert.deepEqual(sizesOf(await Promise.all([1, 2, 3, 4].map(() => cluster.join({ quickMatch: true })))), [2, 2])

@@ -1,7 +1,7 @@
 // @duration 80 s
 /** Effects under random faults. With TEST_MINUTES, each setup runs for that many simulated minutes, from TEST_FIRST_SEED. */
 import { assert, test } from "vitest"
-import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
+import * as Runs from "../../src/simulation/sharded/Runs.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import { mall, market } from "./shop.ts"
 
@@ -30,7 +30,7 @@ test.each(
 test("runners", async () => {
   let handled = 0
   for (const seed of seeds) {
-    const { counts, finding } = ShardedSimulation.run(seed, 60_000, undefined, true)
+    const { counts, finding } = Runs.run(seed, 60_000, undefined, true)
     assert.isNull(finding && `seed ${seed}: ${finding}`)
     handled += counts["effects"]!
     await breathe()

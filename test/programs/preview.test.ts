@@ -43,6 +43,15 @@ describe("a site's preview", () => {
     assert.notMatch(replaced, /Mouse|Run!/)
   })
 
+  it("replaces an app's own picture only for --picture", () => {
+    const html = `<head><meta property="og:image" content="https://cdn.example/own.png"></head>`
+    const picture = join(temporaryDirectory(), "new.png")
+    writeFileSync(picture, "p")
+    const picturesIn = (page: string) => Array.from(page.matchAll(/og:image" content="(.*?)"/g), ([, url]) => url)
+    assert.deepEqual(picturesIn(built(html, {}, { "picture.png": "p" })()), ["https://cdn.example/own.png"])
+    assert.deepEqual(picturesIn(built(html, { picture })()), ["./game-picture.png"])
+  })
+
   it.each([
     [{ title: " " }, /--title/],
     [{ icon: "missing.png" }, /--icon: there is no file/],

@@ -1,10 +1,10 @@
 // @duration 60 s
 /** Deploys and sleeping rooms under random faults. `npm run bench -- shards --deploys` runs more seeds. */
 import { assert, test } from "vitest"
-import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
+import * as Runs from "../../src/simulation/sharded/Runs.ts"
 
 test.each([1, 2, 3, 4, 5, 6])("seed %i migrates its rooms without a violation", (seed) => {
-  const { counts, finding } = ShardedSimulation.runWithDeploys(seed, 30_000)
+  const { counts, finding } = Runs.runWithDeploys(seed, 30_000)
   assert.isNull(finding)
   assert.isAbove(counts["migrated"]!, 0)
 })

@@ -103,8 +103,8 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
     /** Null if a client may enter an unlisted room. It may be a player who reconnects, so it waits rather than fail. */
     refusalOf: (screen: Screen, room: RoomId): Effect.Effect<SeatError | null> =>
       Effect.retry(existing(screen, room), {
-        while: (problem) =>
-          problem === tooMany ? Effect.as(Effect.sleep(Duration.millis(waitForGuessMs)), true) : Effect.succeed(false)
+        while: ({ reason }) =>
+          reason === "busy" ? Effect.as(Effect.sleep(Duration.millis(waitForGuessMs)), true) : Effect.succeed(false)
       }).pipe(Effect.match({ onFailure: seatErrorOf, onSuccess: () => null }))
   }
 })

@@ -2,7 +2,7 @@
 import { Effect, Either, Option } from "effect"
 import { statSync } from "node:fs"
 import { join as joinPath } from "node:path"
-import { parseSite, readSite } from "../../client/tab/SiteSettings.ts"
+import { parseSite } from "../../client/tab/SiteSettings.ts"
 import { decodeText } from "../../core/text/Typed.ts"
 import { problemOf } from "../../layers/webrtc/WebRtcNode.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
@@ -11,8 +11,8 @@ import { jsonBytesMax } from "../../webrtc/Http.ts"
 import * as IceOptions from "../IceOptions.ts"
 import * as InputFile from "../InputFile.ts"
 import * as Invitations from "../Invitations.ts"
+import * as LinkedSite from "../LinkedSite.ts"
 import { StartError } from "../NodeProgram.ts"
-import * as Unreachable from "../Unreachable.ts"
 import * as WebRtcOptions from "../WebRtcOptions.ts"
 
 export interface Target {
@@ -38,19 +38,6 @@ const fail = (detail: string): StartError => new StartError({ detail })
 
 /** The parser's own message may quote a password, so only its position is kept. */
 const notJson = ({ message }: SyntaxError): string => `It is not JSON${/ at position \d+/.exec(message)?.[0] ?? ""}.`
-
-const fromWeb = (link: string): Effect.Effect<Site, StartError> => {
-  const { href, pathname } = new URL(link)
-  // People leave out the final slash, which a web server would add by redirecting.
-  const folder = new URL(/\/[^/.]+$/.test(pathname) ? `${pathname}/` : ".", href).href
-  return Effect.tryPromise({
-    try: async (signal) => WebRtcOptions.resolved(await readSite(`${folder}node/`, signal), folder),
-    catch: (error) => error as Error
-  }).pipe(
-    Effect.timeoutFail({ duration: siteTimeoutMs, onTimeout: () => new Error(`${folder} does not answer.`) }),
-    Effect.catchAll((error) => Effect.flatMap(Unreachable.explainSite(folder, error), fail))
-  )
-}
 
 const fromDisk = Effect.fnUntraced(function*(path: string) {
   const found = Option.liftThrowable(() => statSync(path))()
@@ -78,7 +65,7 @@ export const of = Effect.fnUntraced(function*(given: Given): Effect.fn.Return<Ta
   const link = named !== null && /^https?:\/\//i.test(named) && URL.canParse(named) ? named : null
   if (link !== null && new URL(link).username !== "") return yield* fail("The site's address must not hold a password.")
   const { unknownKeys, ...site }: Site = link !== null
-    ? yield* fromWeb(link)
+    ? yield* Effect.mapError(LinkedSite.read(link, siteTimeoutMs), fail)
     : named !== null
     ? yield* fromDisk(named)
     : { relays: [], unknownKeys: [] }

@@ -2,9 +2,10 @@
  * Hot reloading: when the game's file changes, it is imported again and play continues from the same state under the
  * new rules. If the state no longer fits them, the room ends, as it does whenever rules throw, and a new one opens.
  */
-import { Predicate, Schema } from "effect"
+import { Predicate, Record, Schema } from "effect"
 import { watch } from "node:fs"
 import { basename } from "node:path"
+import { isDeepStrictEqual } from "node:util"
 import { stateOf } from "../../core/Commands.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -13,14 +14,25 @@ import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
 /** Editors save a file in several steps, so wait for it to settle. */
 const settledMs = 100
 
-/** The parts of a game that nodes, rooms and pages depend on, which cannot change without a restart. */
-const fixedParts = (game: AnyGame): string => {
-  const { Action, Input, match, name, ordering, PrivateView, seats, tickRate, version, View } = game
-  const schemas = [Input, Action, ...hasSecrets(game) ? [View, PrivateView] : []].map((schema) => String(schema?.ast))
-  const features = [game.Effect, game.Answer, game.AccountData, game.Event].map((schema) => String(schema?.ast))
-    .concat(`${game.actionBytesMax} ${match?.lateJoin} ${!game.onLobbyAction} ${!game.onAnswer}`)
-    .concat(JSON.stringify(game.prediction || false))
-  return JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, schemas, features])
+/** Members that may come, go or change in any way while a node runs. */
+const free = new Set(["State", "away", "back", "ahead", "prepare", "migrations"])
+
+/** A member with its functions reduced to their presence, since `following` calls their latest versions. */
+const outlineOf = (member: unknown, depthLeft = 2): unknown =>
+  Schema.isSchema(member)
+    ? String(member.ast)
+    : typeof member === "function"
+    ? "function"
+    : Predicate.isRecord(member) && depthLeft > 0
+    ? Record.map(member, (part) => outlineOf(part, depthLeft - 1))
+    : member
+
+/** The changed members that nodes, rooms and pages depend on, so that only a restart can apply them. */
+const needingRestart = (before: AnyGame, after: AnyGame): ReadonlyArray<string> => {
+  const isFree = (name: string): boolean => free.has(name) || (name === "View" && !hasSecrets(before))
+  return Object.keys({ ...before, ...after }).sort().filter((name) =>
+    !isFree(name) && !isDeepStrictEqual(outlineOf(Reflect.get(before, name)), outlineOf(Reflect.get(after, name)))
+  )
 }
 
 /** A game that always delegates to the rules that `now` returns. */
@@ -49,13 +61,20 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
     if (!transitions.includes(name)) return rule!.call(now(), state, ...rest)
     return remember(rule === undefined ? state : rule.call(now(), checked(state), ...rest))
   }
-  const { bot, predict } = first
+  const { bot, match, predict } = first
   return {
     // `away` and `back` are listed because a reload may add them.
     ...wrapRules({ ...first, away: (state) => state, back: (state) => state }, delegate),
     initial: (...given) => remember(now().initial(...given)),
-    ...(predict && { predict: (view, seat, inputs) => (now().predict ?? predict)(view, seat, inputs) }),
-    ...(bot && { bot: { ...bot, think: (...seen) => (now().bot ?? bot).think(...seen) } })
+    ...(predict && { predict: (view, seat, inputs) => now().predict!(view, seat, inputs) }),
+    ...(bot && { bot: { ...bot, think: (...seen) => now().bot!.think(...seen) } }),
+    ...(match && {
+      match: {
+        ...match,
+        players: (options) => now().match!.players(options),
+        absence: (options) => now().match!.absence(options)
+      }
+    })
   }
 }
 
@@ -83,12 +102,8 @@ export const follow = (
     const { directories: used, game: next } = await read(change)
     used.forEach(look)
     if (change !== changes) return
-    if (fixedParts(next) !== fixedParts(first)) {
-      const schemas = hasSecrets(first) || hasSecrets(next) ? "Input, Action, View or PrivateView" : "Input or Action"
-      return report(
-        `${name} has changed its name, version, seats, tickRate, ordering, prediction, lobby, effects, ${schemas}. Restart to apply that.`
-      )
-    }
+    const fixed = needingRestart(first, next)
+    if (fixed.length > 0) return report(`${name} has changed ${fixed.join(", ")}. Restart to apply that.`)
     now = next
     report(`Reloaded ${name}. Play continues with the new rules.`)
   }

@@ -18,8 +18,8 @@ export const textOf = (file: string): string | null => {
   }
 }
 
-export const hashOf = (value: unknown): string =>
-  createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16)
+export const hashOf = (value: unknown, digits = 16): string =>
+  createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, digits)
 
 export const stampOf = ({ files, prefixes, variables }: Inputs, env: NodeJS.ProcessEnv): string => {
   const counts = (name: string): boolean => variables.includes(name) || prefixes.some((one) => name.startsWith(one))

@@ -1,5 +1,4 @@
 /** The site's folder with the shell, the node's Worker and the game's rules. */
-import { createHash } from "node:crypto"
 import { readFileSync } from "node:fs"
 import { basename, join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
@@ -7,6 +6,7 @@ import * as RulesFiles from "../../layers/assets/RulesFiles.ts"
 import * as ProjectVite from "../../vite/ProjectVite.ts"
 import { forBrowser } from "../../vite/Rules.ts"
 import * as RulesModules from "../rules/RulesModules.ts"
+import { hashOf } from "../rules/Stamp.ts"
 import type { Entries } from "./AppBuild.ts"
 
 export interface NodeFolder {
@@ -83,15 +83,13 @@ runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].fi
 const builtInEntry = ({ name, ordering }: AnyGame): string =>
   `import { runBuiltIn } from "./built-in-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
 
-const hashOf = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12)
-
 /** `code` has the modules of the user's own rules. */
 const folderOf = (prebuilt: string, own: Files, rules: string | null, code?: Iterable<string>): NodeFolder => {
   const files = new Map([...read(prebuilt, ["licences.md", "loading.js", "shell.css"]), ...own])
   const fingerprint = code === undefined
     ? null
-    : hashOf(Array.from(code, (text) => text.replaceAll("\r\n", "\n")).sort())
-  return { name: `hostless-${hashOf([...files])}`, files, rules, fingerprint }
+    : hashOf(Array.from(code, (text) => text.replaceAll("\r\n", "\n")).sort(), 12)
+  return { name: `hostless-${hashOf([...files], 12)}`, files, rules, fingerprint }
 }
 
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */

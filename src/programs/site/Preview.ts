@@ -15,6 +15,8 @@ export interface Given {
 
 export interface Preview extends Given {
   readonly defaultTitle: string
+  /** Whether `picture` is an option, rather than a file that the project happens to have. */
+  readonly isPictureGiven: boolean
   readonly needsMajority: boolean
 }
 
@@ -68,6 +70,7 @@ export const of = (game: AnyGame, given: Given, project: string | null, pictures
     description: given.description ?? (project === null ? builtIn[game.name] : descriptionIn(project)),
     icon: given.icon ?? (project === null ? join(pictures, `${game.name}-icon.png`) : inProject("icon")),
     picture: given.picture ?? (project === null ? join(pictures, `${game.name}.jpg`) : inProject("picture")),
+    isPictureGiven: given.picture !== undefined,
     needsMajority: game.ordering === "committed"
   }
 }
@@ -112,6 +115,7 @@ export const write = (site: string, preview: Preview): void => {
   if (preview.title !== undefined) html = html.replace(tagOf("property", "og:title"), "")
   if (preview.description !== undefined) html = html.replace(tagOf("(?:name|property)", "(?:og:)?description"), "")
 
+  if (preview.isPictureGiven) html = html.replace(tagOf("property", "og:image(?::\\w+)?"), "")
   const hasManifest = tagOf("rel", "manifest").test(html)
   const shownIcon = icon ?? ["icon.png"].find((name) => Fs.existsSync(join(site, name)))
   if (!hasManifest) {

@@ -32,18 +32,20 @@ const including = ({ forgottenUpTo, kept }: Receipts, receipt: Receipt): Receipt
 }
 
 /**
- * The result of a batch, or null if it has certainly not been applied. A batch whose receipt may have been dropped has
- * an unknown result, and must never be applied.
+ * The result of a batch, or null if it is still to be applied. A batch whose receipt may have been dropped has an unknown
+ * result. One from before a seal is refused, because its sender may have been told that the seal has cancelled it.
  */
 export const resultOf = (
-  { receipts, seq }: RoomState,
+  { receipts, seq, unsealedAt = 0 as Seq }: RoomState,
   sender: TokenHash,
-  { number, since }: Pick<Batch, "number" | "since">
+  batch: Batch
 ): Result | null => {
+  const { number, since } = batch
   const receipt = receipts?.kept.find((one) => one.sender === sender)
   if (receipt?.number === number) return { number, seq: receipt.seq, refusals: receipt.refusals }
   const isUnknown = receipt === undefined ? since < (receipts?.forgottenUpTo ?? 0) : number < receipt.number
-  return isUnknown ? { number, seq, refusals: null } : null
+  if (isUnknown) return { number, seq, refusals: null }
+  return since < unsealedAt ? refusing(batch, "An update of the game interrupted this action.") : null
 }
 
 /** Why this game refuses all actions of a player or spectator, or null. Such batches never enter the log. */

@@ -142,14 +142,20 @@ export class CommittedRooms {
 
   // -------------------------------------------------------------------- requests from the leader
 
-  private reigns({ cause, reign, salt }: WishOf<"reigns">): Outcome {
+  private reigns({ cause, nonce, reign, salt }: WishOf<"reigns">): Outcome {
     if (this.present !== null && compare(reign, this.present) <= 0) return "nothing"
     this.present = reign
     this.observer.reigned(reign, cause)
     for (const room of this.ids()) {
       // Each room numbers its own effects, so each needs its own salt.
       const own = salt === undefined ? {} : { salt: digest(`${salt} ${room}`).slice(0, salt.length) }
-      this.append(this.states.get(room)!, [{ _tag: "reigned", reign, cause, ...own }])
+      this.append(this.states.get(room)!, [{
+        _tag: "reigned",
+        reign,
+        cause,
+        ...own,
+        ...(nonce !== undefined && { nonce })
+      }])
     }
     return "done"
   }

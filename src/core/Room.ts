@@ -18,6 +18,7 @@ import { commandsOf, noCommands } from "./Commands.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
+import * as Nonces from "./Nonces.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
 import * as QuickMatch from "./QuickMatch.ts"
@@ -115,7 +116,7 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
       return ending(next, event.why)
     case "reigned":
       return Outbox.salted({
-        ...next,
+        ...Nonces.recorded(next, event),
         reign: event.reign,
         lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
       }, event.salt)
@@ -274,10 +275,10 @@ const played = (
 
 /**
  * The state hash that nodes compare periodically. It omits the reign and the seats' current tokens, which are not part
- * of the game.
+ * of the game, and the nonces, which nodes of earlier releases lack.
  */
 export const hash = (state: RoomState): number => {
-  const { reign: _, ...rest } = state
+  const { nonces: _n, reign: _, ...rest } = state
   return StateHash.hash({ ...rest, seats: rest.seats.map(({ current: _, ...record }) => record) })
 }
 

@@ -25,6 +25,8 @@ export const inputsPerTickMax = 512
 const numbered = { seq: Seq }
 const current = optional(CurrentToken)
 const account = optional(Account)
+/** A reign's random number. See `core/Nonces.ts`. */
+export const nonce = optional(Count)
 
 /**
  * Why a room ended while it still had players.
@@ -64,7 +66,7 @@ export const Opened = Schema.TaggedStruct("opened", {
 })
 
 /** A new host orders the log from here on. It is the first event of every reign except the one that opened the room. */
-export const Reigned = Schema.TaggedStruct("reigned", { ...numbered, reign: ReignRef, cause: ReignCause, salt })
+export const Reigned = Schema.TaggedStruct("reigned", { ...numbered, reign: ReignRef, cause: ReignCause, salt, nonce })
 
 /** A player took a new seat. */
 export const Seated = Schema.TaggedStruct("seated", {
@@ -197,6 +199,8 @@ export const RoomSnapshot = Schema.Struct({
   reign: ReignRef,
   /** The room's recent reigns, oldest first. Comparing two lineages shows where two logs diverged. */
   lineage: Schema.Array(LineageEntry).pipe(Schema.minItems(1), Schema.maxItems(lineageMax)),
+  /** `[seq, nonce]` for each recent `reigned` event that has a nonce. */
+  nonces: optional(Schema.Array(Schema.Tuple(Seq, Count)).pipe(Schema.maxItems(lineageMax))),
   seed: Schema.Int,
   /** Set if the game has secrets. */
   secret: optional(RoomSecret),
@@ -225,6 +229,8 @@ export const RoomSnapshot = Schema.Struct({
   time: optional(RoomTime),
   /** Set once the room has been given up to this version of the game. */
   sealed: optional(Count),
+  /** Set if the room was taken back after a seal: its first position after that. */
+  unsealedAt: optional(Seq),
   /** The latest migration: the version that the room came from, and its last event there. */
   migrated: optional(Schema.Struct({ from: Count, seq: Seq })),
   game: Schema.Unknown
@@ -243,6 +249,8 @@ export const Head = Schema.Struct({
   seed: optional(Schema.Int),
   ended: optional(Schema.Literal(true)),
   why: optional(EndReason),
+  /** The nonce of `reign` in this log. */
+  nonce,
   /** The log was restored from the journal at start-up and, as far as the node knows, has not advanced since. */
   restored: optional(Schema.Literal(true))
 })

@@ -1,7 +1,6 @@
 /** The rules' side of effects and lobbies, without a node. */
 import { assert, it } from "vitest"
 import * as QuickMatch from "../../src/core/QuickMatch.ts"
-import * as Losses from "../../src/core/replica/Losses.ts"
 import * as Room from "../../src/core/Room.ts"
 import { type AnyGame, define, emit, Pong, refuse, setOptions } from "../../src/games/index.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
@@ -25,11 +24,6 @@ it("the test kit shows effects, answers them, and follows the lobby and removals
   room.send(1, { _tag: "kick", seat: 2 })
   assert.deepInclude(room.view, { log: ["5: 50"], teams: { 2: "red" }, ids: { 1: "undefined/undefined", 3: "cy/2" } })
   assert.deepEqual([room.seats, room.effects], [[1, 3], []])
-})
-
-it("tells apart two copies of a node that have hosted the same epoch, by their salts", () => {
-  const [one, same, other] = ["0", "0", "1"].map((digit) => opened(market("tick"), { salt: digit.repeat(32) }))
-  assert.deepEqual([Losses.undoes(same!, one!), Losses.undoes(other!, one!)], [false, true])
 })
 
 it.each([

@@ -86,6 +86,13 @@ export const tallyOf = (
     }
   })
 
+/** A tally whose bots take a seat and send nothing. */
+export const idleTally = (ordering: "tick" | "committed"): AnyGame => ({
+  ...tallyOf({ tickRate: 60 }),
+  ordering,
+  bot: { start: null, think: () => ({ input: null, memory: null }) }
+})
+
 /** Version 2 or later of the tally, whose state counts its migrations. `first` replaces the one from version 1. */
 export const tallyAt = (version: number, first?: (state: TallyState) => unknown): AnyGame => {
   const old = tallyOf()

@@ -4,6 +4,7 @@ import { assert, it } from "vitest"
 import { KnownRegistry } from "../../src/layers/cluster/KnownRegistry.ts"
 import { RoomId } from "../../src/protocol/Ids.ts"
 import { Drain } from "../../src/services/Drain.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
 import { RoomPlacement } from "../../src/services/RoomPlacement.ts"
 import { slow } from "../setup/often.ts"
 import { until } from "./fleet.ts"
@@ -150,33 +151,46 @@ slow(it)(
   )
 )
 
-slow(it)(
-  "a sealed room that nobody takes returns, and an action that the seal has cancelled stays cancelled",
-  withPools(
-    Effect.fnUntraced(function*({ database, machines, pool }) {
-      const quick = lettersOf(1, { tickRate: 20 })
-      const old = yield* pool(quick)
-      const [ada, other] = [yield* old.run(stay("north", "Ada", 7)), yield* machines.gateway(quick)]
-      yield* Effect.sleep(1_000)
-      const next = yield* pool(v2)
-      const { store } = database
-      const transfer = store.transfer.bind(store)
-      store.transfer = (request) => request.from === request.to && transfer(request)
+for (const actor of ["player", "spectator"]) {
+  slow(it)(
+    `a sealed room that nobody takes returns, and a ${actor}'s action that the seal has cancelled stays cancelled`,
+    withPools(
+      Effect.fnUntraced(function*({ database, machines, pool }) {
+        const onSpectatorAction = (state: { missed: number }) => ({ ...state, missed: state.missed + 1 })
+        const quick = lettersOf(1, { tickRate: 20, onSpectatorAction })
+        const cheer = Effect.flatMap(
+          GameClient,
+          (client) => client.spectatorAction!(RoomId.make("north"), "Bo", { points: 0 })
+        )
+        const old = yield* pool(quick)
+        const [ada, other] = [yield* old.run(stay("north", "Ada", 7)), yield* machines.gateway(quick)]
+        yield* old.run(cheer)
+        yield* Effect.sleep(1_000)
+        const next = yield* pool(v2)
+        const { store } = database
+        const transfer = store.transfer.bind(store)
+        store.transfer = (request) => request.from === request.to && transfer(request)
 
-      machines.lan.network.stick(old.gateway.peerId, old.runners[0].peerId, 200)
-      yield* Effect.fork(Effect.flip(ada.held.action!({ points: 100 })))
-      yield* Effect.sleep(5)
-      yield* Effect.fork(next.run(viewOf("north")))
-      yield* ada.ended
-      yield* Effect.fork(next.kill)
-      yield* Effect.sleep(60)
-      for (const { group, number } of store.registry.members) {
-        if (group.startsWith("v2")) store.commit({ _tag: "say", by: number, what: "leaving" })
-      }
-      Context.get(old.runners[0].services, KnownRegistry).learn(store.registry)
-      yield* other.run(Effect.flatMap(RoomPlacement, ({ attach }) => attach(RoomId.make("north"))))
-      yield* Effect.sleep(1_000)
-      assert.deepInclude(yield* other.run(viewOf("north")), { version: 1, points: { 1: 7 } })
-    })
+        machines.lan.network.stick(old.gateway.peerId, old.runners[0].peerId, 200)
+        const failure = yield* Effect.fork(
+          Effect.flip(actor === "player" ? ada.held.action!({ points: 100 }) : old.run(cheer))
+        )
+        yield* Effect.sleep(5)
+        yield* Effect.fork(next.run(viewOf("north")))
+        yield* ada.ended
+        yield* Effect.fork(next.kill)
+        yield* Effect.sleep(60)
+        for (const { group, number } of store.registry.members) {
+          if (group.startsWith("v2")) store.commit({ _tag: "say", by: number, what: "leaving" })
+        }
+        Context.get(old.runners[0].services, KnownRegistry).learn(store.registry)
+        yield* other.run(Effect.flatMap(RoomPlacement, ({ attach }) => attach(RoomId.make("north"))))
+        yield* Effect.sleep(1_000)
+        assert.strictEqual((yield* failure).reason, "cancelled")
+        assert.deepInclude(yield* other.run(viewOf("north")), { version: 1, points: { 1: 7 }, missed: 1 })
+        yield* other.run(cheer)
+        assert.deepInclude(yield* other.run(visit("north", "Ada", { points: 1 })), { points: { 1: 8 }, missed: 2 })
+      })
+    )
   )
-)
+}

@@ -1,9 +1,11 @@
-// @duration 60 s
+// @duration 70 s
 /** Scripted runs that strain the majority protocol, with both of the options that select it. */
-import { assert, describe, it } from "vitest"
+import { assert, describe, it, onTestFinished, vi } from "vitest"
 import { Gather } from "../../src/games/index.ts"
 import type { Script } from "../../src/simulation/faults/Script.ts"
+import { UndoneOracle } from "../../src/simulation/oracles/Undone.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
+import { idleTally } from "../cluster/tally.ts"
 import { at } from "./mutants/scenario.ts"
 
 for (const mode of [{ quorum: true, preempt: false }, { election: "raft" }] as const) {
@@ -38,3 +40,23 @@ for (const mode of [{ quorum: true, preempt: false }, { election: "raft" }] as c
     })
   })
 }
+
+it.each(["tick", "committed"] as const)(
+  "the loss is reported although no player sent anything while two copies hosted one epoch: %s",
+  (ordering) => {
+    const noticed = vi.spyOn(UndoneOracle.prototype, "noticed")
+    onTestFinished(() => noticed.mockRestore())
+    const { violation } = Simulation.run({
+      ...Simulation.defaults,
+      ...(ordering === "tick" ? { quorum: true } : { election: "raft" }),
+      seed: 1n,
+      mode: "safety",
+      game: idleTally(ordering),
+      nodes: 3,
+      durationMs: 8_000,
+      script: { disks: "100ms", faults: [at(1_500, { kind: "cloned-dir", slot: 2, side: [0], forMs: 3_000 })] }
+    })
+    assert.isNull(violation)
+    assert.deepEqual(noticed.mock.calls.flatMap(([{ name }, notice]) => "lost" in notice ? name : []), ["A2"])
+  }
+)

@@ -121,12 +121,12 @@ export class Folding {
     if (!this.store.adopt(snapshot)) return false
     const why = endOf(before, snapshot)
     if (why !== null) this.observer.ended({ room, why, fault: null }, before)
-    const isFork = before !== null && Losses.isFork(snapshot, before)
+    const isContradicted = before !== null && Losses.hasOtherRequests(snapshot, before)
     // Events that no client saw are no loss, and neither are those of a room that has ended.
-    if (shown === null || isOver || !(isFork || Losses.undoes(snapshot, shown))) return true
+    if (shown === null || isOver || !(isContradicted || Losses.undoes(snapshot, shown))) return true
     this.parted.add(room)
     this.counters.lossesTold++
-    this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign, isFork), shown)
+    this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign, isContradicted), shown)
     return true
   }
 

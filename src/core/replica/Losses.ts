@@ -1,7 +1,8 @@
 /** Describes to clients the play that was undone when one history replaced another. */
 import type { SeatId } from "../../protocol/Ids.ts"
-import { equals, type ReignRef } from "../../protocol/Reign.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
+import * as Nonces from "../Nonces.ts"
 import { contains, follows, partedAt, type RoomState, standingsOf } from "../Room.ts"
 
 /** The parts of a game that are needed to describe a loss. */
@@ -19,10 +20,13 @@ export const lost = (
   before: RoomState,
   after: RoomState,
   reign: ReignRef,
-  hasForked: boolean = isFork(after, before)
+  isContradicted: boolean = hasOtherRequests(after, before)
 ): Lost => {
-  // Nothing records where a fork began, so its whole epoch counts as lost.
-  const sharedUpTo = hasForked ? before.lineage.at(-1)!.clock : partedAt(before, after)
+  // Without nonces nothing records where a fork began, so the last epoch counts as lost.
+  const sharedUpTo = Math.min(
+    isContradicted ? before.lineage.at(-1)!.clock : partedAt(before, after),
+    Nonces.forkedAt(before, after) ?? Infinity
+  )
   const standings = standingsOf(game, after)
   const tokenOf = (state: RoomState, seat: number) => state.seats.find((record) => record.seat === seat)?.tokenHash
   return {
@@ -42,17 +46,17 @@ export const lost = (
 export const undoes = (after: RoomState, before: RoomState): boolean =>
   !follows(after, before) && (before.seed !== after.seed || !contains(after, before) || isFork(after, before))
 
-/**
- * Whether `after` continues `before` according to its lineage, but cannot according to the players' requests in the two,
- * or to the salts of their effects. That happens only when two copies of a data directory have hosted the same epoch.
- */
+/** Whether the two logs have different events in one reign, as when two copies of a data directory have hosted it. */
 export const isFork = (after: RoomState, before: RoomState): boolean =>
-  after.seed === before.seed && contains(after, before) &&
-  (hasOtherSalt(after, before) || hasOtherInputs(after, before) || hasOtherActions(after, before))
+  (after.seed === before.seed && Nonces.forkedAt(before, after) !== null) || hasOtherRequests(after, before)
 
-/** An epoch logs one salt. */
-const hasOtherSalt = (after: RoomState, before: RoomState): boolean =>
-  equals(after.reign, before.reign) && after.outbox?.salt !== before.outbox?.salt
+/**
+ * Whether `after` continues `before` according to its lineage, but cannot according to the players' requests in the two.
+ * That is the only sign of a fork in a reign that has no nonce.
+ */
+export const hasOtherRequests = (after: RoomState, before: RoomState): boolean =>
+  after.seed === before.seed && contains(after, before) &&
+  (hasOtherInputs(after, before) || hasOtherActions(after, before))
 
 const hasOtherInputs = (after: RoomState, before: RoomState): boolean =>
   after.nextSeat < before.nextSeat || before.seats.some(({ inputHash, lastInput, seat, tokenHash }) => {

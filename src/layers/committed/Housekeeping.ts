@@ -12,7 +12,7 @@ import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 
-/** Parameters of a new room: its seeds and, optionally, its moderator. */
+/** Parameters of a new room: its seeds and, optionally, its moderator. A new reign uses the fresh seed as its nonce. */
 export type Opening = Pick<WishOf<"open">, "seed" | "secret" | "moderator" | "salt">
 
 /** The leader's view of the cluster. Times are monotonic milliseconds. */
@@ -51,7 +51,9 @@ export class Housekeeping {
   due(view: LeaderView): ReadonlyArray<Operation> {
     const { cause, committed, opening, reign, rooms } = view
     const wishes: Array<Operation> = []
-    if (!equals(committed, reign)) wishes.push({ _tag: "reigns", reign, cause, ...Struct.pick(opening, "salt") })
+    if (!equals(committed, reign)) {
+      wishes.push({ _tag: "reigns", reign, cause, nonce: opening.seed, ...Struct.pick(opening, "salt") })
+    }
     if (!rooms.has(mainRoom)) wishes.push({ _tag: "open", room: mainRoom, ...opening })
     const since = new Map<string, number>()
     /** Milliseconds for which the condition has held without interruption. */

@@ -3,6 +3,7 @@
  * entry is never undone.
  */
 import { Clock, Effect, Layer, PubSub, Stream } from "effect"
+import * as Nonces from "../../core/Nonces.ts"
 import { CommittedReigns } from "../../core/replica/CommittedReigns.ts"
 import * as Losses from "../../core/replica/Losses.ts"
 import { held, weigh } from "../../core/replica/Weighing.ts"
@@ -53,7 +54,9 @@ export const layer = Layer.scoped(
         if (Room.follows(state, before)) {
           const why = state.predecessor?.why
           if (why !== undefined) reportEnd({ room: state.room, why, fault: null })
-        } else if (state.seed !== before.seed || !Room.contains(state, before)) {
+        } else if (
+          state.seed !== before.seed || !Room.contains(state, before) || Nonces.forkedAt(before, state) !== null
+        ) {
           parted = true
           counters.lossesTold++
           const lost = Losses.lost(game, before, state, state.reign)

@@ -33,7 +33,10 @@ const answered = <A>(request: Effect.Effect<A | null>): Effect.Effect<A, Placeme
   Effect.filterOrFail(request, (found): found is A => found !== null, () => away)
 
 /** The extra number makes gateways replace the sealed state that they hold. */
-const unsealed = ({ sealed: _, ...state }: RoomState): RoomState => ({ ...state, seq: state.seq + 1 as Seq })
+const unsealed = ({ sealed: _, ...state }: RoomState): RoomState => {
+  const seq = state.seq + 1 as Seq
+  return { ...state, seq, unsealedAt: seq }
+}
 
 export type Arrivals = Effect.Effect.Success<ReturnType<typeof make>>
 

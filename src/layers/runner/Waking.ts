@@ -68,14 +68,6 @@ export const make = Effect.fnUntraced(
       return Effect.succeed(shards.host(shard, state, []))
     }
 
-    /** The seal has cancelled its players' actions. One that is still on its way cannot be applied to an absent seat. */
-    const reopen = (shard: OwnedShard, state: Room.RoomState): HostedRoom => {
-      const room = shards.resume(shard, state)
-      const present = room.state.seats.filter(({ awaySince }) => awaySince === null)
-      if (present.length > 0) shards.order(room, present.map(({ seat }) => ({ _tag: "away", seat })))
-      return room
-    }
-
     const load = Effect.fnUntraced(function*(room: RoomId, options?: RoomOptions | null) {
       const [shard, hosted] = [shards.owned.get(shardOf(group, room)), shards.rooms.get(room)]
       // An ended room is unloaded as soon as its last event is in the journal.
@@ -94,8 +86,11 @@ export const make = Effect.fnUntraced(
       const arrived = yield* isHere
         ? arrivals.reclaim(shard, rows, own)
         : arrivals.fetch(shard, room, rows)
-      if (arrived !== null && !mayHost()) return yield* away
-      if (arrived !== null) return isHere ? reopen(shard, arrived) : shards.resume(shard, arrived, "migrated")
+      if (arrived !== null) {
+        return mayHost()
+          ? shards.resume(shard, arrived, isHere ? undefined : "migrated")
+          : yield* away
+      }
       if (isMoved) return yield* Effect.zipRight(isNewest() ? warnOfMove : Effect.void, outdated)
       if (options === undefined) return yield* refuse("no-room")
       const isFull = keepsTime(game) && (yield* storing.rooms("journal", (all) => all.isFull))

@@ -5,6 +5,7 @@
 import { Effect } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { weightOfEvents } from "../../core/codec/Weight.ts"
+import * as Nonces from "../../core/Nonces.ts"
 import { isEndOf } from "../../core/RoomStore.ts"
 import { snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
@@ -67,10 +68,9 @@ export const make = (context: HostContext, { compared }: Ordering) => {
   const catchUp = (mine: Hosting, peer: PeerId, room: RoomId, head: Head | undefined): Effect.Effect<unknown> => {
     const stored = store.get(room)
     if (stored === undefined) return Effect.void
-    const events = head === undefined ? null : sendable(stored.recent.after(head))
-    if (head === undefined || events === null) {
-      return sendSnapshot(mine, peer, room, head === undefined ? "join" : "lag")
-    }
+    if (head === undefined) return sendSnapshot(mine, peer, room, "join")
+    const events = Nonces.differs(stored.state, head.reign, head.nonce) ? null : sendable(stored.recent.after(head))
+    if (events === null) return sendSnapshot(mine, peer, room, "lag")
     mine.followers.holds(peer, room, head.seq)
     if (events.length === 0) return Effect.void
     return resend(mine, peer, room, head, {

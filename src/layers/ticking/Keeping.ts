@@ -3,6 +3,7 @@
  * is written.
  */
 import { Effect, Option } from "effect"
+import * as Nonces from "../../core/Nonces.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
 import { Restored } from "../../core/replica/Restored.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -93,7 +94,11 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
      */
     forgot: () => isIdle && acceptedBefore !== null && !(isWhole && rooms.length === found.length),
     heads: (): ReadonlyArray<Head> =>
-      folding.rooms.heads().map((head) => isAsFound ? { ...head, restored: true } : head),
+      folding.rooms.heads().map((head) => {
+        const state = folding.rooms.get(head.room)?.state
+        const nonce = state && Nonces.of(state, head.reign)
+        return { ...head, ...(nonce !== undefined && { nonce }), ...(isAsFound && { restored: true }) }
+      }),
     /**
      * A majority relies on a node's acknowledgement even across a restart, so acknowledgements wait for the journal.
      */

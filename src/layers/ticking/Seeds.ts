@@ -11,6 +11,8 @@ import { EffectHandler, type EffectHandlerService } from "../../services/EffectH
  */
 const random128 = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
 
+export const freshNonce = (): number => parseInt(random128().slice(0, 8), 16)
+
 /** A new salt for the keys of a room's effects. Rooms that have no effects to deliver get none, and so no outbox. */
 export const saltOf = (game: AnyGame, handler: EffectHandlerService | null, state?: RoomState): Pick<Seeds, "salt"> =>
   game.Effect !== undefined || (game.match && handler?.onMatchEnd) !== undefined || state?.outbox !== undefined

@@ -16,7 +16,7 @@ import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
-import { saltOf, unhandled } from "./Seeds.ts"
+import { freshNonce, saltOf, unhandled } from "./Seeds.ts"
 import * as StateAudit from "./StateAudit.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
@@ -33,6 +33,7 @@ const continuing = ({ game, store }: HostContext, { order }: Ordering) =>
         _tag: "reigned",
         reign: mine.reign,
         cause: mine.cause,
+        nonce: freshNonce(),
         ...saltOf(game, handler, state)
       }])
     }

@@ -218,6 +218,22 @@ describe("a snapshot", () => {
   })
 })
 
+it.each([[4, []], [6, [1]], [9, [3]]])(
+  "counts a loss from the epoch that two copies hosted: %i shown",
+  (seq, ticks) => {
+    const [one, other] = [make(), make()]
+    for (const [nonce, { folding }] of [one, other].entries()) {
+      const forked = { ...reigned(reignOf(2)), nonce } as Room.Draft
+      folding.append(room, [opened, seated, tick, tick], reignOf(1))
+      folding.append(room, [forked, tick, reigned(reignOf(3)), tick, tick], reignOf(3))
+    }
+    one.folding.show(room, seq as Seq)
+    one.folding.adopt(other.state(), reignOf(3))
+    assert.deepStrictEqual(one.told.lost.map((lost) => lost.ticks), ticks)
+    assert.strictEqual(Room.hash({ ...one.state(), nonces: [] }), Room.hash(other.state()))
+  }
+)
+
 it("reports no loss for a room whose end was not yet visible when later rooms arrived", () => {
   const { folding, told } = make()
   folding.append(room, [opened, seated, tick, { _tag: "ended", why: "rules" }], reignOf(1))

@@ -44,6 +44,19 @@ describe("stored events that node 1 drops after its restart", () => {
     assert.isUndefined(replace({ ...logOf(500, [7, 5, 1]), seed: 3 }))
   })
 
+  it("were shown if a copy of this node has hosted the same epoch, even under a quorum", () => {
+    const later = logOf(200, [1, 2, 1], [2, 1, 100], [3, 3, 106])
+    const replace = (nonces: unknown) =>
+      new Restored([{ ...stored, nonces: [[100, 7]] } as never], idOf(1), 60).replace(
+        { ...later, nonces } as never,
+        true
+      )
+    assert.isTrue(replace([[100, 8], [106, 9]])?.wasAcknowledged)
+    assert.isNull(replace([[100, 7], [106, 9]]))
+    // An earlier release has hosted in between, and dropped the nonces.
+    assert.isNull(replace([[106, 9]]))
+  })
+
   it("are none if the snapshot continues its log", () => {
     assert.isUndefined(wasAcknowledged(stored, logOf(200, [1, 2, 1], [2, 1, 100], [3, 3, 106])))
   })

@@ -36,73 +36,48 @@ const openings = Effect.map(
     Effect.map(freshSeeds(game), (seeds): Opening => moderator === null ? seeds : { ...seeds, moderator })
 )
 
-export const layer = Layer.scoped(
-  GameServer,
-  Effect.gen(function*() {
-    const config = yield* ClusterConfig
-    const game = yield* CurrentGame
-    const { acceptedBefore, peerId: self } = yield* NodeIdentity
-    const election = yield* Election
-    const detector = yield* FailureDetector
-    const group = yield* RaftGroup
-    const rooms = yield* Rooms
-    const { update } = yield* OtherProtocols.ofNode
-    const clock = yield* Clock.clockWith(Effect.succeed)
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+/** Proposes the queue's requests, one command at a time. Returns the latch to open after adding to the queue. */
+const startProposer = Effect.fnUntraced(function*(queue: ProposalQueue) {
+  const [config, group, rooms] = [yield* ClusterConfig, yield* RaftGroup, yield* Rooms]
+  const work = yield* Effect.makeLatch(false)
+  const propose = Effect.gen(function*() {
+    const place = group.now()
+    // Nothing can be proposed until this node has joined a group, and that group has its match.
+    if (place === null || rooms.awaiting() !== null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
+    const gathered = queue.gather()
+    if (gathered === null) return
+    const result = yield* Effect.either(place.log.propose(gathered.bytes))
+    if (Either.isLeft(result)) yield* Effect.logDebug(`proposal failed: ${result.left.detail}`)
+    queue.settle(gathered, Either.isRight(result) ? decodeOutcomes(result.right) : null)
+    yield* work.open
+  })
 
-    const queue = new ProposalQueue(self, config.inputsPerTick)
-    const housekeeping = new Housekeeping(config, acceptedBefore === null ? null : nowMs())
-    const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
-    const requests = new ClientRequests(self, rooms, queue, game, (refusal) => void refusals.unsafeOffer(refusal))
-    /** Open while there may be something to propose. */
-    const work = yield* Effect.makeLatch(false)
+  yield* organ(
+    "Raft proposer",
+    Effect.forever(Effect.gen(function*() {
+      yield* work.await
+      // Yield first, so that concurrent requests are batched into one command.
+      yield* Effect.yieldNow()
+      yield* work.close
+      yield* propose
+    }))
+  )
+  return work
+})
+
+/** While this node leads, queues the commands that `housekeeping` finds due. */
+const startHousekeeping = Effect.fnUntraced(
+  function*(housekeeping: Housekeeping, queue: ProposalQueue, work: Effect.Latch, nowMs: () => number) {
+    const [config, election, detector, rooms] = [
+      yield* ClusterConfig,
+      yield* Election,
+      yield* FailureDetector,
+      yield* Rooms
+    ]
+    const [{ peerId: self }, { update }, opening] = [yield* NodeIdentity, yield* OtherProtocols.ofNode, yield* openings]
     /** Open when something has changed that may need housekeeping. */
     const changed = yield* Effect.makeLatch(false)
-
-    // ---------------------------------------------------------------- proposing
-
-    const propose = Effect.gen(function*() {
-      const place = group.now()
-      // Nothing can be proposed until this node has joined a group, and that group has its match.
-      if (place === null || rooms.awaiting() !== null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
-      const gathered = queue.gather()
-      if (gathered === null) return
-      const result = yield* Effect.either(place.log.propose(gathered.bytes))
-      if (Either.isLeft(result)) yield* Effect.logDebug(`proposal failed: ${result.left.detail}`)
-      queue.settle(gathered, Either.isRight(result) ? decodeOutcomes(result.right) : null)
-      yield* work.open
-    })
-
-    yield* organ(
-      "Raft proposer",
-      Effect.forever(Effect.gen(function*() {
-        yield* work.await
-        // Yield first, so that concurrent requests are batched into one command.
-        yield* Effect.yieldNow()
-        yield* work.close
-        yield* propose
-      }))
-    )
-    rooms.watch({
-      begun: () => queue.forgetInputs(),
-      restored: () => work.unsafeOpen(),
-      wanted: (room) => housekeeping.keepOpen(room)
-    })
-
-    // ---------------------------------------------------------------- client requests
-
-    const opening = yield* openings
-    const nobody: ReignRef = { epoch: 0 as ReignRef["epoch"], host: self }
-    const submit = (say: (reign: ReignRef) => InputMessage) =>
-      Effect.flatMap(opening, (opening) => {
-        const { reign } = election.now()
-        requests.take(say(reign === null ? nobody : ref(reign)), opening)
-        return work.open
-      })
-
-    // ---------------------------------------------------------------- leader housekeeping
-
-    const keepHouse = Effect.gen(function*() {
+    const queueDue = Effect.gen(function*() {
       const { cause, reign, role } = election.now()
       if (role !== "host" || reign === null || rooms.awaiting() !== null) return housekeeping.reset()
       const health = yield* detector.health
@@ -120,16 +95,51 @@ export const layer = Layer.scoped(
       for (const wish of wanted) queue.add(wish)
       if (wanted.length > 0) yield* work.open
     })
-    yield* organ("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, keepHouse])))
+    yield* organ("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, queueDue])))
     yield* organ(
       "housekeeping timer",
       every(config.repeatMs, Effect.sync(() => election.now().role === "host" && changed.unsafeOpen()))
     )
     yield* election.watch(() => changed.open)
     yield* detector.watch((change) => change._tag === "reported" ? Effect.void : changed.open)
+  }
+)
 
-    // ---------------------------------------------------------------- handover
+export const layer = Layer.scoped(
+  GameServer,
+  Effect.gen(function*() {
+    const config = yield* ClusterConfig
+    const game = yield* CurrentGame
+    const { acceptedBefore, peerId: self } = yield* NodeIdentity
+    const election = yield* Election
+    const detector = yield* FailureDetector
+    const group = yield* RaftGroup
+    const rooms = yield* Rooms
+    const clock = yield* Clock.clockWith(Effect.succeed)
+    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
+    const queue = new ProposalQueue(self, config.inputsPerTick)
+    const housekeeping = new Housekeeping(config, acceptedBefore === null ? null : nowMs())
+    const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
+    const requests = new ClientRequests(self, rooms, queue, game, (refusal) => void refusals.unsafeOffer(refusal))
+
+    const work = yield* startProposer(queue)
+    rooms.watch({
+      begun: () => queue.forgetInputs(),
+      restored: () => work.unsafeOpen(),
+      wanted: (room) => housekeeping.keepOpen(room)
+    })
+
+    const opening = yield* openings
+    const nobody: ReignRef = { epoch: 0 as ReignRef["epoch"], host: self }
+    const submit = (say: (reign: ReignRef) => InputMessage) =>
+      Effect.flatMap(opening, (opening) => {
+        const { reign } = election.now()
+        requests.take(say(reign === null ? nobody : ref(reign)), opening)
+        return work.open
+      })
+
+    yield* startHousekeeping(housekeeping, queue, work, nowMs)
     yield* errand("handover offers", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
 
     /** Lag only matters for speed here: Raft never elects a node that lacks a committed entry. */

@@ -13,7 +13,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { Election } from "../../services/Election.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
+import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -66,7 +66,7 @@ export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId,
 const seenBy = (self: PeerId, reign: Status["reigns"][number]): Status["reigns"][number] =>
   reign.host === self ? { ...reign, interregnumMs: null } : reign
 
-/** The peers that are up, and those that went down recently. */
+/** Returns a function that lists the peers that are up, and those that went down recently. */
 const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
   const detector = yield* FailureDetector
   const here = new Map<PeerId, Peer>()
@@ -84,8 +84,32 @@ const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
       }
     })
   )
-  return { here, gone }
+  return (
+    states: Effect.Effect.Success<Effect.Effect.Success<typeof NodeStates.make>>,
+    health: ReadonlyMap<PeerId, PeerHealth>,
+    routes: Status["routes"] | null
+  ): ReadonlyArray<PeerStatus> => {
+    const peers: Array<PeerStatus> = []
+    for (const [peerId, peer] of here) {
+      const { rttMs = null } = health.get(peerId) ?? {}
+      const via = carriersOf(peer)[0] ?? routes?.peers.find((one) => one.peerId === peerId)?.via ?? null
+      peers.push({ peerId, name: peer.name, address: peer.address, ...states.of(peerId), rttMs, via })
+    }
+    for (const [peerId, { at, peer }] of gone) {
+      if (nowMs() - at > downShownMs) continue
+      const { address, name } = peer
+      peers.push({ peerId, name, address, state: "down", behind: null, rttMs: null, via: null })
+    }
+    return peers.sort((a, b) => a.peerId < b.peerId ? 1 : -1)
+  }
 })
+
+const describe = ({ broker, missing, updating }: NoHostReason.NoHostReason, isUnanswered: boolean): string | null => {
+  if (broker !== null) return broker
+  if (updating.length > 0) return Updating.describe(updating)
+  if (missing.length > 0) return missing.join(", ")
+  return isUnanswered ? "a node that runs the game with this invitation" : null
+}
 
 export const layer = Layer.scoped(
   NodeStatus,
@@ -106,7 +130,7 @@ export const layer = Layer.scoped(
     const rejections = yield* Rejections
     const times = yield* ProgramTimes
     const clientPort = yield* ClientPort
-    const waitedFor = yield* NoHostReason.make
+    const noHost = yield* NoHostReason.make
     const nodeStates = yield* NodeStates.make
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -121,13 +145,13 @@ export const layer = Layer.scoped(
         }))
     )
 
-    const { gone, here } = yield* trackPeers(nowMs)
+    const listPeers = yield* trackPeers(nowMs)
 
     const status = Effect.gen(function*() {
       const { reign } = yield* election.standing
       const states = yield* nodeStates
       const health = yield* detector.health
-      const { broker, missing, updating } = yield* waitedFor.now
+      const reason = yield* noHost.now
       const rooms = yield* replica.rooms
       const main = rooms.find((state) => state.room === mainRoom) ?? rooms[0]
       const { framesIn, framesOut, framesRejected } = yield* linkCounters
@@ -136,17 +160,6 @@ export const layer = Layer.scoped(
         + (yield* rejections.count) + inputsInvalid
       const linked = yield* linkRoutes
       const routes = linked && Struct.omit(linked, "diagnoses")
-      const peers: Array<PeerStatus> = []
-      for (const [peerId, peer] of here) {
-        const { rttMs = null } = health.get(peerId) ?? {}
-        const via = carriersOf(peer)[0] ?? routes?.peers.find((one) => one.peerId === peerId)?.via ?? null
-        peers.push({ peerId, name: peer.name, address: peer.address, ...states.of(peerId), rttMs, via })
-      }
-      for (const [peerId, { at, peer }] of gone) {
-        if (nowMs() - at > downShownMs) continue
-        const { address, name } = peer
-        peers.push({ peerId, name, address, state: "down", behind: null, rttMs: null, via: null })
-      }
       const isUnanswered = config.guest === true && rooms.length === 0
       const diagnoses = relevant(linked?.diagnoses ?? [], reign !== null)
       const trouble = replica.trouble?.()
@@ -161,19 +174,12 @@ export const layer = Layer.scoped(
         epoch: reign?.epoch ?? null,
         host: states.role === "electing" ? null : reign?.host ?? null,
         election: yield* election.status,
-        waitsFor: broker ??
-          (updating.length > 0
-            ? Updating.describe(updating)
-            : missing.length > 0
-            ? missing.join(", ")
-            : isUnanswered
-            ? "a node that runs the game with this invitation"
-            : null),
-        missing,
+        waitsFor: describe(reason, isUnanswered),
+        missing: reason.missing,
         unanswered: yield* unanswered,
         ...(diagnoses.length > 0 && { diagnoses }),
         otherProtocols: otherProtocols.list(),
-        tooSlow: (yield* detector.tooSlow).map(waitedFor.nameOf),
+        tooSlow: (yield* detector.tooSlow).map(noHost.nameOf),
         ...(trouble && { trouble }),
         seq: main?.seq ?? (0 as Status["seq"]),
         clock: main?.clock ?? (0 as Status["clock"]),
@@ -181,7 +187,7 @@ export const layer = Layer.scoped(
         uptimeMs: nowMs() - startedAt,
         firstViewMs,
         loadMs: times.loadMs,
-        peers: peers.sort((a, b) => a.peerId < b.peerId ? 1 : -1),
+        peers: listPeers(states, health, routes),
         ...(routes && { routes }),
         players: rooms.flatMap((state) => playersOf(game, state)),
         rooms: yield* Effect.forEach(

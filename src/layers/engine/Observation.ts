@@ -93,12 +93,24 @@ const makeAudit = Effect.gen(function*() {
   return Effect.suspend(() => election.now().role === "host" ? Effect.flatMap(replica.rooms, audit) : Effect.void)
 })
 
+/** Creates the regular update of the node's gauges. */
+const makeGauges = Effect.gen(function*() {
+  const [detector, election] = [yield* FailureDetector, yield* Election]
+  const [queues, server, tags] = [yield* MessageQueues, yield* GameServer, yield* NodeLabels.ofMetrics]
+  return Effect.gen(function*() {
+    links.unsafeUpdate((yield* detector.health).size, tags)
+    hosting.unsafeUpdate(election.now().role === "host" ? 1 : 0, tags)
+    for (const [conversation, depth] of Object.entries(yield* queues.depths)) {
+      waiting.unsafeUpdate(depth, [...tags, MetricLabel.make("conversation", conversation)])
+    }
+    lag.unsafeUpdate(Math.max(0, ...(yield* server.lag(mainRoom)).values()), tags)
+  })
+})
+
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const detector = yield* FailureDetector
   const election = yield* Election
-  const queues = yield* MessageQueues
   const replica = yield* Replica
-  const server = yield* GameServer
   const { nameOf } = yield* NoHostReason.make
   const tracer = yield* Effect.tracer
   const clock = yield* Clock.clockWith(Effect.succeed)
@@ -166,15 +178,6 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     }
   }
 
-  const look = Effect.gen(function*() {
-    links.unsafeUpdate((yield* detector.health).size, tags)
-    hosting.unsafeUpdate(election.now().role === "host" ? 1 : 0, tags)
-    for (const [conversation, depth] of Object.entries(yield* queues.depths)) {
-      waiting.unsafeUpdate(depth, tagged("conversation", conversation))
-    }
-    lag.unsafeUpdate(Math.max(0, ...(yield* server.lag(mainRoom)).values()), tags)
-  })
-
   // Observers run inline and would delay the election, so they only queue events, which are reported later.
   const notes = yield* Mailbox.make<Effect.Effect<void>>({ capacity: notesMax, strategy: "sliding" })
   const report = (happened: Iterable<Effect.Effect<void>>) =>
@@ -196,5 +199,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     "replica notice logger",
     Stream.runForEach(replica.notices, (notice) => Effect.sync(() => note((nowNs) => onNotice(notice, nowNs))))
   )
-  yield* organ("gauge updates", Effect.repeat(Effect.zipRight(look, yield* makeAudit), Schedule.spaced(lookEvery)))
+  yield* organ(
+    "gauge updates",
+    Effect.repeat(Effect.zipRight(yield* makeGauges, yield* makeAudit), Schedule.spaced(lookEvery))
+  )
 }))

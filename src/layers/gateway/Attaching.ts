@@ -28,9 +28,48 @@ import { BarredRooms } from "./BarredRooms.ts"
 /** Maximum concurrent entity calls. */
 const callsMax = 32
 
+/** Sends clients' requests to the rooms' owners. A request for a seat in a room that is not attached opens it. */
+const requestsFor = Effect.fnUntraced(function*(
+  rooms: AttachedRooms,
+  refusals: PubSub.PubSub<Stream.Stream.Success<Wishes["refusals"]>>,
+  refused: Pick<WeakMap<Attached, SeatError["reason"]>, "get">
+) {
+  const [links, { peerId }] = [yield* PeerLinks, yield* NodeIdentity]
+  /** A placeholder: the real `Reign` depends on the message's room and is filled in afterwards. */
+  const unknown = { epoch: 0 as Epoch, host: peerId }
+  const wishes: Wishes = {
+    refusals: Stream.fromPubSub(refusals),
+    submit: (say) =>
+      Effect.suspend(() => {
+        const message = say(unknown)
+        const state = rooms.stateOf(message.room)
+        if (state !== null) return links.send(state.reign.host, "input", { ...message, reign: state.reign })
+        if (message._tag !== "take-seat" && message._tag !== "open-room") return Effect.void
+        if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= roomsMax) {
+          return Effect.void
+        }
+        const attached = rooms.want(message.room)
+        const isNews = attached.options === undefined
+        attached.options = message._tag === "open-room" ? message.options : attached.options ?? null
+        if (isNews) rooms.watch(message.room)
+        const reason = refused.get(attached)
+        return reason !== undefined && message._tag === "take-seat"
+          ? refusals.publish({ ...message, reason })
+          : Effect.void
+      })
+  }
+  const sendNow = shortcutOf(links.send)
+  withShortcut(wishes.submit, (say) => {
+    const message = say(unknown)
+    const state = rooms.stateOf(message.room)
+    return state !== null && sendNow(state.reign.host, "input", { ...message, reign: state.reign })
+  })
+  return wishes
+})
+
 export const make = Effect.fnUntraced(
   function*(group: string, post: Post, placement: RoomPlacementService, measure: Measure) {
-    const [game, known, links, { peerId }] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks, NodeIdentity])
+    const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
     const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * roomsMax)
     const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(roomsMax)
     const refusals = yield* PubSub.sliding<Stream.Stream.Success<Wishes["refusals"]>>(refusalsMax)
@@ -106,35 +145,7 @@ export const make = Effect.fnUntraced(
       ends: Stream.fromPubSub(notices)
     }
 
-    /** A placeholder: the real `Reign` depends on the message's room and is filled in afterwards. */
-    const unknown = { epoch: 0 as Epoch, host: peerId }
-    const wishes: Wishes = {
-      refusals: Stream.fromPubSub(refusals),
-      submit: (say) =>
-        Effect.suspend(() => {
-          const message = say(unknown)
-          const state = rooms.stateOf(message.room)
-          if (state !== null) return links.send(state.reign.host, "input", { ...message, reign: state.reign })
-          if (message._tag !== "take-seat" && message._tag !== "open-room") return Effect.void
-          if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= roomsMax) {
-            return Effect.void
-          }
-          const attached = rooms.want(message.room)
-          const isNews = attached.options === undefined
-          attached.options = message._tag === "open-room" ? message.options : attached.options ?? null
-          if (isNews) rooms.watch(message.room)
-          const reason = refused.get(attached)
-          return reason !== undefined && message._tag === "take-seat"
-            ? refusals.publish({ ...message, reason })
-            : Effect.void
-        })
-    }
-    const sendNow = shortcutOf(links.send)
-    withShortcut(wishes.submit, (say) => {
-      const message = say(unknown)
-      const state = rooms.stateOf(message.room)
-      return state !== null && sendNow(state.reign.host, "input", { ...message, reign: state.reign })
-    })
+    const wishes = yield* requestsFor(rooms, refusals, refused)
     return { replica, rooms, states, use, wake, wishes }
   }
 )

@@ -104,39 +104,25 @@ const attempt = <Connection>(
 const pause = ({ heard }: Target, pauses: Schedule.ScheduleDriver<unknown>): Effect.Effect<unknown> =>
   Effect.zipRight(heard.close, Effect.raceFirst(Effect.ignore(pauses.next(undefined)), heard.await))
 
-/** Keeps dialling until the scope closes. */
-export const run = Effect.fnUntraced(function*<Connection>(
+const isLinked = ({ mesh }: ManagedMesh, target: Target): boolean => {
+  const peerId = target.expected ?? target.found
+  // An address that announces this node's id is dialled until it turns out to be this process.
+  return peerId !== null && (peerId === mesh.peerId ? target.found === peerId : mesh.linked(peerId))
+}
+
+/** Dials one target, with backoff, until it is linked or gone. */
+const dialLoop = <Connection>(
   managed: ManagedMesh,
-  discovery: DiscoveryService,
-  transport: Dialling<Connection>
-): Effect.fn.Return<void, never, Scope.Scope> {
-  const { mesh } = managed
-  const clock = yield* Effect.clock
-  const now = () => clock.unsafeCurrentTimeNanos()
-  const dials = yield* FiberMap.make<string>()
-
-  const satisfied = (target: Target): boolean => {
-    const peerId = target.expected ?? target.found
-    // An address that announces this node's id is dialled until it turns out to be this process.
-    return peerId !== null && (peerId === mesh.peerId ? target.found === peerId : mesh.linked(peerId))
-  }
-  const targets = new DialTargets(now, satisfied, ({ key }) => FiberMap.unsafeHas(dials, key))
-
-  const unanswered = Unanswered.make(targets.all, {
-    here: mesh.place,
-    nowNanos: now,
-    reaches: (peerId) => peerId === mesh.peerId || mesh.reaches(peerId)
-  })
-  const isNegotiated = transport.negotiateMs !== undefined
-  if (!isNegotiated) mesh.unanswered = unanswered.all
-  const startedAt = now()
-  const isRestarted = (): boolean =>
-    !isNegotiated && mesh.hasRunBefore && Number(now() - startedAt) / 1e6 < restartedForMs
-
-  const dial = Effect.fnUntraced(function*(target: Target) {
+  transport: Dialling<Connection>,
+  targets: DialTargets,
+  unanswered: ReturnType<typeof Unanswered.make>,
+  now: () => bigint
+) =>
+  Effect.fnUntraced(function*(target: Target) {
+    const { mesh } = managed
     const failing = yield* Schedule.driver(backoff)
     const putOff = yield* Schedule.driver(later)
-    while (!target.hasLeft && !satisfied(target)) {
+    while (!target.hasLeft && !isLinked(managed, target)) {
       let pauses: Schedule.ScheduleDriver<unknown> = failing
       if (targets.isForgotten(target)) return targets.remove(target)
       const waitMs = target.expected === null ? 0 : mesh.putOffMs(target.expected)
@@ -160,7 +146,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
           return
         }
         if (outcome._tag === "refused") target.failingSinceNanos = null
-        else if (!isNegotiated) yield* unanswered.failed(target, beganAt, isReached)
+        else if (transport.negotiateMs === undefined) yield* unanswered.failed(target, beganAt, isReached)
         if (outcome._tag === "refused" && outcome.refusal.reason === "self") target.found = mesh.peerId
         const why = outcome._tag === "refused" ? outcome.refusal : outcome
         yield* Effect.logDebug("dial failed", { ...target.place, peerId: target.expected, detail: why.detail })
@@ -169,6 +155,33 @@ export const run = Effect.fnUntraced(function*<Connection>(
       yield* pause(target, pauses)
     }
   })
+
+/** Keeps dialling until the scope closes. */
+export const run = Effect.fnUntraced(function*<Connection>(
+  managed: ManagedMesh,
+  discovery: DiscoveryService,
+  transport: Dialling<Connection>
+): Effect.fn.Return<void, never, Scope.Scope> {
+  const { mesh } = managed
+  const clock = yield* Effect.clock
+  const now = () => clock.unsafeCurrentTimeNanos()
+  const dials = yield* FiberMap.make<string>()
+
+  const satisfied = (target: Target): boolean => isLinked(managed, target)
+  const targets = new DialTargets(now, satisfied, ({ key }) => FiberMap.unsafeHas(dials, key))
+
+  const unanswered = Unanswered.make(targets.all, {
+    here: mesh.place,
+    nowNanos: now,
+    reaches: (peerId) => peerId === mesh.peerId || mesh.reaches(peerId)
+  })
+  const isNegotiated = transport.negotiateMs !== undefined
+  if (!isNegotiated) mesh.unanswered = unanswered.all
+  const startedAt = now()
+  const isRestarted = (): boolean =>
+    !isNegotiated && mesh.hasRunBefore && Number(now() - startedAt) / 1e6 < restartedForMs
+
+  const dial = dialLoop(managed, transport, targets, unanswered, now)
 
   /** Starts dialling after `afterMs`, unless the target is already being dialled. */
   const dialUntilLinked = (target: Target, afterMs: number): Effect.Effect<void> => {

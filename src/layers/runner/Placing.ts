@@ -36,15 +36,36 @@ const isDrained = (registry: Registry, group: string, me: Member | undefined): b
       )
 }
 
+/** `RunnerStorage` on top of the registry's locks, without `release`. */
+const locksFor = Effect.fnUntraced(function*({ group, membership }: RunnerContext, shards: Shards, storing: Storing) {
+  const [known, { peerId }] = [yield* KnownRegistry, yield* NodeIdentity]
+  const ids = Array.from({ length: shardCount }, (_, shard) => ShardId.make(group, shard + 1))
+  const held = () => Array.from(shards.owned.keys(), (shard) => ids[shard]!)
+
+  const storage: Omit<RunnerStorage["Type"], "release"> = {
+    ...listing(() => known.now, group, { peerId, group }),
+    acquire: Effect.fnUntraced(function*(_, given) {
+      const wanted = Array.from(given, ({ id }) => id - 1)
+      const free = wanted.filter((shard) => locksOf(known.now, group)[shard] === null)
+      if (free.length > 0 && membership.me) {
+        yield* storing.commit({ _tag: "acquire", by: membership.me.number, shards: free })
+      }
+      return held().filter(({ id }) => wanted.includes(id - 1))
+    }),
+    // Includes shards gained by takeover, so that `Sharding` releases those that the ring assigns elsewhere.
+    refresh: () => Effect.sync(held)
+  }
+  return storage
+})
+
 export type Placing = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(
-  function*({ game, gateways, group, membership, post }: RunnerContext, shards: Shards, storing: Storing) {
+  function*(context: RunnerContext, shards: Shards, storing: Storing) {
+    const { game, gateways, group, membership, post } = context
     const known = yield* KnownRegistry
-    const { peerId } = yield* NodeIdentity
     const run = yield* runner("shard moves")
     const [ownersAmong, standbysAmong] = [Ring.assigner(), Ring.assigner()]
-    const ids = Array.from({ length: shardCount }, (_, shard) => ShardId.make(group, shard + 1))
     /** Shards that `Sharding` has asked to release. Each latch opens when the request is resolved. */
     const releasing = new Map<number, Effect.Latch>()
     let joined = { count: 0, atMs: 0 }
@@ -100,20 +121,8 @@ export const make = Effect.fnUntraced(
       return changes
     }
 
-    const held = () => Array.from(shards.owned.keys(), (shard) => ids[shard]!)
-
     const storage: RunnerStorage["Type"] = {
-      ...listing(() => known.now, group, { peerId, group }),
-      acquire: Effect.fnUntraced(function*(_, given) {
-        const wanted = Array.from(given, ({ id }) => id - 1)
-        const free = wanted.filter((shard) => locksOf(known.now, group)[shard] === null)
-        if (free.length > 0 && membership.me) {
-          yield* storing.commit({ _tag: "acquire", by: membership.me.number, shards: free })
-        }
-        return held().filter(({ id }) => wanted.includes(id - 1))
-      }),
-      // Includes shards gained by takeover, so that `Sharding` releases those that the ring assigns elsewhere.
-      refresh: () => Effect.sync(held),
+      ...yield* locksFor(context, shards, storing),
       // A shard that the ring assigns to this runner stays here, even if `Sharding` asks to release it.
       release: (_, { id }) =>
         Effect.suspend(() => {

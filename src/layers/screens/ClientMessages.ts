@@ -1,21 +1,17 @@
 /** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
-import { Effect, type Schema } from "effect"
-import { fingerprintOf } from "../../core/InputLedger.ts"
+import { Effect } from "effect"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { notBeforeSeen, type Timed } from "../../core/sequencer/Inputs.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
-import { type BotLevel, type Inputs, type Ping, ScreenMessage } from "../../protocol/Session.ts"
+import { type BotLevel, type Ping, ScreenMessage } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { queued } from "../queues/HandleEach.ts"
-import { shortcutOf } from "../queues/Shortcuts.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import type { Gate } from "./Gate.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
@@ -23,6 +19,7 @@ import * as PageBots from "./PageBots.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
 import { ScreenActions } from "./ScreenActions.ts"
+import * as ScreenInputs from "./ScreenInputs.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
 
 /** How long to keep trying to open a room. */
@@ -48,27 +45,6 @@ const costs: { readonly [tag: string]: number } = {
 }
 
 const decode = bodyReader(ScreenMessage)
-
-const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
-  inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)
-
-/** The inputs before the first invalid one, in normal form, and the message that refuses that one. */
-const validateInputs = (Input: Schema.Schema.AnyNoContext, inputs: ReadonlyArray<NumberedInput>) => {
-  const valid: Array<NumberedInput> = []
-  for (const [number, input] of inputs) {
-    const checked = Boundary.unchangedInput(Input, input)
-    if (typeof checked === "string") {
-      const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail: checked })
-      return { valid, refusal }
-    }
-    valid.push([number, checked.value])
-  }
-  return { valid, refusal: null }
-}
-
-/** The ticks to forward. A game without `prediction` may share a cluster with older releases, which refuse them. */
-const ticksFor = (game: Timed, { feed, roundTripMs }: Screen, ticks: ReadonlyArray<number> | undefined) =>
-  game.prediction ? ticks?.map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, roundTripMs)) : undefined
 
 const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): void => {
   if (holds !== undefined) screen.views.confirm(holds)
@@ -97,34 +73,18 @@ export const make = Effect.fnUntraced(function*(
   const pageBots = yield* PageBots.make
   const submit = yield* queued("client inputs", inputsWaitingMax)
 
-  const reject = (screen: Screen): void => {
+  const countRejection = (): void => {
     rejections.add()
     metrics.rejected(1)
+  }
+  const forInputs = { game, submit, countRejection }
+
+  const reject = (screen: Screen): void => {
+    countRejection()
     if (++screen.invalidMessages >= invalidMessagesMax) {
       run(Effect.logDebug("disconnecting a client that sends invalid messages"))
       screen.end("invalid")
     }
-  }
-
-  const sendInputs = (screen: Screen, { epoch, inputs, ticks }: typeof Inputs.Type): void => {
-    const { feed, seating } = screen
-    if (seating === null) return
-    // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
-    // the new epoch.
-    if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
-    if (!areConsecutive(inputs) || (ticks ?? inputs).length !== inputs.length) return reject(screen)
-    const { refusal, valid } = validateInputs(game.Input, inputs)
-    // A mistake in the game's own client causes this, so the client learns the field and stays connected.
-    if (refusal !== null) {
-      rejections.add()
-      metrics.rejected(1)
-      screen.send(refusal)
-    }
-    if (valid.length === 0) return
-    if (!seating.audit.sent(valid)) return reject(screen)
-    const named = ticksFor(game, screen, ticks?.slice(0, valid.length))
-    // An input must not overtake the same client's earlier requests.
-    if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
@@ -148,7 +108,7 @@ export const make = Effect.fnUntraced(function*(
     switch (message._tag) {
       case "inputs":
         if (message.at !== undefined) screen.pongLater(message.at)
-        return sendInputs(screen, message)
+        return ScreenInputs.forward(forInputs, screen, message) ? undefined : reject(screen)
       case "actions":
         screen.actions ??= new ScreenActions(screen, game, client, submit)
         return screen.actions.receive(message) ? undefined : reject(screen)

@@ -3,22 +3,18 @@
  * clients of a room share one subscription, and each view is encoded once. Invalid messages are counted, and a client
  * that keeps sending them is disconnected.
  */
-import { Effect, Schedule, Stream } from "effect"
+import { Effect, Stream } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
-import * as Timeouts from "../../core/health/Timeouts.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
-import type { EndReason } from "../../protocol/Event.ts"
-import { encodeBody, withNumber } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { idleMs, paced } from "../../services/Activity.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type Client, endOf, GameClient, type Notice, type SeatError } from "../../services/GameClient.ts"
+import { GameClient } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ, runner } from "../../services/Organs.ts"
+import { errand, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
 import * as AddressQuotas from "./AddressQuotas.ts"
@@ -27,69 +23,14 @@ import * as ClusterUpdates from "./ClusterUpdates.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import { PageStore } from "./PageStore.ts"
-import { refuse } from "./Refusals.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, Screen } from "./Screen.ts"
+import * as ScreenNotices from "./ScreenNotices.ts"
+import * as ScreenPresence from "./ScreenPresence.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
-import { StoredLosses } from "./StoredLosses.ts"
 
 /** The minimum capacity for clients on this machine, however low the limit for remote ones. */
 const ownLeast = 2_048
-
-/** How often clients are pinged. */
-const pingEveryMs = 5_000
-
-/** How often to check for silent players. */
-const silenceEveryMs = 50
-
-type Run = (effect: Effect.Effect<void>) => void
-
-const hear = (screen: Screen, nowMs: number, run: Run): void => {
-  screen.heardAtMs = nowMs
-  if (screen.seating === null || screen.isPresent) return
-  screen.isPresent = true
-  run(screen.seating.held.present(true))
-}
-
-/** Marks a player as absent after `freezeAfterMs` of silence, which pauses the match. */
-const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run: Run): void => {
-  const match = screen.feed?.newest?.view.match ?? null
-  if (match === null || screen.seating === null || !screen.isPresent) return
-  if (nowMs - screen.heardAtMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
-  screen.isPresent = false
-  run(screen.seating.held.present(false))
-}
-
-/** Sends a notice to the clients that it concerns. */
-const notify = (screens: ReadonlySet<Screen>, notice: Notice): void => {
-  if ("_tag" in notice) {
-    const body = encode(notice)
-    for (const screen of screens) if ((notice.room ?? screen.room) === screen.room) screen.send(body)
-    return
-  }
-  if ("ended" in notice) return notifyEnd(screens, notice)
-  const body = encodeBody({ ...notice.lost, ...(notice.wasStored && { wasStored: true }) }, "msgpack")
-  for (const screen of screens) {
-    if (screen.room !== notice.room) continue
-    screen.send(withNumber(body, "subscription", screen.subscription))
-  }
-}
-
-const notifyEnd = (
-  screens: ReadonlySet<Screen>,
-  { ended, room }: Extract<Notice, { readonly ended: EndReason }>
-): void => {
-  const error = endOf(ended)
-  for (const screen of screens) if (screen.room === room) refuse(screen, screen.subscription, error)
-}
-
-/** Sends the room's last view and the fate of the client's actions, and says why nothing more will come. */
-const notifyBarred = (client: Client, screen: Screen, error: SeatError): void => {
-  const shown = screen.feed?.newest
-  const isSealed = shown != null && client.isSealed?.(shown) === true
-  screen.resync()
-  refuse(screen, screen.subscription, error, isSealed ? screen.actions?.result() ?? null : undefined)
-}
 
 const welcomeOf = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offers"]) {
   const [game, { cluster, invitation }, { name, peerId }] = yield* Effect.all([
@@ -118,7 +59,7 @@ const welcomeOf = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offe
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const client = yield* GameClient
   const game = yield* CurrentGame
-  const { dropAfterMs, freezeAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
+  const { dropAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
   const rejections = yield* Rejections
   const clock = yield* Effect.clock
   const run = yield* runner("clients")
@@ -126,7 +67,6 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
 
   const screens = new Set<Screen>()
   const admitted = new Set<Screen>()
-  const storedLosses = new StoredLosses<Screen>()
   const { screens: strangers } = yield* Capacity
   const places = new Quota({ each: (yield* AddressLimits).screens, strangers, here: Math.max(strangers, ownLeast) })
   const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
@@ -136,7 +76,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const feeds = yield* RoomFeeds.make(metrics, (room, error): void => {
     for (const screen of screens) {
       if (screen.room !== room) continue
-      notifyBarred(client, screen, error)
+      ScreenNotices.notifyBarred(client, screen, error)
       feeds.unwatch(screen)
       seats.release(screen)
     }
@@ -177,12 +117,12 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       receive: (body) => {
         // Ignore messages from a client that is closed or closing: a seat that it took now would never be released.
         if (!screens.has(screen) || !screen.isOpen) return
-        hear(screen, now(), run)
+        ScreenPresence.hear(screen, now(), run)
         receive(screen, body)
       },
       heard: () => {
         screen.answered()
-        hear(screen, now(), run)
+        ScreenPresence.hear(screen, now(), run)
       },
       drained: () => screen.drained(),
       broke: () => {
@@ -206,27 +146,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       return cluster.tell(view)
     })
   )
-  yield* errand(
-    "notice sender",
-    Stream.runForEach(client.notices, (notice) =>
-      Effect.sync(() =>
-        "wasStored" in notice
-          ? storedLosses.hold(notice.room, now(), (screen) => notify(new Set([screen]), notice))
-          : notify(admitted, notice)
-      ))
-  )
-  const each = (act: (screen: Screen) => void) => Effect.sync(() => screens.forEach((screen) => act(screen)))
-  const lookAround = Effect.sync(() => {
-    const nowMs = now()
-    for (const screen of screens) {
-      screen.pongIfLate(nowMs)
-      lookForSilent(screen, nowMs, freezeAfterMs, run)
-    }
-    storedLosses.deliver(screens, nowMs)
-  })
-  yield* organ("client pings", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))
-  yield* organ("silent player check", paced(silenceEveryMs, idleMs, lookAround))
-  yield* Effect.addFinalizer(() => each((screen) => screen.end("leaving")))
+  const storedLosses = yield* ScreenNotices.forward(client, admitted, now)
+  yield* ScreenPresence.monitor(screens, now, run, (nowMs) => storedLosses.deliver(screens, nowMs))
+  yield* Effect.addFinalizer(() => Effect.sync(() => screens.forEach((screen) => screen.end("leaving"))))
 
   return Screens.of({
     invitation,

@@ -3,7 +3,7 @@
  * replicates events. Ordering, syncing, seating and handover are in the neighbouring modules; this one starts and stops
  * hosting.
  */
-import { Array as Arr, Duration, Effect, Layer, PubSub, Stream } from "effect"
+import { Array as Arr, Effect, Layer, PubSub, Stream } from "effect"
 import { held } from "../../core/replica/Weighing.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { SeatRefused } from "../../protocol/Input.ts"
@@ -34,8 +34,6 @@ export {
 
 /** How many messages are handled before the host's other work gets a turn. */
 const atATime = 64
-
-const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, repeatedly(effect))
 
 /** Reacts to this node gaining, claiming or losing a reign. `stallEnd` is when its last stall ended. */
 const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, stallEnd: Effect.Effect<number>) => {
@@ -82,21 +80,50 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
   })
 }
 
+/** Handles the messages of followers and players. `alone` holds the host's lock. */
+const handleMessages = Effect.fnUntraced(function*(
+  syncing: Syncing.Syncing,
+  seating: ReturnType<typeof Seating.make>,
+  alone: <A>(effect: Effect.Effect<A>) => Effect.Effect<A>
+) {
+  const queues = yield* MessageQueues
+  const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, repeatedly(effect))
+  /** Works in batches, so that a tick waits for one batch at most. */
+  const inTurn = <A>(all: ReadonlyArray<A>, one: (each: A) => Effect.Effect<unknown>) =>
+    inOrder(Arr.chunksOf(all, atATime), (some) => alone(Effect.suspend(() => inOrder(some, one))))
+  yield* always(
+    "progress handler",
+    Effect.flatMap(
+      queues.take("progress"),
+      // Acknowledgements order no events and arrive on every tick, so they skip the lock.
+      (envelopes) =>
+        (envelopes.every(({ message }) => message._tag === "holds") ? inOrder : inTurn)(
+          envelopes,
+          ({ from, message }) => syncing.onProgress(from, message)
+        )
+    )
+  )
+  yield* always(
+    "input handler",
+    Effect.flatMap(
+      queues.take("input"),
+      (envelopes) => inTurn(envelopes, ({ from, message }) => seating.onInput(from, message))
+    )
+  )
+})
+
 export const layer = Layer.scoped(
   GameServer,
   Effect.gen(function*() {
     const context = yield* HostContext.make
     const election = yield* Election
-    const [queues, stalls, medium] = yield* Effect.all([MessageQueues, Stalls, Medium])
-    const { config, detector, links, rooms, self, store } = context
+    const [stalls, medium] = yield* Effect.all([Stalls, Medium])
+    const { config, detector, links, self, store } = context
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
     /** Open while there may be rooms to tick. */
     const running = yield* Effect.makeLatch(false)
     const mutex = yield* Effect.makeSemaphore(1)
     const alone = mutex.withPermits(1)
-    /** Works in batches, so that a tick waits for one batch at most. */
-    const inTurn = <A>(all: ReadonlyArray<A>, one: (each: A) => Effect.Effect<unknown>) =>
-      inOrder(Arr.chunksOf(all, atATime), (some) => alone(Effect.suspend(() => inOrder(some, one))))
 
     const ordering = Ordering.make(context, yield* Moderator)
     const syncing = Syncing.make(context, ordering, running)
@@ -118,16 +145,7 @@ export const layer = Layer.scoped(
       "handover requests",
       Stream.runForEach(election.wishes, (wish) => alone(handOverTo(wish.to)))
     )
-    yield* errand(
-      "handover offers",
-      Stream.runForEach(election.offers, (offer) =>
-        Effect.gen(function*() {
-          context.offered = offer.reign
-          const withinMs = yield* Succession.handoverTimeoutMs(detector, config.handoverMs)
-          const takeOver = Effect.zipRight(rooms.reached(offer.cuts), election.takeOver(offer.reign))
-          yield* Effect.timeoutOption(takeOver, Duration.millis(withinMs))
-        }))
-    )
+    yield* HandingOver.acceptOffers(context, election)
     yield* detector.watch((change) => {
       switch (change._tag) {
         case "up":
@@ -148,25 +166,7 @@ export const layer = Layer.scoped(
       "sync retries",
       every(config.repeatMs, Effect.suspend(() => context.hosting === null ? Effect.void : askAgain))
     )
-    yield* always(
-      "progress handler",
-      Effect.flatMap(
-        queues.take("progress"),
-        // Acknowledgements order no events and arrive on every tick, so they skip the lock.
-        (envelopes) =>
-          (envelopes.every(({ message }) => message._tag === "holds") ? inOrder : inTurn)(
-            envelopes,
-            ({ from, message }) => syncing.onProgress(from, message)
-          )
-      )
-    )
-    yield* always(
-      "input handler",
-      Effect.flatMap(
-        queues.take("input"),
-        (envelopes) => inTurn(envelopes, ({ from, message }) => seating.onInput(from, message))
-      )
-    )
+    yield* handleMessages(syncing, seating, alone)
     yield* organ(
       "tick loop",
       TickLoop.make(context, { election, medium, running, stalls, tick: (mine) => alone(ordering.tick(mine)) })

@@ -1,8 +1,10 @@
 /** Hands a healthy host's reign to a peer that has all of its logs. */
-import { Effect } from "effect"
+import { Duration, Effect, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
+import { errand } from "../../services/Organs.ts"
 import type { HostContext } from "./HostContext.ts"
+import * as Succession from "./Succession.ts"
 import type { Syncing } from "./Syncing.ts"
 
 /** The peers that could take over now. */
@@ -35,4 +37,19 @@ export const handOverTo = (
     }
     return true
   })
+}
+
+/** Accepts a host's offer once this node has all of its events, unless that takes too long. */
+export const acceptOffers = (context: HostContext, election: ElectionService) => {
+  const { config, detector, rooms } = context
+  return errand(
+    "handover offers",
+    Stream.runForEach(election.offers, (offer) =>
+      Effect.gen(function*() {
+        context.offered = offer.reign
+        const withinMs = yield* Succession.handoverTimeoutMs(detector, config.handoverMs)
+        const takeOver = Effect.zipRight(rooms.reached(offer.cuts), election.takeOver(offer.reign))
+        yield* Effect.timeoutOption(takeOver, Duration.millis(withinMs))
+      }))
+  )
 }

@@ -42,19 +42,10 @@ const send = (
   )
 }
 
-export type Ordering = ReturnType<typeof make>
-
-/**
- * `own` is this node's moderator token. It moderates the rooms that this node opens, unless there already is a
- * moderator.
- */
-export const make = (context: HostContext, own: TokenHash | null) => {
-  const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store } = context
+/** Appends events to the rooms' logs, replicates them and shows them. */
+const logsOf = (context: HostContext) => {
+  const { config, game, nowMs, rooms, store } = context
   const compared = new CheckedStates(game, store)
-  /** Errors that the game threw in host-only code during this tick. */
-  const faults: Array<{ readonly room: RoomId; readonly thrown: unknown }> = []
-  const turns = new RoomTurns()
-  const emptySince = new Map<RoomId, number>()
 
   /** Appends the events to the room's log. Returns null if none was applied. */
   const append = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): LogEvents | null => {
@@ -96,6 +87,23 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     rooms.show(room, shown, mine.reign.epoch)
     return store.get(room)?.shown === seen ? null : shown
   }
+
+  return { append, compared, order, replicate, showWhatIsHeld }
+}
+
+export type Ordering = ReturnType<typeof make>
+
+/**
+ * `own` is this node's moderator token. It moderates the rooms that this node opens, unless there already is a
+ * moderator.
+ */
+export const make = (context: HostContext, own: TokenHash | null) => {
+  const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store } = context
+  const { append, compared, order, replicate, showWhatIsHeld } = logsOf(context)
+  /** Errors that the game threw in host-only code during this tick. */
+  const faults: Array<{ readonly room: RoomId; readonly thrown: unknown }> = []
+  const turns = new RoomTurns()
+  const emptySince = new Map<RoomId, number>()
 
   /** Remembered while the main room does not exist. */
   let moderator = own

@@ -57,6 +57,38 @@ const refusalCauses: Partial<Record<Refusal["reason"], RefusalCause>> = {
 export const causeOf = (refusal: Refusal): RefusalCause =>
   isNotAdmitted(refusal) ? "not-admitted" : refusalCauses[refusal.reason] ?? "handshake-failed"
 
+/**
+ * Returns a function to call regularly. While peers are stranded, it probes this node's network and sends them the
+ * report, which it also returns.
+ */
+const proberOf = Effect.fnUntraced(function*(probe: Effect.Effect<NetworkReport>, nowMs: () => number) {
+  const [meeting, { peerId: self }] = [yield* Meeting, yield* NodeIdentity]
+  const run = yield* runner("network probe")
+  let probing: Fiber.RuntimeFiber<unknown> | null = null
+  let network: NetworkReport | null = null
+  let sentAtMs = -Infinity
+
+  const probeRepeatedly = Effect.repeat(
+    Effect.map(probe, (report) => {
+      if (JSON.stringify(report) !== JSON.stringify(network)) sentAtMs = -Infinity
+      network = report
+    }),
+    Schedule.spaced(probeEveryMs)
+  )
+
+  return (stranded: ReadonlyArray<Stranded>): NetworkReport | null => {
+    if (!stranded.some(({ refusal, waitedMs }) => refusal === undefined && waitedMs >= probeAfterMs)) {
+      probing?.unsafeInterruptAsFork(probing.id())
+      probing = network = null
+    } else probing ??= run(probeRepeatedly)
+    const pauseMs = sendEveryMs + Math.min(...stranded.map(({ slackMs = 0 }) => slackMs))
+    if (network === null || nowMs() - sentAtMs < pauseMs) return network
+    sentAtMs = nowMs()
+    meeting.send(null, { _tag: "network", peerId: self, report: network })
+    return network
+  }
+})
+
 /** Returns a function that gives the current findings. */
 export const make = Effect.fnUntraced(function*(
   probe: Effect.Effect<NetworkReport>,
@@ -64,19 +96,16 @@ export const make = Effect.fnUntraced(function*(
   routes: RouteTable
 ) {
   const meeting = yield* Meeting
-  const { peerId: self } = yield* NodeIdentity
   const { cluster, guest } = yield* ClusterConfig
   const otherProtocols = yield* OtherProtocols.ofNode
   const clock = yield* Effect.clock
-  const run = yield* runner("network probe")
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const probeIfStranded = yield* proberOf(probe, nowMs)
   const startedAtMs = nowMs()
   const heard = new Endpoints.Table<Heard>(() => ({ endpoint: "", atMs: -Infinity, report: null }))
   /** Since when each stranded peer has taken part in negotiating a connection. */
   let negotiating: ReadonlyMap<PeerId, number> = new Map()
-  let probing: Fiber.RuntimeFiber<unknown> | null = null
-  let network: NetworkReport | null = null
-  let [sentAtMs, reachedAtMs, isAlone] = [-Infinity, startedAtMs, guest === true]
+  let [reachedAtMs, isAlone] = [startedAtMs, guest === true]
   let [checkedAtMs, awakeSinceMs] = [startedAtMs, startedAtMs]
   let findings: ReadonlyArray<Finding> = []
 
@@ -124,25 +153,6 @@ export const make = Effect.fnUntraced(function*(
     })
   }
 
-  const probeRepeatedly = Effect.repeat(
-    Effect.map(probe, (report) => {
-      if (JSON.stringify(report) !== JSON.stringify(network)) sentAtMs = -Infinity
-      network = report
-    }),
-    Schedule.spaced(probeEveryMs)
-  )
-
-  const exchange = (stranded: ReadonlyArray<Stranded>): void => {
-    if (!stranded.some(({ refusal, waitedMs }) => refusal === undefined && waitedMs >= probeAfterMs)) {
-      probing?.unsafeInterruptAsFork(probing.id())
-      probing = network = null
-    } else probing ??= run(probeRepeatedly)
-    const pauseMs = sendEveryMs + Math.min(...stranded.map(({ slackMs = 0 }) => slackMs))
-    if (network === null || nowMs() - sentAtMs < pauseMs) return
-    sentAtMs = nowMs()
-    meeting.send(null, { _tag: "network", peerId: self, report: network })
-  }
-
   const check = Effect.gen(function*() {
     if (nowMs() - checkedAtMs >= frozenMs) awakeSinceMs = nowMs()
     checkedAtMs = nowMs()
@@ -151,7 +161,7 @@ export const make = Effect.fnUntraced(function*(
     const foreign = otherGame && (otherGame.cluster === cluster ? "other-game" : "other-settings")
     const { peers, relays } = status
     const stranded = strandedIn(status)
-    exchange(stranded)
+    const network = probeIfStranded(stranded)
     const atMs = nowMs()
     if (relays.length === 0 || relays.some(({ detail, state }) => state === "connected" && detail === null)) {
       reachedAtMs = atMs

@@ -25,37 +25,15 @@ const handlingOf = (to: string | null, body: MeetingBody): Pick<Publish, "purpos
     ? { purpose: "signal", key: `${body.role} ${to}` }
     : { purpose: body._tag === "discovery" && to === null ? "announcement" : "reply", key: `${body._tag} ${to}` }
 
-export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
-  const { invitation } = yield* ClusterConfig
-  if (invitation === undefined) {
-    return yield* new LinkError({
-      reason: "network",
-      detail: "WebRTC needs a private cluster. Give the node an invitation."
-    })
-  }
-  const { signalling, topic } = keysOf(invitation)
-  const randomBytes = yield* SecureRandom
-  const run = yield* runner("meeting")
-  const cipher = MeetingCipher.make(signalling, randomBytes)
-  const endpoint = Endpoints.random(randomBytes)
+/** Floods sealed messages over the node's open connections, and delivers each message once. */
+const meshOf = (
+  endpoint: string,
+  cipher: ReturnType<typeof MeetingCipher.make>,
+  listeners: ReadonlySet<MeetingListener>
+) => {
   // These are separate, so that a copy from a server does not stop the one in the mesh.
   const senders = new Endpoints.Table(() => ({ delivered: new ReplayWindow(128), forwarded: new ReplayWindow(128) }))
-  const listeners = new Set<MeetingListener>()
   const neighbours = new Set<{ readonly endpoint: string; readonly send: (bytes: Uint8Array) => void }>()
-  const relays = new Map<string, RelayStatus>()
-  const clock = yield* Effect.clock
-  const warn = (message: string): void => void run(Effect.logWarning(message))
-  const warnings = new MeetingWarnings(warn, () => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
-  const frames: MeetFrames = new MeetFrames({
-    endpoint,
-    token: Encoding.encodeHex(randomBytes(16)),
-    listeners,
-    control: (command) => control(command),
-    nowMs: () => clock.unsafeCurrentTimeMillis(),
-    warn
-  })
-  let ice: IceStatus | null = null
-  let number = 0
 
   /**
    * Sends a message to the neighbours that have not been sent it yet, so in a full mesh nobody forwards a broadcast.
@@ -80,6 +58,53 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     if ((to !== null && to !== endpoint) || !delivered.accept(message.number)) return
     for (const listener of listeners) listener.message?.(from, body, to === null)
   }
+
+  const service: Pick<MeetingService, "addNeighbour" | "isNeighbour"> = {
+    addNeighbour: (endpoint, send) => {
+      const neighbour = { endpoint, send }
+      neighbours.add(neighbour)
+      return {
+        receive: (bytes) => {
+          const envelope = readEnvelope(bytes)
+          if (envelope !== null) receive(envelope.sealed, envelope.covered)
+        },
+        remove: () => void neighbours.delete(neighbour)
+      }
+    },
+    isNeighbour: (endpoint) => Array.from(neighbours).some((one) => one.endpoint === endpoint)
+  }
+  return { ...service, receive, spread }
+}
+
+export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
+  const { invitation } = yield* ClusterConfig
+  if (invitation === undefined) {
+    return yield* new LinkError({
+      reason: "network",
+      detail: "WebRTC needs a private cluster. Give the node an invitation."
+    })
+  }
+  const { signalling, topic } = keysOf(invitation)
+  const randomBytes = yield* SecureRandom
+  const run = yield* runner("meeting")
+  const cipher = MeetingCipher.make(signalling, randomBytes)
+  const endpoint = Endpoints.random(randomBytes)
+  const listeners = new Set<MeetingListener>()
+  const { addNeighbour, isNeighbour, receive, spread } = meshOf(endpoint, cipher, listeners)
+  const relays = new Map<string, RelayStatus>()
+  const clock = yield* Effect.clock
+  const warn = (message: string): void => void run(Effect.logWarning(message))
+  const warnings = new MeetingWarnings(warn, () => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+  const frames: MeetFrames = new MeetFrames({
+    endpoint,
+    token: Encoding.encodeHex(randomBytes(16)),
+    listeners,
+    control: (command) => control(command),
+    nowMs: () => clock.unsafeCurrentTimeMillis(),
+    warn
+  })
+  let ice: IceStatus | null = null
+  let number = 0
 
   const onRelay = (status: RelayStatus): void => {
     const { state, url } = status
@@ -119,18 +144,8 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
       if (route === "everywhere") control({ _tag: "publish", bytes: sealed, url, ...handlingOf(to, body) })
     },
     listen: (listener) => void listeners.add(listener),
-    addNeighbour: (endpoint, send) => {
-      const neighbour = { endpoint, send }
-      neighbours.add(neighbour)
-      return {
-        receive: (bytes) => {
-          const envelope = readEnvelope(bytes)
-          if (envelope !== null) receive(envelope.sealed, envelope.covered)
-        },
-        remove: () => void neighbours.delete(neighbour)
-      }
-    },
-    isNeighbour: (endpoint) => Array.from(neighbours).some((one) => one.endpoint === endpoint),
+    addNeighbour,
+    isNeighbour,
     relays: () => Array.from(relays.values()),
     frames,
     check: () => control({ _tag: "check" }),

@@ -109,6 +109,72 @@ const gamesOf = (setup: Setup, chance: Chance, time: VirtualClock, fail: (what: 
   return { deliveries, handler, lives, pools }
 }
 
+interface Environment extends Pick<Faults.World, "database" | "lan" | "log"> {
+  readonly time: VirtualClock
+  readonly fail: (what: string) => void
+}
+
+/** The programs of runners and gateways, connected to the oracles. */
+const programsOf = (
+  setup: Setup,
+  { deliveries, handler, lives, pools }: ReturnType<typeof gamesOf>,
+  { database, fail, lan, log, time }: Environment
+) => {
+  const { isRaft, journalSync } = setup
+  const sleeps = setup.versions === "sleeping"
+  const founders = Array.from({ length: founderCount }, (_, slot) => peerIdOf(slot))
+  const identityOf = ({ options: { name }, peerId, starts, version }: Machine) => ({
+    game: pools[version - 1]!.game,
+    settings,
+    name,
+    peerId,
+    incarnation: starts
+  })
+
+  const storageOf = (machine: Machine): VirtualCluster.Storage =>
+    !isRaft ? database.layer(machine.peerId) : Layer.provide(
+      ClusterStorageRaft.voterLayer(founders, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
+      RaftStorageMemory.layerOf(machine.disk)
+    )
+  const [registries, leaders] = [new Registries(fail), new Leaders(fail)]
+  const runner: Program = (machine, { game, owners } = pools[machine.version - 1]!) =>
+    Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
+      ...identityOf(machine),
+      journalSync,
+      released: (state, ageMs) => {
+        owners.released({ ...state, game: game.view(state.game) }, ageMs, time.elapsedMs)
+        if (setup.versions !== undefined) lives.released(state, ageMs, time.elapsedMs)
+        deliveries.shown(state)
+      }
+    })).pipe(
+      Effect.provideService(EffectHandler, handler),
+      Effect.tap((services) => {
+        const [voters, { disk }] = [Context.unsafeGet(services, KnownVoters), machine]
+        voters.watch(() => voters.own && leaders.reported(voters.own, disk))
+        Context.get(services, KnownRegistry).watch((registry) => {
+          for (const pool of pools) pool.owners.learned(registry)
+          if (!registries.learned(registry, time.elapsedMs)) return
+          log(
+            `version ${registry.version}: ${
+              registry.members.map(({ challenged, name, number }) => `${name}#${number}${challenged ? "?" : ""}`)
+            }`
+          )
+        })
+      })
+    )
+  /** For each gateway, the rooms in which an input was acknowledged. */
+  const played = Array.from({ length: setup.gatewayCount }, () => new Set<RoomId>())
+  const gateway = (own: Set<RoomId>): Program => (machine) => {
+    const playing = play(setup, pools[machine.version - 1]!.owners, own)
+    const life = sleeps && machine.starts === 1 ? Effect.zipLeft(playing, visit) : playing
+    return Effect.tap(
+      Layer.build(VirtualCluster.gatewayLayer(lan, identityOf(machine))),
+      (services) => Effect.provide(life, services)
+    )
+  }
+  return { gateway, played, registries, runner }
+}
+
 export const worldOf = Effect.fnUntraced(
   function*(setup: Setup, chance: Chance, fail: (what: string) => void, trace: ((line: string) => void) | undefined) {
     const time = yield* VirtualTime.clock
@@ -119,64 +185,15 @@ export const worldOf = Effect.fnUntraced(
       timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
     })
     const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
-    const { isRaft, journalSync, size } = setup
-    const founders = Array.from({ length: founderCount }, (_, slot) => peerIdOf(slot))
-    const { deliveries, handler, lives, pools } = gamesOf(setup, chance, time, fail)
-    const sleeps = setup.versions === "sleeping"
+    const { isRaft, size } = setup
+    const games = gamesOf(setup, chance, time, fail)
+    const { deliveries, lives, pools } = games
     /** How often a runner has reported a room that it cannot migrate. */
     const refusals = { count: 0 }
     const storage = { slowMs: 0 }
     const latencyMs = () => 1 + storage.slowMs * chance.float()
     const database = new VirtualDatabase(time, latencyMs)
-    const identityOf = ({ options: { name }, peerId, starts, version }: Machine) => ({
-      game: pools[version - 1]!.game,
-      settings,
-      name,
-      peerId,
-      incarnation: starts
-    })
-
-    const storageOf = (machine: Machine): VirtualCluster.Storage =>
-      !isRaft ? database.layer(machine.peerId) : Layer.provide(
-        ClusterStorageRaft.voterLayer(founders, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
-        RaftStorageMemory.layerOf(machine.disk)
-      )
-    const [registries, leaders] = [new Registries(fail), new Leaders(fail)]
-    const runner: Program = (machine, { game, owners } = pools[machine.version - 1]!) =>
-      Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
-        ...identityOf(machine),
-        journalSync,
-        released: (state, ageMs) => {
-          owners.released({ ...state, game: game.view(state.game) }, ageMs, time.elapsedMs)
-          if (setup.versions !== undefined) lives.released(state, ageMs, time.elapsedMs)
-          deliveries.shown(state)
-        }
-      })).pipe(
-        Effect.provideService(EffectHandler, handler),
-        Effect.tap((services) => {
-          const [voters, { disk }] = [Context.unsafeGet(services, KnownVoters), machine]
-          voters.watch(() => voters.own && leaders.reported(voters.own, disk))
-          Context.get(services, KnownRegistry).watch((registry) => {
-            for (const pool of pools) pool.owners.learned(registry)
-            if (!registries.learned(registry, time.elapsedMs)) return
-            log(
-              `version ${registry.version}: ${
-                registry.members.map(({ challenged, name, number }) => `${name}#${number}${challenged ? "?" : ""}`)
-              }`
-            )
-          })
-        })
-      )
-    /** For each gateway, the rooms in which an input was acknowledged. */
-    const played = Array.from({ length: setup.gatewayCount }, () => new Set<RoomId>())
-    const gateway = (own: Set<RoomId>): Program => (machine) => {
-      const playing = play(setup, pools[machine.version - 1]!.owners, own)
-      const life = sleeps && machine.starts === 1 ? Effect.zipLeft(playing, visit) : playing
-      return Effect.tap(
-        Layer.build(VirtualCluster.gatewayLayer(lan, identityOf(machine))),
-        (services) => Effect.provide(life, services)
-      )
-    }
+    const { gateway, played, registries, runner } = programsOf(setup, games, { database, fail, lan, log, time })
 
     let ranks = 0
     const newDisk = () => new RaftStorageMemory.Disk({ sync: Effect.suspend(() => Effect.sleep(latencyMs())) })

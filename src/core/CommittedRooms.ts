@@ -6,6 +6,7 @@ import type { Command, CommittedSnapshot, Outcome, Wish, WishOf } from "../proto
 import { roomsMax } from "../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
+import { setBounded } from "./BoundedMap.ts"
 import * as Outbox from "./Outbox.ts"
 import type { End } from "./replica/Folding.ts"
 import * as Room from "./Room.ts"
@@ -135,9 +136,7 @@ export class CommittedRooms {
 
   private end({ room, seed, seq, why }: Room.RoomState): void {
     this.states.delete(room)
-    this.ends.delete(room)
-    this.ends.set(room, { room, seq, seed, ...(why !== undefined && { why }) })
-    if (this.ends.size > roomsMax) this.ends.delete(this.ends.keys().next().value!)
+    setBounded(this.ends, room, { room, seq, seed, ...(why !== undefined && { why }) }, roomsMax)
   }
 
   // -------------------------------------------------------------------- requests from the leader

@@ -6,6 +6,7 @@ import type { Event, Head, RoomSnapshot } from "../protocol/Event.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import type { RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
+import { setBounded } from "./BoundedMap.ts"
 import { RecentEvents } from "./RecentEvents.ts"
 import * as Room from "./Room.ts"
 import type { RoomState } from "./Room.ts"
@@ -147,8 +148,6 @@ export class RoomStore {
   conclude(end: Head): void {
     const { room } = end
     this.evict(room)
-    this.ends.delete(room)
-    this.ends.set(room, { ...end, ended: true })
-    if (this.ends.size > roomsMax) this.ends.delete(this.ends.keys().next().value!)
+    setBounded(this.ends, room, { ...end, ended: true }, roomsMax)
   }
 }

@@ -5,6 +5,7 @@
  * Addresses play no part. Synchronous; times are monotonic milliseconds.
  */
 import type { Introduction } from "../protocol/Handshake.ts"
+import { setBounded } from "./BoundedMap.ts"
 
 type Process = Pick<Introduction, "incarnation" | "process">
 
@@ -53,8 +54,7 @@ export class Newcomers {
   meet(process: string, beganAt: number, nowMs: number, allowanceMs = 0): Finding {
     const known = this.all.get(process)
     if (known === undefined || nowMs - known.sinceMs > answerValidMs) {
-      this.all.set(process, { ping: ++this.pings, sinceMs: nowMs, answeredAt: null })
-      if (this.all.size > newcomersMax) this.all.delete(this.all.keys().next().value!)
+      setBounded(this.all, process, { ping: ++this.pings, sinceMs: nowMs, answeredAt: null }, newcomersMax)
       return { _tag: "ping", number: this.pings }
     }
     if (known.answeredAt !== null) return { _tag: beganAt > known.answeredAt ? "overlap" : "pending" }

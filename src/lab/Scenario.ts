@@ -8,7 +8,7 @@ export const lanes = [..."ABCDEFGHIP"]
 export const clientLane = lanes.length - 1
 export const elections = ["bully", "textbook", "quorum", "raft"] as const
 export type ElectionName = typeof elections[number]
-export const games = ["gather", "raftian"] as const
+const games = ["gather", "raftian"] as const
 export type GameName = typeof games[number]
 export const messageKinds: ReadonlyArray<Kind> = ["discovery", "election", "sync", "log", "input", "beat"]
 

@@ -172,7 +172,7 @@ const newPlayer = Effect.fnUntraced(function*({ color, name, room, ui }: Given) 
     onNone: () => [],
     onSome: ({ view }) => Object.values(view.seats).map((seat) => seat.profile)
   })
-  const token = yield* BotsPlaying.tokenFor(yield* CurrentGame)
+  const token = yield* BotsPlaying.freshToken
   const chosen = BotProfiles.choose(token, beside)
   const machine = hostname()
   const own = ui === "bot" || !OptionChecks.isPlayerName(machine) ? chosen.name : machine

@@ -1,6 +1,7 @@
 /**
  * One token bucket per address. If there are too many, the oldest is evicted, since it has had the most time to refill.
  */
+import { setBounded } from "../BoundedMap.ts"
 import { TokenBucket } from "./TokenBucket.ts"
 
 const addressesMax = 1_024
@@ -14,8 +15,7 @@ export class SourceBuckets {
     let bucket = this.buckets.get(address)
     if (bucket === undefined) {
       bucket = new TokenBucket(this.perSecond, this.most, nowMs)
-      this.buckets.set(address, bucket)
-      if (this.buckets.size > addressesMax) this.buckets.delete(this.buckets.keys().next().value!)
+      setBounded(this.buckets, address, bucket, addressesMax)
     }
     return bucket.take(cost, nowMs)
   }

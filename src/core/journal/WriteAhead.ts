@@ -5,6 +5,7 @@
  */
 import { type Event, type Head, roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import { setBounded } from "../BoundedMap.ts"
 import type { Run } from "../codec/Logs.ts"
 import { eventsWeightMax } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
@@ -210,9 +211,7 @@ export class WriteAhead {
 
   private end(head: Head): void {
     this.rooms.delete(head.room)
-    this.ends.delete(head.room)
-    this.ends.set(head.room, head)
-    if (this.ends.size > roomsMax) this.ends.delete(this.ends.keys().next().value!)
+    setBounded(this.ends, head.room, head, roomsMax)
   }
 }
 

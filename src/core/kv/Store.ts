@@ -9,7 +9,7 @@ import { canonical } from "./CanonicalJson.ts"
  * The limit on the total characters of all keys and values. At three bytes each at most, a snapshot stays within its
  * size limit.
  */
-export const charactersMax = 16 * 1024 * 1024
+const charactersMax = 16 * 1024 * 1024
 
 /** The punctuation around each entry in a snapshot. */
 const entryCharacters = "[,],".length

@@ -27,7 +27,7 @@ const decrypt = (key: Uint8Array, counter: number, sealed: Uint8Array): Uint8Arr
 }
 
 /** A stream's key is replaced after this many messages. */
-export const rekeyEvery = 2 ** 16
+const rekeyEvery = 2 ** 16
 
 /** `REKEY` of the Noise specification, section 4.2. */
 const rekeyed = (key: Uint8Array): Uint8Array =>
@@ -59,7 +59,7 @@ export class StreamCipher {
 /** 48 bits last for nine years at a million datagrams a second. */
 const counterBytes = 6
 /** The bytes that `DatagramCipher.seal` adds. */
-export const datagramOverheadBytes = counterBytes + tagBytes
+const datagramOverheadBytes = counterBytes + tagBytes
 
 /** Both directions of a channel that may lose, repeat or reorder messages. Each message carries its counter. */
 export class DatagramCipher {

@@ -11,7 +11,7 @@ import { onHeartbeatAnswer } from "./Replication.ts"
  * The most that one message can raise a node's term, so that a forged message cannot exhaust the counter. A node that
  * is further behind catches up over several messages; skipping a term is safe if it sends nothing in that term.
  */
-export const termsAtOnceMax = 1024
+const termsAtOnceMax = 1024
 
 export const receive = (core: Core, from: PeerId, message: Message): void => {
   if (message._tag === "pre-vote") return Election.onPreVote(core, from, message)

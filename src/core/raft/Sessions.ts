@@ -40,7 +40,7 @@ export interface Bounds {
   readonly resultsMax: number
 }
 
-export const defaults: Bounds = { sessionsMax: 1_024, resultsMax: 64 }
+const defaults: Bounds = { sessionsMax: 1_024, resultsMax: 64 }
 
 export class Sessions<Result> {
   /** Least recently used first. */

@@ -9,9 +9,9 @@ import type { Log } from "./Log.ts"
 import type { Envelope, Write } from "./Output.ts"
 
 /** The maximum number of writes in progress. Further changes are batched into a later write. */
-export const writesMax = 256
+const writesMax = 256
 /** The maximum number of messages waiting for a write. Older ones are dropped, which Raft treats as network loss. */
-export const waitingMax = 4_096
+const waitingMax = 4_096
 
 interface UnderWay {
   readonly number: number

@@ -12,7 +12,7 @@ const nameIn = ({ seats }: RoomState, seat: number): string =>
   seats.find((one) => one.seat === seat)?.profile.name ?? ""
 
 /** A mark for each player who scored or won between two states. */
-export const gains = (game: RecordedGame, before: RoomState, state: RoomState): ReadonlyArray<Mark> => {
+const gains = (game: RecordedGame, before: RoomState, state: RoomState): ReadonlyArray<Mark> => {
   const known = before.game === state.game ? [] : standingsOf(game, before)
   return (known.length === 0 ? [] : standingsOf(game, state)).flatMap(({ gamesWon, score, seat }) => {
     const was = known.find((one) => one.seat === seat)

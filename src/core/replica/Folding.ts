@@ -50,7 +50,7 @@ export type Followed = "held" | "missing" | "invalid"
  * Log matching (Raft, section 5.3): whether the events continue the local log. `before` is the local state, if any, and
  * `after` is the reign that ordered the event before the first one.
  */
-export const matches = (before: Room.RoomState | undefined, first: Event | undefined, after: ReignRef): boolean =>
+const matches = (before: Room.RoomState | undefined, first: Event | undefined, after: ReignRef): boolean =>
   before === undefined || first === undefined || first.seq > before.seq + 1
   || Room.contains(before, { reign: after, seq: first.seq - 1 as Seq })
 

@@ -5,6 +5,7 @@
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Clock, RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
+import { setBounded } from "../BoundedMap.ts"
 import { restMs } from "../sequencer/Sleep.ts"
 import { type ReignChange, ReignHistory } from "./ReignHistory.ts"
 
@@ -37,9 +38,8 @@ export class Interregna extends ReignHistory {
   folded(room: RoomId, reign: ReignRef, clock: Clock, nowMs: number, mayRest = false): void {
     const lineage = this.rooms.get(room)
     if (lineage === undefined) {
-      this.rooms.set(room, { clock, reign, at: nowMs, parted: false })
       // Bounds the table. A room that still exists is added again by its next event.
-      if (this.rooms.size > 2 * roomsMax) this.rooms.delete(this.rooms.keys().next().value!)
+      setBounded(this.rooms, room, { clock, reign, at: nowMs, parted: false }, 2 * roomsMax)
       this.lastTickAt = nowMs
       return
     }

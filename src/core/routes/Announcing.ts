@@ -11,7 +11,7 @@ export type Standing = "linked" | "stranded" | "silent"
 export type Roster = ReadonlyMap<string, Standing>
 
 /** The shortest pause. A node is dialled for 10 s after it was last heard. */
-export const leastPauseMs = 3_500
+const leastPauseMs = 3_500
 /** A linked room announces itself once in this time, whatever its size. */
 const roomPauseMs = 60_000
 /** While a peer is stranded, the pause stays at its shortest for `eagerMs`, and then grows to `mostMs`. */

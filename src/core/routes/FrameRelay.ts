@@ -11,7 +11,7 @@ import { HourlyQuota, SharedQuota } from "./HourlyQuota.ts"
 /** One address may use this many rooms' quotas. */
 export const roomsPerAddress = 4
 /** The share of a room's quota that one address may use while the room has members at other addresses. */
-export const roomShare = 0.75
+const roomShare = 0.75
 /** A frame counts as this much larger, for its headers. */
 export const overheadBytes = 64
 /** The rate limit on one client's messages. A host sends about 100 a second to each peer. */

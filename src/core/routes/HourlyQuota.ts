@@ -1,4 +1,5 @@
 /** A number of bytes per key and hour. A key's hour starts with its first use. */
+import { setBounded } from "../BoundedMap.ts"
 
 export const hourMs = 3_600_000
 /** Beyond this many keys, the least recently used one is forgotten. */
@@ -17,9 +18,7 @@ export class HourlyQuota {
   usage(key: string, nowMs: number): Usage {
     const known = this.usages.get(key)
     const usage = known !== undefined && nowMs < known.renewsAt ? known : { usedBytes: 0, renewsAt: nowMs + hourMs }
-    this.usages.delete(key)
-    this.usages.set(key, usage)
-    if (this.usages.size > keysMax) this.usages.delete(this.usages.keys().next().value!)
+    setBounded(this.usages, key, usage, keysMax)
     return usage
   }
 }

@@ -10,7 +10,7 @@ import type { Route } from "../../protocol/Routes.ts"
 const ranks: { readonly [route in Route]: number } = { direct: 0, player: 1, turn: 2, meet: 3 }
 
 /** A path is quiet after two missed heartbeats, plus half its round trip, since peers wait longer on long paths. */
-export const quietMs = 125
+const quietMs = 125
 /** The intervals between pings: normally, on a chosen path that is in doubt, and while looking for another. */
 const pingMs = { usual: 1_000, doubt: 100, search: 250 }
 /** A search slows down to the usual interval after this long. */

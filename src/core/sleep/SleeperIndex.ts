@@ -8,7 +8,7 @@ import { hash } from "../StateHash.ts"
 
 /** The most sleeping rooms, and the most ended ones that are remembered. */
 export const sleepersMax = 100_000
-export const endKeptMs = 90 * 24 * 60 * 60 * 1_000
+const endKeptMs = 90 * 24 * 60 * 60 * 1_000
 /** One pass over the index finds all rooms that wake within this time. */
 const soonMs = 60_000
 

@@ -7,7 +7,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { compare, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 
 /** How long a restarted node waits for the nodes that it last played with. */
-export const othersAwaitedMs = 2_000
+const othersAwaitedMs = 2_000
 /** A late log with a smaller lead than this many events is not worth a jump for the players. */
 export const leadMin = 60
 

@@ -65,7 +65,7 @@ export const sceneStub = (name: string): string => `export { default } from ${JS
 const compressible = new Set([".html", ".js", ".mjs", ".css", ".svg", ".json", ".webmanifest", ".wasm"])
 
 /** Vite puts a content hash in the names of immutable files. */
-export const isHashed = (path: string): boolean => /-[\w-]{8}\.\w+$/.test(path)
+const isHashed = (path: string): boolean => /-[\w-]{8}\.\w+$/.test(path)
 
 /** Whether a file of a built app or site never changes. Elsewhere, a name such as hero-portrait.png only looks hashed. */
 export const isImmutableInApp = (path: string): boolean =>
@@ -85,6 +85,15 @@ const ofScene = async (scene: string, path: string): Promise<PublicFiles.File | 
 export const megabytesMax = 256
 
 export const notFound = HttpServerResponse.text("Not found.\n", { status: 404 })
+
+/** A request's path without its percent-encoding, or null if that is malformed. */
+export const decodedPath = (path: string): string | null => {
+  try {
+    return decodeURIComponent(path)
+  } catch {
+    return null
+  }
+}
 
 export interface PageFiles {
   /** A file of the browser client. */

@@ -13,7 +13,7 @@ import { ActionError, type Client, type RelayedBatch } from "../../services/Game
 import { errand } from "../../services/Organs.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import { PendingActions } from "./PendingActions.ts"
-import { hashToken, tokenFor } from "./Tokens.ts"
+import { freshToken, hashToken } from "./Tokens.ts"
 
 /** The message that asks the host to apply a batch. */
 export const requestOf =
@@ -91,7 +91,7 @@ export class LocalActions {
 
   private sendAll() {
     return Effect.gen(this, function*() {
-      const sender = this.sender ??= yield* tokenFor(this.deps.game)
+      const sender = this.sender ??= yield* freshToken
       const shown: { state: RoomState | null } = { state: null }
       yield* this.deps.replica.follow(this.room, ({ state }) => {
         if (state.reign.epoch !== shown.state?.reign.epoch) {

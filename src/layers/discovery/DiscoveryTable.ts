@@ -42,7 +42,7 @@ export const otherGamesMax = 64
 /** The minimum interval between answers to one node, in milliseconds. */
 export const answerEveryMs = 100
 /** Rate limit (and burst size) for passing one node's announcements to subscribers. */
-export const announcementsPerSecond = 50
+const announcementsPerSecond = 50
 
 const announcedMax = 256
 

@@ -1,5 +1,6 @@
 /** Explains why there is no host: the broker is unavailable, nodes run an older version, or a majority is missing. */
 import { Effect } from "effect"
+import { setBounded } from "../../core/BoundedMap.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"
@@ -30,9 +31,7 @@ export const make = Effect.gen(function*() {
   yield* detector.watch(
     inline((change) => {
       if (change._tag !== "up") return
-      names.delete(change.peer.peerId)
-      names.set(change.peer.peerId, change.peer.name)
-      if (names.size > namesMax) names.delete(names.keys().next().value!)
+      setBounded(names, change.peer.peerId, change.peer.name, namesMax)
     })
   )
 

@@ -9,7 +9,7 @@ import { aroundPlaced, health } from "./EngineParts.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 
 /** The services that order and replicate rooms, with either kind of election. */
-export const game = NodeStatusLive.layer.pipe(
+const game = NodeStatusLive.layer.pipe(
   Layer.provideMerge(GameClientLocal.layer),
   Layer.provideMerge(GameServerSequencing.layer),
   Layer.provideMerge(ReplicaFolding.layer)

@@ -8,7 +8,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
  * How long a link must be silent, in milliseconds. This is longer than an election, and than a healthy follower's
  * silence.
  */
-export const muteMs = 250
+const muteMs = 250
 /** The minimum interval between reconnects, in milliseconds: enough for a new link to come up and carry traffic. */
 const againMs = 500
 

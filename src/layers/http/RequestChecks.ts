@@ -13,7 +13,7 @@ import { type Source, sourceOf, strangerOf } from "../../core/admission/Source.t
 import { isLoopback, plain } from "../sockets/Networks.ts"
 
 /** The path of the WebSocket endpoint. */
-export const sessionPath = "/session"
+const sessionPath = "/session"
 
 /** The request header that carries the page's key. */
 export const keyHeader = "hostless-key"

@@ -1,5 +1,6 @@
 /** The rules of a private cluster's mesh: which key a node must have for its id, and which keys are admitted. */
 import { Effect, Encoding, Option, Stream } from "effect"
+import { setBounded } from "../../core/BoundedMap.ts"
 import { NoiseHandshake } from "../../core/noise/Handshake.ts"
 import { idOfKey, isKeyed } from "../../core/noise/KeyedId.ts"
 import { type KeyPair, keyPairOf } from "../../core/noise/KeyPair.ts"
@@ -90,9 +91,8 @@ export class Privacy {
   }
 
   private pin(peerId: PeerId, key: string): void {
-    const wasKnown = this.pins.delete(peerId)
-    this.pins.set(peerId, key)
-    if (this.pins.size > pinsMax) this.pins.delete(this.pins.keys().next().value!)
+    const wasKnown = this.pins.has(peerId)
+    setBounded(this.pins, peerId, key, pinsMax)
     if (!wasKnown) this.pinned()
   }
 }

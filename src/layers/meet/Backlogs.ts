@@ -2,9 +2,9 @@
 import type { WebSocket } from "ws"
 
 /** A reader is behind from half of its limit, and is disconnected at the limit. */
-export const eachBytesMax = 512 * 1024
+const eachBytesMax = 512 * 1024
 /** The limit shrinks as the readers together approach this. */
-export const totalBytesMax = 32 * 2 ** 20
+const totalBytesMax = 32 * 2 ** 20
 /** A reader's limit is at most this share of the bytes that are left. */
 const share = 1 / 16
 /** What Node needs to queue a message, besides its bytes. */

@@ -75,14 +75,6 @@ const siteOf = async (directory: string, { stun = [], turn }: Options): Promise<
   }
 }
 
-const decoded = (path: string): string | null => {
-  try {
-    return decodeURIComponent(path)
-  } catch {
-    return null
-  }
-}
-
 export const answer = (
   options: Options
 ): Effect.Effect<HttpServerResponse.HttpServerResponse, never, HttpServerRequest.HttpServerRequest> => {
@@ -95,7 +87,7 @@ export const answer = (
     const { pathname } = urlOf({ url })
     if (pathname === "/turn") return yield* MeetTurn.answer(turn)
     if (directory === undefined) return relayOnly
-    const path = decoded(pathname.replace(/\/$/, "/index.html").slice(1))
+    const path = PageFiles.decodedPath(pathname.replace(/\/$/, "/index.html").slice(1))
     if (path === null) return PageFiles.notFound
     const site = path === "hostless.json" ? yield* Effect.promise(() => siteOf(directory, options)) : null
     return site === null

@@ -81,15 +81,6 @@ const admission = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
     return HttpServerResponse.unsafeJson({ admission: found }, options)
   })
 
-/** Decodes a percent-encoded path. Returns null if it is malformed. */
-const plainPath = (path: string): string | null => {
-  try {
-    return decodeURIComponent(path)
-  } catch {
-    return null
-  }
-}
-
 /** The shared page's URL as a QR code. The URL contains the key, so the request must carry the key too. */
 const qrCode = (socket: PageSocket) =>
   Effect.gen(function*() {
@@ -159,7 +150,7 @@ export const make = (
   /** Serves the part of the path after the prefix `from` with `file`. */
   const below = (from: string, file: PageFiles.PageFiles["client"]) =>
     Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => {
-      const path = plainPath(urlOf(request).pathname.slice(from.length))
+      const path = PageFiles.decodedPath(urlOf(request).pathname.slice(from.length))
       return path === null ? Effect.succeed(PageFiles.notFound) : file(path, takesGzip(request))
     })
   const index = Effect.flatMap(

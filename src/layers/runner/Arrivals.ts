@@ -3,6 +3,7 @@
  * changes sides, and it succeeds for one group only. It needs the room to be sealed, or its shard to have no owner.
  */
 import { Effect } from "effect"
+import { setBounded } from "../../core/BoundedMap.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { migrate } from "../../games/Migrate.ts"
@@ -52,8 +53,7 @@ export const make = Effect.fnUntraced(
         measure("unmigrated", 1)
         yield* Effect.annotateLogs(Effect.logError("migration failed"), { room, reason: detail })
       }
-      failures.set(room, { error, atMs: nowMs() })
-      if (failures.size > failuresMax) failures.delete(failures.keys().next().value!)
+      setBounded(failures, room, { error, atMs: nowMs() }, failuresMax)
       return yield* error
     })
 

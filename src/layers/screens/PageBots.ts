@@ -16,7 +16,7 @@ import * as BotsPlaying from "../clients/BotsPlaying.ts"
 import { PageStore, type SavedBot } from "./PageStore.ts"
 
 /** The maximum number of such bots on one node. */
-export const botsMax = 8
+const botsMax = 8
 
 interface RoomBots {
   /** Oldest first. */
@@ -40,8 +40,7 @@ const isExpected = (bot: SavedBot, view: RoomView, self: PeerId): boolean =>
 
 export const make = Effect.gen(function*() {
   const client = yield* GameClient
-  const rules = yield* CurrentGame
-  const game = rules.name
+  const { name: game } = yield* CurrentGame
   const { peerId } = yield* NodeIdentity
   const { seatKeptAfterRestartMs } = yield* ClusterConfig
   const store = yield* PageStore
@@ -113,7 +112,7 @@ export const make = Effect.gen(function*() {
   /** Adds a bot to the view's room, unless the limit has been reached. */
   const add = Effect.fnUntraced(function*(view: RoomView, level: BotLevel) {
     if (isFull()) return
-    const token = yield* BotsPlaying.tokenFor(rules)
+    const token = yield* BotsPlaying.freshToken
     const profile = BotProfiles.choose(token, Object.values(view.seats).map((seat) => seat.profile))
     const bot: SavedBot = { game, room: view.room, token, profile, level }
     saved.add(bot)

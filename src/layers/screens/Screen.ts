@@ -20,21 +20,21 @@ import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { SeatAudit } from "./SeatAudit.ts"
 
 /** Views are skipped while more than this many bytes are buffered. */
-export const busyBytes = 64 * 1024
+const busyBytes = 64 * 1024
 /** A client is disconnected if more than `slowBytes` are buffered, or if it stays busy for `slowAfterMs`. */
-export const slowBytes = 4 * 1024 * 1024
+const slowBytes = 4 * 1024 * 1024
 export const slowAfterMs = 10_000
 /** A client that sends nothing for this long, not even a pong, is disconnected. */
-export const silentAfterMs = 15_000
+const silentAfterMs = 15_000
 /** A client must send its first valid message within this time. */
-export const speaksWithinMs = 10_000
+const speaksWithinMs = 10_000
 /** A client is disconnected after this many invalid messages. */
 export const invalidMessagesMax = 32
 /** Messages over the rate limit are dropped. A client that exceeds the limit by this many is disconnected. */
 const excessMax = 1_920
 /** The rate limit on a client's messages: the rate per second, and the burst size. */
-export const messagesPerSecond = 240
-export const messagesAtOnce = 480
+const messagesPerSecond = 240
+const messagesAtOnce = 480
 
 /** Reasons for which a connection is closed immediately, without flushing or a closing handshake. */
 export const atOnce: ReadonlySet<ScreenEnd> = new Set(["slow", "silent"])

@@ -1,6 +1,7 @@
 /** The nodes that this one has noticed but cannot link with, because their protocol or game has another version. */
 import { Effect } from "effect"
 import { ofOtherProtocol } from "../../core/Advice.ts"
+import { setBounded } from "../../core/BoundedMap.ts"
 import { Update } from "../../core/sync/Update.ts"
 import type { OtherProtocol } from "../../protocol/Discovery.ts"
 import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -25,9 +26,7 @@ export class OtherProtocols {
   add({ address, name, protocol }: OtherProtocol): Effect.Effect<void> | null {
     const key = `${address} ${protocol}`
     const node = { address, protocol, name: name ?? this.heard.get(key)?.node.name ?? null }
-    this.heard.delete(key)
-    this.heard.set(key, { node, atMs: this.nowMs() })
-    if (this.heard.size > nodesMax) this.heard.delete(this.heard.keys().next().value!)
+    setBounded(this.heard, key, { node, atMs: this.nowMs() }, nodesMax)
     if (this.warned.has(key) || this.warned.size >= nodesMax) return null
     this.warned.add(key)
     return Effect.logWarning(ofOtherProtocol(node))

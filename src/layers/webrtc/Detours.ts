@@ -12,7 +12,7 @@ import type { MeetingService } from "../../services/Meeting.ts"
 import type { RtcConnection } from "./RtcConnection.ts"
 
 /** The rate limit on the bytes that are forwarded for one neighbour. */
-export const forwardedBytesPerSecond = 2 * 1024 * 1024
+const forwardedBytesPerSecond = 2 * 1024 * 1024
 
 const readForwarded = bodyReader(Forwarded)
 

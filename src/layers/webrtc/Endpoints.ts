@@ -1,4 +1,5 @@
 /** Meeting endpoints, and tables of them. */
+import { setBounded } from "../../core/BoundedMap.ts"
 import type { Place } from "../../services/Discovery.ts"
 
 export const random = (randomBytes: (length: number) => Uint8Array): string => {
@@ -23,9 +24,7 @@ export class Table<Entry> {
 
   get(endpoint: string): Entry {
     const entry = this.entries.get(endpoint) ?? this.fresh(endpoint)
-    this.entries.delete(endpoint)
-    this.entries.set(endpoint, entry)
-    if (this.entries.size > entriesMax) this.entries.delete(this.entries.keys().next().value!)
+    setBounded(this.entries, endpoint, entry, entriesMax)
     return entry
   }
 

@@ -1,5 +1,5 @@
 /** Peer connections in Node, through the optional package `node-datachannel`. */
-import { Effect, type Scope } from "effect"
+import { Effect } from "effect"
 import type * as DataChannels from "node-datachannel"
 import type { DataChannel, PeerConnection, RtcConfig } from "node-datachannel"
 import { LinkError } from "../../services/PeerLinks.ts"
@@ -109,12 +109,6 @@ const open = (connection: PeerConnection, gate: TurnGate, role: RtcRole, emit: (
   }
 }
 
-export interface Options {
-  /** The local address to use, or `0.0.0.0` for all of them. */
-  readonly address: string
-  readonly iceServers?: ReadonlyArray<IceServer> | undefined
-}
-
 /** Loads the library. Fails with `LinkError` if it is not installed or has no binary for this machine. */
 export const load: Effect.Effect<Library, LinkError> = Effect.tryPromise({
   try: () => import("node-datachannel"),
@@ -160,7 +154,3 @@ export const drivers = Effect.fnUntraced(function*(address: string) {
     }
   }
 })
-
-/** The driver for a fixed list of servers. */
-export const driver = ({ address, iceServers = [] }: Options): Effect.Effect<RtcDriver, LinkError, Scope.Scope> =>
-  Effect.map(drivers(address), (driverFor) => driverFor(iceServers))

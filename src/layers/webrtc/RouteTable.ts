@@ -1,4 +1,5 @@
 /** Builds a node's `RoutesStatus` from its links, its sessions and the announcements at the meeting. */
+import { setBounded } from "../../core/BoundedMap.ts"
 import type { RefusalCause } from "../../core/diagnosis/Diagnose.ts"
 import type { Roster, Standing } from "../../core/routes/Announcing.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
@@ -25,10 +26,10 @@ export class RouteTable {
 
   hear(announcement: Announcement): void {
     const { kind, name, peerId } = announcement
+    const endpoint = Endpoints.of(announcement)
+    if (kind !== "bye") return setBounded(this.announced, peerId, { name, endpoint }, 2 * membersMax)
     this.announced.delete(peerId)
-    if (kind === "bye") this.endpoint.remotes.get(Endpoints.of(announcement)).hasLeft = true
-    else this.announced.set(peerId, { name, endpoint: Endpoints.of(announcement) })
-    if (this.announced.size > 2 * membersMax) this.announced.delete(this.announced.keys().next().value!)
+    this.endpoint.remotes.get(endpoint).hasLeft = true
   }
 
   status(): RoutesStatus {

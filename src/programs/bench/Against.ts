@@ -22,7 +22,7 @@ export interface Build {
   readonly program: string
 }
 
-export const thisBuild = (): Build => ({ name: "this build", program: ChildNode.ownFile("hostless.js") })
+const thisBuild = (): Build => ({ name: "this build", program: ChildNode.ownFile("hostless.js") })
 
 /** Runs a command and returns its standard output. Fails with `problem` and the end of its error output. */
 const output = (cwd: string, [command, ...args]: ReadonlyArray<string>, problem: string) =>

@@ -5,7 +5,7 @@
 import type { Chance } from "../time/Chance.ts"
 import type { Fault, FaultKind } from "./Fault.ts"
 
-export const kinds = ["split", "join", "leave", "handover", "late", "slow-snapshot"] as const
+const kinds = ["split", "join", "leave", "handover", "late", "slow-snapshot"] as const
 
 export type Kind = typeof kinds[number]
 

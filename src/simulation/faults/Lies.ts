@@ -43,7 +43,7 @@ export class Liars {
 }
 
 /** Replaces some of the numbers in a frame, if it carries one of those messages. */
-export const lieIn = (frame: Uint8Array, chance: () => number): Uint8Array => {
+const lieIn = (frame: Uint8Array, chance: () => number): Uint8Array => {
   const said = decodeLinkBody(frame.subarray(lengthBytes)) as readonly [string, { readonly _tag?: string }]
   const [conversation, message] = said
   if (harmless[conversation]?.includes(message._tag ?? conversation) !== true) return frame

@@ -21,7 +21,7 @@ interface Sight {
 export const lineOf = (reigns: ReadonlyArray<Reign>): ReignRef | null => reigns.length === 1 ? reigns[0]!.root : null
 
 /** Whether a state that these nodes held at that time must still exist. */
-export const isKept = (
+const isKept = (
   { memory, quorum, silenced }: World,
   { atMs, holders, line }: Pick<Sight, "atMs" | "holders" | "line">
 ): boolean => quorum ? line !== null && memory.holds(line, atMs) : !silenced() && holders.some(({ node }) => node.isUp)

@@ -30,7 +30,7 @@ const rules: Readonly<Record<Purpose, { rank: number; pauseMs: number; pauseMsMa
 /** How long a relay that has blocked this client is left alone. */
 export const blockedMs = 3_600_000
 /** Not every relay acknowledges events. One that has not been refused within this time counts as accepted. */
-export const verdictMs = 3_000
+const verdictMs = 3_000
 const strikesMax = 8
 const postsMax = 256
 

@@ -40,7 +40,13 @@ suite(
 
 suite(
   "WebRTC",
-  Effect.map(Effect.all({ meeting: relay, rtc: Effect.orDie(NodeRtc.driver({ address })) }), wiringOf),
+  Effect.map(
+    Effect.all({
+      meeting: relay,
+      rtc: Effect.orDie(Effect.map(NodeRtc.drivers(address), (driverFor) => driverFor([])))
+    }),
+    wiringOf
+  ),
   live,
   describe
 )

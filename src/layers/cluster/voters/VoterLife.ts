@@ -64,8 +64,6 @@ const notFound = (unresolved: ReadonlyArray<string>) =>
 const olderId = (voters: ReadonlyArray<PeerId>): GroupId =>
   GroupId.make((Hash.string(voters.join()) >>> 0).toString(16).padStart(8, "0") + VoterLog.olderGroup)
 
-export type VoterLife = Effect.Effect.Success<ReturnType<typeof make>>
-
 export const make = Effect.fnUntraced(
   function*(known: Known, listed: ReadonlyArray<PeerId>, disk: RaftStorageService, options: Options) {
     const [{ name, peerId }, links, queues] = yield* Effect.all([NodeIdentity, PeerLinks, MessageQueues])

@@ -7,7 +7,7 @@ const separator = "|"
 /** For each copy, the version of the texture that it was made from. */
 const copied = new WeakMap<Phaser.Textures.Texture, number>()
 
-export const hasWebGl = (scene: Phaser.Scene): boolean => "gl" in scene.renderer
+const hasWebGl = (scene: Phaser.Scene): boolean => "gl" in scene.renderer
 
 /** Colours an image whose texture is white. Use a small set of colours: without WebGL each one costs a texture. */
 export const tint = (image: Phaser.GameObjects.Image, color: string): Phaser.GameObjects.Image => {

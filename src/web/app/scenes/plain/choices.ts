@@ -17,7 +17,7 @@ export interface InputSchema {
 }
 
 /** More buttons than this would be unusable. */
-export const choicesMax = 24
+const choicesMax = 24
 
 type Defs = NonNullable<InputSchema["$defs"]>
 

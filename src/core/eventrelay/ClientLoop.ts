@@ -175,14 +175,14 @@ export class ClientLoop {
     this.id = null
     this.dialled?.destroy()
     this.dialled = null
-    const told = { _tag: "disconnected", reason: why?.reason ?? null, detail: why?.detail ?? detail } as const
+    const relayEvent = { _tag: "disconnected", reason: why?.reason ?? null, detail: why?.detail ?? detail } as const
     if (why !== null && final.has(why.reason)) {
-      this.tell({ ...told, retryInMs: null })
+      this.emit({ ...relayEvent, retryInMs: null })
       return this.finish()
     }
     const most = Math.min(retryMsMax, retryMsMin * 2 ** this.attempts++)
     const retryInMs = Math.round(most * (0.5 + this.around.random() / 2))
-    this.tell({ ...told, retryInMs })
+    this.emit({ ...relayEvent, retryInMs })
     if (!this.over) this.cancelRetry = this.around.later(retryInMs, () => this.dial())
   }
 
@@ -231,8 +231,8 @@ export class ClientLoop {
     // Ignore unknown messages, which may come from a newer relay, and anything that precedes the welcome.
     if (message === null || (this.id === null && !("welcome" in message) && !("bye" in message))) return
     this.take(message)
-    const told = toRelayEvent(message)
-    if (told !== null) this.tell(told)
+    const relayEvent = toRelayEvent(message)
+    if (relayEvent !== null) this.emit(relayEvent)
     this.flush()
   }
 
@@ -250,7 +250,7 @@ export class ClientLoop {
     this.gate.perSecond = Math.max(0.01, Math.min(perSecond, this.options.perSecondMax ?? Infinity))
   }
 
-  private tell(event: RelayEvent): void {
+  private emit(event: RelayEvent): void {
     this.kept.push(event)
     if (this.kept.length > eventsMax) {
       this.kept.shift()

@@ -69,15 +69,15 @@ const byTime = (a: Entry, b: Entry): number => a.atMs - b.atMs
  * it.
  */
 const inferredEntries = (
-  told: ReadonlyArray<Entry>,
+  recorded: ReadonlyArray<Entry>,
   lane: number,
   name: string,
   heardMs: number
 ): ReadonlyArray<Entry> => {
   const found: Array<Entry> = []
-  const atMs = told.find((one) => one.lane === lane || one.to === lane)?.atMs ?? 0
-  if (!told.some((one) => one.lane === lane && one.role)) {
-    const part = told.some(({ host }) => host === lane)
+  const atMs = recorded.find((one) => one.lane === lane || one.to === lane)?.atMs ?? 0
+  if (!recorded.some((one) => one.lane === lane && one.role)) {
+    const part = recorded.some(({ host }) => host === lane)
       ? { role: "host", host: lane } as const
       : { role: "peer" } as const
     found.push({
@@ -89,7 +89,7 @@ const inferredEntries = (
       detail: `${name} left no record. This lane shows what the other nodes saw of it.`
     })
   }
-  if (told.some((one) => one.about === lane && one.atMs >= heardMs)) {
+  if (recorded.some((one) => one.about === lane && one.atMs >= heardMs)) {
     found.push({
       atMs: Math.max(atMs, heardMs),
       lane,
@@ -158,7 +158,7 @@ export const merge = (records: ReadonlyArray<NodeRecord>, zeroMs = records[0]!.f
     )
   )
   const lanes = ids.map((id) => names.get(id) ?? id.slice(0, 8))
-  const told = [...notes.values(), ...messages].sort(byTime)
-  const inferred = ids.flatMap((id, lane) => inferredEntries(told, lane, lanes[lane]!, heardMs.get(id)!))
-  return { hostlessTrace: 1, lanes, entries: [...inferred, ...told].sort(byTime) }
+  const recorded = [...notes.values(), ...messages].sort(byTime)
+  const inferred = ids.flatMap((id, lane) => inferredEntries(recorded, lane, lanes[lane]!, heardMs.get(id)!))
+  return { hostlessTrace: 1, lanes, entries: [...inferred, ...recorded].sort(byTime) }
 }

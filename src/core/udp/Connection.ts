@@ -161,7 +161,7 @@ export class Connection {
         if (sampleMs !== null) this.roundTrip.sample(sampleMs)
         if (overtaken) this.roundTrip.overtaken()
         this.stream.trim(chunk.next)
-        for (const packet of received) this.tell("settle", packet)
+        for (const packet of received) this.notifySenders("settle", packet)
         this.seeLosses(nowMs, received)
         continue
       }
@@ -194,7 +194,7 @@ export class Connection {
       this.backoff += 1
       this.spare = probePackets
       this.flight.lastAtMs = nowMs
-      for (const packet of this.flight.oldest(probePackets)) this.tell("lose", packet)
+      for (const packet of this.flight.oldest(probePackets)) this.notifySenders("lose", packet)
     }
     return []
   }
@@ -265,7 +265,7 @@ export class Connection {
   private seeLosses(nowMs: number, received: ReadonlyArray<Sent>): void {
     const lost = this.flight.lost(this.roundTrip.reorderingMs, nowMs)
     if (lost.length + received.length === 0) return
-    for (const packet of lost) this.tell("lose", packet)
+    for (const packet of lost) this.notifySenders("lose", packet)
     this.window.settled({
       received: received.length,
       lost: lost.length,
@@ -276,7 +276,7 @@ export class Connection {
   }
 
   /** Reports a packet's contents to their channels as acknowledged or lost. */
-  private tell(what: "settle" | "lose", { contents }: Sent): void {
+  private notifySenders(what: "settle" | "lose", { contents }: Sent): void {
     for (const content of contents) {
       if (content._tag === "segment") this.stream[what](content)
       else this.newest[what](content)

@@ -44,10 +44,11 @@ export const run = Effect.fnUntraced(function*(
   const book = new LobbyBook(seats, broker.nowMs())
   const changes = new Subscribers<ReadonlyArray<LobbyMember>>("lobby list", 64, "sliding")
   const subject = subjectOf("list", cluster)
-  const tell = (): void => broker.publish(subject, encode({ _tag: "list", cluster, members: book.list() }), subject)
+  const publishList = (): void =>
+    broker.publish(subject, encode({ _tag: "list", cluster, members: book.list() }), subject)
   const changed = (): void => {
     changes.publish(book.list())
-    tell()
+    publishList()
   }
   yield* take(subjectOf("here", cluster), (datagram) => {
     const here = hereOf(datagram)
@@ -56,7 +57,7 @@ export const run = Effect.fnUntraced(function*(
   yield* periodic(
     "lobby list",
     Schedule.spaced(everyMs),
-    Effect.sync(() => book.expire(broker.nowMs()) ? changed() : tell())
+    Effect.sync(() => book.expire(broker.nowMs()) ? changed() : publishList())
   )
   return changes.stream(() => [book.list()])
 })
@@ -77,21 +78,21 @@ export const join = Effect.fnUntraced(function*(
   const broker = yield* Broker
   const key = randomUUID()
   const changes = new Subscribers<Told>("lobby place", 64, "sliding")
-  let told: Told | null = null
+  let latest: Told | null = null
   let writtenAt = ""
   const subject = subjectOf("here", cluster)
   const say = (leaves: boolean): void =>
-    broker.publish(subject, encode({ _tag: "here", cluster, key, name, id: told?.place.id ?? null, leaves }), subject)
+    broker.publish(subject, encode({ _tag: "here", cluster, key, name, id: latest?.place.id ?? null, leaves }), subject)
   yield* take(subjectOf("list", cluster), (datagram) => {
     const list = listOf(datagram)
     const mine = list?.cluster === cluster ? list.members.find((member) => member.key === key) : undefined
     const written = JSON.stringify(list?.members)
     if (list === null || mine === undefined || written === writtenAt) return
     writtenAt = written
-    told = { place: mine.place, members: list.members }
-    changes.publish(told)
+    latest = { place: mine.place, members: list.members }
+    changes.publish(latest)
   })
   yield* Effect.acquireRelease(Effect.sync(() => say(false)), () => Effect.sync(() => say(true)))
   yield* periodic("lobby heartbeat", Schedule.spaced(everyMs), Effect.sync(() => say(false)))
-  return changes.stream(() => told === null ? [] : [told])
+  return changes.stream(() => latest === null ? [] : [latest])
 })

@@ -54,7 +54,7 @@ export const make = Effect.gen(function*() {
   const clientPort = yield* ClientPort
   const moderator = yield* Moderator
 
-  const lookAround = Effect.gen(function*() {
+  const collect = Effect.gen(function*() {
     const { reign, role } = yield* election.standing
     const { index, term, voters } = yield* election.status
     const health = yield* detector.health
@@ -127,7 +127,7 @@ export const make = Effect.gen(function*() {
     }
     return view
   })
-  return { lookAround, nameOf: waitedFor.nameOf }
+  return { lookAround: collect, nameOf: waitedFor.nameOf }
 })
 
 const behindOf = (behind: number | null) => behind === null ? {} : { behind }

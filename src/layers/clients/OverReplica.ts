@@ -46,7 +46,7 @@ const withheldViews = (run: (task: Effect.Effect<void>) => unknown) =>
 
 /** Creates the client. The caller should run `giveUpOrphans` about once a second. */
 export const make = Effect.fnUntraced(
-  function*(replica: SeatsHeld.Rooms, server: SeatsHeld.Wishes, nameOf: (peer: PeerId) => string) {
+  function*(replica: SeatsHeld.Rooms, server: SeatsHeld.RequestTarget, nameOf: (peer: PeerId) => string) {
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
     const { peerId } = yield* NodeIdentity

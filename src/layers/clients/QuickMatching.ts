@@ -10,7 +10,7 @@ import { createQuickRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { runner } from "../../services/Organs.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
-import type { Rooms, Wishes } from "./SeatsHeld.ts"
+import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
 
 const [askAgainMs, lookEveryMs, reportEveryMs] = [200, 20, 100]
@@ -28,7 +28,7 @@ const reportOf = (game: AnyGame, state: RoomState, atMs: number): MatchRequest =
   atMs
 })
 
-export const make = Effect.fnUntraced(function*(replica: Rooms, server: Pick<Wishes, "submit">) {
+export const make = Effect.fnUntraced(function*(replica: Rooms, server: Pick<RequestTarget, "submit">) {
   const game = yield* CurrentGame
   const run = yield* runner("quick match")
   const submit = (request: MatchRequest) =>

@@ -11,7 +11,7 @@ import { Replica } from "../../services/Replica.ts"
 import { RoomFinder, type RoomFinderService } from "../../services/RoomFinder.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import * as QuickMatching from "./QuickMatching.ts"
-import type { Rooms, Wishes } from "./SeatsHeld.ts"
+import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
 import { randomBytes } from "./Tokens.ts"
 
@@ -22,7 +22,7 @@ const appearsWithinMs = 500
 /** `isTaken` is a quick form of `exists`, for names that nobody else knows. */
 export const make = Effect.fnUntraced(function*(
   replica: Rooms,
-  server: Pick<Wishes, "submit">,
+  server: Pick<RequestTarget, "submit">,
   { exists, isTaken, ...rest }: Pick<RoomFinderService, "exists" | "keepOpen" | "open"> & {
     readonly isTaken: RoomFinderService["exists"]
   }

@@ -36,7 +36,7 @@ export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
   readonly ends?: Replica["Type"]["notices"]
   readonly barred?: Client["barred"]
 }
-export interface Wishes extends Pick<GameServer["Type"], "submit"> {
+export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
   readonly refusals: Stream.Stream<
     { readonly room: RoomId; readonly tokenHash: TokenHash; readonly reason: SeatError["reason"] }
   >
@@ -68,7 +68,7 @@ interface SeatDeps {
   readonly config: ClusterConfig["Type"]
   readonly peerId: PeerId
   readonly replica: Rooms
-  readonly server: Wishes
+  readonly server: RequestTarget
   readonly refused: Refused
   readonly acting: Dependencies
   readonly layerScope: Scope.Scope
@@ -93,23 +93,23 @@ const untilEnd = (replica: Rooms, room: RoomId): Effect.Effect<never, SeatError>
 type Refused = (room: RoomId, tokenHash: TokenHash) => Effect.Effect<never, SeatError>
 
 /** Routes each refusal to the one request that it concerns, since a thousand clients may be asking at once. */
-const refusals = Effect.fnUntraced(function*({ refusals }: Wishes) {
+const refusals = Effect.fnUntraced(function*({ refusals }: RequestTarget) {
   const waiting = new Map<string, Set<(error: SeatError) => void>>()
   yield* organ(
     "seat refusal router",
     Stream.runForEach(refusals, ({ reason, room, tokenHash }) =>
       Effect.sync(() => {
-        for (const tell of Array.from(waiting.get(keyOf(room, tokenHash)) ?? [])) tell(new SeatError({ reason }))
+        for (const fail of Array.from(waiting.get(keyOf(room, tokenHash)) ?? [])) fail(new SeatError({ reason }))
       }))
   )
   const refused: Refused = (room, tokenHash) =>
     Effect.async((resume) => {
       const key = keyOf(room, tokenHash)
-      const tell = (error: SeatError) => resume(Effect.fail(error))
-      const all = (waiting.get(key) ?? new Set()).add(tell)
+      const fail = (error: SeatError) => resume(Effect.fail(error))
+      const all = (waiting.get(key) ?? new Set()).add(fail)
       waiting.set(key, all)
       return Effect.sync(() => {
-        all.delete(tell)
+        all.delete(fail)
         if (all.size === 0 && waiting.get(key) === all) waiting.delete(key)
       })
     })
@@ -152,11 +152,11 @@ const countHolder = (
   )
 }
 
-type Request = Parameters<Wishes["submit"]>[0]
+type Request = Parameters<RequestTarget["submit"]>[0]
 
 /** A seat's `input`. `submit` sends a request once the seat is here. */
 const inputSender = (
-  server: Wishes,
+  server: RequestTarget,
   room: RoomId,
   standing: () => HeldSeats.Standing,
   submit: (of: (seat: SeatId) => Request) => Effect.Effect<void>
@@ -183,7 +183,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const { tokenHash } = claim
     const record = () => recordIn(replica, room, tokenHash)
     const standing = () => standingAt(peerId, claim, record())
-    const told = yield* SubscriptionRef.make<SeatId | null>(null)
+    const shownSeat = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
     let held = HeldSeats.asked
 
@@ -204,7 +204,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         found?.node !== peerId || !claim.owns(found)
           ? Effect.void
           : server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat: found.seat, for: why })))
-    const heed = ([next, wanted]: ReturnType<typeof HeldSeats.look>): Effect.Effect<void> => {
+    const perform = ([next, wanted]: ReturnType<typeof HeldSeats.look>): Effect.Effect<void> => {
       held = next
       return wanted === null
         ? Effect.void
@@ -212,7 +212,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         ? ask
         : wanted === "quit"
         ? quit("away")
-        : SubscriptionRef.set(told, held.seat)
+        : SubscriptionRef.set(shownSeat, held.seat)
     }
     const lose = (error: SeatError): Effect.Effect<void> => {
       held = HeldSeats.lost(held)
@@ -225,7 +225,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const look = () =>
       mayBeOutdated() && isOutdated(replica, room, claim)
         ? lose(new SeatError({ reason: "token" }))
-        : heed(HeldSeats.look(held, standing(), 0, 0))
+        : perform(HeldSeats.look(held, standing(), 0, 0))
 
     /** Repeats the request until the log shows the seat, because the host may change in the meantime. */
     const acquire = Effect.gen(function*() {
@@ -264,14 +264,15 @@ const take = (deps: SeatDeps): Client["take"] =>
         const stands = standing()
         return stands._tag === "here"
           ? server.submit(of(stands.seat))
-          : Effect.flatMap(Clock.currentTimeMillis, (nowMs) =>
-            heed(HeldSeats.spoke(held, stands, nowMs, config.repeatMs)))
+          : Effect.flatMap(
+            Clock.currentTimeMillis,
+            (nowMs) => perform(HeldSeats.spoke(held, stands, nowMs, config.repeatMs))
+          )
       })
     return {
       seat,
       seats: Stream.merge(
-        Stream.filter(told.changes, (one) =>
-          one !== null),
+        Stream.filter(shownSeat.changes, (one) => one !== null),
         Stream.fromEffect(Deferred.await(gone)),
         { haltStrategy: "either" }
       ),
@@ -281,7 +282,7 @@ const take = (deps: SeatDeps): Client["take"] =>
       act: (act, ballot) => submit((mine) => (reign) => ({ _tag: "act", reign, room, seat: mine, act, ballot })),
       action: (action) => actions.send(action, null),
       relay,
-      present: (isPresent) => Effect.suspend(() => heed(HeldSeats.present(held, isPresent))),
+      present: (isPresent) => Effect.suspend(() => perform(HeldSeats.present(held, isPresent))),
       leave: Effect.suspend(() => {
         held = HeldSeats.left(held)
         actions.close("the player left the seat")
@@ -294,7 +295,7 @@ const take = (deps: SeatDeps): Client["take"] =>
 export const make = Effect.fnUntraced(
   function*(
     replica: Rooms,
-    server: Wishes,
+    server: RequestTarget,
     stateOf: (shown: ShownView) => Room.RoomState | undefined,
     acting: Dependencies
   ) {

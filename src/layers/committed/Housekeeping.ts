@@ -50,11 +50,11 @@ export class Housekeeping {
   /** Returns the operations that are due. Each is returned on every call until it has taken effect. */
   due(view: LeaderView): ReadonlyArray<Operation> {
     const { cause, committed, opening, reign, rooms } = view
-    const wishes: Array<Operation> = []
+    const due: Array<Operation> = []
     if (!equals(committed, reign)) {
-      wishes.push({ _tag: "reigns", reign, cause, nonce: opening.seed, ...Struct.pick(opening, "salt") })
+      due.push({ _tag: "reigns", reign, cause, nonce: opening.seed, ...Struct.pick(opening, "salt") })
     }
-    if (!rooms.has(mainRoom)) wishes.push({ _tag: "open", room: mainRoom, ...opening })
+    if (!rooms.has(mainRoom)) due.push({ _tag: "open", room: mainRoom, ...opening })
     const since = new Map<string, number>()
     /** Milliseconds for which the condition has held without interruption. */
     const age = (what: string): number => {
@@ -62,9 +62,9 @@ export class Housekeeping {
       since.set(what, from)
       return view.nowMs - from
     }
-    wishes.push(...this.absent(view, age), ...this.over(view, age))
+    due.push(...this.absent(view, age), ...this.over(view, age))
     this.since = since
-    return wishes
+    return due
   }
 
   /** Restarts the time after which an empty room ends. */
@@ -92,19 +92,19 @@ export class Housekeeping {
     { isSuperseded, nowMs, reign, rooms }: LeaderView,
     age: (what: string) => number
   ): ReadonlyArray<Operation> {
-    const wishes: Array<Operation> = []
+    const due: Array<Operation> = []
     const seatKeptMs = Math.max(this.config.seatKeptMs, isSuperseded ? seatKeptForUpdateMs : 0)
     for (const state of rooms.values()) {
       const { room, seats } = state
       for (const { awaySince, seat } of seats) {
         if (awaySince === null || age(`away ${room} ${seat}`) < seatKeptMs) continue
-        if (nowMs >= this.seatsKeptUntilMs) wishes.push({ _tag: "release", reign, room, seat })
+        if (nowMs >= this.seatsKeptUntilMs) due.push({ _tag: "release", reign, room, seat })
       }
       if (room === mainRoom || seats.length + pendingIn(state).length > 0 || age(`empty ${room}`) < emptyRoomMs) {
         continue
       }
-      wishes.push({ _tag: "close", reign, room })
+      due.push({ _tag: "close", reign, room })
     }
-    return wishes
+    return due
   }
 }

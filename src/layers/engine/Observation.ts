@@ -133,7 +133,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   })
 
   let known: ReignRef | null = null
-  const stood = (standing: Standing, nowNs: bigint): Effect.Effect<void> => {
+  const onStanding = (standing: Standing, nowNs: bigint): Effect.Effect<void> => {
     takeover.stood(standing, nowNs)
     const { cause, reign, role } = standing
     if (role === "electing" || reign === null || equals(reign, known)) return Effect.void
@@ -194,7 +194,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     notes.unsafeOffer(Effect.suspend(() => toReport(nowNs)))
   }
   yield* detector.watch(inline((change) => note(() => heard(change))))
-  yield* election.watch(inline((standing) => note((nowNs) => stood(standing, nowNs))))
+  yield* election.watch(inline((standing) => note((nowNs) => onStanding(standing, nowNs))))
   yield* errand(
     "replica notice logger",
     Stream.runForEach(replica.notices, (notice) => Effect.sync(() => note((nowNs) => onNotice(notice, nowNs))))

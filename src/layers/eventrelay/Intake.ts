@@ -47,12 +47,12 @@ export class Intake {
   readonly server: Server
   private readonly sockets = new Set<Socket>()
   private readonly places: Quota
-  private readonly door: WebSocketAcceptor.Acceptor
+  private readonly acceptor: WebSocketAcceptor.Acceptor
 
   constructor(private readonly options: IntakeOptions) {
     const { connectionsMax, perAddressMax } = options
     this.places = new Quota({ each: perAddressMax, strangers: connectionsMax, here: connectionsMax })
-    this.door = WebSocketAcceptor.make({
+    this.acceptor = WebSocketAcceptor.make({
       origins: options.origins,
       opened: options.opened,
       refused: (socket, detail) => options.refused(remoteOf(socket), "http", detail)
@@ -68,7 +68,7 @@ export class Intake {
   }
 
   close(): void {
-    this.door.close()
+    this.acceptor.close()
     for (const socket of this.sockets) socket.destroy()
   }
 
@@ -113,7 +113,7 @@ export class Intake {
         if (what === "other http") return this.turnAway(socket, "http", "This port accepts HTTP only for WebSockets.")
         socket.pause()
         socket.unshift(bytes)
-        this.door.take(socket)
+        this.acceptor.take(socket)
         // Adding a listener does not resume a socket that was explicitly paused.
         process.nextTick(() => socket.resume())
       }

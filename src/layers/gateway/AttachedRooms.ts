@@ -57,13 +57,13 @@ export class AttachedRooms {
   readonly folding: Folding
   private readonly isState: (state: unknown) => boolean
 
-  constructor(private readonly ground: Dependencies) {
-    const { ended, game, shown } = ground
+  constructor(private readonly deps: Dependencies) {
+    const { ended, game, shown } = deps
     this.isState = guard(game.State)
     const lost: Observer["lost"] = (room, what, seen) => {
       const { last } = this.all.get(room)!
       if (last !== null) last.isLost = true
-      ground.lost(room, what, seen)
+      deps.lost(room, what, seen)
     }
     this.folding = new Folding(game, guard(game.Input), { folded: () => {}, shown, ended, lost })
   }
@@ -72,11 +72,11 @@ export class AttachedRooms {
 
   /** Subscribes to the room. The subscription lasts until `lingerMs` after the last call or user. */
   want(room: RoomId): Attached {
-    const usedAtMs = this.ground.post.nowMs()
+    const usedAtMs = this.deps.post.nowMs()
     let attached = this.all.get(room)
     if (attached === undefined) {
       attached = {
-        shard: shardOf(this.ground.group, room),
+        shard: shardOf(this.deps.group, room),
         users: 0,
         usedAtMs,
         options: undefined,
@@ -85,7 +85,7 @@ export class AttachedRooms {
         last: null
       }
       this.all.set(room, attached)
-      this.ground.post.activity.stir()
+      this.deps.post.activity.stir()
       this.watch(room)
     }
     attached.usedAtMs = usedAtMs
@@ -105,7 +105,7 @@ export class AttachedRooms {
   watch(room: RoomId, from = this.stateOf(room)): void {
     const attached = this.all.get(room)
     if (attached === undefined) return
-    const { post, registry } = this.ground
+    const { post, registry } = this.deps
     const lock = this.lockOf(attached)
     const reign = attached.reign = lock && { epoch: lock.epoch, host: memberOf(registry(), lock.owner)!.peerId }
     attached.heardAtMs = post.nowMs()
@@ -117,8 +117,8 @@ export class AttachedRooms {
    * rooms at their standbys, which hold the requests until then. A standby ignores a request for any other epoch.
    */
   expectTakeover(owner: PeerId): void {
-    const { post } = this.ground
-    const registry = this.ground.registry()
+    const { post } = this.deps
+    const registry = this.deps.registry()
     const epoch = registry.version + 1 as Epoch
     for (const [room, attached] of this.all) {
       if (attached.reign?.host !== owner) continue
@@ -129,13 +129,13 @@ export class AttachedRooms {
 
   /** The rooms that have not advanced for `forMs`, including those that have not opened yet. */
   stalled(forMs: number): ReadonlyArray<RoomId> {
-    const sinceMs = this.ground.post.nowMs() - forMs
+    const sinceMs = this.deps.post.nowMs() - forMs
     return [...this.all].filter(([, { last }]) => last === null || last.atMs < sinceMs).map(([room]) => room)
   }
 
   /** Call periodically and after each registry change. `relinked` is a runner whose link has just been replaced. */
   look(relinked?: PeerId): void {
-    const { post } = this.ground
+    const { post } = this.deps
     const nowMs = post.nowMs()
     for (const [room, attached] of this.all) {
       const { heardAtMs, reign, usedAtMs, users } = attached
@@ -150,7 +150,7 @@ export class AttachedRooms {
   }
 
   events(from: PeerId, { bits, epochs }: ShardMessageOf<"events">): void {
-    const { game, post, reject } = this.ground
+    const { game, post, reject } = this.deps
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
     const nowMs = post.nowMs()
@@ -161,19 +161,19 @@ export class AttachedRooms {
 
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
     if (!this.isOwner(from, state.room, epoch)) return
-    if (!this.isState(state.game) || wear(state) > wornMax) return this.ground.reject(from, "an invalid room", [state])
+    if (!this.isState(state.game) || wear(state) > wornMax) return this.deps.reject(from, "an invalid room", [state])
     const before = this.stateOf(state.room)
     if (before !== null && Room.compareHeads(state, before) < 0) return
-    if (this.folding.adopt(state, state.reign)) this.show(state, this.ground.post.nowMs())
+    if (this.folding.adopt(state, state.reign)) this.show(state, this.deps.post.nowMs())
   }
 
   private lockOf({ shard }: Attached) {
-    return locksOf(this.ground.registry(), this.ground.group)[shard] ?? null
+    return locksOf(this.deps.registry(), this.deps.group)[shard] ?? null
   }
 
   private isOwner(from: PeerId, room: RoomId, epoch: Epoch): boolean {
     const attached = this.all.get(room)
-    if (attached === undefined) this.ground.post.send(from, { _tag: "unwatch", room })
+    if (attached === undefined) this.deps.post.send(from, { _tag: "unwatch", room })
     return attached?.reign?.host === from && attached.reign.epoch === epoch
   }
 
@@ -187,7 +187,7 @@ export class AttachedRooms {
     if (this.folding.follow(before.reign, fresh) !== "held") return
     const state = this.stateOf(room)!
     if (digest?.seq !== state.seq || digest.hash === Room.hash(state)) return this.show(state, nowMs)
-    this.ground.measure("desyncs", 1)
+    this.deps.measure("desyncs", 1)
     this.watch(room, null)
   }
 
@@ -199,13 +199,13 @@ export class AttachedRooms {
     this.folding.show(room, seq)
     if (last?.clock === clock) return
     attached.last = { reign, clock, atMs: nowMs, isLost: false }
-    if (last === null || last.reign.epoch === reign.epoch || this.ground.game.ordering === "committed") return
+    if (last === null || last.reign.epoch === reign.epoch || this.deps.game.ordering === "committed") return
     const cause: ReignCause = this.lockOf(attached)!.cause
     const interregnumMs = nowMs - last.atMs
-    this.ground.measure("interregna", interregnumMs / 1_000, cause)
+    this.deps.measure("interregna", interregnumMs / 1_000, cause)
     // Players are not notified of a planned move.
     if (cause === "handover") return
     const change = { room, epoch: reign.epoch, from: last.reign, to: reign, interregnumMs, nothingLost: !last.isLost }
-    this.ground.hostChanged({ ...change, cause: cause === "start" ? "crash" : cause })
+    this.deps.hostChanged({ ...change, cause: cause === "start" ? "crash" : cause })
   }
 }

@@ -13,7 +13,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import type { RoomPlacementService } from "../../services/RoomPlacement.ts"
-import type { Rooms, Wishes } from "../clients/SeatsHeld.ts"
+import type { RequestTarget, Rooms } from "../clients/SeatsHeld.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
@@ -31,13 +31,13 @@ const callsMax = 32
 /** Sends clients' requests to the rooms' owners. A request for a seat in a room that is not attached opens it. */
 const requestsFor = Effect.fnUntraced(function*(
   rooms: AttachedRooms,
-  refusals: PubSub.PubSub<Stream.Stream.Success<Wishes["refusals"]>>,
+  refusals: PubSub.PubSub<Stream.Stream.Success<RequestTarget["refusals"]>>,
   refused: Pick<WeakMap<Attached, SeatError["reason"]>, "get">
 ) {
   const [links, { peerId }] = [yield* PeerLinks, yield* NodeIdentity]
   /** A placeholder: the real `Reign` depends on the message's room and is filled in afterwards. */
   const unknown = { epoch: 0 as Epoch, host: peerId }
-  const wishes: Wishes = {
+  const requests: RequestTarget = {
     refusals: Stream.fromPubSub(refusals),
     submit: (say) =>
       Effect.suspend(() => {
@@ -59,12 +59,12 @@ const requestsFor = Effect.fnUntraced(function*(
       })
   }
   const sendNow = shortcutOf(links.send)
-  withShortcut(wishes.submit, (say) => {
+  withShortcut(requests.submit, (say) => {
     const message = say(unknown)
     const state = rooms.stateOf(message.room)
     return state !== null && sendNow(state.reign.host, "input", { ...message, reign: state.reign })
   })
-  return wishes
+  return requests
 })
 
 export const make = Effect.fnUntraced(
@@ -72,7 +72,7 @@ export const make = Effect.fnUntraced(
     const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
     const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * roomsMax)
     const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(roomsMax)
-    const refusals = yield* PubSub.sliding<Stream.Stream.Success<Wishes["refusals"]>>(refusalsMax)
+    const refusals = yield* PubSub.sliding<Stream.Stream.Success<RequestTarget["refusals"]>>(refusalsMax)
     const run = yield* runner("room wake-ups")
     const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
     const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
@@ -145,7 +145,7 @@ export const make = Effect.fnUntraced(
       ends: Stream.fromPubSub(notices)
     }
 
-    const wishes = yield* requestsFor(rooms, refusals, refused)
-    return { replica, rooms, states, use, wake, wishes }
+    const requests = yield* requestsFor(rooms, refusals, refused)
+    return { replica, rooms, states, use, wake, requests }
   }
 )

@@ -38,12 +38,12 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const listing = Layer.succeed(RunnerStorage, ShardingLinks.listing(() => known.now, group, null))
   const sharding = yield* Layer.build(Layer.provide(ShardingLinks.layer(group, null), listing))
   const placement = yield* Effect.provide(RoomEntity.placement(group), sharding)
-  const { replica, rooms, states, use, wake, wishes } = yield* Attaching.make(group, post, placement, measure)
+  const { replica, rooms, states, use, wake, requests } = yield* Attaching.make(group, post, placement, measure)
   const view = yield* GatewayView.make(group, post, {
     attached: () => states().map((state) => summaryOf(game, state)),
     stalled: () => rooms.stalled(clusterEveryMs)
   })
-  const { client, giveUpOrphans } = yield* OverReplica.make(replica, wishes, view.nameOf)
+  const { client, giveUpOrphans } = yield* OverReplica.make(replica, requests, view.nameOf)
 
   const hasRunners = (): boolean => {
     const members = Ring.membersOf(known.now, group)
@@ -120,7 +120,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   }))
   return Context.make(NodeStatus, status).pipe(
     Context.add(RoomPlacement, placement),
-    Context.add(RoomFinder, yield* GatewayFinder.make(replica, wishes, placement)),
+    Context.add(RoomFinder, yield* GatewayFinder.make(replica, requests, placement)),
     Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post)),
     Context.add(GameClient, {
       ...client,

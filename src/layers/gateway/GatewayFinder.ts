@@ -3,12 +3,12 @@ import { Effect, Schedule } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { PlacementError, RoomPlacementService } from "../../services/RoomPlacement.ts"
 import * as RoomFinders from "../clients/RoomFinders.ts"
-import type { Rooms, Wishes } from "../clients/SeatsHeld.ts"
+import type { RequestTarget, Rooms } from "../clients/SeatsHeld.ts"
 
 const retryWhileAway = <A>(call: Effect.Effect<A, PlacementError>): Effect.Effect<A, PlacementError> =>
   Effect.retry(call, { schedule: Schedule.spaced(100), while: ({ reason }) => reason === "away" })
 
-export const make = (replica: Rooms, wishes: Wishes, placement: RoomPlacementService) => {
+export const make = (replica: Rooms, requests: RequestTarget, placement: RoomPlacementService) => {
   const exists = (room: RoomId): Effect.Effect<boolean, PlacementError> =>
     Effect.suspend(() =>
       replica.now(room)?.ended === false ? Effect.succeed(true) : retryWhileAway(placement.attach(room)).pipe(
@@ -16,7 +16,7 @@ export const make = (replica: Rooms, wishes: Wishes, placement: RoomPlacementSer
         Effect.catchIf(({ reason }) => reason === "no-room", () => Effect.succeed(false))
       )
     )
-  return RoomFinders.make(replica, wishes, {
+  return RoomFinders.make(replica, requests, {
     exists,
     isTaken: (room) =>
       Effect.catchIf(

@@ -62,8 +62,8 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const rejoin = GroupRejoining.make(state, lifecycle)
 
   let standing: GroupStanding | null = null
-  let told: Presence | null = null
-  let toldAt = -Infinity
+  let sent: Presence | null = null
+  let sentAtMs = -Infinity
 
   const stepInside = (mine: GroupMembership) => {
     const isRecovering = peers.recovering === mine.group
@@ -83,19 +83,19 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     return lifecycle.leave(mine)
   }
 
-  const tell = Effect.suspend(() => {
+  const sendPresence = Effect.suspend(() => {
     const now = state.presence()
-    const due = nowMs() - toldAt >= options.tellEveryMs
-    if (told !== null && !due && isSame(told, now)) return Effect.void
-    told = now
-    toldAt = nowMs()
+    const due = nowMs() - sentAtMs >= options.tellEveryMs
+    if (sent !== null && !due && isSame(sent, now)) return Effect.void
+    sent = now
+    sentAtMs = nowMs()
     return links.broadcast(peers.sights.keys(), "group", now)
   })
 
   const announce: Effect.Effect<unknown> = Effect.suspend(() => {
     const next = state.membership?.standing() ?? null
     if (!isSameStanding(standing, next)) changes.publish(standing = next)
-    return tell
+    return sendPresence
   })
 
   const step = Effect.gen(function*() {

@@ -110,12 +110,12 @@ const writer = (node: RaftNode, storage: RaftStorageService, disk: Effect.Latch)
   })
 
 /** Runs one node of the log until the scope closes. It must be the only consumer of the `raft` conversation. */
-export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: Ground) {
-  const { accepts = () => true, first, machine, notes, storage, turned } = ground
+export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependencies: Ground) {
+  const { accepts = () => true, first, machine, notes, storage, turned } = dependencies
   const options: Options = { ...defaults, ...given, core: { ...defaults.core, ...given.core } }
   const { group } = options
   const [links, queues] = yield* Effect.all([PeerLinks, MessageQueues])
-  const channel = ground.channel ?? (yield* byPeerIds(group))
+  const channel = dependencies.channel ?? (yield* byPeerIds(group))
 
   const kept = yield* storage.load
   const stored = kept ?? first ?? fresh(initial(options.voters))
@@ -204,7 +204,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
   // Links are watched because messages in flight are lost with them, not to detect failures: a log also runs without a
   // failure detector.
   yield* links.watch((change) => {
-    if (ground.channel !== undefined) {
+    if (dependencies.channel !== undefined) {
       const { leader } = node.raft
       const isRenewed = change._tag === "down" && leader !== null && channel.linkOf(leader) === change.peerId
       return isRenewed ? Effect.sync(() => node.linkRenewed(leader)) : Effect.void

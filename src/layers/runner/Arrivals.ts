@@ -42,8 +42,8 @@ const unsealed = ({ sealed: _, ...state }: RoomState): RoomState => {
 export type Arrivals = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(
-  function*(ground: RunnerContext, storing: Storing, versions: Versions, index: OutboxIndex | null) {
-    const { game, group, measure, nowMs, undoVersion } = ground
+  function*(context: RunnerContext, storing: Storing, versions: Versions, index: OutboxIndex | null) {
+    const { game, group, measure, nowMs, undoVersion } = context
     const call = yield* RoomCalling.make
     const failures = new Map<RoomId, { readonly error: PlacementError; readonly atMs: number }>()
 

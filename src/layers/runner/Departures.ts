@@ -25,12 +25,12 @@ const done: RoomAnswer = { _tag: "done" }
 export type Departures = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(
-  ground: RunnerContext,
+  context: RunnerContext,
   shards: Shards,
   storing: Storing,
   { index, versions, wake }: { readonly index: OutboxIndex | null; readonly versions: Versions; readonly wake: Wake }
 ) {
-  const { game, group, nowMs, undoVersion } = ground
+  const { game, group, nowMs, undoVersion } = context
   const [call, known] = yield* Effect.all([RoomCalling.make, KnownRegistry])
   const isHosted = (room: HostedRoom): boolean => shards.rooms.get(room.state.room) === room
 

@@ -104,7 +104,7 @@ export class HostedRoom {
   }
 
   /** Handles a client request forwarded by a gateway. */
-  wish(from: PeerId, message: InputMessage): SeatRefusal | void {
+  handleRequest(from: PeerId, message: InputMessage): SeatRefusal | void {
     if (message._tag === "open-room" || message._tag === "seat-refused") return
     if (message._tag === "inputs") return this.sequencer.offer(this.state, from, message)
     if (this.isPaused) return

@@ -34,7 +34,7 @@ export class OutboxIndex {
   private readonly lists = new WeakMap<OwnedShard, List>()
 
   constructor(
-    private readonly ground: RunnerContext,
+    private readonly context: RunnerContext,
     private readonly shards: Shards,
     private readonly storing: Storing
   ) {}
@@ -75,7 +75,7 @@ export class OutboxIndex {
       if (pendingIn(state).length === 0) return true
       if (!this.admits(shard, state)) return false
       const { rows, stored } = this.rows()
-      if (rows.length > 0 && (yield* this.storing.append(this.ground.group, rows)) !== true) return false
+      if (rows.length > 0 && (yield* this.storing.append(this.context.group, rows)) !== true) return false
       stored()
       return true
     })
@@ -111,7 +111,7 @@ export class OutboxIndex {
   }
 
   private read(shard: OwnedShard): Effect.Effect<List | undefined> {
-    return Effect.map(this.stored(this.ground.group, shard.shard), (rooms) => {
+    return Effect.map(this.stored(this.context.group, shard.shard), (rooms) => {
       if (rooms === null) return undefined
       const list = { rooms: new Set(rooms), changes: 0, stored: 0 }
       this.lists.set(shard, list)
@@ -121,7 +121,7 @@ export class OutboxIndex {
 
   /** Returns whether the room has to be loaded. */
   private check(shard: OwnedShard, list: List, room: RoomId): Effect.Effect<boolean> {
-    const { ground: { game, group }, shards, storing } = this
+    const { context: { game, group }, shards, storing } = this
     const strike = (): false => {
       list.rooms.delete(room)
       list.changes++

@@ -10,13 +10,13 @@ import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 /** Returns the index that journal writes must keep, or null if the runner has no effects to deliver. */
-export const start = Effect.fnUntraced(function*(ground: RunnerContext, shards: Shards, storing: Storing) {
+export const start = Effect.fnUntraced(function*(context: RunnerContext, shards: Shards, storing: Storing) {
   if ((yield* EffectHandler) === null) {
-    if (ground.game.Effect === undefined) return null
+    if (context.game.Effect === undefined) return null
     yield* Effect.logWarning(unhandled)
   }
   const { peerId } = yield* NodeIdentity
-  const index = new OutboxIndex(ground, shards, storing)
+  const index = new OutboxIndex(context, shards, storing)
   yield* Delivery.start({
     hosted: Effect.sync(() =>
       [...shards.rooms.values()].flatMap(({ state }) => state.sealed === undefined ? state : [])
@@ -32,13 +32,13 @@ export const start = Effect.fnUntraced(function*(ground: RunnerContext, shards: 
         if (reign === null) return false
         const message = { _tag: "settle", reign, room, ...settlement } as const
         if (hosted === undefined) {
-          if (reign.host !== peerId) ground.post.sendInput(reign.host, message)
+          if (reign.host !== peerId) context.post.sendInput(reign.host, message)
           return false
         }
         // The next version delivers a sealed room's effects again, with the same keys.
         if (hosted.state.sealed !== undefined) return false
         if (hosted.state.ended || !pendingIn(hosted.state).some(({ key }) => key === settlement.key)) return false
-        shards.wish(peerId, message)
+        shards.handleRequest(peerId, message)
         shards.flush()
         return true
       }),

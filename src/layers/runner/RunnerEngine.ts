@@ -107,10 +107,10 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
 
 /** Starts the handlers for registry changes, peer messages and timers. */
 const listen = Effect.fnUntraced(
-  function*(ground: RunnerContext, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
-    const { gateways, group, membership, post } = ground
+  function*(context: RunnerContext, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
+    const { gateways, group, membership, post } = context
     const known = yield* KnownRegistry
-    const enrolment = yield* Enrolment.make(ground, storing)
+    const enrolment = yield* Enrolment.make(context, storing)
     const isRunner = (peer: PeerId) => known.now.members.some(({ peerId }) => peerId === peer)
 
     known.watch((registry) => {
@@ -164,15 +164,15 @@ const listen = Effect.fnUntraced(
       if (all.some(({ message }) => message._tag === "held")) placing.look()
     })
     yield* handleInline("input handler", "input", (all) => {
-      for (const { from, message } of all) shards.wish(from, message)
+      for (const { from, message } of all) shards.handleRequest(from, message)
       shards.flush()
     })
     yield* organ(
       "membership check",
       paced(lookEveryMs, idleMs, Effect.sync(enrolment.look))
     )
-    yield* organ("lobby publisher", paced(1_000, 1_000, PeriodicTasks.publishLobby(ground, shards, storing)))
-    yield* organ("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(ground, shards)))
+    yield* organ("lobby publisher", paced(1_000, 1_000, PeriodicTasks.publishLobby(context, shards, storing)))
+    yield* organ("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(context, shards)))
     yield* enrolment.start
   }
 )
@@ -187,9 +187,9 @@ const drain = ({ membership, post }: RunnerContext): void => {
 
 /** Hands over what other runners can take, writes the rest to the journal and leaves the cluster. */
 const retire = Effect.fnUntraced(
-  function*(ground: RunnerContext, shards: Shards, isRelieved: () => boolean, storing: Storing.Storing) {
-    const { membership } = ground
-    drain(ground)
+  function*(context: RunnerContext, shards: Shards, isRelieved: () => boolean, storing: Storing.Storing) {
+    const { membership } = context
+    drain(context)
     yield* until(() => isRelieved() || storing.trouble() !== null, drainWithinMs)
     shards.isStopped = true
     yield* until(
@@ -210,32 +210,32 @@ const retire = Effect.fnUntraced(
 /** When its scope closes, the runner first drains for up to 20 s. */
 export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
-    const ground = yield* makeContext(options)
-    const { counters, game, group, measure, membership, nowMs, waitsForJournal } = ground
-    const shards = new Shards(ground)
+    const context = yield* makeContext(options)
+    const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context
+    const shards = new Shards(context)
     const storing = yield* Storing.make(membership, nowMs, measure)
-    const placing = yield* Placing.make(ground, shards, storing)
-    ground.post.activity.busyWhile(() => shards.rooms.size > 0 || !placing.isReady() || storing.trouble() !== null)
-    yield* listen(ground, shards, placing, storing)
-    yield* organ("room ticker", PeriodicTasks.ticking(ground, shards, placing.look))
-    const index = yield* RunnerEffects.start(ground, shards, storing)
-    const stored = yield* StoredRooms.start(ground, shards, storing, index)
+    const placing = yield* Placing.make(context, shards, storing)
+    context.post.activity.busyWhile(() => shards.rooms.size > 0 || !placing.isReady() || storing.trouble() !== null)
+    yield* listen(context, shards, placing, storing)
+    yield* organ("room ticker", PeriodicTasks.ticking(context, shards, placing.look))
+    const index = yield* RunnerEffects.start(context, shards, storing)
+    const stored = yield* StoredRooms.start(context, shards, storing, index)
     const isRelieved = () => placing.isRelieved() && stored.isDone()
     const writeEveryMs = waitsForJournal ? 250 / game.tickRate : Number(options.journalSync ?? 100)
     yield* organ(
       "journal writer",
-      paced(writeEveryMs, idleMs, PeriodicTasks.journaling(ground, shards, storing, index))
+      paced(writeEveryMs, idleMs, PeriodicTasks.journaling(context, shards, storing, index))
     )
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
-        Layer.provide(Opening.layer(ground, shards, stored.wake)),
+        Layer.provide(Opening.layer(context, shards, stored.wake)),
         Layer.provide(ShardingLinks.layer(group, { group, peerId: (yield* NodeIdentity).peerId })),
         Layer.provide(Layer.succeed(RunnerStorage, placing.storage))
       )
     )
     // After an internal failure, skip draining: a takeover by the standbys is faster.
     const { failure } = yield* Organs
-    yield* Effect.addFinalizer(() => apart(Effect.raceFirst(failure, retire(ground, shards, isRelieved, storing))))
+    yield* Effect.addFinalizer(() => apart(Effect.raceFirst(failure, retire(context, shards, isRelieved, storing))))
 
     const status = yield* ClusterStatus.make(
       Effect.sync(() => {
@@ -263,7 +263,7 @@ export const layer = (options: Options = {}) =>
       stored.answer
     )
     return Context.make(NodeStatus, status).pipe(
-      Context.add(Drain, { begin: Effect.sync(() => drain(ground)) }),
+      Context.add(Drain, { begin: Effect.sync(() => drain(context)) }),
       Context.add(RunnerStorage, placing.storage)
     )
   }))

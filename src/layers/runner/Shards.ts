@@ -72,8 +72,8 @@ export class Shards {
   private readonly toStandbys: Bundles<number>
   private readonly toGateways: Bundles<PeerId>
 
-  constructor(private readonly ground: RunnerContext) {
-    const { config: { digestEvery }, game, post } = ground
+  constructor(private readonly context: RunnerContext) {
+    const { config: { digestEvery }, game, post } = context
     this.copies = new Copies(game)
     this.moveTiming = new MoveTiming(1_000 / game.tickRate)
     this.toStandbys = new Bundles(
@@ -89,7 +89,7 @@ export class Shards {
   }
 
   learn(registry: Registry): void {
-    const { copies, ground: { group, membership }, owned } = this
+    const { copies, context: { group, membership }, owned } = this
     const locks = locksOf(this.registry = registry, group)
     this.self = membership.me?.number ?? 0
     for (const [shard, lock] of locks.entries()) {
@@ -111,15 +111,15 @@ export class Shards {
 
   /** Whether the shard may order events now. */
   mayOrder(shard: OwnedShard, nowMs: number): boolean {
-    return !this.isStopped && !shard.isHeldUp(nowMs) && this.ground.membership.hasLease(nowMs)
+    return !this.isStopped && !shard.isHeldUp(nowMs) && this.context.membership.hasLease(nowMs)
   }
 
   /** Starts hosting a room from `state`. */
   host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>): HostedRoom {
-    const room = new HostedRoom(this.ground, shard, this.reignOf(shard), state)
+    const room = new HostedRoom(this.context, shard, this.reignOf(shard), state)
     this.rooms.set(state.room, room)
-    this.ground.post.activity.stir()
-    this.ground.membership.isUsed = true
+    this.context.post.activity.stir()
+    this.context.membership.isUsed = true
     this.order(room, isWornOut(state) ? [...first, { _tag: "ended", why: "numbers" }] : first)
     return room
   }
@@ -127,17 +127,17 @@ export class Shards {
   /** Hosts a room from the journal. One that was unloaded in this same epoch continues without a host change. */
   resume(shard: OwnedShard, state: RoomState, cause: "woken" | "migrated" = "woken"): HostedRoom {
     const reign = this.reignOf(shard)
-    const first = state.reign.epoch === reign.epoch ? [] : [this.ground.reigned(state, reign, "start")]
+    const first = state.reign.epoch === reign.epoch ? [] : [this.context.reigned(state, reign, "start")]
     const room = this.host(shard, state, first)
     const timed = room.catchUp()
     if (timed.length > 0) this.order(room, timed)
-    this.ground.measure("placements", 1, cause)
+    this.context.measure("placements", 1, cause)
     return room
   }
 
   /** The current owner of a room's shard, which may be this runner. */
   reignOver(room: RoomId): ReignRef | null {
-    const lock = locksOf(this.registry, this.ground.group)[shardOf(this.ground.group, room)]
+    const lock = locksOf(this.registry, this.context.group)[shardOf(this.context.group, room)]
     return lock == null ? null : this.reignOf({ lock })
   }
 
@@ -151,7 +151,7 @@ export class Shards {
   }
 
   tick(rooms: Iterable<HostedRoom> = this.rooms.values()): void {
-    const nowMs = this.ground.nowMs()
+    const nowMs = this.context.nowMs()
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
       this.changed.add(shard)
@@ -160,7 +160,7 @@ export class Shards {
       } else if (journal.close(state) && audience.shown === state) {
         this.rooms.delete(state.room)
         shard.drop(state.room)
-        this.ground.unloaded(state)
+        this.context.unloaded(state)
       }
     }
   }
@@ -186,50 +186,50 @@ export class Shards {
     }
     const hosted = this.rooms.get(room)
     if (hosted === undefined || (hosted.state.ended && head === null)) {
-      return this.ground.post.send(from, { _tag: "absent", room })
+      return this.context.post.send(from, { _tag: "absent", room })
     }
     if (hosted.reign.epoch !== epoch) return
     hosted.audience.watchers.set(from, head)
     this.shown.add(hosted)
   }
 
-  wish(from: PeerId, message: InputMessage): void {
+  handleRequest(from: PeerId, message: InputMessage): void {
     const { reign, room } = message
     const hosted = this.rooms.get(room)
     if (hosted?.reign.epoch !== reign.epoch || hosted.state.ended) return
-    if (message._tag === "inputs") return void hosted.wish(from, message)
-    if (!this.mayOrder(hosted.shard, this.ground.nowMs())) return
-    const reason = hosted.wish(from, message)
+    if (message._tag === "inputs") return void hosted.handleRequest(from, message)
+    if (!this.mayOrder(hosted.shard, this.context.nowMs())) return
+    const reason = hosted.handleRequest(from, message)
     this.changed.add(hosted.shard)
     if (reason && "tokenHash" in message) {
-      this.ground.post.sendInput(from, { _tag: "seat-refused", reign, room, tokenHash: message.tokenHash, reason })
+      this.context.post.sendInput(from, { _tag: "seat-refused", reign, room, tokenHash: message.tokenHash, reason })
     }
   }
 
   // ---------------------------------------------------------------- other runners
 
   copy(from: PeerId, { epoch, rooms, shard, step, to, turn }: ShardMessageOf<"copy">): void {
-    const { group, isState, reject } = this.ground
+    const { group, isState, reject } = this.context
     if (to !== this.self || !this.follows(from, shard, epoch)) return
     if (
       !rooms.every((state) => isState(state.game) && wear(state) <= wornMax && shardOf(group, state.room) === shard)
     ) {
       return reject(from, "an invalid room", rooms)
     }
-    if (rooms.length > 0) this.ground.membership.isUsed = true
+    if (rooms.length > 0) this.context.membership.isUsed = true
     this.copies.keep(shard, { epoch, turn, step, rooms: new Map(rooms.map((state) => [state.room, state])) })
     this.unconfirmed.add(shard)
   }
 
   steps(from: PeerId, { bits, epochs, steps, to }: ShardMessageOf<"steps">): void {
-    const { game, group, measure, reject } = this.ground
+    const { game, group, measure, reject } = this.context
     if (to !== this.self) return
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
     for (const [at, log] of read.logs.entries()) {
       const shard = shardOf(group, log.room)
       if (!this.follows(from, shard, epochs[at]!)) continue
-      this.ground.membership.isUsed = true
+      this.context.membership.isUsed = true
       if (this.copies.follow(shard, epochs[at]!, steps[at]!, log) === "differs") measure("desyncs", 1)
       this.unconfirmed.add(shard)
     }
@@ -237,7 +237,7 @@ export class Shards {
 
   held(from: PeerId, { by, shards }: ShardMessageOf<"held">): void {
     if (memberOf(this.registry, by)?.peerId !== from) return
-    const [nowMs, { waitsForJournal }] = [this.ground.nowMs(), this.ground]
+    const [nowMs, { waitsForJournal }] = [this.context.nowMs(), this.context]
     for (const [number, epoch, step, turn] of shards) {
       const shard = this.owned.get(number)
       if (shard?.lock.epoch !== epoch) continue
@@ -248,7 +248,7 @@ export class Shards {
   }
 
   flush(): void {
-    const { changed, ground: { nowMs, post }, shown, toGateways, toStandbys } = this
+    const { changed, context: { nowMs, post }, shown, toGateways, toStandbys } = this
     if (changed.size + shown.size + this.unconfirmed.size === 0) return
     const now = nowMs()
     this.confirm(now)
@@ -270,7 +270,7 @@ export class Shards {
 
   /** The fence: only the shard's current owner, in the current epoch, is followed. */
   private follows(from: PeerId, shard: number, epoch: Epoch): boolean {
-    const lock = locksOf(this.registry, this.ground.group)[shard]
+    const lock = locksOf(this.registry, this.context.group)[shard]
     return lock != null && lock.epoch === epoch && this.peerOf(lock.owner) === from
   }
 
@@ -289,11 +289,11 @@ export class Shards {
     this.owned.set(number, shard)
     // Tick immediately: the old owner's last tick and this runner's next one may each be a whole period away.
     this.tick(states.map((state) => {
-      const room = this.host(shard, state, [this.ground.reigned(state, this.reignOf(shard), cause)])
+      const room = this.host(shard, state, [this.context.reigned(state, this.reignOf(shard), cause)])
       room.audience.recall(this.copies.byShard.get(number)!.recent?.get(state.room) ?? [])
       return room
     }))
-    if (states.length > 0) this.ground.measure("takeovers", states.length, cause)
+    if (states.length > 0) this.context.measure("takeovers", states.length, cause)
   }
 
   /**
@@ -301,7 +301,7 @@ export class Shards {
    * without knowing.
    */
   private confirm(nowMs: number): void {
-    const { copies, ground: { group, membership, post }, unconfirmed } = this
+    const { copies, context: { group, membership, post }, unconfirmed } = this
     if (unconfirmed.size === 0 || !membership.hasLease(nowMs)) return
     const byOwner = new Map<number, Array<readonly [number, Epoch, number, number]>>()
     for (const shard of unconfirmed) {
@@ -315,10 +315,10 @@ export class Shards {
   }
 
   private readonly isKept = ({ room, seq }: RoomState): boolean =>
-    !this.ground.waitsForJournal || this.rooms.get(room)!.journal.kept >= seq
+    !this.context.waitsForJournal || this.rooms.get(room)!.journal.kept >= seq
 
   private replicate(owned: OwnedShard, nowMs: number): void {
-    const { membership, post, released } = this.ground
+    const { membership, post, released } = this.context
     const { lock: { epoch, turn }, rooms, shard } = owned
     owned.send(nowMs, (to, next) => {
       if (next !== null) this.toStandbys.add(to, epoch, next.events, next.state, next.step)

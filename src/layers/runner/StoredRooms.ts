@@ -73,16 +73,16 @@ const answering = (
 }
 
 export const start = Effect.fnUntraced(
-  function*(ground: RunnerContext, shards: Shards, storing: Storing, index: OutboxIndex | null) {
-    const detail = problemOf(ground, storing)
+  function*(context: RunnerContext, shards: Shards, storing: Storing, index: OutboxIndex | null) {
+    const detail = problemOf(context, storing)
     if (detail !== null) return yield* Effect.die(new ClusterStorageError({ reason: "refused", detail }))
-    const { game, group, undoVersion } = ground
-    const versions = yield* Versions.make(ground, storing)
-    const arrivals = yield* Arrivals.make(ground, storing, versions, index)
-    const wake = yield* Waking.make(ground, shards, storing, arrivals)
-    const sweeping = yield* Sweeping.make(ground, shards, storing, versions, arrivals)
+    const { game, group, undoVersion } = context
+    const versions = yield* Versions.make(context, storing)
+    const arrivals = yield* Arrivals.make(context, storing, versions, index)
+    const wake = yield* Waking.make(context, shards, storing, arrivals)
+    const sweeping = yield* Sweeping.make(context, shards, storing, versions, arrivals)
     yield* organ("room sweep", paced(Sweeping.everyMs, Sweeping.everyMs, sweeping.look))
-    const departures = yield* Departures.make(ground, shards, storing, { index, versions, wake })
+    const departures = yield* Departures.make(context, shards, storing, { index, versions, wake })
 
     if (index !== null) {
       yield* organ(
@@ -97,7 +97,7 @@ export const start = Effect.fnUntraced(
     if (keepsTime(game) || (game.migrations ?? undoVersion) !== undefined) {
       yield* organ(
         "room alarms",
-        paced(Alarms.everyMs, Alarms.everyMs, Alarms.make(ground, shards, storing, { index, versions, wake }))
+        paced(Alarms.everyMs, Alarms.everyMs, Alarms.make(context, shards, storing, { index, versions, wake }))
       )
     }
     const retiring = Effect.unsafeMakeLatch()
@@ -111,7 +111,7 @@ export const start = Effect.fnUntraced(
     return {
       wake,
       isDone: (): boolean => departures.isDone() && sweeping.isDone(),
-      answer: answering(ground, shards, storing, wake, departures)
+      answer: answering(context, shards, storing, wake, departures)
     }
   }
 )

@@ -25,8 +25,8 @@ const roomsAtOnce = 2
 type Visit = (shard: OwnedShard, room: RoomId) => Effect.Effect<boolean, unknown>
 
 export const make = Effect.fnUntraced(
-  function*(ground: RunnerContext, shards: Shards, storing: Storing, versions: Versions, arrivals: Arrivals) {
-    const { game, group, nowMs, undoVersion } = ground
+  function*(context: RunnerContext, shards: Shards, storing: Storing, versions: Versions, arrivals: Arrivals) {
+    const { game, group, nowMs, undoVersion } = context
     // Not through `Storing`: a voter of 0.3.0 cannot answer, and that is no storage problem.
     const { rooms: storage } = yield* ClusterStorage
     /** Each epoch of a shard is another object. */

@@ -36,8 +36,8 @@ const storageFull = new PlacementError({
 export type Wake = (room: RoomId, options?: RoomOptions | null) => Effect.Effect<HostedRoom, PlacementError>
 
 export const make = Effect.fnUntraced(
-  function*(ground: RunnerContext, shards: Shards, storing: Storing, arrivals: Arrivals) {
-    const { game, group, measure, nowMs, threw } = ground
+  function*(context: RunnerContext, shards: Shards, storing: Storing, arrivals: Arrivals) {
+    const { game, group, measure, nowMs, threw } = context
     const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
 

@@ -87,7 +87,7 @@ export const make = Effect.fnUntraced(function*(screens: ReadonlySet<Screen>, no
     /** Call when a client has begun to watch a room. */
     entered: (screen: Screen): void => unlistedRoomOf(screen) === null ? undefined : latest?.send(screen),
     /** Publishes the current view of the cluster. */
-    tell: (view: ClusterView): Effect.Effect<void> =>
+    publish: (view: ClusterView): Effect.Effect<void> =>
       Effect.map(nearbyOf(view), (nearby) => {
         const [before, edition] = [latest, latest = new Edition(view, nearby)]
         const isDue = edition.news === before?.news && now() - sentAtMs >= roundTripsEveryMs

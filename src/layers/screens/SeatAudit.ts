@@ -16,7 +16,7 @@ export class SeatAudit {
    * Whether the client has sent inputs through this node yet. Until it has, inputs that it sent through another node
    * may still be applied.
    */
-  private isTold = false
+  private isReported = false
 
   /** `node` is this node, through which the inputs are sent. */
   constructor(private readonly seat: number, private readonly node: PeerId) {}
@@ -35,7 +35,7 @@ export class SeatAudit {
       }
       if (inputs[0]![0] > last[0] + 1) return false
     }
-    this.isTold = true
+    this.isReported = true
     for (const numbered of inputs) {
       const before = (this.pending.at(-1) ?? this.from)?.[0] ?? numbered[0] - 1
       if (numbered[0] === before + 1 && this.pending.length < inputsPerMessageMax) this.pending.push(numbered)
@@ -55,12 +55,12 @@ export class SeatAudit {
     if (before !== null && !(goesOn(before, view) && this.isHere(before) && this.isHere(view))) {
       this.from = null
       this.pending = []
-      this.isTold = false
+      this.isReported = false
     }
     this.newest = view
     const from = this.from
     if (from !== null && to[0] <= from[0]) return to[0] < from[0] || to[1] === from[1]
-    const agrees = from === null || !this.isTold || follows(from, this.pending, to)
+    const agrees = from === null || !this.isReported || follows(from, this.pending, to)
     this.from = to
     const rest = this.pending.filter(([number]) => number > to[0])
     this.pending = rest[0]?.[0] === to[0] + 1 ? rest : []

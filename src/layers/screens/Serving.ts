@@ -143,7 +143,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     "cluster view sender",
     Stream.runForEach(client.cluster, (view) => {
       quotas.look(view.rooms.map(({ room }) => room))
-      return cluster.tell(view)
+      return cluster.publish(view)
     })
   )
   const storedLosses = yield* ScreenNotices.forward(client, admitted, now)

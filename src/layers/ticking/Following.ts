@@ -14,7 +14,7 @@ import { guard } from "../../protocol/Validation.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
 import type { Desyncs } from "./Desyncs.ts"
-import type { Keeping } from "./Keeping.ts"
+import type { ReplicaJournal } from "./ReplicaJournal.ts"
 import * as StateAudit from "./StateAudit.ts"
 
 type MessageOf<T> = Extract<ReplicationMessage, { readonly _tag: T }>
@@ -24,7 +24,7 @@ export interface Dependencies {
   readonly election: ElectionService
   readonly links: Links
   readonly folding: Folding
-  readonly keeping: Keeping
+  readonly stored: ReplicaJournal
   readonly desyncs: Desyncs
   /** A snapshot from this reign has replaced the room. */
   readonly restored: (state: Room.RoomState, reign: ReignRef) => void
@@ -39,14 +39,14 @@ const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: Readonly
 
 /** Returns the handler for the host's messages. */
 export const make = (
-  { desyncs, election, fenced, folding, game, keeping: { adopt, show, vouch }, links, restored }: Dependencies
+  { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch }, links, restored }: Dependencies
 ): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
   const { rooms } = folding
   const codec = logsCodec(game.Input)
   const isState = guard(game.State)
   const logRefusal = StateAudit.refusals(game)
 
-  const sayMissing = (from: PeerId, reign: ReignRef, room: RoomId) => {
+  const reportMissing = (from: PeerId, reign: ReignRef, room: RoomId) => {
     const state = rooms.get(room)?.state
     const head = state === undefined ? null : { reign: state.reign, seq: state.seq }
     return links.send(from, "progress", { _tag: "missing", reign, room, head })
@@ -58,7 +58,7 @@ export const make = (
       for (const log of logs) {
         const { digest, room, shown } = log
         const followed = folding.follow(reign, log)
-        if (followed === "missing") yield* sayMissing(from, reign, room)
+        if (followed === "missing") yield* reportMissing(from, reign, room)
         else if (followed === "invalid") yield* links.reject(from, "an input does not match the game's schema")
         const state = rooms.get(room)?.state
         if (followed !== "held" || state === undefined) continue

@@ -22,7 +22,7 @@ import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrder
 import { handleEach, queued } from "../queues/HandleEach.ts"
 import * as Desyncs from "./Desyncs.ts"
 import * as Following from "./Following.ts"
-import * as Keeping from "./Keeping.ts"
+import * as ReplicaJournal from "./ReplicaJournal.ts"
 import * as RoomEnds from "./RoomEnds.ts"
 import { ShownRooms } from "./ShownRooms.ts"
 import { SleepHooks } from "./SleepHooks.ts"
@@ -31,7 +31,7 @@ import * as UndonePlay from "./UndonePlay.ts"
 
 const noticesMax = 64
 /** The notice of a host change is delayed so that the reign's first tick goes out before it. */
-const tellAfterMs = 5
+const noticeDelayMs = 5
 
 /** Callers waiting until all events up to given cuts have been applied. */
 class Reached {
@@ -66,9 +66,9 @@ export const layer = Layer.scopedContext(
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
     let framesFenced = 0
 
-    const tell = yield* queued("host change notices", noticesMax)
+    const notify = yield* queued("host change notices", noticesMax)
     const interregna = new Interregna((change) =>
-      tell(Effect.delay(notices.offer({ _tag: "host-changed", change }), tellAfterMs))
+      notify(Effect.delay(notices.offer({ _tag: "host-changed", change }), noticeDelayMs))
     )
     const reached = new Reached()
     const folded: Following.Dependencies["restored"] = (state, reign) => {
@@ -79,11 +79,11 @@ export const layer = Layer.scopedContext(
     const undone = yield* UndonePlay.make(notices)
     const folding: Folding = new Folding(game, guard(game.Input), {
       folded: (state, reign, event) => {
-        keeping.folded(state, event)
+        stored.folded(state, event)
         folded(state, reign)
       },
       shown: (state) => {
-        keeping.shown(state.room)
+        stored.shown(state.room)
         screens.publish(state)
       },
       lost: (room, lost, shown) => {
@@ -94,7 +94,7 @@ export const layer = Layer.scopedContext(
     })
     const { rooms } = folding
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
-    const keeping = yield* Keeping.make(folding, undone)
+    const stored = yield* ReplicaJournal.make(folding, undone)
     const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
     const inspector = yield* Inspector
@@ -103,7 +103,7 @@ export const layer = Layer.scopedContext(
       election,
       links,
       folding,
-      keeping,
+      stored,
       desyncs,
       restored: folded,
       fenced: (message, sent) => {
@@ -112,7 +112,7 @@ export const layer = Layer.scopedContext(
       }
     })
     const [codec, sleeps] = [logsCodec(game.Input).hash, (yield* SleepHooks) !== null]
-    const answers = SyncAnswers.make({ rooms, election, links, keeping, fenced, codec, sleeps })
+    const answers = SyncAnswers.make({ rooms, election, links, stored, fenced, codec, sleeps })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(
       "sync requests",
@@ -128,7 +128,7 @@ export const layer = Layer.scopedContext(
     )
     yield* election.weigh(() => ({
       ...weigh(rooms.ids().map((room) => rooms.get(room)!.state)),
-      ...keeping.precedence(),
+      ...stored.precedence(),
       heldEpoch: () => Math.max(0, ...rooms.heads().map(({ reign }) => reign.epoch))
     }))
 
@@ -139,7 +139,7 @@ export const layer = Layer.scopedContext(
       shown: (room) => screens.stream(room),
       follow: (room, listener) => screens.follow(room, listener),
       notices: Stream.fromPubSub(notices),
-      trouble: () => desyncs.trouble() ?? keeping.trouble(),
+      trouble: () => desyncs.trouble() ?? stored.trouble(),
       reigns: Effect.sync(() => interregna.statuses),
       counters: Effect.sync(() => ({
         framesFenced,
@@ -152,10 +152,10 @@ export const layer = Layer.scopedContext(
       append: (room, drafts, reign) => folding.append(room, drafts, reign),
       folded: (room, event, reign) => {
         const { state } = rooms.get(room)!
-        keeping.folded(state, event)
+        stored.folded(state, event)
         folded(state, reign)
       },
-      ...Struct.pick(keeping, "adopt", "conclude", "forgot", "restart", "show"),
+      ...Struct.pick(stored, "adopt", "conclude", "forgot", "restart", "show"),
       evict: (room) => folding.evict(room),
       lastTickAt: () => interregna.lastTickAt,
       reached: (cuts) => reached.wait(rooms, cuts)

@@ -6,7 +6,7 @@ import { compare, equals, type Reign, type ReignRef } from "../../protocol/Reign
 import type { SyncMessage } from "../../protocol/Replication.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
-import type { Keeping } from "./Keeping.ts"
+import type { ReplicaJournal } from "./ReplicaJournal.ts"
 
 export interface Dependencies {
   readonly rooms: HeldRooms
@@ -14,23 +14,23 @@ export interface Dependencies {
   readonly links: Links
   /** The hash of this node's codec for packed events. */
   readonly codec: number
-  readonly keeping: Keeping
+  readonly stored: ReplicaJournal
   /** Whether this node stores sleeping rooms. */
   readonly sleeps: boolean
   /** A message from another reign was ignored. */
   readonly fenced: () => void
 }
 
-export const make = ({ codec, election, fenced, keeping, links, rooms, sleeps }: Dependencies) => {
+export const make = ({ codec, election, fenced, stored, links, rooms, sleeps }: Dependencies) => {
   /** Sync requests of reigns that this node has not accepted yet, the newest per peer. */
   const early = new Map<PeerId, ReignRef>()
 
   const answer = (from: PeerId, reign: ReignRef) =>
-    keeping.vouch(links.send(from, "progress", {
+    stored.vouch(links.send(from, "progress", {
       _tag: "sync-answer",
       reign,
-      forgot: keeping.forgot(),
-      heads: keeping.heads(),
+      forgot: stored.forgot(),
+      heads: stored.heads(),
       ...(sleeps && { sleeps }),
       ...(links.isReadable !== true && { codec })
     }))

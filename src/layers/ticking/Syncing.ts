@@ -10,8 +10,8 @@ import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { EffectHandler } from "../../services/EffectHandler.ts"
+import * as Acknowledgements from "./Acknowledgements.ts"
 import * as CatchingUp from "./CatchingUp.ts"
-import * as Holding from "./Holding.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
@@ -89,7 +89,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
   const { detector, game, links, nowMs, periodMs, rooms, store } = context
   const refusal = refusing(context)
   const { activate, counters, differs, missing } = CatchingUp.make(context, ordering)
-  const { held, kept, showEnds } = Holding.make(context, ordering)
+  const { held, kept, showEnds } = Acknowledgements.make(context, ordering)
   const continueRoom = continuing(context, ordering)
   const late = LateLogs.make(context, activate)
   const whileHosting = whileHostingIn(context)

@@ -65,7 +65,7 @@ export class UdpConnection {
   private refusals = 0
   /** While this is true, wait for `drained` before writing more. */
   isFull = false
-  private isTold = false
+  private isEndReported = false
   private readonly sealing: Sealing | null
   private keyedAtMs = -Infinity
 
@@ -253,8 +253,8 @@ export class UdpConnection {
       else if (delivery._tag === "message") this.handler.message(delivery.key, delivery.bytes)
       else {
         if (this.core.isOver) this.close()
-        if (this.isTold) return
-        this.isTold = true
+        if (this.isEndReported) return
+        this.isEndReported = true
         this.handler.ended(delivery.how, details[delivery.how])
       }
     }

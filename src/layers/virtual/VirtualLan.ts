@@ -130,19 +130,19 @@ const discovery = (network: VirtualNetwork) =>
     Effect.gen(function*() {
       const machine = yield* member(network)
       /** Sends a discovery datagram, built for the local address that reaches `to`. */
-      const tell = (say: (from: string) => Uint8Array, to: Neighbour, isAnswer: boolean): void => {
+      const send = (encodeFor: (from: string) => Uint8Array, to: Neighbour, isAnswer: boolean): void => {
         const from = { machine, address: machine.towards(to.address) }
-        network.datagram(machine, to, "announcement", say(from.address), (bytes) => {
+        network.datagram(machine, to, "announcement", encodeFor(from.address), (bytes) => {
           if (isAnswer && to.machine.onAnswer !== null) to.machine.onAnswer(bytes, from.address)
           else to.machine.onAnnouncement?.(bytes, from)
         })
       }
       const core = yield* DiscoveryCore.make<Neighbour>({
         address: () => machine.place.address,
-        broadcast: (say) => {
-          for (const other of network.neighbours(machine)) tell(say, other, false)
+        broadcast: (encodeFor) => {
+          for (const other of network.neighbours(machine)) send(encodeFor, other, false)
         },
-        reply: (say, to) => tell(say, to, true),
+        reply: (encodeFor, to) => send(encodeFor, to, true),
         nameOf: ({ address }) => address,
         mac: VirtualDatagrams.macOf(machine)
       })

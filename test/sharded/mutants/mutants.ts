@@ -105,7 +105,7 @@ export const mutants: ReadonlyArray<Mutant<Script>> = [
   },
   {
     lacks: "showing only states that are in the journal (`ack`)",
-    edits: [edit(shards, "!this.ground.waitsForJournal", "true")],
+    edits: [edit(shards, "!this.context.waitsForJournal", "true")],
     scenario: script(1, [{ kind: "no-storage", side: [A], atMs: 2_000, forMs: 4_000 }, kill(A, 2_600, 100)], {
       journalSync: "ack",
       rooms: 2

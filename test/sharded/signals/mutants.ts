@@ -57,8 +57,8 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the outage allowance of a runner that is only a standby",
     edits: [
-      edit("layers/runner/Shards.ts", "if (rooms.length > 0) this.ground", "if (false) this.ground"),
-      edit("layers/runner/Shards.ts", "this.ground.membership.isUsed = true\n      if (this.copies", "if (this.copies")
+      edit("layers/runner/Shards.ts", "if (rooms.length > 0) this.context", "if (false) this.context"),
+      edit("layers/runner/Shards.ts", "this.context.membership.isUsed = true\n      if (this.copies", "if (this.copies")
     ],
     scenario: "a room that cannot open",
     caughtBy: /^clear: a running room/

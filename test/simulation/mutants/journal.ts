@@ -22,7 +22,7 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "showing only states that are in the journal",
-    edits: [edit("layers/ticking/Keeping.ts", "journal.keptUpTo(room)", "Infinity")],
+    edits: [edit("layers/ticking/ReplicaJournal.ts", "journal.keptUpTo(room)", "Infinity")],
     scenario: {
       nodes: 1,
       disks: "ack",

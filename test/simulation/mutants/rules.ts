@@ -99,7 +99,7 @@ export const rules: Record<Rule["rule"], () => string | null> = {
       game: Gather,
       election: { now: () => ({ role: "peer", reign }) },
       folding: { rooms: { head: () => ({ reign: reignOf(1, three), seq: 9 }) } },
-      keeping: { show: (_: string, seq: number) => shown.push(seq) }
+      stored: { show: (_: string, seq: number) => shown.push(seq) }
     } as unknown as Following.Dependencies)
     Effect.runSync(follow(self, { _tag: "shown", reign, logs: [{ room: mainRoom, seq: 9 as Seq }] }))
     return shown.length > 0 ? "seen: a follower shows events that no majority holds" : null

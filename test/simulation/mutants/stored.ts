@@ -60,7 +60,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "noticing that stored play is undone",
-    edits: [edit("layers/ticking/Keeping.ts", "replaced !== null", "false")],
+    edits: [edit("layers/ticking/ReplicaJournal.ts", "replaced !== null", "false")],
     scenario: staleNodePlaysAlone,
     caughtBy: /^reported:/
   },

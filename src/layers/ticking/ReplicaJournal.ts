@@ -20,7 +20,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import type { UndonePlay } from "./UndonePlay.ts"
 
-export type Keeping = Effect.Effect.Success<ReturnType<typeof make>>
+export type ReplicaJournal = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay) {
   const journal = yield* Journal

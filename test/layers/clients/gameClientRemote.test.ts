@@ -17,7 +17,7 @@ import { GameClient, type HeldSeat, type Notice, type ShownView } from "../../..
 import { Rejections } from "../../../src/services/Rejections.ts"
 import { ServerList } from "../../../src/services/ServerList.ts"
 import * as UdpRaw from "../../../src/testing/DatagramPeers.ts"
-import { eventually, ticks, token } from "../screens/gatewayHouse.ts"
+import { eventually, ticks, token } from "../page/gatewayHouse.ts"
 import { MemoryGame, peer } from "../screens/memoryGame.ts"
 
 const main = "main" as RoomId

@@ -6,7 +6,7 @@ import { Gather } from "../../../src/games/Gather.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import type { Client, ShownView } from "../../../src/services/GameClient.ts"
 import { inTime } from "../../cluster/checks.ts"
-import { token } from "./gatewayHouse.ts"
+import { token } from "../page/gatewayHouse.ts"
 import { MemoryGame } from "./memoryGame.ts"
 import { house, joining, settle } from "./screensHouse.ts"
 

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import * as RulesModules from "../../../src/programs/rules/RulesModules.ts"
-import { get, house } from "./gatewayHouse.ts"
+import { get, house } from "../page/gatewayHouse.ts"
 import { shelf } from "./sceneShelf.ts"
 
 const project = {

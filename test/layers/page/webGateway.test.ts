@@ -8,8 +8,8 @@ import { WebSocket } from "ws"
 import * as PageServerHttp from "../../../src/layers/page/PageServerHttp.ts"
 import { Status } from "../../../src/protocol/Status.ts"
 import { SharedPage } from "../../../src/services/SharedPage.ts"
+import { keyOf, sessionOf } from "../screens/screenClient.ts"
 import { get, house, upgrade } from "./gatewayHouse.ts"
-import { keyOf, sessionOf } from "./screenClient.ts"
 
 describe("WebGateway: access", () => {
   it.scoped("requests for other hosts are refused", () =>

@@ -6,8 +6,8 @@ import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import { invalidMessagesMax, slowAfterMs } from "../../../src/layers/screens/Screen.ts"
 import { decodeBody } from "../../../src/protocol/Frame.ts"
+import { ScreenClient } from "../screens/screenClient.ts"
 import { eventually, eventuallyEffect, gone, house, ticks, token } from "./gatewayHouse.ts"
-import { ScreenClient } from "./screenClient.ts"
 
 /** Opens a client and returns it with the server's end of its connection. */
 const withServerSocket = <R>(open: Effect.Effect<ScreenClient, never, R>) =>

@@ -12,7 +12,7 @@ import { buffer } from "node:stream/consumers"
 import * as PublicFiles from "../../../src/layers/assets/PublicFiles.ts"
 import * as StaticPage from "../../../src/layers/assets/StaticPage.ts"
 import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
-import { house } from "./gatewayHouse.ts"
+import { house } from "../page/gatewayHouse.ts"
 
 const address = "127.0.0.1"
 const hashed = ["assets/a-12345678.js", "hostless-0123456789ab/node.js"]

@@ -8,8 +8,8 @@ import * as WebGatewayHttp from "../../../src/layers/page/WebGatewayHttp.ts"
 import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
 import { Rejections } from "../../../src/services/Rejections.ts"
 import { type Gateway, WebGateway } from "../../../src/services/WebGateway.ts"
-import { MemoryGame, type MemoryGameOptions } from "./memoryGame.ts"
-import { giveUpAfterMs, keyOf, ScreenClient } from "./screenClient.ts"
+import { MemoryGame, type MemoryGameOptions } from "../screens/memoryGame.ts"
+import { giveUpAfterMs, keyOf, ScreenClient } from "../screens/screenClient.ts"
 export interface House {
   readonly game: MemoryGame
   readonly gateway: Gateway

@@ -4,9 +4,9 @@ import { Effect, Layer, TestClock } from "effect"
 import { join } from "node:path"
 import * as PageServerHttp from "../../../src/layers/page/PageServerHttp.ts"
 import * as Tickets from "../../../src/layers/page/Tickets.ts"
+import { shelf } from "../assets/sceneShelf.ts"
+import { keyOf } from "../screens/screenClient.ts"
 import { get, house, token } from "./gatewayHouse.ts"
-import { shelf } from "./sceneShelf.ts"
-import { keyOf } from "./screenClient.ts"
 
 describe("access to a node's information", () => {
   const paths = ["/api/status", "/metrics", "/game", "/scene.js", "/scene/coins.js", "/scene/coins/coin.png"]

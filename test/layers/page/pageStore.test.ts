@@ -9,7 +9,7 @@ import * as PageServerHttp from "../../../src/layers/page/PageServerHttp.ts"
 import * as PageStoreFile from "../../../src/layers/page/PageStoreFile.ts"
 import * as PageStore from "../../../src/layers/screens/PageStore.ts"
 import { PageServer } from "../../../src/services/PageServer.ts"
-import { house, settle } from "./screensHouse.ts"
+import { house, settle } from "../screens/screensHouse.ts"
 
 const scratch = (): string => {
   const directory = Fs.mkdtempSync(join(tmpdir(), "hostless-test-"))

@@ -3,9 +3,9 @@ import { Effect } from "effect"
 import { chainInput } from "../../../src/core/InputLedger.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
+import { peer } from "../screens/memoryGame.ts"
+import type { ScreenClient } from "../screens/screenClient.ts"
 import { eventually, gone, house, ticks, token } from "./gatewayHouse.ts"
-import { peer } from "./memoryGame.ts"
-import type { ScreenClient } from "./screenClient.ts"
 
 describe("WebGateway: sessions", () => {
   it.scoped("a client gets a welcome, the cluster, a seat, and views that reflect its inputs", () =>

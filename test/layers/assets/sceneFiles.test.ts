@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { symlinkSync } from "node:fs"
 import { join } from "node:path"
-import { get, house } from "./gatewayHouse.ts"
+import { get, house } from "../page/gatewayHouse.ts"
 import { shelf } from "./sceneShelf.ts"
 
 describe("a user's scene", () => {

@@ -95,6 +95,13 @@ const warningsOf = ({ game, relay, relayOnly, stun, turn, turnCredentials }: Giv
   ...!hasSecrets(game) ? [] : [
     `${game.name} has private views, but they hide nothing here: every tab holds the whole state, and its player can `
     + "read it. Play with people you trust, or run the game on a server."
+  ],
+  ...game.AccountData === undefined ? [] : [
+    `${game.name} has AccountData, but nobody signs in between tabs, so join gets no account. Accounts need a server.`
+  ],
+  ...game.lifetime === undefined ? [] : [
+    `${game.name} has a lifetime, but deadlines fire only while a tab is open, and a browser keeps an unused match for `
+    + "at most 30 days. For more, run the game on a server."
   ]
 ]
 

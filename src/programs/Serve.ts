@@ -87,6 +87,9 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
         "With --storage, servers link over TCP on fixed ports and hold no election. It cannot be combined with a broker, --quorum, --election or --control-port 0."
     })
   }
+  if (Option.isSome(given.journalKeep)) {
+    yield* Console.error("hostless: Servers with --storage record no replays, so --journal-keep has no effect.")
+  }
   const { server } = yield* Effect.promise(() => import("./cluster/Running.ts"))
   const where = yield* ClusterOptions.placement({ ...given, linkPort: given.controlPort }, node.game.name)
   const sync = node.journal?.sync

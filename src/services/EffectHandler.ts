@@ -36,3 +36,7 @@ export interface EffectHandlerService {
 export class EffectHandler extends Context.Reference<EffectHandler>()("hostless/EffectHandler", {
   defaultValue: (): EffectHandlerService | null => null
 }) {}
+
+/** The warning of a node that has effects to deliver, but no handler. */
+export const unhandled = "This node has no server file that handles effects, so they wait in their rooms. "
+  + "A room pauses when 256 are waiting. Start the node with --server."

@@ -59,3 +59,11 @@ export const using = async <A>(
     else process.env["NODE_ENV"] = NODE_ENV
   }
 }
+
+/** What the plugin's `api` reports to `hostless build`. */
+export interface PluginFacts {
+  readonly hasServerFile: () => boolean
+}
+
+export const hasServerFile = ({ plugins }: Vite.ResolvedConfig): boolean =>
+  plugins.some(({ api, name }) => name === "hostless" && (api as Partial<PluginFacts> | undefined)?.hasServerFile?.())

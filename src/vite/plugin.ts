@@ -6,6 +6,7 @@ import { build, normalizePath, type Plugin, type ResolvedConfig } from "vite"
 import { isAtThisMachine } from "../layers/http/RequestChecks.ts"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
+import type * as ProjectVite from "./ProjectVite.ts"
 import { writeForNode } from "./Rules.ts"
 
 /** The options of the Vite plugin. */
@@ -70,7 +71,8 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
     if (session === null) throw new Error("hostless: the dev server is not listening.")
     return session
   }
-  const api: HostlessApi = {
+  const api: HostlessApi & ProjectVite.PluginFacts = {
+    hasServerFile: () => hooks !== null,
     nodes: () => session?.cluster.nodes ?? [],
     start: async () => running().start(),
     kill: async (name) => running().cluster.kill(name)

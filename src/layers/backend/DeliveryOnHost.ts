@@ -5,7 +5,7 @@ import * as Room from "../../core/Room.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { EffectHandler } from "../../services/EffectHandler.ts"
+import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
 import { Election } from "../../services/Election.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
@@ -18,9 +18,14 @@ const withoutQuorum =
   + "play that is then undone. Start the servers with --election raft or --quorum to prevent that."
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
-  if ((yield* EffectHandler) === null) return
+  const game = yield* CurrentGame
+  const isCommitted = game.ordering === "committed"
+  if ((yield* EffectHandler) === null) {
+    // In a game that ticks, a node warns when it begins to host.
+    if (isCommitted && game.Effect !== undefined) yield* Effect.logWarning(unhandled)
+    return
+  }
   const [election, replica, server] = yield* Effect.all([Election, Replica, GameServer])
-  const isCommitted = (yield* CurrentGame).ordering === "committed"
   const isStored = (yield* Journal) !== noJournal
   const store = isCommitted ? null : Option.getOrThrow(yield* Effect.serviceOption(RoomOrdering)).store
   if (!isCommitted && !(yield* ClusterConfig).quorum) yield* Effect.logWarning(withoutQuorum)

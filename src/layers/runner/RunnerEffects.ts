@@ -1,10 +1,9 @@
 /** Delivers the effects of a runner's rooms. */
 import { Effect } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
-import { EffectHandler } from "../../services/EffectHandler.ts"
+import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as Delivery from "../backend/Delivery.ts"
-import { unhandled } from "../ticking/Seeds.ts"
 import { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"

@@ -19,10 +19,6 @@ export const saltOf = (game: AnyGame, handler: EffectHandlerService | null, stat
     ? { salt: random128() }
     : {}
 
-/** For a node without a handler that hosts a room with an outbox. */
-export const unhandled = "This node has no server file that handles effects, so they wait in their rooms. "
-  + "A room pauses when 256 are waiting. Start the node with --server."
-
 export const freshSeeds = (game: AnyGame): Effect.Effect<Seeds> =>
   Effect.zipWith(Random.nextIntBetween(0, 0xffffffff), EffectHandler, (seed, handler) => (
     { seed, ...(hasSecrets(game) && { secret: random128() }), ...saltOf(game, handler) }

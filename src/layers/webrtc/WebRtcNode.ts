@@ -1,7 +1,9 @@
 /** Adds WebRTC to the links of a Node process, so that it can share a mesh with browser tabs. */
 import { Context, Effect, Layer } from "effect"
 import { reportOf } from "../../core/diagnosis/Network.ts"
+import { Accounts } from "../../services/Accounts.ts"
 import { Discovery } from "../../services/Discovery.ts"
+import { EffectHandler } from "../../services/EffectHandler.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
@@ -51,7 +53,9 @@ export const problemOf = ({ relays, turnCredentials }: Servers): string | null =
 }
 
 const network = Effect.fnUntraced(function*(servers: Servers, address: string) {
-  const detail = servers.relays.length === 0
+  const detail = ((yield* Accounts) ?? (yield* EffectHandler)) !== null
+    ? "A node with accounts or an effect handler cannot link to browser tabs, because any tab can host the game."
+    : servers.relays.length === 0
     ? "WebRTC needs at least one relay, through which the nodes find each other."
     : problemOf(servers)
   if (detail !== null) return yield* new LinkError({ reason: "network", detail })

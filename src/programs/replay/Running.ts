@@ -1,11 +1,12 @@
 /** `hostless replay record` and `watch`. Each runs its own node. */
 import { Command, Options } from "@effect/cli"
 import * as FileSystem from "@effect/platform/FileSystem"
-import { Console, Effect, Option, Stream, Struct } from "effect"
+import { Console, Effect, Layer, Option, Stream, Struct } from "effect"
 import { randomUUID } from "node:crypto"
 import { idOf } from "../../layers/journal/Disk.ts"
 import * as LanNode from "../../layers/node/LanNode.ts"
 import { mainRoom } from "../../protocol/Ids.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Journal } from "../../services/Journal.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replays } from "../../services/Replays.ts"
@@ -14,6 +15,7 @@ import * as ExitCode from "../ExitCode.ts"
 import * as NodeOptions from "../NodeOptions.ts"
 import * as NodeProgram from "../NodeProgram.ts"
 import * as OptionChecks from "../OptionChecks.ts"
+import * as ServerOption from "../ServerOption.ts"
 import * as Files from "./Files.ts"
 
 const recordOptions = {
@@ -35,8 +37,12 @@ const recordOptions = {
   out: Files.out,
   force: Files.force,
   transport: NodeOptions.transport("tcp"),
+  server: ServerOption.server,
   ...Struct.pick(NodeOptions.all, "cluster", "join", "ip", "discoveryPort", "peer", "quorum", "election")
 }
+
+const unanswered = "No node has been found yet. Give the same --cluster, --transport and --server as the nodes have. "
+  + "Runners record no replays."
 
 export const record = Command.make("record", recordOptions, (given) =>
   Effect.gen(function*() {
@@ -44,12 +50,22 @@ export const record = Command.make("record", recordOptions, (given) =>
     if (game.ordering !== "tick") {
       return yield* new Files.ReplayError({ detail: `${game.name} has no ticks, so it has no replays.` })
     }
+    // Tabs have a cluster name of their own, which only their nodes on this network share.
+    if (given.join?.link !== undefined && given.cluster === ClusterConfig.defaults.cluster) {
+      return yield* new Files.ReplayError({
+        detail:
+          `Tabs record no replays. Join them with "hostless play --join LINK --data-dir DIR", and then export the match.`
+      })
+    }
+    // The recorder is a full node, which may have to host.
+    const hooks = yield* ServerOption.layerOf(given.server, game)
     yield* Files.checkTarget(given, { exceptReplays: true })
     const room = Option.getOrElse(given.room, () => mainRoom)
     const recording = Effect.gen(function*() {
       const [replica, journal] = [yield* Replica, yield* Journal]
       yield* Console.error(`Looking for room ${room} of ${game.name}…`)
-      yield* Stream.runHead((yield* PeerLinks).changes)
+      const advise = Effect.zipRight(Effect.delay(Console.error(unanswered), "5 seconds"), Effect.never)
+      yield* Effect.raceFirst(Stream.runHead((yield* PeerLinks).changes), advise)
       let { state: last } = yield* Effect.orDie(Effect.flatten(Stream.runHead(replica.shown(room))))
       yield* Console.error("Recording. Press Ctrl-C to stop and save the file.")
       yield* Effect.addFinalizer(() =>
@@ -78,7 +94,7 @@ export const record = Command.make("record", recordOptions, (given) =>
           (yield* FileSystem.FileSystem).makeTempDirectoryScoped({ prefix: "hostless-record-" })
         ),
         journal: { sync: "off", keep: { bytes: Infinity } }
-      })
+      }).pipe(Layer.provide(hooks))
     )
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Joins a cluster as a node without players and records a room's replay.")

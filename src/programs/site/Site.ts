@@ -111,6 +111,9 @@ interface Page {
   readonly later: ReadonlyArray<string>
 }
 
+const unusedServerFile = "The server file does not run between tabs, so anyone with the link can play, and no result "
+  + "is reported. To use it, run \"hostless serve\" with --server."
+
 /** Builds the Vite app of the game's project. Null if there is none. */
 const writeViteApp = async (
   file: string,
@@ -127,14 +130,14 @@ const writeViteApp = async (
   // Vite copies all of public/, hidden files included.
   const built = Fs.mkdtempSync(join(tmpdir(), "hostless-app-"))
   try {
-    const entries = await ProjectVite.using(
-      project,
-      async (vite, config) =>
-        AppBuild.isApp(config) && await AppBuild.write(vite, config, { file, game, prebuilt }, built)
-    )
+    const warnings: Array<string> = []
+    const entries = await ProjectVite.using(project, async (vite, config) => {
+      if (ProjectVite.hasServerFile(config)) warnings.push(unusedServerFile)
+      return AppBuild.isApp(config) && await AppBuild.write(vite, config, { file, game, prebuilt }, built)
+    })
     if (entries === false) return null
     const node = entries ? NodeFolder.leadingTo(entries, game, prebuilt) : await NodeFolder.make(game, file, prebuilt)
-    return { name, node, warnings: copyApp(built, site, out), later: [] }
+    return { name, node, warnings: [...warnings, ...copyApp(built, site, out)], later: [] }
   } finally {
     Fs.rmSync(built, { recursive: true, force: true })
   }

@@ -6,8 +6,8 @@ import type { Schema } from "effect"
 import type { RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import type { RoomId, SeatId } from "../protocol/Ids.ts"
 import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
-import { exactGuard } from "../protocol/Validation.ts"
 import { hasSecrets, type OwnView } from "../protocol/View.ts"
+import { fitsExactly } from "./ClientValues.ts"
 import type { AnyRules } from "./Rules.ts"
 import type { Claim } from "./SeatTokens.ts"
 import { firstDifferences } from "./StateHash.ts"
@@ -17,11 +17,9 @@ export { hasSecrets }
 /** A view of a game with secrets does not match its schema, so it is not sent. */
 export class ViewMismatch extends TypeError {}
 
-const guards = new WeakMap<Schema.Schema.AnyNoContext, (value: unknown) => boolean>()
-
 const checked = (rule: string, name: string, schema: Schema.Schema.AnyNoContext | undefined, view: unknown) => {
   if (schema === undefined) throw new ViewMismatch(`a game with secrets needs a ${name} schema`)
-  if ((guards.get(schema) ?? guards.set(schema, exactGuard(schema)).get(schema)!)(view)) return view
+  if (fitsExactly(schema, view)) return view
   const problem = withoutValue(schemaProblem(schema, view, true) ?? "")
   throw new ViewMismatch(`the result of ${rule} does not match the ${name} schema: ${problem}`)
 }

@@ -9,18 +9,22 @@ import type { AnyGame } from "./Game.ts"
 /** A rule that takes the state as its first argument. */
 export type Rule = (state: unknown, ...rest: ReadonlyArray<unknown>) => unknown
 
-/** The rules that return the next state. */
-export const transitions: ReadonlyArray<string> = [
-  "join",
-  "leave",
-  "away",
-  "back",
-  "step",
-  "onAction",
-  "onSpectatorAction",
-  "onLobbyAction",
-  "onAnswer"
-]
+/** The rules that return the next state. The type makes sure that a new `on…` rule is added here. */
+export const transitions: ReadonlyArray<string> = Object.keys(
+  {
+    join: true,
+    leave: true,
+    away: true,
+    back: true,
+    step: true,
+    onAction: true,
+    onSpectatorAction: true,
+    onLobbyAction: true,
+    onAnswer: true,
+    onDeadline: true,
+    onWake: true
+  } satisfies Record<keyof AnyGame & `on${string}` | "join" | "leave" | "away" | "back" | "step", true>
+)
 
 /** Replaces each of the game's rules that take a state. */
 export const wrapRules = (game: AnyGame, wrap: (name: string, rule: Rule) => Rule): AnyGame => ({

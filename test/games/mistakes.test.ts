@@ -2,7 +2,7 @@
 import { Effect, Either, Logger, Option, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import type { RoomState } from "../../src/core/Room.ts"
-import { type AnyGame, define, games } from "../../src/games/index.ts"
+import { type AnyGame, define, games, setDeadline } from "../../src/games/index.ts"
 import { contentCheck } from "../../src/games/StateProblems.ts"
 import * as StateAudit from "../../src/layers/ticking/StateAudit.ts"
 import { watching } from "../../src/programs/rules/MutationWatch.ts"
@@ -173,6 +173,11 @@ describe("during development", () => {
     assert.throws(() => watching(mutating(mutate), () => 0).step(fresh(), []), `step mutated state.${field} in place. `)
   })
 
+  it.each(["onDeadline", "onWake"] as const)("a write in %s throws too", (name) => {
+    const game = watching({ ...tally, [name]: mutating((state) => state.ship.x++).step }, () => 0)
+    assert.throws(() => game[name]!(fresh(), 1_000), `${name} mutated state.ship.x in place`)
+  })
+
   it("other errors pass unchanged", () => {
     const error = new TypeError("broken")
     const step = () => {
@@ -183,7 +188,7 @@ describe("during development", () => {
 })
 
 describe("a simulation that checks the rules", () => {
-  const violationOf = (step: AnyGame["step"]) =>
+  const violationOf = (step: AnyGame["step"], more: Partial<AnyGame> = {}) =>
     Simulation.run({
       ...Simulation.defaults,
       seed: 1n,
@@ -192,10 +197,18 @@ describe("a simulation that checks the rules", () => {
       kinds: [],
       mode: "safety",
       checkRules: true,
-      game: { ...tally, step }
+      game: { ...tally, step, ...more }
     }).violation
 
   it("passes correct rules", () => assert.isNull(violationOf(tally.step)))
+
+  it("finds a deadline that is not deterministic", () => {
+    const violation = violationOf(tally.step, {
+      join: (...given) => setDeadline(tally.join(...given), 100),
+      onDeadline: (state) => ({ ...state, mark: Math.floor(Math.random() * 1e9) })
+    })
+    assert.match(violation?.detail ?? "", /onDeadline gave two different values of state.mark/)
+  })
 
   it.each<[RegExp, AnyGame["step"]]>([
     [/step mutated state.ticks/, (state) => Object.assign(state, { ticks: state.ticks + 1 })],

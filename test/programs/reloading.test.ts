@@ -41,3 +41,8 @@ it("a running game gets the new rules of its matches, and may gain away and back
   assert.match(said, /^Reloaded game.js/)
   assert.deepEqual([game.match!.players({}).min, game.match!.absence({})], [2, "forfeit"])
 })
+
+it.each(["onDeadline", "onWake"] as const)("a running game gets the new %s", async (name) => {
+  const { game } = await reloaded({ [name]: same }, { [name]: (state: object) => ({ ...state, mark: 7 }) })
+  assert.equal(game[name]!(tally.initial(1), 1_000).mark, 7)
+})

@@ -17,6 +17,7 @@ const sidebars = {
       "write-your-own-game",
       "from-scratch",
       "coming-from",
+      "features",
       "actions",
       "hidden-information",
       "rules",

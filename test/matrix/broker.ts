@@ -1,0 +1,43 @@
+/** A broker in memory and in virtual time. The drivers for NATS and RabbitMQ have their own tests, in test/broker. */
+import { Effect, Layer } from "effect"
+import * as DiscoveryBroker from "../../src/layers/broker/DiscoveryBroker.ts"
+import * as PeerLinksBroker from "../../src/layers/broker/PeerLinksBroker.ts"
+import * as BeatChannelNone from "../../src/layers/health/BeatChannelNone.ts"
+import type { VirtualLan } from "../../src/layers/virtual/VirtualLan.ts"
+import { Broker, type SubjectTaker } from "../../src/services/Broker.ts"
+import type { Thread, World } from "../evenings/World.ts"
+
+/** Returns a function that gives a process the transport of `--transport nats://…`, in place of the LAN's. */
+export const brokerIn = (world: World) => {
+  const subscriptions = new Set<{ subject: string; taker: SubjectTaker; thread: Thread }>()
+  const of = (name: string) => [...subscriptions].filter((one) => one.subject === name && one.thread.process.isRunning)
+  return (lan: VirtualLan, thread: Thread, address: string): VirtualLan => {
+    const broker = Layer.succeed(Broker, {
+      name: "memory",
+      publish: (to, datagram, from) => {
+        if (!thread.process.isRunning) return
+        const copy = datagram.slice()
+        world.after(2, () => {
+          for (const one of of(to)) one.thread.post(() => one.taker.receive(copy, from))
+          if (of(to).length === 0) { for (const one of of(from)) thread.post(() => one.taker.undelivered(to)) }
+        })
+      },
+      subscribe: (subject, taker) =>
+        Effect.sync(() => {
+          const subscription = { subject, taker, thread }
+          subscriptions.add(subscription)
+          return () => void subscriptions.delete(subscription)
+        }),
+      isTaken: (subject) => Effect.sync(() => of(subject).length > 0),
+      nowMs: thread.clock.nowMs,
+      after: thread.clock.after,
+      onReturn: () => () => {}
+    })
+    return {
+      ...lan,
+      links: Layer.orDie(Layer.provide(PeerLinksBroker.layer({ address }), broker)) as VirtualLan["links"],
+      discovery: Layer.orDie(Layer.provide(DiscoveryBroker.layer({ address }), broker)) as VirtualLan["discovery"],
+      beats: BeatChannelNone.layer
+    }
+  }
+}

@@ -1,0 +1,77 @@
+/** For each cell of docs/features.md that is not a plain `yes`, what a user does, and the message that it returns. */
+import { join } from "node:path"
+import { assert } from "vitest"
+import { type Feature, gameWith } from "./game.ts"
+
+type Message = () => string | Promise<string>
+
+const thrownBy = (feature: Feature): Message => () => {
+  try {
+    gameWith(["committed", feature])
+    return "no error"
+  } catch (error) {
+    return (error as Error).message
+  }
+}
+
+export const ofDefine: Record<string, Message> = {
+  "matches, committed": thrownBy("matches"),
+  "prediction, committed": thrownBy("prediction"),
+  "sleeping, committed": thrownBy("sleeping")
+}
+
+export const sourceWith = (members: string) =>
+  `import { Schema } from "effect"
+import { define } from "hostless/games"
+export default define({
+  name: "plain", version: 1, tickRate: 10, ordering: "tick", seats: { min: 1, max: 4 }, State: Schema.Int, Input: Schema.Null,
+  initial: () => 0, join: (n) => n, leave: (n) => n, step: (n) => n + 1, view: (n) => n,
+  outcome: () => ({ standings: [], winner: null, over: false }), ${members}
+})`
+
+/** The quick tests only need the names below, so they do not load the helpers for processes. */
+const processes = async () => ({ ...await import("../process/nodes.ts"), ...await import("../process/gameFile.ts") })
+
+const ofBuild = (members: string, exitCode: number): Message => async () => {
+  const { gameFile, run, temporaryDirectory } = await processes()
+  const { code, stderr } = await run(["build", gameFile(sourceWith(members)), "--out", temporaryDirectory()])
+  assert.equal(code, exitCode, stderr)
+  return stderr
+}
+
+export const ofCommands: Record<string, Message> = {
+  "private views, tabs": ofBuild("View: Schema.Int, PrivateView: Schema.Int, privateView: (n) => n", 0),
+  "accounts, tabs": ofBuild("AccountData: Schema.Null", 0),
+  "effects, tabs": ofBuild("Effect: Schema.Null", 1),
+  "sleeping, tabs": ofBuild("lifetime: { roomMs: 60_000 }", 0),
+  "replays, tabs": async () => {
+    const [{ Lan, run }, { Redacted }] = [await processes(), await import("effect")]
+    const invitation = Redacted.value((await import("../../src/protocol/Invitation.ts")).create())
+    const address = new Lan().nextAddress()
+    const { code, stderr } = await run([
+      "replay",
+      "record",
+      "--ip",
+      address,
+      "--join",
+      `http://${address}/#${invitation}`
+    ])
+    assert.equal(code, 1)
+    return stderr
+  },
+  "replays, runners": async () => {
+    const { Lan, run, temporaryDirectory } = await processes()
+    const [lan, data] = [new Lan(), join(temporaryDirectory(), "data")]
+    const address = lan.nextAddress()
+    const args = ["--storage", `raft:${address}`, "--data-dir", data, "--journal-keep", "1GB"]
+    const server = await lan.start({ command: ["serve"], address, args })
+    assert.include((await run(["replay", "export", "--data-dir", data])).stderr, "runners record no replays")
+    return server.stderr
+  },
+  "replays, committed": async () => {
+    const { Lan, run } = await processes()
+    const { code, stderr } = await run(["replay", "record", "--game", "raftian", "--ip", new Lan().nextAddress()])
+    assert.equal(code, 1)
+    return stderr
+  }
+}

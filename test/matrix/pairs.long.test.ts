@@ -1,0 +1,145 @@
+// @duration 60 s
+/** Features that meet in one game, on each of the three engines. */
+import { assert, describe, it } from "vitest"
+import type { Room } from "../../src/client/index.ts"
+import type { ServerHooks } from "../../src/server/index.ts"
+import type { World } from "../evenings/World.ts"
+import { both, draw, listen, ownOf, signIn, sleep, startMatch, until, viewOf, watchReplay } from "./cells.ts"
+import { type Feature, gameWith, type View } from "./game.ts"
+import { story } from "./ways.ts"
+
+const drawn = (room: Room) => room.frame().view as View
+
+/** Checks that an action is drawn and heard before it is confirmed, and that everybody ends with the same picture. */
+const playPredicted = async (world: World, note: number, player: Room, ...others: ReadonlyArray<Room>) => {
+  const heard = [player, ...others].map((room) => listen(room, true))
+  await draw(world, 600, player, ...others)
+  const sent = player.send({ note })
+  assert.deepEqual([drawn(player).notes.at(-1), heard[0]], [note, [`note ${note}`]])
+  assert.notInclude(viewOf(player).notes, note)
+  const { x } = ownOf(player)
+  player.setInput(1)
+  await draw(world, 500, player, ...others)
+  player.setInput(0)
+  await Promise.all([sent, draw(world, 1_000, player, ...others)])
+  assert.isAbove(ownOf(player).x, x)
+  for (const room of [player, ...others]) assert.deepEqual(drawn(room), viewOf(player))
+  assert.deepEqual(heard, heard.map(() => [`note ${note}`]))
+}
+
+describe.each(["LAN", "runners", "tabs"] as const)("%s", (way) => {
+  it("prediction and events follow a match into its rematch, also for a spectator", () =>
+    story(way, gameWith(["matches", "prediction", "events"]), null, async (running, world) => {
+      const [ada, bo] = await both(running)
+      const cy = await running.join("Cy", { spectate: true })
+      for (const note of [1, 2]) {
+        await startMatch(world, ada, bo)
+        await playPredicted(world, note, ada, bo, cy)
+        const heard = [ada, bo, cy].map((room) => listen(room, true))
+        bo.setInput(1)
+        await Promise.all([ada.send("win"), draw(world, 1_000, ada, bo, cy)])
+        bo.setInput(0)
+        assert.deepEqual(heard, [["won"], ["won"], ["won"]])
+        for (const room of [ada, bo, cy]) assert.deepEqual([room.match!.stage, drawn(room)], ["over", viewOf(ada)])
+      }
+    }))
+
+  const fancy: ReadonlyArray<Feature> = ["prediction", "events", "sleeping"]
+  it.each([["gains", [], fancy], ["keeps", fancy, fancy], ["loses", fancy, []]] as const)(
+    "a running match %s prediction, events and a lifetime in an update",
+    (_, before, after) =>
+      story(way, gameWith(["matches", ...before]), null, async (running, world) => {
+        const old = await both(running)
+        const seats = old.map(({ seat }) => seat)
+        for (const room of old) room.onError(() => {})
+        await startMatch(world, ...old)
+        await old[0].send({ note: 1 })
+        await world.sleep(1_000)
+        await running.update(gameWith(["matches", ...after], 2))
+        const [ada, bo] = await both(running)
+        await until(world, () => ada.match!.stage === "playing" && bo.match!.stage === "playing")
+        if (after.length > 0) await playPredicted(world, 2, ada, bo)
+        else await ada.send({ note: 2 })
+        assert.deepEqual([[ada.seat, bo.seat], viewOf(ada).notes, ada.match!.round], [seats, [1, 2], 1])
+        assert.equal(ada.frame().prediction !== undefined, after.length > 0)
+      })
+  )
+
+  it("a predicted match wakes without its old events, and announces its next deadline once", () =>
+    story(way, gameWith(["matches", ...fancy]), null, async (running, world) => {
+      const before = await both(running)
+      await startMatch(world, ...before)
+      await playPredicted(world, 1, ...before)
+      await sleep(way, running, world, 25_000)
+      const [ada, bo] = await both(running)
+      await playPredicted(world, 2, ada, bo)
+      const heard = [listen(ada, true), listen(bo)]
+      await Promise.all([ada.send({ afterMs: 1_000 }), draw(world, 2_000, ada, bo)])
+      assert.deepEqual([heard, viewOf(bo).notes], [[["deadline"], ["deadline"]], [1, 2]])
+    }))
+
+  it("a sleeping room keeps its hands, seats and deadline through an update", () => {
+    const features: ReadonlyArray<Feature> = ["private views", "events", "sleeping"]
+    return story(way, gameWith(features), way === "tabs" ? null : signIn, async (running, world) => {
+      const before = await both(running)
+      const hands = before.map(({ privateView }) => privateView)
+      await before[0].send({ note: 1, to: before[1].seat })
+      await before[0].send({ afterMs: 45_000 })
+      await sleep(way, running, world, 20_000)
+      await running.update(gameWith(features, 2))
+      const [ada, bo] = await both(running)
+      const heard = [listen(ada), listen(bo)]
+      await ada.send({ note: 2, to: bo.seat })
+      await until(world, () => viewOf(ada).deadlines === 1 && viewOf(bo).deadlines === 1)
+      assert.deepEqual([ada.privateView, bo.privateView], hands)
+      assert.deepEqual(heard, [["deadline"], ["note 2", "deadline"]])
+    })
+  })
+
+  it.runIf(way !== "tabs")("an effect is handled once, however often its action is predicted", () => {
+    const keys: Array<string> = []
+    const onEffect: ServerHooks["onEffect"] = ({ coins }, { key }) => keys.push(key) && coins
+    return story(way, gameWith(["effects", "prediction", "events"]), { onEffect }, async (running, world) => {
+      const [ada, bo] = await both(running)
+      const heard = listen(ada, true)
+      await draw(world, 500, ada, bo)
+      await Promise.all([ada.send({ buy: 5 }), draw(world, 2_000, ada, bo)])
+      assert.deepEqual([keys.length, ownOf(ada, drawn(bo)).coins, heard], [1, 5, ["paid"]])
+    })
+  })
+
+  it.runIf(way !== "tabs")(
+    "a room gains effects and accounts in an update, and no account gets an earlier seat",
+    () =>
+      story(way, gameWith([]), null, async (running, world) => {
+        const old = await both(running)
+        const seats = old.map(({ seat }) => seat)
+        for (const room of old) room.onError(() => {})
+        await running.update(gameWith(["effects"], 2), { ...signIn, onEffect: ({ coins }) => coins })
+        const [ada, bo] = await both(running)
+        await ada.send({ buy: 5 })
+        await until(world, () => ownOf(ada).coins === 5)
+        assert.sameMembers([...seats, ada.seat, bo.seat], [1, 2, 3, 4])
+      })
+  )
+})
+
+it("a replay of a predicted match with a sleep in it plays its events, and calls no handler", () => {
+  const game = gameWith(["matches", "prediction", "events", "effects", "sleeping"])
+  let calls = 0
+  return story("LAN", game, { ...signIn, onEffect: () => ++calls }, async (running, world) => {
+    const before = await both(running)
+    await startMatch(world, ...before)
+    await playPredicted(world, 1, ...before)
+    await before[0].send({ buy: 1 })
+    await before[0].send({ afterMs: 30_000 })
+    await sleep("LAN", running, world, 45_000)
+    const [ada] = await both(running)
+    await ada.send("win")
+    const viewer = await watchReplay(running, world, game)
+    const heard = listen(viewer, true)
+    await draw(world, 40_000, viewer)
+    assert.deepEqual([heard, calls], [["note 1", "paid", "deadline", "won"], 1])
+    assert.deepEqual([drawn(viewer), viewer.frame().prediction], [viewOf(ada), undefined])
+  })
+})

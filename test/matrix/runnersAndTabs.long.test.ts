@@ -1,0 +1,5 @@
+// @duration 40 s
+import { describe } from "vitest"
+import { testColumn } from "./page.ts"
+
+describe.each(["runners", "tabs"] as const)("%s", testColumn)

@@ -8,12 +8,14 @@ import { TabStore } from "./TabStore.ts"
  */
 export type Reload = "reloading" | "waiting" | "stopped"
 
-const pausesMs = [0, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000]
+/** After an update, seats are kept for two minutes. The last reload leaves the page some seconds to take its seat. */
+const retriesForMs = 112_000
+const pauseMsMax = 8_000
 /** A page that has lasted this long was not a failed attempt. */
 const forgottenAfterMs = 120_000
 
 /** `page` tells apart the loads of a tab. It is stored because the shell has its own copy of this module. */
-type Attempt = readonly [count: number, atMs: number, page: number]
+type Attempt = readonly [count: number, atMs: number, page: number, firstAtMs?: number]
 
 const isAttempt = (value: unknown): value is Attempt => Array.isArray(value) && value.every(Number.isFinite)
 const lastAttempt = (): Attempt | null => new TabStore("hostless").readJson("reload", isAttempt)
@@ -32,12 +34,12 @@ const lastAttempt = (): Attempt | null => new TabStore("hostless").readJson("rel
  */
 export const reloadForUpdate = (): Reload => {
   const [nowMs, page] = [Date.now(), performance.timeOrigin]
-  const [before, atMs, by] = lastAttempt() ?? [0, -Infinity, 0]
+  const [before, atMs, by, firstAtMs = atMs] = lastAttempt() ?? [0, -Infinity, 0]
   const count = by === page ? before : nowMs - atMs < forgottenAfterMs ? before + 1 : 0
-  const pauseMs = pausesMs[count]
-  if (pauseMs === undefined) return "stopped"
   if (by !== page) {
-    new TabStore("hostless").write("reload", JSON.stringify([count, nowMs + pauseMs, page]))
+    const [pauseMs, beganMs] = count === 0 ? [0, nowMs] : [Math.min(1_000 * 2 ** count, pauseMsMax), firstAtMs]
+    if (nowMs + pauseMs > beganMs + retriesForMs) return "stopped"
+    new TabStore("hostless").write("reload", JSON.stringify([count, nowMs + pauseMs, page, beganMs]))
     if (lastAttempt()?.[2] !== page) return "stopped"
     // The players of a server would otherwise all come back at the same moment.
     setTimeout(() => location.reload(), pauseMs * (1 + Math.random() / 4))

@@ -115,16 +115,34 @@ export const unlessOver = (rules: AnyRules, state: Applying): Applying =>
     ? { ...state, match: Match.over(state.match) }
     : state
 
+/** The room's options after this change, or null if they are invalid. */
+const accepted = (rules: AnyRules, { options }: RoomState, change: object): RoomOptions | null => {
+  const checked = check("set of options", { ...options, ...change }, rules.match!.Options)
+  return typeof checked !== "string" && fitsExactly(RoomOptions, checked.value) ? checked.value as RoomOptions : null
+}
+
+/**
+ * The options of an invalid change that are invalid by themselves, or else all of them. The schema's own message would
+ * depend on a node's version of Effect, and a refusal is part of the room's state.
+ */
+const toBlame = (
+  rules: AnyRules,
+  state: RoomState,
+  change: Readonly<Record<string, unknown>>
+): ReadonlyArray<string> => {
+  const names = Object.keys(change).sort()
+  const invalid = names.filter((name) => accepted(rules, state, { [name]: change[name] }) === null)
+  return invalid.length > 0 ? invalid : names
+}
+
 /** Applies the options that an action in the lobby has set, or returns the reason for refusing that action. */
 const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
   const { commands = [], match, seats } = state
   const changes = commands.flatMap((command) => command._tag === "options" ? [command.options] : [])
   if (changes.length === 0) return state
-  const checked = check("set of options", Object.assign({}, state.options, ...changes), rules.match!.Options)
-  if (typeof checked === "string" || !fitsExactly(RoomOptions, checked.value)) {
-    return "The game does not accept these options."
-  }
-  const options = checked.value as RoomOptions
+  const changed = Object.assign({}, ...changes)
+  const options = accepted(rules, state, changed)
+  if (options === null) return `The game does not accept these options: ${toBlame(rules, state, changed).join(", ")}.`
   const { max, min } = rules.match!.players(options)
   if (seats.length > max) return "The room has too many players for these options."
   if (match!.stage === "starting" && match!.players.length < min) return "The match is already starting."

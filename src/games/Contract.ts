@@ -73,8 +73,8 @@ export interface MatchRules<Options = any> {
  * converts the state. The object can also convert a room's `options`, each `effect` that is still waiting, and each seat's
  * `accountData`.
  */
-export type Migration = ((state: any) => unknown) | {
-  readonly state: (state: any) => unknown
+export type Migration<State = any> = ((state: any) => State) | {
+  readonly state: (state: any) => State
   readonly options?: (options: any) => RoomOptions
   readonly effect?: (effect: any) => unknown
   readonly accountData?: (data: any) => unknown

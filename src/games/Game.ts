@@ -5,7 +5,7 @@ import * as Seats from "../core/Seats.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
-import type { AnyGame, Backend, Bot, Game, MatchRules } from "./Contract.ts"
+import type { AnyGame, Backend, Bot, Game, MatchRules, Migration } from "./Contract.ts"
 import { check } from "./GameChecks.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
@@ -36,14 +36,19 @@ export interface Definition<
   Value = null,
   Data = unknown,
   Commanded = never,
-  Event = any
+  Event = any,
+  Version = number
 > extends
   Omit<
     Game<State, Input, View, Action, PrivateView, Backend, Event>,
-    "initial" | "join" | "leave" | "step" | Exclude<Optional, "privateView" | "predict" | "ahead"> | keyof Backend
+    "version" | "migrations" | "initial" | "join" | "leave" | "step" | Exclude<Optional, "privateView" | "predict" | "ahead"> | keyof Backend
   >,
   Backend<Effect, Value, Data>
 {
+  /** Increase it whenever the rules change. Nodes with a different version are refused. */
+  readonly version: Version
+  /** `migrations[n]` converts a state of version `n` to version `n + 1`, so that its matches continue. */
+  readonly migrations?: Migrations<NoInfer<Version>, State, Hint>
   /**
    * The state at clock 0. `seed` is not secret. Only a game with secrets may rely on `secret`. If the game has
    * `onLobbyAction`, each match also receives the state that the `lobby` has left.
@@ -129,6 +134,17 @@ type Optional =
   | "bot"
   | "match"
 
+/** `Version - 1`. It is `never` unless the version is a literal that the compiler can count up to. */
+type Previous<Version, Counted extends ReadonlyArray<0> = []> = number extends Version ? never
+  : [...Counted, 0]["length"] extends Version ? Counted["length"]
+  : Counted["length"] extends 500 ? never
+  : Previous<Version, [...Counted, 0]>
+
+/** The last migration returns the present `State`. The types of earlier states are not known. */
+type Migrations<Version, State, Hint> =
+  & { readonly [from: number]: Migration<NoInfer<Hint> | {} | null> }
+  & { readonly [From in Previous<Version>]?: Migration<Result<State, Hint>> }
+
 /** The result of `define`: a `Game` that is known to have the members that were `Given`. */
 export type Defined<G extends AnyGame, Given> = G & { readonly [Name in Given & Optional]: NonNullable<G[Name]> }
 
@@ -187,7 +203,8 @@ export const define = <
   Effect = never,
   Value = null,
   Data = unknown,
-  Event = never
+  Event = never,
+  Version extends number = number
 >(
   definition:
     & Definition<
@@ -202,7 +219,8 @@ export const define = <
       Value,
       Data,
       WithCommands<State, Effect, Event>,
-      Event
+      Event,
+      Version
     >
     & { readonly [Name in Given]?: unknown }
 ): Defined<
@@ -218,6 +236,6 @@ export const define = <
   Given
 > => {
   // Written out, because a bundler must see it here to drop the checks.
-  if (!(import.meta as Bundled).env?.PROD || (import.meta as Bundled).env?.SSR) check(definition as AnyGame)
+  if (!(import.meta as Bundled).env?.PROD || (import.meta as Bundled).env?.SSR) check(definition as unknown as AnyGame)
   return definition as never
 }

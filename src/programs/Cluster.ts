@@ -154,7 +154,8 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
     Command.withDescription("Serves the page for the rooms of all runners. Players stay connected when a runner fails.")
   )
 
-const ownOf = ({ peerId, sharding }: Status) => sharding?.runners.find((one) => one.peerId === peerId)
+const ownOf = ({ peerId, sharding }: Status) =>
+  sharding?.runners.find((one) => one.peerId === (sharding.runner ?? peerId))
 
 const onlyRunner = Effect.gen(function*() {
   const pages = yield* Effect.filter(

@@ -114,6 +114,8 @@ export const ShardingStatus = Schema.Struct({
   notReady: optional(Schema.String),
   /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
+  /** With `serve --storage`: the id that this server has in `runners`. */
+  runner: optional(PeerId),
   /** With Raft storage, once this node has heard from a voter. */
   voters: optional(VotersStatus),
   runners: Schema.Array(

@@ -125,7 +125,7 @@ it("players pick teams and options in the lobby, join late, lock the room and se
     await bo.send({ _tag: "team", team: "red" })
     assert.equal(await failureOf(bo.send({ _tag: "size", size: 4 })), "refused: Not now.")
     assert.match(await failureOf(ada.send({ _tag: "size", size: 1 })), /too many players/)
-    assert.match(await failureOf(ada.send({ _tag: "size", size: 9 })), /does not accept these options/)
+    assert.match(await failureOf(ada.send({ _tag: "size", size: 9 })), /does not accept these options: size\.$/)
     await ada.send({ _tag: "size", size: 4 })
     assert.deepEqual(ada.match!.options, { size: 4 })
     for (const room of [ada, bo]) room.setReady()

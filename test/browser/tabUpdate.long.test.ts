@@ -1,4 +1,4 @@
-// @duration 50 s
+// @duration 75 s
 /** A new version of the `cards` template is published while three tabs play. */
 import { strict as assert } from "node:assert"
 import { cpSync, readFileSync, writeFileSync } from "node:fs"
@@ -58,6 +58,21 @@ const hideUpdate = async (page: Page, link: string): Promise<() => void> => {
 }
 
 describe.skipIf(findChromium() === null)("an update of a site (skipped without Chromium)", () => {
+  test("tells the player if the migration fails", async () => {
+    const project = copyTemplate("cards")
+    const site = await build(project)
+    edit(join(project, "game.ts"), "version: 1,", "version: 2, migrations: { 1: (old) => ({ ...old, hands: 7 }) },")
+    const next = await build(project)
+    const { page } = await (await startBrowser())(await serveStatic(site))
+    await sitDown(page, "Ada")
+    await startGame(page)
+    await entered(page)
+    await page.locator(".roster li").first().waitFor()
+    cpSync(next, site, { recursive: true })
+    await page.reload()
+    await page.getByText("The new version cannot continue your match").waitFor()
+  })
+
   test("continues a match of cards with the same hands, although its tabs reload a few moves apart", async () => {
     const project = copyTemplate("cards")
     edit(join(project, "cards.ts"), /turnSeconds: \d+/, "turnSeconds: 600")

@@ -1,5 +1,6 @@
 import { afterEach, assert, it, vi } from "vitest"
 import { reloadForUpdate } from "../../src/client/reloadForUpdate.ts"
+import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { WebStorage } from "../evenings/Browser.ts"
 
 afterEach(() => {
@@ -24,13 +25,17 @@ const tab = (sessionStorage: WebStorage | undefined) => {
   }
 }
 
-it("reloads at once, then after growing pauses, then not until a later update", () => {
+it("reloads at once, then often while the seat is kept, then not until a later update", () => {
   const load = tab(new WebStorage())
   assert.deepEqual(load(), { result: "reloading", seconds: 0 })
-  for (const least of [2, 4, 8, 15, 30, 60]) {
-    const { result, seconds } = load()
-    assert.deepEqual([result, seconds >= least && seconds <= 1.25 * least], ["waiting", true])
+  const [beganMs, pauses] = [Date.now(), [] as Array<number>]
+  for (let next = load(); next.result === "waiting"; next = load()) {
+    pauses.push(next.seconds)
+    // Each page takes a second to load and connect.
+    vi.advanceTimersByTime(1_000)
   }
+  pauses.forEach((seconds, at) => assert.closeTo(seconds / ([2, 4][at] ?? 8), 1.125, 0.125))
+  assert.closeTo(Date.now() - beganMs, ClusterConfig.defaults.seatKeptAfterRestartMs - 10_000, 8_000)
   assert.deepEqual([load().result, load().result], ["stopped", "stopped"])
   vi.advanceTimersByTime(120_000)
   assert.equal(load().result, "reloading")

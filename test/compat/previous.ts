@@ -10,7 +10,7 @@ import { commandOf, frozen, head, releases } from "./releases.ts"
 export const previousVersion: string = releases().at(-1)!
 
 const commit = readFileSync(frozen(previousVersion, "commit.txt"), "utf8").trim()
-const cached = join(head, ".cache", "releases", commit)
+const cached = join(head, ".cache", "previous", commit)
 const given = process.env["PREVIOUS_RELEASE"] || null
 
 const isInHistory = (): boolean => spawnSync("git", ["cat-file", "-e", commit], { cwd: head }).status === 0
@@ -29,7 +29,8 @@ const build = async (): Promise<void> => {
     await complete(head, "git", "archive", "--output", join(draft, "source.tar"), commit)
     await complete(draft, "tar", "-xf", "source.tar")
     await complete(draft, "npm", "ci", "--no-audit", "--no-fund", "--prefer-offline")
-    await complete(draft, node, "bin/build.js", "--to-play")
+    // Vitest sets NODE_ENV to "test", with which the Vite of 0.3.0 bundles a `pg` that throws when it is imported.
+    await complete(draft, "env", "NODE_ENV=production", node, "bin/build.js", "--to-play")
     if (!existsSync(cached)) renameSync(draft, cached)
   } finally {
     rmSync(draft, { recursive: true, force: true })
@@ -38,7 +39,7 @@ const build = async (): Promise<void> => {
 
 /**
  * The `hostless` command of the previous release, for the built-in games. It comes from the checkout that
- * PREVIOUS_RELEASE names, or is built once from the git history into `.cache/releases`, which takes about a minute.
+ * PREVIOUS_RELEASE names, or is built once from the git history into `.cache/previous`, which takes about a minute.
  */
 export const previousCommand = async (): Promise<Launcher> => {
   if (given === null && !existsSync(cached)) await build()

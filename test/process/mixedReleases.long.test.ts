@@ -2,6 +2,7 @@
 /** Nodes of the previous release and of the working copy play one match, and take turns as its host. */
 import { assert, test } from "vitest"
 import { previousCommand, previousVersion, whyNoPrevious } from "../compat/previous.ts"
+import { relaxed } from "./machine.ts"
 import { agreed, Lan, type Launcher, type RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
 
 /** Enough for two comparisons of the nodes' state hashes. */
@@ -13,7 +14,7 @@ test(`a node of ${previousVersion} follows and hosts without diverging`, async (
   const [lan, previous] = [new Lan(), await previousCommand()]
   const started: Array<RealNode> = []
   const start = async (directory: string, launcher?: Launcher): Promise<RealNode> => {
-    const node = await lan.start({ args: ["--data-dir", directory], ...(launcher && { launcher }) })
+    const node = await lan.start({ args: ["--data-dir", directory], env: relaxed(), ...(launcher && { launcher }) })
     started.push(node)
     return node
   }

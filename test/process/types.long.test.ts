@@ -13,7 +13,7 @@ import { SeatId } from "hostless/protocol"
 import { testRoom } from "hostless/testkit"
 
 const game = define({
-  name: "typed", version: 1, tickRate: 10, ordering: "tick", seats: { min: 2, max: 2 },
+  name: "typed", version: 3, tickRate: 10, ordering: "tick", seats: { min: 2, max: 2 },
   State: Schema.Struct({
     phase: Schema.Literal("bid", "play"),
     at: Schema.Tuple(Schema.Literal(0, 1), Schema.Int),
@@ -30,6 +30,10 @@ const game = define({
   },
   initial: (_seed, options) => ({ phase: "bid", at: [0, 0], turn: 1, goal: options.points }),
   join: () => ({ phase: "play", at: [1, 0], turn: 1, goal: 1 }),
+  migrations: {
+    1: (old) => ({ round: old.round }),
+    2: ({ round }: { round: number }) => ({ phase: "bid", at: [1, 1], turn: round, goal: 5 })
+  },
   leave: (state) => state,
   step: (state, inputs) => inputs.map(({ seat }) => seat).includes(state.turn) ? { ...state, phase: "play" } : state,
   onAction: (state, action, seat) => action._tag === "bid" ? { ...state, turn: seat } : refuse("No."),
@@ -53,6 +57,7 @@ const mistakes = {
   wrongLiteral: ["{ phase: \"play\", at", "{ phase: \"plya\", at", /"plya"/],
   wrongOption: ["options.points })", "options.pionts })", /'pionts' does not exist/],
   wrongInput: ["way: \"left\" }, memory", "way: \"up\" }, memory", /"up"/],
+  wrongMigration: ["turn: round, goal: 5", "turn: round", /'goal' is missing/],
   misspeltRule: ["  leave:", "  awya: () => 1, leave:", /'awya' does not exist/]
 } as const
 

@@ -67,6 +67,7 @@ export class Progress {
       outdated,
       // Without a migration the match would end, so its players decide when to reload.
       ...(outdated === "here" && facts.isSuperseded === true && { mustReload: true }),
+      migrationFailure: facts.migrationFailure,
       isReconnecting,
       failure: null,
       isSaved: run.isSaved,

@@ -46,6 +46,8 @@ export interface TabStatus {
   readonly outdated?: "here" | "there" | "unknown" | null
   /** Set if a newer version is published that continues this match, and a player has it. The room is then `outdated`. */
   readonly mustReload?: true
+  /** Set if this version's migration cannot convert the stored match, which is kept for a corrected one. It says why. */
+  readonly migrationFailure?: string | null | undefined
   /** Whether the tab was frozen and has not caught up yet. */
   readonly isReconnecting?: boolean
   /** Why the node has stopped, unless it was closed. */

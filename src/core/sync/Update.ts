@@ -46,6 +46,8 @@ export class Update {
   isOver = false
   /** Set once a node with a newer version is known that would continue this node's match. */
   isSuperseded = false
+  /** Why this node cannot migrate the log of a committed game, while it waits for another node to do so. */
+  failure: string | null = null
   private readonly refusals = new Map<string, Refused>()
   private readonly linkedAtMs = new Map<string, number>()
 

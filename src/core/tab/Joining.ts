@@ -63,6 +63,8 @@ export interface Facts {
   readonly isReconnecting: boolean
   /** Whether a player has a newer version of the game, which can continue this match. */
   readonly isSuperseded?: boolean
+  /** Why the stored match cannot continue in this version of the game. */
+  readonly migrationFailure?: string | null
   readonly diagnoses: ReadonlyArray<Diagnosis>
   readonly routes: RoutesStatus | null
 }

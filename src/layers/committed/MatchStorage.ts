@@ -10,6 +10,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import { RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as OldMatch from "./OldMatch.ts"
 import { Rooms } from "./Rooms.ts"
 import * as Tips from "./Tips.ts"
@@ -32,7 +33,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
     yield* NodeIdentity,
     yield* Rooms
   ]
-  const { earlier } = groups
+  const [{ earlier }, { update }] = [groups, yield* OtherProtocols.ofNode]
   if (earlier === undefined) {
     return { last: groups.last, begin: (kept, first) => groups.begin(kept, first), old: Effect.succeed(null) }
   }
@@ -80,6 +81,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
     const stored = own && (yield* own.storage.load)
     const match = stored === null || OldMatch.isAwaiting(stored) ? yield* old : null
     if (match !== null) yield* announce(match)
+    if (typeof match?.state === "string") update.failure = match.state
     if (match !== null && (stored === null || OldMatch.hasMovedOn(match, stored))) {
       const { kept, stored } = match.base
       origin = match.report.age

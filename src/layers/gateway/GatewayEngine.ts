@@ -27,6 +27,7 @@ import * as Attaching from "./Attaching.ts"
 import * as GatewayFinder from "./GatewayFinder.ts"
 import * as GatewayOwnRooms from "./GatewayOwnRooms.ts"
 import * as GatewayView from "./GatewayView.ts"
+import * as OwnRunner from "./OwnRunner.ts"
 
 const lookEveryMs = 250
 const clusterEveryMs = 1_000
@@ -118,7 +119,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       isDrained: false
     }
   }))
-  return Context.make(NodeStatus, status).pipe(
+  return Context.make(NodeStatus, yield* OwnRunner.including(status)).pipe(
     Context.add(RoomPlacement, placement),
     Context.add(RoomFinder, yield* GatewayFinder.make(replica, requests, placement)),
     Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post)),

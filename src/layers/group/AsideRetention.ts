@@ -24,6 +24,8 @@ export interface AsideLog {
   readonly path: string
   readonly game: string
   readonly version: number
+  /** The later version whose log continues this one, if that version ran last. */
+  readonly continuedBy?: number
   /** When the log was last written. */
   readonly atMs: number
   /** When it was set aside. Its age counts from then, so that an old match is not removed as soon as it is moved. */
@@ -64,7 +66,12 @@ export const list = Effect.fnUntraced(function*(
   const aside = join(directory, "aside")
   const names = (yield* namesIn(aside)).filter((name) => ownName.test(name))
   const logs = yield* Effect.allSuccesses(names.map((name) => inspect(aside, name)))
-  return [...logs].sort((a, b) => a.asideAtMs - b.asideAtMs)
+  const { game, group } = (yield* Effect.orElseSucceed(GroupFile.read(directory), () => null)) ?? {}
+  // A migration keeps the group's id.
+  const isContinued = (log: AsideLog): boolean =>
+    log.game === game?.name && log.version < game.version && log.id.endsWith(`-${group}`)
+  return logs.map((log) => isContinued(log) ? { ...log, continuedBy: game!.version } : log)
+    .sort((a, b) => a.asideAtMs - b.asideAtMs)
 })
 
 export const isMigratable = (running: AnyGame, { game, version }: AsideLog): boolean =>

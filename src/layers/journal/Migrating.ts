@@ -127,6 +127,10 @@ export const into = Effect.fnUntraced(
       unmigrated.push(...unmigratedIn(game, source, its.filter(Carrying.isOpen)))
       const decided = [...its.filter((one) => !Carrying.isOpen(one)).map(({ old }) => old.room), ...source.unreadable]
       const lines = decided.filter((room) => !source.decided.has(room))
+      const dropped = lines.filter((room) =>
+        source.unreadable.includes(room) || its.some(({ _tag, old }) => _tag === "outranked" && old.room === room)
+      )
+      if (dropped.length > 0) notes.push(RoomLists.linesOf(source.number, "dropped", dropped))
       if (lines.length > 0) notes.push(RoomLists.linesOf(source.number, "migrated", lines))
     }
     const open = decisions.filter(Carrying.isOpen)

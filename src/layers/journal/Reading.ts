@@ -9,6 +9,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion, type Recording } from "../../protocol/Journal.ts"
 import { JournalError } from "../../services/Journal.ts"
 import { type Disk, idOf, matchOf, type Numbered, numbered, roomOf } from "./Disk.ts"
+import * as RoomLists from "./RoomLists.ts"
 
 export interface File extends Numbered {
   readonly content: Uint8Array
@@ -96,7 +97,10 @@ export const recordings = Effect.fnUntraced(function*(disk: Disk) {
     if (kind === "room") add(id, file, matchOf(id) === id ? undefined : "undone")
     else {
       const ids = new Set(Records.snapshotsIn(yield* disk.read(name)).map(idOf))
-      for (const match of ids.size > 0 ? ids : [`unreadable-${number}`]) add(match, file, kind)
+      const continued = yield* RoomLists.continued(disk, number)
+      for (const match of ids.size > 0 ? ids : [`unreadable-${number}`]) {
+        add(match, file, kind === "aside" && continued.has(roomOf(match)) ? undefined : kind)
+      }
     }
   }
   return [...all.values()].sort((a, b) => b.atMs - a.atMs)

@@ -8,6 +8,7 @@ import * as Invitation from "../../protocol/Invitation.ts"
 import { PartyCall, type Visitor } from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { ClusterMembers, MembersError } from "../../services/ClusterMembers.ts"
+import { Journal } from "../../services/Journal.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica } from "../../services/Replica.ts"
@@ -18,7 +19,9 @@ export interface Options {
   /** What this tab says of its player. */
   readonly visitor?: (() => Visitor) | undefined
   /** Called whenever a value changes. `standing` is `waiting` while the node has no room. */
-  readonly onParty?: ((facts: Pick<Facts, "isSuperseded" | "party" | "standing">) => void) | undefined
+  readonly onParty?:
+    | ((facts: Pick<Facts, "isSuperseded" | "migrationFailure" | "party" | "standing">) => void)
+    | undefined
   /** Called when the moderator asks this tab to continue under a new invitation. */
   readonly onMove?: ((invitation: Invitation.Invitation) => void) | undefined
 }
@@ -43,6 +46,7 @@ const hasPlay = (room: RoomState): boolean =>
 const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) {
   const [calls, links, members, replica] = yield* Effect.all([Calls, PeerLinks, ClusterMembers, Replica])
   const { update } = yield* OtherProtocols.ofNode
+  const unmigrated = (yield* Journal).found.unmigrated?.find(({ problem }) => problem !== undefined)
   const run = yield* runner("party calls")
   const visitors = new Map<PeerId, Visitor>()
   /** What each linked peer has been sent. */
@@ -89,7 +93,8 @@ const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) 
       })
     }
     const standing = rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting"
-    const facts = { party, standing, isSuperseded: update.isSuperseded } as const
+    const migrationFailure = unmigrated?.problem ?? (rooms.length === 0 ? update.failure : null)
+    const facts = { party, standing, isSuperseded: update.isSuperseded, migrationFailure } as const
     if (reported !== (reported = JSON.stringify(facts))) onParty?.(facts)
   })
   yield* organ("party", every(lookEveryMs, look))

@@ -1,5 +1,6 @@
 /** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
 import { Console, Context, Effect, Layer } from "effect"
+import * as OwnRunner from "../../layers/gateway/OwnRunner.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import { everywhere, isLoopback, withPort } from "../../layers/sockets/Networks.ts"
@@ -72,6 +73,7 @@ export const server = (
       ).pipe(
         Effect.provide(
           ClusterNode.serverGatewayLayer({ ...ofGateway, peers: [withPort(ofRunner.address, ofRunner.linkPort!)] })
-        )
+        ),
+        Effect.provide(OwnRunner.from(services))
       )
   ).pipe(Effect.scoped, around("server"), RunningNodes.known)

@@ -48,8 +48,10 @@ const notes = {
   undone: "undone by another history"
 }
 
-const howToContinue = ({ game, version }: AsideRetention.AsideLog): string =>
-  `start ${game} version ${version} with this --data-dir to continue it`
+const howToContinue = ({ continuedBy, game, version }: AsideRetention.AsideLog): string =>
+  `start ${game} version ${version} with this --data-dir to ${
+    continuedBy === undefined ? "continue it" : "undo the update"
+  }`
 
 interface Row {
   readonly id: string
@@ -58,6 +60,7 @@ interface Row {
   readonly bytes: number
   readonly note?: keyof typeof notes | undefined
   readonly advice?: string
+  readonly continuedBy?: number
 }
 
 const rowsOf = ({ logs, recordings }: Effect.Effect.Success<ReturnType<typeof kept>>): ReadonlyArray<Row> =>
@@ -71,7 +74,12 @@ const columns: ReadonlyArray<Table.Column<Row>> = [
   { title: "KB", cell: ({ bytes }) => `${Math.ceil(bytes / 1_000)}`, align: "right" },
   {
     title: "note",
-    cell: ({ advice, note }) => advice !== undefined ? `set aside; ${advice}` : note === undefined ? "" : notes[note]
+    cell: ({ advice, continuedBy, note }) => {
+      if (advice === undefined) return note === undefined ? "" : notes[note]
+      return `${
+        continuedBy === undefined ? "set aside" : `kept from before the update to version ${continuedBy}`
+      }; ${advice}`
+    }
   }
 ]
 
@@ -81,7 +89,7 @@ export const list = Command.make("list", { dataDir, json: Files.json }, ({ dataD
     Effect.flatMap((all) =>
       Console.log(
         json
-          ? JSON.stringify(all, ["id", "game", "atMs", "bytes", "note", "advice"], 2)
+          ? JSON.stringify(all, ["id", "game", "atMs", "bytes", "note", "advice", "continuedBy"], 2)
           : Table.format(columns, all, Ink.ofOutput()).join("\n")
       )
     ),

@@ -7,7 +7,7 @@ import { button, type Child, element } from "./elements.ts"
 import type { Overlay } from "./Overlay.ts"
 import { words } from "./words.ts"
 
-type Name = "rollback" | "host" | "reconnecting" | "unsaved" | "updated" | "moved" | "blocked"
+type Name = "rollback" | "host" | "reconnecting" | "unsaved" | "updated" | "unmigrated" | "moved" | "blocked"
 
 const hostShownMs = 4_000
 
@@ -16,6 +16,7 @@ export class Notices {
   private isBlocked = false
   private readonly shown = new Map<Name, HTMLElement>()
   private wasSaved = true
+  private isUnmigrated = false
   private outdated: TabStatus["outdated"] = null
 
   constructor(overlay: Overlay) {
@@ -40,6 +41,7 @@ export class Notices {
     node.onStatus((status) => {
       this.showHealth(status, isApp)
       this.showVersion(status)
+      this.showMigration(status)
     })
     node.restarts.add((restart) => restart === "moved" && this.show("moved", words.party.hasMoved, true))
   }
@@ -52,6 +54,12 @@ export class Notices {
     if (outdated === null) this.hide("updated")
     else if (outdated === "there") this.show("updated", words.updated.thereWhilePlaying, true)
     else this.show("updated", `${words.updated.title}. ${words.updated[outdated]}`, true, reload("primary"))
+  }
+
+  private showMigration({ migrationFailure }: TabStatus): void {
+    if (migrationFailure == null) this.hide("unmigrated")
+    else if (!this.isUnmigrated) this.show("unmigrated", words.updated.unmigrated, true)
+    this.isUnmigrated = migrationFailure != null
   }
 
   /** The built-in page has its own banner for reconnecting. */

@@ -8,9 +8,10 @@ import { numbered } from "../../../src/core/Room.ts"
 import { headOf } from "../../../src/core/RoomStore.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import type { Disk } from "../../../src/layers/journal/Disk.ts"
+import { type Disk, idOf as matchId } from "../../../src/layers/journal/Disk.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import * as JournalOver from "../../../src/layers/journal/JournalOver.ts"
+import { recordings } from "../../../src/layers/journal/Reading.ts"
 import { RoomId, SeatId, type Seq } from "../../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../../src/services/CurrentGame.ts"
@@ -101,6 +102,17 @@ describe("the journal of an older version", () => {
     assert.deepEqual(first.rooms[0].seats, main.seats)
     assert.deepInclude(yield* run(disk, v2), { summary: ["main +13 1", "side +13 1"], warnings: "", isWhole: true })
     assert.deepInclude(yield* run(disk, v3), { summary: ["main +13 2", "side +13 2"], warnings: "", isWhole: true })
+  })
+
+  test("is listed as set aside only for the matches that do not continue", function*(disk) {
+    const listed = Effect.map(recordings(disk), (all) => all.map(({ id, note }) => `${id} ${note}`).sort())
+    const [ofMain, ofSide] = [main, side].map(matchId)
+    yield* run(disk, v1, playing(0, side))
+    const rival = { ...side, seed: 5, seq: main.seq + 900 as Seq, game: { ...main.game as object, upgrades: 1 } }
+    yield* run(disk, unlucky(2), playing(0, rival))
+    assert.includeMembers(yield* listed, [`${ofMain} undefined`, `${ofSide} aside`])
+    assert.match((yield* run(disk, v2)).warnings, /same name/)
+    assert.includeMembers(yield* listed, [`${ofMain} undefined`, `${ofSide} aside`])
   })
 
   test("crosses several versions at once", function*(disk) {

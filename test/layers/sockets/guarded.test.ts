@@ -2,8 +2,8 @@
 import { strict as assert } from "node:assert"
 import { once } from "node:events"
 import type { AddressInfo } from "node:net"
-import { connect } from "node:net"
-import { afterEach, describe, it } from "vitest"
+import { connect, type Socket } from "node:net"
+import { afterEach, describe, it, vi } from "vitest"
 import * as Guarded from "../../../src/layers/sockets/Guarded.ts"
 
 const closing: Array<() => unknown> = []
@@ -54,6 +54,36 @@ describe("a guarded server", () => {
     assert.equal(await heard(port, "this is no HTTP\r\n\r\n"), "")
     assert.match(await heard(port, get("/")), /well/)
   })
+
+  it("checks request timeouts often while it has a connection, and seldom otherwise", async () => {
+    const server = Guarded.httpServer(() => {})
+    server.headersTimeout = 50
+    // Node's own timer is not visible, but each check asks this list for its expired connections.
+    const port = await listening(server)
+    const list = Object.getOwnPropertySymbols(server).find(({ description }) =>
+      description === "http.server.connections"
+    )!
+    const checks = vi.spyOn(Object.getPrototypeOf(Reflect.get(server, list)), "expired")
+    closing.push(() => checks.mockRestore())
+    const checksWhileIdle = async (): Promise<number> => {
+      checks.mockClear()
+      await new Promise((resolve) => setTimeout(resolve, 100))
+      return checks.mock.calls.length
+    }
+    for (let round = 0; round < 2; round++) {
+      assert.equal(await checksWhileIdle(), 0)
+      // The connection that leaves first must not end the checks for the other.
+      const closed: Array<Promise<unknown>> = []
+      server.on("connection", (socket: Socket) => {
+        socket.setTimeout(0)
+        closed.push(new Promise((resolve) => socket.once("close", resolve)))
+      })
+      await Promise.all([heard(port, "GET / HTTP/1.1\r\n"), heard(port, "this is no HTTP\r\n\r\n")])
+      await Promise.all(closed)
+      assert.ok(checks.mock.calls.length > 0)
+    }
+    assert.equal(await checksWhileIdle(), 0)
+  }, 30_000)
 
   it("survives connections that are reset during a response", async () => {
     const port = await listening(

@@ -1,3 +1,4 @@
+// @longDuration 20 s
 /** A tab's node on a virtual LAN, with its browser's storage in memory. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
 import { assert, describe, it } from "vitest"
@@ -23,6 +24,7 @@ import { Replica } from "../../../src/services/Replica.ts"
 import { TabPresence } from "../../../src/services/TabPresence.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { invitation } from "../../private/nodes.ts"
+import { slow } from "../../setup/often.ts"
 import { conformance } from "../raft/storageConformance.ts"
 
 const openTab = Effect.fnUntraced(function*(
@@ -30,7 +32,7 @@ const openTab = Effect.fnUntraced(function*(
   game: AnyGame,
   { isConnecting = (): boolean => false, isFounder = false, store = Store.inMemory() } = {}
 ) {
-  const tab = { state: "visible" as TabState, isOpen: true }
+  const tab = { state: "visible" as TabState, isOpen: true, migrationFailure: null as string | null | undefined }
   const transport = Layer.provideMerge(lan.links, Layer.mergeAll(lan.discovery, lan.beats, MessageQueuesBounded.layer))
   // A closed tab saves nothing more.
   const guarded: Store.Store = { ...store, write: (...all) => tab.isOpen ? store.write(...all) : Effect.void }
@@ -42,6 +44,7 @@ const openTab = Effect.fnUntraced(function*(
     isConnecting,
     isFounder,
     label: "tab",
+    onParty: ({ migrationFailure }) => Object.assign(tab, { migrationFailure }),
     store: guarded,
     transport
   })
@@ -82,6 +85,28 @@ describe.each([Gather, Raftian])("a tab that plays $name", (game) => {
         yield* Effect.sleep(1_500)
         assert.equal(guest.standing().reign?.host, founder.peerId)
       })
+    )
+  )
+
+  slow(it)(
+    "reports a failed migration to its page, until a corrected version continues the match",
+    run((lan) =>
+      Effect.gen(function*() {
+        const tabs = [yield* openTab(lan, game, { isFounder: true }), yield* openTab(lan, game)]
+        yield* tabs[0]!.sit
+        yield* Effect.sleep(1_500)
+        const { seed } = (yield* tabs[0]!.room)!
+        const reload = Effect.fnUntraced(function*(migration: (state: unknown) => unknown) {
+          yield* Effect.forEach(tabs, ({ close }) => close)
+          const next = { ...game, version: game.version + 1, migrations: { [game.version]: migration } }
+          for (const [at, { store }] of tabs.entries()) tabs[at] = yield* openTab(lan, next, { store })
+          yield* Effect.sleep(2_500)
+        })
+        yield* reload(() => ({}))
+        for (const tab of tabs) assert.match(tab.migrationFailure!, /Room "main" cannot be migrated/)
+        yield* reload((state) => state)
+        for (const tab of tabs) assert.deepEqual([tab.migrationFailure, (yield* tab.room)?.seed], [null, seed])
+      }).pipe(Logger.withMinimumLogLevel(LogLevel.None))
     )
   )
 

@@ -92,6 +92,7 @@ export const english = {
     reloading: "Reloading…",
     waiting: "Waiting for the new version to load…",
     stopped: "The new version did not load. Reload this page in a few minutes.",
+    unmigrated: "The new version cannot continue your match. The match is still saved, and can continue once the game has been fixed.",
     thereWhilePlaying: "A player has an older version of the game, and must reload to join.",
     unknown: "Not all players have the same version. Everybody needs to reload."
   },

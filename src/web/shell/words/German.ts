@@ -100,6 +100,7 @@ export const german: Words = {
     reloading: "Die Seite wird neu geladen…",
     waiting: "Warten auf die neue Version…",
     stopped: "Die neue Version ließ sich nicht laden. Lade die Seite in ein paar Minuten neu.",
+    unmigrated: "Die neue Version kann eure Partie nicht fortsetzen. Sie bleibt gespeichert und kann weitergehen, sobald das Spiel korrigiert ist.",
     thereWhilePlaying: "Jemand hat eine ältere Version des Spiels und muss neu laden, um beizutreten.",
     unknown: "Nicht alle haben dieselbe Version. Alle müssen neu laden."
   },

@@ -100,6 +100,7 @@ export const spanish: Words = {
     reloading: "Recargando…",
     waiting: "Esperando a que se cargue la nueva versión…",
     stopped: "No se pudo cargar la nueva versión. Recarga la página dentro de unos minutos.",
+    unmigrated: "La nueva versión no puede continuar tu partida. Sigue guardada y podrá continuar cuando se corrija el juego.",
     thereWhilePlaying: "Un jugador tiene una versión anterior del juego y debe recargar para unirse.",
     unknown: "No todos tienen la misma versión. Todos deben recargar."
   },

@@ -1,0 +1,48 @@
+/** With `serve --storage`, a runner shares its process with a gateway, and operators reach both through the gateway's page. */
+import { Context, Effect, Option } from "effect"
+import type { Status } from "../../protocol/Status.ts"
+import { Drain } from "../../services/Drain.ts"
+import { NodeStatus } from "../../services/NodeStatus.ts"
+
+type StatusService = Context.Tag.Service<NodeStatus>
+
+class OwnRunner extends Context.Tag("hostless/gateway/OwnRunner")<
+  OwnRunner,
+  { readonly status: Effect.Effect<Status>; readonly isDraining: () => boolean }
+>() {}
+
+/** The services to give the gateway, from those of the runner. */
+export const from = (runner: Context.Context<Drain | NodeStatus>) => {
+  let isDraining = false
+  return Context.make(OwnRunner, { status: Context.get(runner, NodeStatus).status, isDraining: () => isDraining }).pipe(
+    Context.add(Drain, { begin: Effect.tap(Context.get(runner, Drain).begin, () => void (isDraining = true)) })
+  )
+}
+
+const draining = "this server is draining"
+
+const whileDraining = (gateway: Status, { rooms, sharding, waitsFor }: Status): Status => {
+  const { isDrained } = sharding!
+  return {
+    ...gateway,
+    waitsFor: waitsFor ?? (isDrained ? null : `the rooms that are still on this server (${rooms.length})`),
+    sharding: { ...gateway.sharding!, isReady: false, notReady: draining, isDrained }
+  }
+}
+
+/** The gateway's status, with its runner's id and progress in draining if it has one. */
+export const including = (gateway: Required<StatusService>): Effect.Effect<StatusService> =>
+  Effect.map(
+    Effect.serviceOption(OwnRunner),
+    Option.match({
+      onNone: () => gateway,
+      onSome: ({ isDraining, status }) => ({
+        ...gateway,
+        notReady: Effect.map(gateway.notReady, (reason) => isDraining() ? draining : reason),
+        status: Effect.zipWith(gateway.status, status, (own, runner) => {
+          const now = isDraining() ? whileDraining(own, runner) : own
+          return { ...now, sharding: { ...now.sharding!, runner: runner.peerId } }
+        })
+      })
+    })
+  )

@@ -6,7 +6,7 @@
  */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
-import { AppliedInput, inputsPerTickMax, nonce, Predecessor, RoomSecret, roomsMax, RoomSnapshot } from "./Event.ts"
+import { AppliedInput, inputsPerTickMax, Predecessor, Reigned, RoomSecret, roomsMax, RoomSnapshot } from "./Event.ts"
 import { PeerId, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { TakeSeat } from "./Input.ts"
 import { Measure } from "./Moderation.ts"
@@ -54,7 +54,7 @@ export const Wish = Schema.Union(
    * The leader is the host from here on. Ignored if the reign is older than the current one, as is any request from an
    * older reign.
    */
-  Schema.TaggedStruct("reigns", { reign: ReignRef, cause: ReignCause, salt, nonce }),
+  Schema.TaggedStruct("reigns", { reign: ReignRef, cause: ReignCause, salt, nonce: Reigned.fields.nonce }),
   /** From the leader: the node is not responding, so its players are marked as away. */
   Schema.TaggedStruct("absent", { reign: ReignRef, node: PeerId }),
   /** From the leader: frees a seat whose player has been away for too long. */

@@ -26,7 +26,7 @@ const numbered = { seq: Seq }
 const current = optional(CurrentToken)
 const account = optional(Account)
 /** A reign's random number. See `core/Nonces.ts`. */
-export const nonce = optional(Count)
+const nonce = optional(Count)
 
 /**
  * Why a room ended while it still had players.

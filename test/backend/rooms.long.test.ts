@@ -107,7 +107,8 @@ it("a player who returns to an unlisted room waits while others at that address 
   story("servers", shop, hooks, async (cluster) => {
     const { id } = await cluster.join({ unlisted: true })
     const place = { address: "192.0.2.1", door: 0 }
-    for (let at = 10; !/^busy/.test(await failureOf(cluster.join({ code: `AAA-A${at}`, ...place })));) at++
+    const guess = (at: number) => failureOf(cluster.join({ code: `AAA-A${at}`, ...place }))
+    for (let at = 10; !(await guess(at)).startsWith("busy");) at++
     assert.equal(await failureOf(cluster.join({ room: id, ...place })), "no failure")
   }))
 

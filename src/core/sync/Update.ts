@@ -3,6 +3,7 @@
  * node that can migrate their match therefore does not start it before they have restarted too. Times are in milliseconds.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
+import { setBounded } from "../BoundedMap.ts"
 
 export interface Introduced {
   readonly name: string
@@ -34,12 +35,6 @@ const settleMs = 250
 /** Nodes are not authenticated in an open cluster, so the tables are bounded. */
 const nodesMax = 64
 
-const put = <A>(table: Map<string, A>, key: string, value: A): void => {
-  table.delete(key)
-  table.set(key, value)
-  if (table.size > nodesMax) table.delete(table.keys().next().value!)
-}
-
 /** Nodes are known by their ids, or else by their addresses. */
 export class Update {
   /** Set once this node has had a host. From then on, a node with an old version is only an outsider. */
@@ -57,11 +52,16 @@ export class Update {
   refused(node: string, address: string, version: number, introduced: Introduced | null, nowMs: number): void {
     const { name, saves } = introduced ?? this.refusals.get(node) ?? { name: address, saves: true }
     this.linkedAtMs.delete(node)
-    put(this.refusals, node, { name, saves, machine: address.replace(/:\d+$/, ""), version, atMs: nowMs })
+    setBounded(
+      this.refusals,
+      node,
+      { name, saves, machine: address.replace(/:\d+$/, ""), version, atMs: nowMs },
+      nodesMax
+    )
   }
 
   linked(node: string, nowMs: number): void {
-    if (!this.linkedAtMs.has(node)) put(this.linkedAtMs, node, nowMs)
+    if (!this.linkedAtMs.has(node)) setBounded(this.linkedAtMs, node, nowMs, nodesMax)
   }
 
   /** The names of the nodes to wait for. Empty while it is too early to tell, and null if play may begin. */

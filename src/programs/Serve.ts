@@ -103,7 +103,6 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
   const gateway = {
     ...node,
     peers: [],
-    key: yield* ClusterOptions.key,
     clientPort: Option.getOrUndefined(given.clientPort)
   }
   yield* server(runner, gateway, setup).pipe(
@@ -133,7 +132,7 @@ const serve = (asked: Asked) =>
     const address = yield* NodeProgram.ownAddress(given)
     const privacy = yield* NodeOptions.invitationOf(given, game)
     const [node, setup] = [
-      NodeOptions.layerOptions(given, { address, game, privacy }),
+      { ...NodeOptions.layerOptions(given, { address, game, privacy }), key: yield* ClusterOptions.key },
       setupOf(given, address, privacy)
     ]
     if (Option.isSome(given.storage)) return yield* Effect.provide(sharded(given, node, setup), hooks)

@@ -47,7 +47,9 @@ export const TakeSeat = Schema.TaggedStruct("take-seat", {
   /** The account that the node has verified. It takes the place of `proof`. */
   account: optional(Account),
   /** With `account`, the hash of the seat's current token, so that a delayed request cannot take the seat back. */
-  replaces: optional(TokenHash)
+  replaces: optional(TokenHash),
+  /** The game options for the room, if this request opens it. A host may have dropped the `open-room` before it. */
+  options: optional(RoomOptions)
 })
 
 /** Opens a room with the given game options unless it exists. Repeated until the log shows it. */

@@ -80,7 +80,7 @@ export const endOf = (why: EndReason): SeatError =>
 
 const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "full": "All seats in this room are taken.",
-  "started": "A match is in progress. You will join the next one if a seat is free.",
+  "started": "A match is in progress. New players can take a seat once it is over.",
   "ended":
     "The room has ended because of an error in the game's rules. See the node's log for details, or play in a new room.",
   "closed": "The moderator has closed this room.",

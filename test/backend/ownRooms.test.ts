@@ -52,6 +52,24 @@ for (const [shape, test] of [["servers", it], ["runners", slow(it)]] as const) {
     }))
 }
 
+slow(it)(
+  "waits for runners that are restarting",
+  () =>
+    story("runners", game, () => ({ onAuth }), async (cluster, world) => {
+      const room = await cluster.join({ token: "ada", room: "den" })
+      room.close()
+      await world.sleep(12_000)
+      for (const runner of cluster.hosts) runner.kill()
+      await world.sleep(2_000)
+      const [rooms] = await Promise.all([cluster.list({ token: "ada" }), cluster.restartAll()])
+      assert.deepEqual(rooms.map(({ id }) => id), ["den"])
+
+      for (const runner of cluster.hosts) runner.kill()
+      await world.sleep(2_000)
+      assert.match(await failureOf(cluster.list({ token: "ada" })), /^unreachable: The servers cannot list rooms/)
+    })
+)
+
 slow(it)("says that the list needs accounts", () =>
   story("servers", game, null, async (cluster) => {
     assert.match(await failureOf(cluster.list({ token: "ada" })), /^invalid: .* has no onAuth/)

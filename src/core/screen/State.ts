@@ -5,6 +5,7 @@
 import type { Schema } from "effect"
 import type { Account } from "../../protocol/Account.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { RoomView, SharedView } from "../../protocol/View.ts"
@@ -52,6 +53,8 @@ export interface Player {
   readonly renewal?: Renewal
   /** For a gateway: the account that it has verified. The newest request for an account's seat takes it over. */
   readonly account?: Account
+  /** For a gateway: the game options that its client has chosen, in case taking the seat opens the room. */
+  readonly options?: RoomOptions
 }
 
 /** The seat that the client holds or has requested. */

@@ -196,7 +196,8 @@ const take = (deps: SeatDeps): Client["take"] =>
       room,
       profile: player.profile,
       node: peerId,
-      ...claim.request(record(), peerId, randomToken())
+      ...claim.request(record(), peerId, randomToken()),
+      ...(player.options && { options: player.options })
     }))
     // Look the seat number up in the log: after a network split heals, the old number may belong to another player.
     const quit = (why: "away" | "leave") =>

@@ -60,7 +60,7 @@ export class ClientRequests {
     }
   }
 
-  private seat({ node: _, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {
+  private seat({ node: _, options: __, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {
     const { room, tokenHash } = request
     const wasThere = this.rooms.present().has(room)
     if (!wasThere) this.queue.add({ _tag: "open", room, ...opening })

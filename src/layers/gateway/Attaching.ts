@@ -50,7 +50,7 @@ const requestsFor = Effect.fnUntraced(function*(
         }
         const attached = rooms.want(message.room)
         const isNews = attached.options === undefined
-        attached.options = message._tag === "open-room" ? message.options : attached.options ?? null
+        attached.options = message.options ?? attached.options ?? null
         if (isNews) rooms.watch(message.room)
         const reason = refused.get(attached)
         return reason !== undefined && message._tag === "take-seat"

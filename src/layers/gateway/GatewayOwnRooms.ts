@@ -1,5 +1,5 @@
 /** `OwnRooms` on a gateway. Any runner can read the storage's listings, but only its owner knows a room without one. */
-import { Effect, Random } from "effect"
+import { Effect, Random, Schedule } from "effect"
 import { ownRoomsMax } from "../../protocol/Listing.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { OwnRoomsService } from "../../services/OwnRooms.ts"
@@ -11,6 +11,9 @@ import * as RoomCalling from "../cluster/RoomCalling.ts"
 
 const unanswered = (detail = "The servers cannot list rooms right now. Try again.") =>
   new PlacementError({ reason: "away", detail })
+
+/** Runners may be starting or failing over. This ends before a client's usual timeout, so that it learns the reason. */
+const retries = Schedule.upTo(Schedule.spaced(250), 10_000)
 
 export const make = Effect.fnUntraced(function*(group: string, post: Post) {
   const [game, known, call] = yield* Effect.all([CurrentGame, KnownRegistry, RoomCalling.make])
@@ -32,6 +35,6 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post) {
       )
       const byName = new Map(answers.flat().map((one) => [one.room, one]))
       return [...byName.values()].sort((a, b) => a.room < b.room ? -1 : 1).slice(0, ownRoomsMax)
-    })
+    }, (asking) => Effect.retry(asking, retries))
   } satisfies OwnRoomsService
 })

@@ -79,6 +79,11 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
    */
   readonly operatorToken?: string | undefined
   /**
+   * The players' key for the page, as 32 hexadecimal digits. Set it when several servers share one address.
+   * @default a random key, which `dataDir` keeps, or the player key of a private cluster
+   */
+  readonly key?: string | undefined
+  /**
    * Quotas per IP address. `screens` are client connections.
    * @default 16 clients, 8 seats, 4 rooms and 16 idle connections
    */
@@ -239,7 +244,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
   )
 
 const pageOf = (
-  { address, allowEmbed, allowOrigins, app, httpPort, invitation, operatorToken, origin, proxies, scene, share }:
+  { address, allowEmbed, allowOrigins, app, httpPort, invitation, key, operatorToken, origin, proxies, scene, share }:
     Options
 ) =>
   PageServerHttp.layer({
@@ -253,6 +258,7 @@ const pageOf = (
     allowOrigins,
     allowEmbed,
     operatorToken,
+    key,
     invitation
   })
 

@@ -90,6 +90,8 @@ export const make = Effect.fnUntraced(function*(
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
     const { room, subscription, version, views } = join
     const seat = join.seat && ScreenSeats.playerOf(screen, join.seat)
+    const chosen = screen.opening?.room === room && { options: screen.opening.options }
+    screen.opening = null
     if (version !== protocolVersion) return screen.send(otherVersion(join))
     screen.subscription = subscription
     screen.views.readsBits = views === feeds.codec.hash
@@ -101,7 +103,7 @@ export const make = Effect.fnUntraced(function*(
     feeds.watch(screen, room)
     gate.entered(screen)
     if (seat === null) seats.release(screen)
-    else seats.take(screen, { ...join, seat })
+    else seats.take(screen, { ...join, seat: { ...seat, ...chosen } })
   }
 
   const handle = (screen: Screen, message: ScreenMessage): void => {
@@ -138,6 +140,7 @@ export const make = Effect.fnUntraced(function*(
   const open = (screen: Screen, room: RoomId, given: RoomOptions): void => {
     const options = Boundary.options(game, given)
     if (options === null) return reject(screen)
+    screen.opening = { room, options }
     // The client learns the reason when it tries to join the room.
     if (quotas.enter(room, screen.source) !== null) return
     run(Effect.timeoutOption(client.open(room, options), openWithinMs))

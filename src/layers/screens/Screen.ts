@@ -11,6 +11,7 @@ import type { Account } from "../../protocol/Account.ts"
 import type { Result } from "../../protocol/Action.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
 import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { heartbeatMs } from "../../protocol/ViewBits.ts"
@@ -70,6 +71,8 @@ export class Screen implements Watcher {
   /** Set while the client is signed in. */
   access: Access | null = null
   room: string | null = null
+  /** The client's request to open a room, until the `join` that follows it. */
+  opening: { readonly room: RoomId; readonly options: RoomOptions } | null = null
   feed: RoomFeed | null = null
   /** The client's id for its latest subscription; 0 before the first. */
   subscription = 0

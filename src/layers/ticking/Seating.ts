@@ -57,7 +57,7 @@ export const make = (
     const { room } = message
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
-    if (wantsSeat) yield* open(mine, room, game.match?.defaults)
+    if (wantsSeat) yield* open(mine, room, message.options ?? game.match?.defaults)
     const state = store.get(room)?.state
     const decision = state === undefined ? "too-many-rooms" : sequencer.request(state, from, message)
     if (typeof decision !== "string") return yield* ordering.order(mine, room, decision)

@@ -18,9 +18,11 @@ test("thirty players play behind an https proxy, and each address is held to its
   const proxy = await Proxy.start("/class/", kindOf)
   onTestFinished(proxy.stop)
   const lan = new Lan()
+  const key = "0123456789abcdef".repeat(2)
   const { page: own } = await lan.start({
     command: ["serve", "--game", "gather"],
-    args: ["--trust-proxy", "--origin", proxy.address]
+    args: ["--trust-proxy", "--origin", proxy.address],
+    env: { GAME_KEY: key }
   })
   proxy.leadTo(own)
 
@@ -46,5 +48,6 @@ test("thirty players play behind an https proxy, and each address is held to its
   assert.equal(await status({}), 401)
   assert.equal(await status(forged), 401)
   assert.equal(await status({ "hostless-key": keyOf(own) }), 200)
+  assert.equal(await status({ "hostless-key": key }), 200, "servers behind one proxy share the players' key")
   assert.equal((await fetch(new URL("api/share", own), { method: "POST", headers: forged })).status, 403)
 })

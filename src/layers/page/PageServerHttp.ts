@@ -193,48 +193,82 @@ const operatorTokenOf = (
   return problem === null ? Effect.succeed(operatorToken) : because("address", `The operator token ${problem}`)
 }
 
+interface Access extends Pick<PageServerOptions, "proxies"> {
+  readonly keys: Parameters<typeof keysOf>[0]
+  readonly operatorToken: string | undefined
+  readonly outside: URL | null
+  readonly allowed: () => AllowLists
+}
+
+/** Checks each request and WebSocket upgrade, and passes it to the handlers once they are attached. */
+const serverOf = Effect.fnUntraced(function*({ allowed, keys, operatorToken, outside, proxies }: Access) {
+  const metrics = yield* GatewayMetrics.make
+  let handlers: PageHandlers | null = null
+  let refused = 0
+
+  const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
+  const { makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
+    // Monitoring may use any host name: a page that rebinds DNS does not know the token.
+    if (!isOwnHost(request, allowed()) && !hasOperatorToken(request.headers, operatorToken)) {
+      return LimitedServer.refuse(response, 403, notServed)
+    }
+    if (handlers === null) return LimitedServer.refuse(response, 503, "The node is starting.")
+    request.url = inside(request.url ?? "/", outside)
+    handlers.request(request, response)
+  }, {
+    name: "the page",
+    idle,
+    proxies,
+    admitted: Turns.keep,
+    tooMany,
+    warn
+  })
+  server.on("upgrade", (request, socket, head) => {
+    request.url = inside(request.url ?? "/", outside)
+    const refusal = refusalOf(request, allowed(), ...keysOf(keys))
+    if (refusal !== null || handlers === null) {
+      refused++
+      metrics.refused(1)
+      const [status, reason] = refusal ?? [503, "the node is starting"]
+      return refuseUpgrade(socket, `${status} Refused`, reason)
+    }
+    handlers.upgrade(request, socket, head)
+  })
+  return {
+    makeGate,
+    server,
+    visitorOf,
+    attach: (attached: PageHandlers) =>
+      Effect.acquireRelease(
+        Effect.sync(() => {
+          handlers = attached
+        }),
+        () =>
+          Effect.sync(() => {
+            handlers = null
+          })
+      ),
+    refused: Effect.sync(() => refused)
+  }
+})
+
 const make = (options: PageServerOptions) =>
   Effect.gen(function*() {
     let isShared = options.share ?? false
     const own = Networks.isLoopback(options.address) ? options.address : "127.0.0.1"
     // A shared page listens on all addresses, so that the local player can still use loopback.
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
-    const metrics = yield* GatewayMetrics.make
     const { bindPage, keys, keys: { key, ownKey } } = yield* addressOf(options)
     const operatorToken = yield* operatorTokenOf(options, key)
     let addresses: ReadonlyArray<string> = []
     const { allowsOther, isPublic, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], null)
-    let handlers: PageHandlers | null = null
-    let refused = 0
-
-    const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
-    const { makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
-      // Monitoring may use any host name: a page that rebinds DNS does not know the token.
-      if (!isOwnHost(request, allowed) && !hasOperatorToken(request.headers, operatorToken)) {
-        return LimitedServer.refuse(response, 403, notServed)
-      }
-      if (handlers === null) return LimitedServer.refuse(response, 503, "The node is starting.")
-      request.url = inside(request.url ?? "/", outside)
-      handlers.request(request, response)
-    }, {
-      name: "the page",
-      idle,
+    const { attach, makeGate, refused, server, visitorOf } = yield* serverOf({
+      keys,
+      operatorToken,
+      outside,
       proxies: options.proxies,
-      admitted: Turns.keep,
-      tooMany,
-      warn
-    })
-    server.on("upgrade", (request, socket, head) => {
-      request.url = inside(request.url ?? "/", outside)
-      const refusal = refusalOf(request, allowed, ...keysOf(keys))
-      if (refusal !== null || handlers === null) {
-        refused++
-        metrics.refused(1)
-        const [status, reason] = refusal ?? [503, "the node is starting"]
-        return refuseUpgrade(socket, `${status} Refused`, reason)
-      }
-      handlers.upgrade(request, socket, head)
+      allowed: () => allowed
     })
     const gate = makeGate()
     yield* closedWithScope(server, gate)
@@ -282,17 +316,8 @@ const make = (options: PageServerOptions) =>
       allowEmbed: options.allowEmbed,
       allowsOrigin: (origin) => isAllowedOrigin(origin, allowed),
       webRoot: options.webRoot ?? PageFiles.built("index.html"),
-      attach: (attached) =>
-        Effect.acquireRelease(
-          Effect.sync(() => {
-            handlers = attached
-          }),
-          () =>
-            Effect.sync(() => {
-              handlers = null
-            })
-        ),
-      refused: Effect.sync(() => refused)
+      attach,
+      refused
     })
   })
 

@@ -1,25 +1,22 @@
 /** The `Room` that `connect` returns: a client with listeners and promises, which changes node without leaving the page. */
-import * as NodeLink from "../core/screen/NodeLink.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
-import type { AnyGame } from "../games/Game.ts"
-import { protocolVersion } from "../protocol/Discovery.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
-import { sleep } from "../webrtc/Clock.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
-import { backoffMs } from "./Connection.ts"
 import { Events } from "./Events.ts"
 import { Finder, replaced } from "./Finder.ts"
+import { frameLoop } from "./FrameLoop.ts"
 import { Listeners } from "./Listeners.ts"
-import { News } from "./News.ts"
 import type { Opening, Options } from "./Opening.ts"
-import { Optimism } from "./Optimism.ts"
+import { OptimisticViews } from "./OptimisticViews.ts"
 import { Orders } from "./Orders.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { withRoom } from "./RoomLink.ts"
+import { gameLinkOf, mismatchOf, otherGame, seekerOf } from "./RoomNode.ts"
+import { RoomNotices } from "./RoomNotices.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import { stateOf } from "./RoomState.ts"
 import { invalid, Seating } from "./Seating.ts"
@@ -35,43 +32,25 @@ export interface Setup
   readonly spectate?: boolean | "if-full" | undefined
 }
 
-const otherGame = (theirs: string, ours: string): ClientError =>
-  new ClientError("game", `The node runs the game "${theirs}", but this app plays "${ours}". Check the URL.`)
-
-const mismatchOf = (node: typeof Welcome.Type, game: AnyGame | undefined): ClientError | null => {
-  if (game !== undefined && node.game !== game.name) return otherGame(node.game, game.name)
-  return node.version === protocolVersion ? null : refusalError(
-    node.version > protocolVersion ? "outdated" : "version",
-    `The node runs protocol version ${node.version}, but this app has version ${protocolVersion}. `
-      + "Reload the page, or update the node."
-  )
-}
-
-const doors: Readonly<Record<string, NodeLink.Door>> = { key: "key", busy: "full", origin: "open" }
-
-const nextFrame = (draw: () => void): unknown => globalThis.requestAnimationFrame?.(draw) ?? setTimeout(draw, 16)
-
 export class ConnectedRoom implements Room {
   readonly seating: Seating
   readonly client: Client
   readonly finder: Finder
-  readonly news: News
+  readonly news: RoomNotices
   readonly queue: SeatQueue
   private readonly events: Events
-  private readonly optimism: Optimism | undefined
+  private readonly optimism: OptimisticViews | undefined
   readonly updates = new Listeners<void>()
   state: RoomState | null = null
   private shown: ReceivedView | null = null
   /** Why reconnecting has failed so far, or why the room was closed. */
   error: ClientError | null = null
-  private isClosed = false
+  isClosed = false
   /** Settles the pending `connect`, `join` or `watch`. */
   private arrival: ((error: ClientError | null) => void) | null = null
   private isRequested = false
-  private isDrawing = false
   private framedAtMs: number | null = null
   private readonly changes = new Listeners<void>()
-  private readonly frames = new Listeners<Frame<unknown>>()
   private readonly errors = new Listeners<ClientError>()
 
   private readonly unwatchTab: ReadonlyArray<() => void>
@@ -83,7 +62,7 @@ export class ConnectedRoom implements Room {
     this.client = new Client(
       {
         link: () => this.refresh(),
-        seek: this.seek,
+        seek: seekerOf(this, opening.nodes, setup.relocate),
         output: this.handle,
         error: this.report,
         resumed: () => {
@@ -100,10 +79,14 @@ export class ConnectedRoom implements Room {
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined)
     this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose))
-    this.news = new News(this.client, () => tab && seats.setPlayed(this.seating.wanted.room, null), tab?.announce)
+    this.news = new RoomNotices(
+      this.client,
+      () => tab && seats.setPlayed(this.seating.wanted.room, null),
+      tab?.announce
+    )
     this.queue = new SeatQueue(this.client, tab?.node, game)
     this.events = new Events(this.client)
-    this.optimism = game?.predictAction && new Optimism(game.predictAction)
+    this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
     this.unwatchTab = tab === null
       ? []
       : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
@@ -176,11 +159,7 @@ export class ConnectedRoom implements Room {
     })
   }
 
-  readonly onFrame = (listener: (frame: Frame<unknown>) => void): () => void => {
-    if (!this.isDrawing) nextFrame(this.draw)
-    this.isDrawing = true
-    return this.frames.add(listener)
-  }
+  readonly onFrame: Room["onFrame"] = frameLoop(this)
 
   readonly frame = (): Frame<unknown> => {
     const { client, players, seat, view } = this
@@ -311,36 +290,8 @@ export class ConnectedRoom implements Room {
     })
   }
 
-  private readonly draw = (): void => {
-    this.isDrawing = !this.isClosed && !this.frames.isEmpty
-    if (!this.isDrawing) return
-    nextFrame(this.draw)
-    this.frames.emit(this.frame())
-  }
-
   private readonly report = (error: ClientError): void =>
     this.errors.isEmpty ? console.error(error) : this.errors.emit(error)
-
-  private readonly seek: ClientEvents["seek"] = async (link) => {
-    const { client: { clock, cluster, connection }, opening: { nodes }, setup: { relocate } } = this
-    if (relocate !== undefined && !NodeLink.seeks(link)) return null
-    for (const other of relocate === undefined ? [] : cluster?.elsewhere ?? []) {
-      if (!await relocate!(other)) continue
-      connection.put({ _tag: "refuge", name: other.name })
-      // The page is navigating. If that fails, reconnecting continues after this pause.
-      return sleep(clock, backoffMs.max).then(() => null)
-    }
-    if (this.error?.reason === "version") await sleep(clock, backoffMs.first * 2)
-    const found = await nodes.find().catch((error: unknown) =>
-      new ClientError("unreachable", `Cannot look up the nodes: ${error}`)
-    )
-    if (this.isClosed) return null
-    const failure = found instanceof ClientError ? found : null
-    this.error = failure ?? this.error
-    connection.slackMs = 2 * nodes.answerMs
-    connection.put({ _tag: "alone", door: failure === null ? "open" : doors[failure.reason] ?? null })
-    return found instanceof ClientError ? null : found
-  }
 
   private readonly handle: ClientEvents["output"] = (output) => {
     if (this.isClosed) return
@@ -437,7 +388,12 @@ export class ConnectedRoom implements Room {
     const { client, error, isClosed, opening: { tab }, state: before } = this
     this.shown = client.play.shown ?? this.shown
     if (this.shown !== null) {
-      const around = { error, isClosed, link: withRoom(this.gameLink, this.shown.view.room), tab: tab?.node }
+      const around = {
+        error,
+        isClosed,
+        link: withRoom(gameLinkOf(client, this.opening), this.shown.view.room),
+        tab: tab?.node
+      }
       const confirmed = stateOf(before, client, this.shown, around)
       const predicted = this.optimism?.views(this.shown, client.session.actions, confirmed.seat)
       const state = this.state = { ...confirmed, ...predicted }
@@ -447,12 +403,5 @@ export class ConnectedRoom implements Room {
       }
     }
     this.updates.emit()
-  }
-
-  /** A node's shared page comes first, because the URL that it prints for its owner works only on its own machine. */
-  private get gameLink(): string {
-    const { cluster, connection, session } = this.client
-    const shared = cluster?.elsewhere.findLast(({ name }) => name === session.node?.name)?.page
-    return this.opening.tab?.node.link ?? this.opening.link ?? shared ?? connection.endpoint?.link ?? ""
   }
 }

@@ -46,7 +46,7 @@ export class Events {
     const expectations = new Expectations(session.node!.tickRate)
     // Each call stands alone, so that one that throws loses no other event, and none follows the removal.
     const calls = new Listeners<() => void>()
-    const tell = (call: EventOptions["onCancel"], events: ReadonlyArray<Predicted>): void => {
+    const deliver = (call: EventOptions["onCancel"], events: ReadonlyArray<Predicted>): void => {
       for (const { event, tick } of events) calls.emit(() => call?.(event, { tick, predicted: true }))
     }
     const passed = (): ReadonlyArray<Predicted> => expectations.passed(play.predictor?.base ?? play.shown!.view)
@@ -59,8 +59,8 @@ export class Events {
       }),
       this.progress.add((kind) => {
         if (play.shown === null || this.early !== null) return
-        if (kind === "view") tell(onCancel, passed())
-        else tell(listener, expectations.predicted(play.predictor?.events ?? []))
+        if (kind === "view") deliver(onCancel, passed())
+        else deliver(listener, expectations.predicted(play.predictor?.events ?? []))
       })
     ]
     return () => stops.forEach((stop) => stop())

@@ -308,7 +308,7 @@ export const follows = ({ lineage, predecessor, seed }: RoomState, before: RoomS
   && (predecessor.seed === before.seed || (equals(lineage[0]!.reign, before.reign) && lineage[0]!.seq > before.seq))
 
 /** The last tick that two states' logs have in common. */
-export const partedAt = (a: RoomState, b: RoomState): Clock => {
+export const lastCommonTick = (a: RoomState, b: RoomState): Clock => {
   const common = a.lineage.findLastIndex((entry) => b.lineage.some((other) => equals(other.reign, entry.reign)))
   if (common < 0) return 0 as Clock
   const other = b.lineage.findIndex((entry) => equals(entry.reign, a.lineage[common]!.reign))

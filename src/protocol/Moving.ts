@@ -1,5 +1,5 @@
 /**
- * How a page moves to another node. It posts its state ("luggage") to that node and receives a ticket. Only the ticket
+ * How a page moves to another node. It posts its state to that node and receives a ticket. Only the ticket
  * appears in the URL that the browser then opens, because URLs end up in the history and a ticket is single-use and
  * short-lived.
  */
@@ -12,7 +12,7 @@ import { TokenChain } from "./SeatTokens.ts"
 export const Secret = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
 
 /** The state that a page posts to `move`, relative to the other page's URL. */
-export const Luggage = Schema.Struct({
+export const PageSession = Schema.Struct({
   /** The other page's key, which authorises the request. */
   key: Secret,
   /** The room being played or watched, and the player. Null in the lobby. */
@@ -25,10 +25,10 @@ export const Luggage = Schema.Struct({
     })
   )
 })
-export type Luggage = typeof Luggage.Type
+export type PageSession = typeof PageSession.Type
 
 /** The response to `move`. The page posts it to `arrive` to get its state back. */
 export const Ticket = Schema.Struct({ ticket: Secret })
 
 /** The maximum size of the posted state, in bytes. */
-export const luggageBytesMax = 4_096
+export const sessionBytesMax = 4_096

@@ -7,7 +7,7 @@ import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:
 import type { Duplex } from "node:stream"
 import type { Source } from "../core/admission/Source.ts"
 import type { PlayerKey } from "../protocol/Invitation.ts"
-import type { Luggage } from "../protocol/Moving.ts"
+import type { PageSession } from "../protocol/Moving.ts"
 import { Told } from "./Told.ts"
 
 export class GatewayError extends Told<GatewayError>()("GatewayError", {
@@ -53,9 +53,9 @@ export interface PageSocket {
    * Stores the state of a page that is about to move here. Returns a single-use ticket, which the page passes as
    * `#ticket=…` in this node's page URL.
    */
-  readonly keep: (luggage: Luggage) => Effect.Effect<string>
+  readonly keep: (session: PageSession) => Effect.Effect<string>
   /** Redeems a ticket for the stored state. Returns null if the ticket is used, expired or unknown. */
-  readonly collect: (ticket: string) => Effect.Effect<Luggage | null>
+  readonly collect: (ticket: string) => Effect.Effect<PageSession | null>
   /** The user's custom scene module, or null. */
   readonly scene: string | null
   /** The directory of the user's own app, which is served in place of the built-in page. */

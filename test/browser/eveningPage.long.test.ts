@@ -1,5 +1,5 @@
 // @duration 110 s
-import { goesOn } from "../../src/core/screen/Views.ts"
+import { continues } from "../../src/core/screen/Views.ts"
 import { join, known, until } from "./browsing.ts"
 import { evening } from "./evening.ts"
 import { buildSite, configure } from "./tabs.ts"
@@ -19,7 +19,7 @@ evening("the built-in page", {
     const played = await known(page, ({ view }) => view!)
     return async (other) => {
       const view = await known(other, ({ view }) => view)
-      return view !== null && goesOn(played, view)
+      return view !== null && continues(played, view)
     }
   },
   notice: ".banner-loss"

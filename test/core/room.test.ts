@@ -238,8 +238,8 @@ describe("a log's reigns", () => {
     assert.isFalse(Room.contains(one, other))
     assert.isFalse(Room.contains(one, { reign: reignOf(2), seq: 7 as Seq }))
     assert.isFalse(Room.contains(one, { reign: reignOf(2), seq: 3 as Seq }), "before that reign began")
-    assert.strictEqual(Room.partedAt(one, other), 2)
-    assert.strictEqual(Room.partedAt(other, one), 2)
+    assert.strictEqual(Room.lastCommonTick(one, other), 2)
+    assert.strictEqual(Room.lastCommonTick(other, one), 2)
   })
 
   it("make a log a prefix of every log that continues it", () => {
@@ -247,7 +247,7 @@ describe("a log's reigns", () => {
       const part = foldAll(events.slice(0, 1 + at % events.length))
       const whole = foldAll(events)
       assert.isTrue(Room.contains(whole, part))
-      assert.strictEqual(Room.partedAt(whole, part), part.clock)
+      assert.strictEqual(Room.lastCommonTick(whole, part), part.clock)
     }))
   })
 
@@ -258,7 +258,7 @@ describe("a log's reigns", () => {
     assert.isTrue(Room.contains(whole, { reign: reignOf(1), seq: 1 as Seq }), "its memory is too short to tell")
     const stranger = foldAll([opened, reigned(2, 999)])
     assert.strictEqual(
-      Room.partedAt({ ...stranger, clock: 9, lineage: stranger.lineage.slice(1) } as unknown as RoomState, whole),
+      Room.lastCommonTick({ ...stranger, clock: 9, lineage: stranger.lineage.slice(1) } as unknown as RoomState, whole),
       0
     )
     assert.lengthOf(lineage, lineageMax)

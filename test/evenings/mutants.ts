@@ -5,7 +5,7 @@ import type { Scenario } from "./stories.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the rollback notice",
-    edits: [edit("client/News.ts", "else this.rollbacks.emit(rollback)", "")],
+    edits: [edit("client/RoomNotices.ts", "else this.rollbacks.emit(rollback)", "")],
     scenario: "the first to leave continues alone",
     caughtBy: /^told:/
   },

@@ -1,5 +1,5 @@
 /** Finds the files that `hostless build` adds to a page. */
-import type { Announce } from "../News.ts"
+import type { Announce } from "../RoomNotices.ts"
 import type { CodeOffer } from "./CodeOffer.ts"
 import type { NodeInTab } from "./NodeInTab.ts"
 import type { Absence } from "./TabStatus.ts"

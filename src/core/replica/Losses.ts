@@ -3,7 +3,7 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import * as Nonces from "../Nonces.ts"
-import { contains, follows, partedAt, type RoomState, standingsOf } from "../Room.ts"
+import { contains, follows, lastCommonTick, type RoomState, standingsOf } from "../Room.ts"
 
 /** The parts of a game that are needed to describe a loss. */
 export interface Scored {
@@ -24,7 +24,7 @@ export const lost = (
 ): Lost => {
   // Without nonces nothing records where a fork began, so the last epoch counts as lost.
   const sharedUpTo = Math.min(
-    isContradicted ? before.lineage.at(-1)!.clock : partedAt(before, after),
+    isContradicted ? before.lineage.at(-1)!.clock : lastCommonTick(before, after),
     Nonces.forkedAt(before, after) ?? Infinity
   )
   const standings = standingsOf(game, after)

@@ -4,7 +4,7 @@
  */
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
-import { contains, partedAt, type RoomState } from "../Room.ts"
+import { contains, lastCommonTick, type RoomState } from "../Room.ts"
 import { isFork, undoes } from "./Losses.ts"
 
 /** A host writes its events before any follower has them, so up to this much of its log may not have been shown. */
@@ -57,7 +57,7 @@ export class Restored {
     const shared = lastShared(state, snapshot)
     if (shared === null) this.release(snapshot.room)
     else this.survived.set(snapshot.room, shared)
-    const droppedMs = (state.clock - partedAt(state, snapshot)) * 1_000 / this.tickRate
+    const droppedMs = (state.clock - lastCommonTick(state, snapshot)) * 1_000 / this.tickRate
     const isUnsure = isSameQuorum || (droppedMs < unshownMs && this.dropsOnlyOwn(state, snapshot))
     return { state, wasAcknowledged: state.seed !== snapshot.seed || !isUnsure }
   }

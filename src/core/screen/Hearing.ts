@@ -6,7 +6,7 @@ import { type Announced, type Announcement, announcementAt } from "../../protoco
 import type { SeatId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
-import { goesOn, type Position, type ReceivedView } from "./Views.ts"
+import { continues, type Position, type ReceivedView } from "./Views.ts"
 
 export interface Listener {
   /** The client's seat in the view. It is `awaited` while the client wants a seat that the view does not show yet. */
@@ -56,11 +56,11 @@ const newIn = (list: Announced | undefined, seq: number): Array<readonly [number
 export const hear = (before: Heard | null, shown: ReceivedView, { isNewSeat, seat }: Listener): Hearing => {
   const { epoch, own, view } = shown
   // A replay has a new epoch after each seek.
-  const continues = before?.view.room === view.room && (epoch === before.epoch || !isShowing(view.room))
-  const heard = continues ? before : { epoch, view, isNewSeat }
+  const isContinuous = before?.view.room === view.room && (epoch === before.epoch || !isShowing(view.room))
+  const heard = isContinuous ? before : { epoch, view, isNewSeat }
   const upTo = commonSeq(heard.view, view)
   // The events for everyone wait with those for the seat, to stay in order. An older view may yet continue the same log.
-  if (seat === "awaited" || (view.seq < heard.view.seq && upTo !== null && goesOn(view, heard.view))) {
+  if (seat === "awaited" || (view.seq < heard.view.seq && upTo !== null && continues(view, heard.view))) {
     return { heard, events: [], isGap: false }
   }
   // This is another room of the same name, or many hosts have passed.

@@ -39,7 +39,7 @@ export type Wanted = "ask" | "quit" | "tell" | null
 type Looked = readonly [held: HeldSeat, wanted: Wanted]
 
 /** Records the seat that the token was given. */
-export const told = (held: HeldSeat, seat: SeatId): HeldSeat => ({ ...held, seat, missingSinceMs: null })
+export const granted = (held: HeldSeat, seat: SeatId): HeldSeat => ({ ...held, seat, missingSinceMs: null })
 
 /**
  * Checks the token's standing; call it regularly. A seat that has not been here for `patienceMs` is requested. One that
@@ -49,7 +49,7 @@ export const look = (held: HeldSeat, standing: Standing, nowMs: number, patience
   if (held.end !== null) return [held, null]
   if (!held.isPresent) return [held, standing._tag === "here" ? "quit" : null]
   if (standing._tag === "here") {
-    return [told(held, standing.seat), standing.seat === held.seat ? null : "tell"]
+    return [granted(held, standing.seat), standing.seat === held.seat ? null : "tell"]
   }
   if (standing._tag === "elsewhere" && held.seat !== null) return [{ ...held, missingSinceMs: null }, null]
   const missingSinceMs = held.missingSinceMs ?? nowMs
@@ -62,7 +62,7 @@ export const look = (held: HeldSeat, standing: Standing, nowMs: number, patience
  * The player sent something here, so reclaim a seat that is active elsewhere, at most once per `patienceMs`. This
  * handles a player who changed nodes during a partition and whom the other side still places at the old node.
  */
-export const spoke = (held: HeldSeat, standing: Standing, nowMs: number, patienceMs: number): Looked =>
+export const reclaim = (held: HeldSeat, standing: Standing, nowMs: number, patienceMs: number): Looked =>
   held.end !== null || standing._tag !== "elsewhere" || nowMs - held.calledBackAtMs < patienceMs
     ? [held, null]
     : [{ ...held, calledBackAtMs: nowMs }, "ask"]

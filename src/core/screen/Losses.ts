@@ -4,7 +4,7 @@
  */
 
 /** How long before or after the rolled-back view a node's report may arrive. */
-export const lossToldWithinMs = 500
+export const lossReportedWithinMs = 500
 
 export interface Losses {
   /** A rollback that has not been reported: how many ticks it undid, and when the client will report it itself. */
@@ -17,14 +17,14 @@ export interface Losses {
 export const none: Losses = { owed: null, aheadAtMs: -Infinity }
 
 /** Records that a node reported a loss. */
-export const told = ({ aheadAtMs, owed }: Losses, nowMs: number): Losses => ({
+export const reported = ({ aheadAtMs, owed }: Losses, nowMs: number): Losses => ({
   owed: null,
   aheadAtMs: owed === null ? nowMs : aheadAtMs
 })
 
 /** Records that a view has undone this many ticks. */
 export const setBack = ({ aheadAtMs, owed }: Losses, ticks: number, nowMs: number): Losses => ({
-  owed: owed ?? (aheadAtMs >= nowMs - lossToldWithinMs ? null : { ticks, atMs: nowMs + lossToldWithinMs }),
+  owed: owed ?? (aheadAtMs >= nowMs - lossReportedWithinMs ? null : { ticks, atMs: nowMs + lossReportedWithinMs }),
   aheadAtMs: -Infinity
 })
 

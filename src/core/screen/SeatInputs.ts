@@ -5,7 +5,7 @@
 import type { SeatId } from "../../protocol/Ids.ts"
 import { inputsPerMessageMax } from "../../protocol/Limits.ts"
 import * as InputLedger from "../InputLedger.ts"
-import { goesOn, type ReceivedView } from "./Views.ts"
+import { continues, type ReceivedView } from "./Views.ts"
 
 export interface SeatInputs {
   readonly seat: SeatId
@@ -40,6 +40,6 @@ const heard = (
   if (newest === null) return InputLedger.acknowledge(known, acknowledged)
   // Two copies of a host give their histories the same lineage, and only the ack shows that the other one has won.
   const isSetBack = acknowledged[0] < known.acknowledged[0]
-  if (isSetBack || !goesOn(newest.view, view)) return [InputLedger.rebase(known, acknowledged), "rebased"]
+  if (isSetBack || !continues(newest.view, view)) return [InputLedger.rebase(known, acknowledged), "rebased"]
   return InputLedger.acknowledge(known, acknowledged)
 }

@@ -13,7 +13,7 @@ import * as Views from "./Views.ts"
 
 type Message<Tag extends NodeMessage["_tag"]> = Extract<NodeMessage, { readonly _tag: Tag }>
 
-const told = (codec: State["codec"]): { readonly views?: number } => codec === null ? {} : { views: codec.hash }
+const codecField = (codec: State["codec"]): { readonly views?: number } => codec === null ? {} : { views: codec.hash }
 
 /** Accumulates the state and outputs of one step. */
 class Draft {
@@ -41,7 +41,7 @@ class Draft {
     this.set({ subscription })
     const player = seat === null ? null : { token: seat.token, profile: seat.profile }
     const had = seat?.held.seat ?? null
-    const reads = { ...told(codec), ...(had !== null && { had }), ...(foresees === true && { foresees }) }
+    const reads = { ...codecField(codec), ...(had !== null && { had }), ...(foresees === true && { foresees }) }
     this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...reads } })
   }
 
@@ -60,7 +60,7 @@ class Draft {
   }
 
   resync(): void {
-    this.out({ _tag: "send", message: { _tag: "resync", ...told(this.state.codec) } })
+    this.out({ _tag: "send", message: { _tag: "resync", ...codecField(this.state.codec) } })
   }
 }
 
@@ -105,7 +105,7 @@ export const step = (
     case "wake":
       break
   }
-  tellSetBack(draft)
+  reportRollback(draft)
   advanceActions(draft)
   return { state: draft.state, outputs: draft.outputs }
 }
@@ -143,7 +143,7 @@ const receive = (draft: Draft, message: FromNode): void => {
       return
     case "lost":
       if (message.subscription < since) return
-      draft.set({ losses: Losses.told(draft.state.losses, draft.nowMs) })
+      draft.set({ losses: Losses.reported(draft.state.losses, draft.nowMs) })
       return draft.out({ _tag: "lost", lost: message })
     case "seated":
       if (message.subscription === subscription) seated(draft, message)
@@ -213,7 +213,7 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
   draft.count("views")
   if (shown.epoch !== before.shown?.epoch) draft.resendActions()
   const { played } = draft.state
-  const ticks = (played && Views.partedTicks(played, shown.view)) ?? undoneTicks(before.shown, shown)
+  const ticks = (played && Views.divergedTicks(played, shown.view)) ?? undoneTicks(before.shown, shown)
   if (ticks !== null) draft.set({ losses: Losses.setBack(draft.state.losses, ticks, draft.nowMs) })
   // A view that is merely behind does not tell yet whether that play has survived.
   if (played !== undefined && (ticks !== null || shown.view.seq >= played.seq)) draft.set({ played: undefined })
@@ -224,7 +224,7 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
 /** The other side of a split may be further ahead, so a rollback does not always show in the clock. */
 const undoneTicks = (before: Views.ReceivedView | null, { epoch, view }: Views.ReceivedView): number | null => {
   if (before === null) return null
-  const parted = epoch === before.epoch ? null : Views.partedTicks(before.view, view)
+  const parted = epoch === before.epoch ? null : Views.divergedTicks(before.view, view)
   return parted ?? (Views.isSetBack(before.view, view) ? Math.max(0, before.view.clock - view.clock) : null)
 }
 
@@ -244,7 +244,7 @@ const seated = (draft: Draft, { name, seat: number }: Message<"seated">): void =
   if (seat === null) return
   const isRetold = seat.held.seat === number && seat.looks.color === null
   const looks = { name: name ?? seat.looks.name, color: null }
-  draft.set({ seat: { ...seat, held: HeldSeat.told(seat.held, number), looks, isRetold } })
+  draft.set({ seat: { ...seat, held: HeldSeat.granted(seat.held, number), looks, isRetold } })
   draft.out({ _tag: "seated", seat: number })
   draft.resendActions()
 }
@@ -262,7 +262,7 @@ const refused = (
   draft.out({ _tag: "refused", reason: cause ?? reason, detail })
 }
 
-const tellSetBack = (draft: Draft): void => {
+const reportRollback = (draft: Draft): void => {
   const [losses, ticks] = Losses.due(draft.state.losses, draft.nowMs)
   draft.set({ losses })
   const { shown } = draft.state.views

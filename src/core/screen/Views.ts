@@ -58,7 +58,7 @@ export interface ReceivedView {
 }
 
 /** How long after a reconnect older views are held back. After that, the cluster is assumed to have restarted. */
-export const startedAnewAfterMs = 1500
+export const restartedAfterMs = 1500
 
 /** A resync request is repeated after this long without a snapshot. */
 export const resyncAgainAfterMs = 500
@@ -70,7 +70,7 @@ export type Position = Pick<RoomView, "clock" | "lineage" | "seq">
  * Whether a view's log contains all events behind an earlier view. Also false if the lineage does not reach back that
  * far.
  */
-export const goesOn = (before: Position, { lineage, seq }: Position): boolean => {
+export const continues = (before: Position, { lineage, seq }: Position): boolean => {
   const { reign } = before.lineage.at(-1)!
   const at = lineage.findIndex((entry) => equals(entry.reign, reign))
   return at >= 0 && before.seq <= seq && before.seq >= lineage[at]!.seq &&
@@ -81,8 +81,8 @@ export const goesOn = (before: Position, { lineage, seq }: Position): boolean =>
  * If a view's log has parted from that of an earlier one, the number of ticks that only the earlier one has. Null if one
  * log continues the other, or if the lineage does not reach back far enough to tell.
  */
-export const partedTicks = (before: Position, view: Position): number | null => {
-  if (before.seq < view.lineage[0]!.seq || goesOn(before, view) || goesOn(view, before)) return null
+export const divergedTicks = (before: Position, view: Position): number | null => {
+  if (before.seq < view.lineage[0]!.seq || continues(before, view) || continues(view, before)) return null
   const indexIn = ({ lineage }: Position, { reign }: Position["lineage"][number]): number =>
     lineage.findIndex((entry) => equals(entry.reign, reign))
   const common = before.lineage.findLast((entry) => indexIn(view, entry) >= 0)
@@ -233,12 +233,12 @@ const take = (before: Views, { epoch }: ViewMessage, base: Base, nowMs: number):
   const { own } = base
   const view = own === undefined ? base.view : { ...base.view, acks: { [own.seat]: own.ack } }
   const received: ReceivedView = { epoch: epoch as Epoch, view, ...(own !== undefined && { own }) }
-  if (over !== null && epoch === over.epoch && goesOn(over.view, view)) return [views, "kept"]
+  if (over !== null && epoch === over.epoch && continues(over.view, view)) return [views, "kept"]
   if (shown !== null && epoch <= shown.epoch && !follows(shown, received)) {
     // If the view is a prefix of what is shown, the node is only lagging (a slow disk, say) and has not restarted.
-    if (!before.reconnected || goesOn(view, shown.view)) return [views, "kept"]
+    if (!before.reconnected || continues(view, shown.view)) return [views, "kept"]
     const olderSinceMs = before.olderSinceMs ?? nowMs
-    if (nowMs - olderSinceMs < startedAnewAfterMs) return [{ ...views, olderSinceMs }, "kept"]
+    if (nowMs - olderSinceMs < restartedAfterMs) return [{ ...views, olderSinceMs }, "kept"]
   }
   const regressed = shown !== null && epoch > shown.epoch && isSetBack(shown.view, view)
   return [{

@@ -267,7 +267,7 @@ const take = (deps: SeatDeps): Client["take"] =>
           ? server.submit(of(stands.seat))
           : Effect.flatMap(
             Clock.currentTimeMillis,
-            (nowMs) => perform(HeldSeats.spoke(held, stands, nowMs, config.repeatMs))
+            (nowMs) => perform(HeldSeats.reclaim(held, stands, nowMs, config.repeatMs))
           )
       })
     return {

@@ -1,6 +1,6 @@
 /** Checks that a seat's inputs were applied exactly once and in order, using the running hash in each view. */
 import { type Acknowledged, follows, type Numbered } from "../../core/InputLedger.ts"
-import { goesOn } from "../../core/screen/Views.ts"
+import { continues } from "../../core/screen/Views.ts"
 import { hash } from "../../core/StateHash.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { inputsPerMessageMax } from "../../protocol/Input.ts"
@@ -52,7 +52,7 @@ export class SeatAudit {
     const to = view.acks[this.seat]
     if (to === undefined) return true
     const before = this.newest
-    if (before !== null && !(goesOn(before, view) && this.isHere(before) && this.isHere(view))) {
+    if (before !== null && !(continues(before, view) && this.isHere(before) && this.isHere(view))) {
       this.from = null
       this.pending = []
       this.isReported = false

@@ -117,7 +117,7 @@ export class UndoneOracle {
    */
   private mayBeUnaware({ isStored, node }: Witness, seen: Room.RoomState, state: Room.RoomState): boolean {
     if (!isStored || seen.seed !== state.seed) return false
-    const isShort = seen.clock - Room.partedAt(seen, state) < this.options.tickRate
+    const isShort = seen.clock - Room.lastCommonTick(seen, state) < this.options.tickRate
     return this.options.quorum || (isShort && seen.reign.host === node.peerId)
   }
 

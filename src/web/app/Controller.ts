@@ -183,7 +183,7 @@ export class Controller {
    * working. Resolves to false if that node does not accept this page.
    */
   async moveTo(page: string): Promise<boolean> {
-    const address = await Effect.runPromise(leaveAt(page, this.luggage()))
+    const address = await Effect.runPromise(leaveAt(page, this.seatToMove()))
     if (address !== null) location.replace(withCarried(address, this.carried()))
     return address !== null
   }
@@ -244,7 +244,7 @@ export class Controller {
 
   // ------------------------------------------------------------------ messages
 
-  private readonly luggage = (): Arrival["moved"] => {
+  private readonly seatToMove = (): Arrival["moved"] => {
     const { room, session: { savedSeat } } = this
     const profile = Place.profile()
     if (room === null || isShowing(room) || this.get(state.presence).stance === "lobby") return null

@@ -1,7 +1,7 @@
 /** How thin clients report rollbacks. */
 import { assert, describe, it } from "vitest"
 import * as Losses from "../../../src/core/screen/Losses.ts"
-import { lossToldWithinMs } from "../../../src/core/screen/Losses.ts"
+import { lossReportedWithinMs } from "../../../src/core/screen/Losses.ts"
 
 /** A client with a manually advanced clock. */
 const scene = () => {
@@ -10,7 +10,7 @@ const scene = () => {
   const told: Array<number> = []
   return {
     losses: {
-      told: () => losses = Losses.told(losses, nowMs),
+      told: () => losses = Losses.reported(losses, nowMs),
       setBack: (clock: number) => losses = Losses.setBack(losses, clock, nowMs),
       reset: () => losses = Losses.none
     },
@@ -28,10 +28,10 @@ describe("a rollback", () => {
   it("is reported once by the client if no server reports it in time", () => {
     const { losses, pass, told } = scene()
     losses.setBack(100)
-    pass(lossToldWithinMs - 1)
+    pass(lossReportedWithinMs - 1)
     assert.isEmpty(told)
     pass(1)
-    pass(lossToldWithinMs)
+    pass(lossReportedWithinMs)
     assert.deepEqual(told, [100])
   })
 
@@ -39,10 +39,10 @@ describe("a rollback", () => {
     const { losses, pass, told } = scene()
     losses.told()
     losses.setBack(100)
-    pass(2 * lossToldWithinMs)
+    pass(2 * lossReportedWithinMs)
     losses.setBack(200)
     losses.told()
-    pass(2 * lossToldWithinMs)
+    pass(2 * lossReportedWithinMs)
     assert.isEmpty(told)
   })
 
@@ -52,7 +52,7 @@ describe("a rollback", () => {
     pass(400)
     losses.told()
     losses.setBack(80)
-    pass(lossToldWithinMs)
+    pass(lossReportedWithinMs)
     assert.deepEqual(told, [80])
   })
 
@@ -60,7 +60,7 @@ describe("a rollback", () => {
     const { losses, pass, told } = scene()
     for (const clock of [100, 80]) {
       losses.setBack(clock)
-      pass(lossToldWithinMs)
+      pass(lossReportedWithinMs)
     }
     assert.deepEqual(told, [100, 80])
   })
@@ -69,7 +69,7 @@ describe("a rollback", () => {
     const { losses, pass, told } = scene()
     losses.setBack(100)
     losses.reset()
-    pass(lossToldWithinMs)
+    pass(lossReportedWithinMs)
     assert.isEmpty(told)
   })
 })

@@ -1,10 +1,10 @@
 import { assert, describe, it } from "vitest"
 import { diff } from "../../../src/core/Delta.ts"
 import {
-  goesOn,
+  continues,
   isSetBack,
+  restartedAfterMs,
   resyncAgainAfterMs,
-  startedAnewAfterMs,
   type ViewMessage
 } from "../../../src/core/screen/Views.ts"
 import type { Epoch } from "../../../src/protocol/Ids.ts"
@@ -46,7 +46,7 @@ describe("whether a view continues another view's log", () => {
 
   it("is determined by their lineages", () => {
     for (const after of [before, of(21, entry(1, 1), entry(2, 10)), of(50, entry(2, 10), entry(5, 21))]) {
-      assert.isTrue(goesOn(before, after))
+      assert.isTrue(continues(before, after))
     }
     const others = {
       "an earlier event": of(19, entry(1, 1), entry(2, 10)),
@@ -55,7 +55,7 @@ describe("whether a view continues another view's log", () => {
       "a room that was opened after it": of(50, entry(2, 21)),
       "more reigns than are told": of(50, entry(6, 30))
     }
-    for (const [what, after] of Object.entries(others)) assert.isFalse(goesOn(before, after), what)
+    for (const [what, after] of Object.entries(others)) assert.isFalse(continues(before, after), what)
   })
 })
 
@@ -231,8 +231,8 @@ describe("a room's view receiver", () => {
     // Older views arrive for a while. Then a new connection starts its own timeout.
     assert.strictEqual(receiver.receive(snapshot(1, 1, anew(1, 0)), 10), "kept")
     receiver.reconnect()
-    assert.strictEqual(receiver.receive(snapshot(1, 1, anew(2, 1)), 10 + startedAnewAfterMs), "kept")
-    assert.strictEqual(receiver.receive(snapshot(1, 2, anew(3, 2)), 10 + 2 * startedAnewAfterMs), "shown")
+    assert.strictEqual(receiver.receive(snapshot(1, 1, anew(2, 1)), 10 + restartedAfterMs), "kept")
+    assert.strictEqual(receiver.receive(snapshot(1, 2, anew(3, 2)), 10 + 2 * restartedAfterMs), "shown")
     assert.strictEqual(receiver.regressions, 0, "only a new epoch that takes something back is counted")
   })
 
@@ -240,13 +240,13 @@ describe("a room's view receiver", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(3, 1, view(100, 90)), 0)
     for (let i = 0; i < 4; i++) {
-      assert.strictEqual(receiver.receive(snapshot(2, 2 + i, view(1 + i, i)), i * startedAnewAfterMs), "kept")
+      assert.strictEqual(receiver.receive(snapshot(2, 2 + i, view(1 + i, i)), i * restartedAfterMs), "kept")
     }
     // The same applies once it has shown a view from this connection.
     receiver.reconnect()
     assert.strictEqual(receiver.receive(snapshot(3, 1, view(101, 91)), 0), "shown")
     for (let i = 0; i < 4; i++) {
-      assert.strictEqual(receiver.receive(snapshot(2, 2 + i, view(1 + i, i)), i * startedAnewAfterMs), "kept")
+      assert.strictEqual(receiver.receive(snapshot(2, 2 + i, view(1 + i, i)), i * restartedAfterMs), "kept")
     }
   })
 
@@ -255,7 +255,7 @@ describe("a room's view receiver", () => {
     receiver.receive(snapshot(1, 900, view(100, 90)), 0)
     receiver.reconnect()
     for (let i = 0; i < 3; i++) {
-      assert.strictEqual(receiver.receive(snapshot(1, 1 + i, view(95 + i, 85 + i)), i * startedAnewAfterMs), "kept")
+      assert.strictEqual(receiver.receive(snapshot(1, 1 + i, view(95 + i, 85 + i)), i * restartedAfterMs), "kept")
     }
   })
 
@@ -264,6 +264,6 @@ describe("a room's view receiver", () => {
     receiver.receive(snapshot(3, 900, view(100, 90)), 0)
     receiver.reconnect()
     assert.strictEqual(receiver.receive(snapshot(1, 1, anew(1, 0)), 10), "kept")
-    assert.strictEqual(receiver.receive(snapshot(1, 2, anew(2, 1)), 10 + startedAnewAfterMs), "shown")
+    assert.strictEqual(receiver.receive(snapshot(1, 2, anew(2, 1)), 10 + restartedAfterMs), "shown")
   })
 })

@@ -58,11 +58,11 @@ describe("a held seat", () => {
 
   it("is requested where its player is active, even if it is held elsewhere", () => {
     const { held } = looks([stands("here"), stands("elsewhere")])
-    const [spoken, wanted] = HeldSeat.spoke(held, stands("elsewhere"), 5_000, 100)
+    const [spoken, wanted] = HeldSeat.reclaim(held, stands("elsewhere"), 5_000, 100)
     assert.strictEqual(wanted, "ask")
-    assert.isNull(HeldSeat.spoke(spoken, stands("elsewhere"), 5_050, 100)[1], "it is on its way")
-    assert.strictEqual(HeldSeat.spoke(spoken, stands("elsewhere"), 5_100, 100)[1], "ask")
-    assert.isNull(HeldSeat.spoke(HeldSeat.left(held), stands("elsewhere"), 5_000, 100)[1])
+    assert.isNull(HeldSeat.reclaim(spoken, stands("elsewhere"), 5_050, 100)[1], "it is on its way")
+    assert.strictEqual(HeldSeat.reclaim(spoken, stands("elsewhere"), 5_100, 100)[1], "ask")
+    assert.isNull(HeldSeat.reclaim(HeldSeat.left(held), stands("elsewhere"), 5_000, 100)[1])
   })
 
   it("ends when it is gone or left, but not on a late refusal", () => {

@@ -3,7 +3,7 @@ import { assert, describe, it } from "vitest"
 import { diff } from "../../../src/core/Delta.ts"
 import * as Session from "../../../src/core/screen/State.ts"
 import { step } from "../../../src/core/screen/Step.ts"
-import { startedAnewAfterMs } from "../../../src/core/screen/Views.ts"
+import { restartedAfterMs } from "../../../src/core/screen/Views.ts"
 import type { RoomId, SeatId, SeatToken } from "../../../src/protocol/Ids.ts"
 import type { NodeMessage, ScreenMessage } from "../../../src/protocol/Session.ts"
 import type { RoomView } from "../../../src/protocol/View.ts"
@@ -209,7 +209,7 @@ describe("a client's session", () => {
           for (const command of script) apply(world, command)
           world.outputs.length = 0
           world.enter(room, plays ? player(7) : null)
-          world.run(30 + (startedAnewAfterMs * 60) / 1000)
+          world.run(30 + (restartedAfterMs * 60) / 1000)
           world.pass(1_000)
           const shown = world.session.views.shown!
           assert.deepStrictEqual(shown.view, world.view(room))

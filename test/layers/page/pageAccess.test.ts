@@ -185,13 +185,13 @@ describe("a page that moves from another node", () => {
   it.effect("gets a ticket that expires, from a limited supply", () =>
     Effect.gen(function*() {
       const { collect, keep } = Tickets.make()
-      const luggage = { key: token(1), seat: null }
-      const first = yield* keep(luggage)
+      const session = { key: token(1), seat: null }
+      const first = yield* keep(session)
       yield* TestClock.adjust(Tickets.keptMs)
       assert.isNull(yield* collect(first))
-      const given = yield* Effect.replicateEffect(keep(luggage), Tickets.ticketsMax + 1)
+      const given = yield* Effect.replicateEffect(keep(session), Tickets.ticketsMax + 1)
       assert.isNull(yield* collect(given[0]!))
-      assert.strictEqual(yield* collect(given[1]!), luggage)
+      assert.strictEqual(yield* collect(given[1]!), session)
       assert.isNull(yield* collect(given[1]!))
     }))
 })

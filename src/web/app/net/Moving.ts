@@ -1,6 +1,6 @@
 /** Moving to another node's page: handing the seat to that node before leaving, and collecting it on arrival. */
 import { Effect, Schema } from "effect"
-import { Luggage, Ticket } from "../../../protocol/Moving.ts"
+import { PageSession, Ticket } from "../../../protocol/Moving.ts"
 import { type Carried, fromText } from "./Carried.ts"
 import * as Place from "./Place.ts"
 
@@ -8,7 +8,7 @@ export interface Arrival {
   /** The key for this page's node, or an empty string if there is none. */
   readonly key: string
   /** The seat carried over from the previous page, if this page moved. */
-  readonly moved: Luggage["seat"]
+  readonly moved: PageSession["seat"]
   /** What the previous page showed, if this page moved. */
   readonly carried: Carried | null
 }
@@ -16,11 +16,11 @@ export interface Arrival {
 const answerMsMax = 1_500
 
 const decodeTicket = Schema.decodeUnknownPromise(Ticket)
-const decodeLuggage = Schema.decodeUnknownPromise(Luggage)
+const decodeSession = Schema.decodeUnknownPromise(PageSession)
 
-const post = async (address: URL, said: Luggage | typeof Ticket.Type, signal: AbortSignal): Promise<unknown> => {
+const post = async (address: URL, payload: PageSession | typeof Ticket.Type, signal: AbortSignal): Promise<unknown> => {
   // Sent as plain text, which avoids a CORS preflight.
-  const response = await fetch(address, { method: "POST", body: JSON.stringify(said), cache: "no-store", signal })
+  const response = await fetch(address, { method: "POST", body: JSON.stringify(payload), cache: "no-store", signal })
   if (!response.ok) throw new Error(await response.text())
   return response.json()
 }
@@ -36,7 +36,7 @@ const isAlive = (page: URL): Effect.Effect<boolean> =>
   )
 
 /** Hands the seat to another node and returns the URL to navigate to, or null if that node does not accept it. */
-export const leaveAt = (address: string, seat: Luggage["seat"]): Effect.Effect<string | null> =>
+export const leaveAt = (address: string, seat: PageSession["seat"]): Effect.Effect<string | null> =>
   Effect.gen(function*() {
     const page = new URL(address)
     const { key } = Place.secretsIn(page)
@@ -53,12 +53,12 @@ export const arrive = async (): Promise<Arrival> => {
   if (Place.isInSite) return { key: "", moved: null, carried: null }
   const shown = new URLSearchParams(location.hash.slice(1)).get("shown")
   const { key, ticket } = Place.arrive()
-  const luggage = ticket === null ? null : await Effect.runPromise(
-    answered(async (signal) => decodeLuggage(await post(Place.beside("arrive"), { ticket }, signal)))
+  const session = ticket === null ? null : await Effect.runPromise(
+    answered(async (signal) => decodeSession(await post(Place.beside("arrive"), { ticket }, signal)))
   )
-  if (luggage === null) return { key, moved: null, carried: null }
-  Place.rememberKey(luggage.key)
-  return { key: luggage.key, moved: luggage.seat, carried: fromText(shown) }
+  if (session === null) return { key, moved: null, carried: null }
+  Place.rememberKey(session.key)
+  return { key: session.key, moved: session.seat, carried: fromText(shown) }
 }
 
 /** Adds what this page shows to the URL that `leaveAt` returned. */

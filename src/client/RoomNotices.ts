@@ -20,7 +20,7 @@ const warn: Announce = (rollback) =>
       + "Use room.onRollback() to tell the player."
   )
 
-export class News {
+export class RoomNotices {
   readonly hostChanges = new Listeners<HostChange>()
   lastChange: HostChanged | null = null
   private readonly rollbacks = new Listeners<Rollback>()

@@ -8,7 +8,7 @@ import type { RoomState } from "./Room.ts"
 
 type Views = Pick<RoomState, "privateView" | "view">
 
-export class Optimism {
+export class OptimisticViews {
   private pending: Unconfirmed | null = null
   /** The latest result, which keeps its identity until the views or the actions change. */
   private last: { readonly from: Views; readonly actions: ReadonlyArray<unknown>; readonly to: Views } | null = null

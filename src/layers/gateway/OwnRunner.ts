@@ -23,9 +23,12 @@ const draining = "this server is draining"
 
 const whileDraining = (gateway: Status, { rooms, sharding, waitsFor }: Status): Status => {
   const { isDrained } = sharding!
+  const rest = rooms.length > 0
+    ? `the rooms that are still on this server (${rooms.length})`
+    : "the other runners to take over this server's shards"
   return {
     ...gateway,
-    waitsFor: waitsFor ?? (isDrained ? null : `the rooms that are still on this server (${rooms.length})`),
+    waitsFor: waitsFor ?? (isDrained ? null : rest),
     sharding: { ...gateway.sharding!, isReady: false, notReady: draining, isDrained }
   }
 }

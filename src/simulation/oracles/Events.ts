@@ -34,9 +34,11 @@ interface Account {
 const nameOf = ({ clock, lineage, seq }: Pick<RoomView, "clock" | "lineage" | "seq">): string =>
   `${keyOf(lineage.at(-1)!.reign)}/${seq}/${clock}`
 
-const headAt = ({ lineage }: Room.RoomState, seq: Seq): Head => (
-  { reign: (lineage.findLast((entry) => entry.seq <= seq) ?? lineage[0]!).reign, seq }
-)
+/** A seat's events can be older than the lineage. Its first entry then stands for them: a log with it has them too. */
+const headAt = ({ lineage }: Room.RoomState, seq: Seq): Head => {
+  const entry = lineage.findLast((one) => one.seq <= seq)
+  return entry === undefined ? lineage[0]! : { reign: entry.reign, seq }
+}
 
 const listsOf = ({ events, seatEvents }: Room.RoomState, seat: SeatId | null): ReadonlyArray<Announced | undefined> => [
   events,

@@ -46,8 +46,11 @@ export const ShardMessage = Schema.Union(
   }),
   // Standby to owner: `[shard, epoch, step, turn]`, where `turn` identifies the copy that the standby started from.
   Schema.TaggedStruct("held", { by: Count, shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)) }),
-  // Gateway to runner.
-  Schema.TaggedStruct("gateway", { group: ShardGroup }),
+  // Gateway to runner. `accounts` is set if the gateway has `onAuth`.
+  Schema.TaggedStruct("gateway", {
+    group: ShardGroup,
+    accounts: Schema.optionalWith(Schema.Literal(true), { exact: true })
+  }),
   Schema.TaggedStruct("watch", { room: RoomId, epoch: Epoch, head: Schema.NullOr(Head) }),
   Schema.TaggedStruct("unwatch", { room: RoomId }),
   // Runner to gateway: only what clients may see.

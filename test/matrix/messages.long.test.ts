@@ -7,8 +7,11 @@ import { assert, it } from "vitest"
 import { Gather } from "../../src/games/index.ts"
 import { LanNode, ServerFile } from "../../src/layers/index.ts"
 import * as Invitation from "../../src/protocol/Invitation.ts"
+import { promise } from "../client/clients.ts"
+import { World } from "../evenings/World.ts"
 import { projectWith } from "../process/gameFile.ts"
 import { eventually, Lan, Run, run, temporaryDirectory } from "../process/nodes.ts"
+import { fleet, raftOf } from "../sharded/fleet.ts"
 import { reasonOf, signIn } from "./cells.ts"
 import { gameWith } from "./game.ts"
 import { ofCommands, sourceWith } from "./messages.ts"
@@ -76,6 +79,21 @@ it.each([["LAN", []], ["LAN", ["committed"]], ["runners", []]] as const)(
       assert.isTrue(logs.some((line) => line.includes("no server file that handles effects")))
     })
 )
+
+it("a runner with onAuth names each gateway that lacks it, once", () => {
+  const logs: Array<string> = []
+  const world = new World(1, (line) => logs.push(line))
+  const withAccounts = Effect.provide(ServerFile.layer(signIn))
+  return world.run(async () => {
+    const { gateway, runner } = await promise(world, fleet(raftOf(1)))
+    await promise(world, withAccounts(runner()))
+    await promise(world, withAccounts(gateway()))
+    const { peerId } = await promise(world, gateway())
+    await world.sleep(6_000)
+    const warnings = logs.filter((line) => line.includes("admits everybody"))
+    assert.deepEqual(warnings.map((line) => line.includes(peerId)), [true])
+  })
+})
 
 it("host() refuses a game with effects", () =>
   story("tabs", gameWith([]), null, async ({ join }) => {

@@ -4,6 +4,7 @@ import { Context, Effect, Layer, SubscriptionRef } from "effect"
 import { isRetiring } from "../../core/standby/Registry.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
+import { Accounts } from "../../services/Accounts.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
@@ -36,6 +37,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
   const [post, measure] = yield* Effect.all([Post.make, ClusterMetrics.make])
   const group = Ring.groupOf(game)
+  const greeting: ShardMessage = { _tag: "gateway", group, ...((yield* Accounts) !== null && { accounts: true }) }
   const listing = Layer.succeed(RunnerStorage, ShardingLinks.listing(() => known.now, group, null))
   const sharding = yield* Layer.build(Layer.provide(ShardingLinks.layer(group, null), listing))
   const placement = yield* Effect.provide(RoomEntity.placement(group), sharding)
@@ -55,7 +57,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   yield* post.watch((peer, isFresh) => {
     if (!post.health.has(peer)) rooms.expectTakeover(peer)
     if (!isFresh) return
-    post.send(peer, { _tag: "gateway", group })
+    post.send(peer, greeting)
     rooms.look(peer)
   })
   const handle = (from: PeerId, message: ShardMessage): unknown => {
@@ -94,7 +96,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
           "received",
           [...received].reduce((sum, [peer, bytes]) => sum + Math.max(0, bytes - (before.get(peer) ?? 0)), 0)
         )
-        yield* links.broadcast(post.health.keys(), "shards", { _tag: "gateway", group })
+        yield* links.broadcast(post.health.keys(), "shards", greeting)
         yield* SubscriptionRef.set(cluster, yield* view.current)
         yield* giveUpOrphans
       })

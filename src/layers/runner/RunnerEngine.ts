@@ -6,6 +6,7 @@ import { Membership } from "../../core/standby/Membership.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
 import { guard } from "../../protocol/Validation.ts"
+import { Accounts } from "../../services/Accounts.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { ClusterStorage } from "../../services/ClusterStorage.ts"
@@ -63,6 +64,7 @@ const snapshotsWithinMs = 4_000
 const removed = "The other runners considered this runner dead and took over its rooms. Rejoining."
 const resigned =
   "This runner reaches no gateway and is cut off from other runners, so it gave up its rooms. Check its network."
+const openGateway = "A gateway admits everybody, although this runner has onAuth. Start it with the same --server."
 
 const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => {}, undoVersion }: Options) {
   const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
@@ -111,6 +113,7 @@ const listen = Effect.fnUntraced(
     const { gateways, group, membership, post } = context
     const known = yield* KnownRegistry
     const enrolment = yield* Enrolment.make(context, storing)
+    const hasAccounts = (yield* Accounts) !== null
     const isRunner = (peer: PeerId) => known.now.members.some(({ peerId }) => peerId === peer)
 
     known.watch((registry) => {
@@ -144,7 +147,11 @@ const listen = Effect.fnUntraced(
         case "copy":
           return shards.copy(from, message)
         case "gateway":
-          return message.group === group && post.health.has(from) && gateways.add(from)
+          if (message.group !== group || !post.health.has(from) || gateways.has(from)) return
+          if (hasAccounts && message.accounts !== true) {
+            post.run(Effect.annotateLogs(Effect.logWarning(openGateway), { gateway: from }))
+          }
+          return gateways.add(from)
         case "watch":
           return gateways.has(from) && shards.watch(from, message)
         case "unwatch":

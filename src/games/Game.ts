@@ -41,7 +41,14 @@ export interface Definition<
 > extends
   Omit<
     Game<State, Input, View, Action, PrivateView, Backend, Event>,
-    "version" | "migrations" | "initial" | "join" | "leave" | "step" | Exclude<Optional, "privateView" | "predict" | "ahead"> | keyof Backend
+    | "version"
+    | "migrations"
+    | "initial"
+    | "join"
+    | "leave"
+    | "step"
+    | Exclude<Optional, "privateView" | "predict" | "ahead">
+    | keyof Backend
   >,
   Backend<Effect, Value, Data>
 {
@@ -155,11 +162,6 @@ type BackendOf<Given, Effect, Value, Data> = [Given & keyof Backend] extends [ne
   "AccountData" extends Given ? Data : any
 >
 
-/** What Vite replaces in a module. */
-interface Bundled {
-  readonly env?: { readonly PROD?: boolean; readonly SSR?: boolean }
-}
-
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
 export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)
 
@@ -235,7 +237,7 @@ export const define = <
   >,
   Given
 > => {
-  // Written out, because a bundler must see it here to drop the checks.
-  if (!(import.meta as Bundled).env?.PROD || (import.meta as Bundled).env?.SSR) check(definition as unknown as AnyGame)
+  // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the checks.
+  if (!import.meta.env?.PROD || import.meta.env?.SSR) check(definition as unknown as AnyGame)
   return definition as never
 }

@@ -17,6 +17,8 @@ export interface Situation {
   readonly peers: ReadonlyArray<Presence>
   /** Whether a listed runner is linked but runs a release that sends no presence. It has a cluster already. */
   readonly meetsOlderVoter: boolean
+  /** Whether a listed runner is linked but has not reported what its disk holds, which may be a cluster's last log. */
+  readonly meetsStartingRunner: boolean
   readonly waitedMs: number
   /** How long to wait before founding, so that a running cluster can dial this address first. */
   readonly foundAfterMs: number
@@ -42,6 +44,7 @@ const fellowFounders = ({ own, peers }: Situation): ReadonlyArray<Runner> =>
 const found = (situation: Situation): Step | null => {
   const { foundAfterMs, meetsOlderVoter, own, peers, waitedMs } = situation
   if (!mayFound(own) || meetsOlderVoter || peers.some(({ log }) => log !== null)) return null
+  if (situation.meetsStartingRunner) return null
   const present = [own.self, ...fellowFounders(situation)]
   if (present.length < majority(own.list.length) || present.some(({ peerId }) => peerId < own.self.peerId)) return null
   const waitMs = foundAfterMs * (present.length < own.list.length ? incompleteFactor : 1)
@@ -70,7 +73,8 @@ export const next = (situation: Situation): Step | null => {
 
 /** Why a runner that belongs to no cluster has not founded one. */
 export const obstacle = (situation: Situation): string => {
-  const { own, peers } = situation
+  const { meetsStartingRunner, own, peers } = situation
+  if (meetsStartingRunner) return "a runner listed in --storage is still starting, or does not use Raft storage"
   if (peers.length === 0) {
     return "no other runner listed in --storage is reachable (if they have been replaced, list a current voter)"
   }

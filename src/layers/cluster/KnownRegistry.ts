@@ -28,9 +28,22 @@ class Known {
   now = empty
   private told: RegistryMessage | null = null
   private readonly listeners: Array<(registry: Registry) => void> = []
+  /** Null once a current registry has arrived. */
+  private waiting: Array<() => void> | null = []
 
-  /** Adopts a newer registry. Throws if the storage has been recreated, because its epochs then restart from zero. */
+  /** Like `recall`, for a registry that is current. */
   learn(registry: Registry, told: RegistryMessage | null = null): void {
+    this.recall(registry, told)
+    const { waiting } = this
+    this.waiting = null
+    for (const listener of waiting ?? []) listener()
+  }
+
+  /**
+   * Adopts a newer registry, which may be as old as this runner's disk. Throws if the storage has been recreated,
+   * because its epochs then restart from zero.
+   */
+  recall(registry: Registry, told: RegistryMessage | null = null): void {
     const { foundedMs, version } = this.now
     if (version > 0 && registry.foundedMs > foundedMs) throw emptied()
     if (registry.version <= version || registry.foundedMs < foundedMs || !isSound(registry)) return
@@ -55,6 +68,12 @@ class Known {
   /** Listeners are called synchronously with each newer registry, in order of registration. */
   watch(listener: (registry: Registry) => void): void {
     this.listeners.push(listener)
+  }
+
+  /** Calls the listener once, as soon as a current registry has arrived. */
+  whenCurrent(listener: () => void): void {
+    if (this.waiting === null) listener()
+    else this.waiting.push(listener)
   }
 }
 

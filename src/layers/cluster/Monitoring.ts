@@ -81,8 +81,11 @@ export const cluster = (role: Role) =>
       RegistryEvents.between(before, known.now).forEach(log)
       before = known.now
     }
-    learn()
-    known.watch(learn)
+    // A restarted voter replays its log, and those changes are not news.
+    known.whenCurrent(() => {
+      learn()
+      known.watch(learn)
+    })
 
     routes.watch((change) => change._tag !== "gone" && log(ofCut(change)))
 

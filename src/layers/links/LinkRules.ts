@@ -77,5 +77,6 @@ export const isForeign = ({ reason }: Refusal): boolean =>
 export const isActionable = ({ reason }: Refusal, role: Role, ours: boolean): boolean =>
   reason === "version" || reason === "game" || reason === "settings" || reason === "full"
   || (reason === "twin" && ours)
+  || (reason === "cluster" && role === "dialer")
   // From the acceptor, `duplicate` means two nodes share an id. From the dialer it only means that both dialled.
   || (reason === "duplicate" && ours === (role === "acceptor"))

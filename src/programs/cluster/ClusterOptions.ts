@@ -94,7 +94,14 @@ export const placement = Effect.fnUntraced(function*(given: Given, game: string)
   const voters = named.length > 0 ? named : [place]
   const { find, seenFileOf } = yield* Effect.promise(() => import("./RunnerData.ts"))
   const parent = Option.getOrNull(given.dataDir) ?? join(yield* stateDirectory, "runners")
-  const wanted = { game, cluster: given.cluster, place, voters, isChosen: Option.isSome(given.dataDir) }
+  const wanted = {
+    game,
+    cluster: given.cluster,
+    place,
+    voters,
+    isChosen: Option.isSome(given.dataDir),
+    recovers: recover !== undefined
+  }
   if (unresolved.length > 0) {
     yield* Effect.logWarning(`Cannot resolve ${unresolved.join(", ")} in --storage. Looking for a running cluster.`)
   }

@@ -10,6 +10,7 @@ import * as DirectoryLock from "../../layers/identity/DirectoryLock.ts"
 import { expandHome } from "../../layers/identity/UserPath.ts"
 import * as Networks from "../../layers/sockets/Networks.ts"
 import type { Place } from "../../services/Discovery.ts"
+import { StartError } from "../NodeProgram.ts"
 
 export interface Wanted {
   readonly game: string
@@ -18,6 +19,8 @@ export interface Wanted {
   readonly voters: ReadonlyArray<Place>
   /** Whether the user named the parent directory. The default one is shared by all of this user's runners. */
   readonly isChosen: boolean
+  /** Whether `--recover` is given, which needs existing data. */
+  readonly recovers: boolean
 }
 
 const digestOf = (texts: ReadonlyArray<string>): string =>
@@ -81,6 +84,23 @@ const isUnlocked = ({ dataDir }: { readonly dataDir: string }) =>
     onFailure: ({ reason }) => reason !== "locked"
   })
 
+const toUseIt = "move that directory into a --data-dir of its own."
+
+const nothingToRecover = (parent: string, { cluster, game }: Wanted, other: Candidate | undefined) =>
+  new StartError({
+    detail: other === undefined
+      ? `--recover found no data of game "${game}" and cluster "${cluster}" in ${parent}. `
+        + "Give it the --data-dir, --game and --cluster of a voter."
+      : `--recover found no data for this runner's address. To recover ${other.dataDir}, ${toUseIt}`
+  })
+
+/** A backup that was copied beside a runner's own data would otherwise be ignored silently. */
+const warnOfOthers = (chosen: Candidate, all: ReadonlyArray<Candidate>) =>
+  Effect.annotateLogs(
+    Effect.logWarning(`--data-dir holds the data of several runners. To recover an unused one, ${toUseIt}`),
+    { directory: chosen.dataDir, unused: all.filter((one) => one !== chosen).map(({ dataDir }) => dataDir).join(",") }
+  )
+
 /**
  * Prefers the directory that was last used at this address. Otherwise the runner has moved, and takes the only directory
  * in `--data-dir`, or one whose address has left this machine. Any other may belong to a runner that is restarting.
@@ -88,9 +108,12 @@ const isUnlocked = ({ dataDir }: { readonly dataDir: string }) =>
 export const find = Effect.fnUntraced(function*(given: string, wanted: Wanted) {
   const parent = expandHome(given)
   const all = yield* candidatesIn(parent, wanted)
-  const result = ({ dataDir, first }: Candidate) => ({ dataDir, formerPlace: first?.place })
+  const use = Effect.fnUntraced(function*(chosen: Candidate) {
+    if (wanted.recovers && all.length > 1) yield* warnOfOthers(chosen, all)
+    return { dataDir: chosen.dataDir, formerPlace: chosen.first?.place }
+  })
   const same = all.find(({ place }) => place?.address === wanted.place.address && place.port === wanted.place.port)
-  if (same !== undefined) return result(same)
+  if (same !== undefined) return yield* use(same)
 
   const unused = yield* Effect.filter(all, isUnlocked)
   const isHere = ({ address }: Place) => Networks.isLoopback(address) || Networks.ownAddresses().includes(address)
@@ -99,12 +122,14 @@ export const find = Effect.fnUntraced(function*(given: string, wanted: Wanted) {
     Effect.annotateLogs({ directory: dataDir, last_address: place && Networks.withPort(place.address, place.port) })
   if (moved !== undefined) {
     yield* annotate(moved)(Effect.logWarning("This runner has a new address, and continues with its stored data."))
-    return result(moved)
+    return yield* use(moved)
   }
+  // A new directory would have this address, and so hide the backup from the next attempt.
+  if (wanted.recovers) return yield* nothingToRecover(parent, wanted, unused[0])
   if (unused[0] !== undefined) {
     yield* annotate(unused[0])(Effect.logWarning(
       "This runner starts without data. The data of a runner at another address of this machine was left untouched. "
-        + "To use it here, move that directory into a --data-dir of its own."
+        + `To use it here, ${toUseIt}`
     ))
   }
   return { dataDir: newDirectory(parent, wanted), formerPlace: undefined }

@@ -6,7 +6,7 @@ import {
   invalidMax,
   invalidWindowMs
 } from "../../../src/layers/links/LinkProtocol.ts"
-import { judge, type Situation } from "../../../src/layers/links/LinkRules.ts"
+import { isActionable, judge, type Situation } from "../../../src/layers/links/LinkRules.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { membersMax } from "../../../src/protocol/Reign.ts"
 import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
@@ -101,6 +101,12 @@ describe("which connection becomes the link", () => {
 
 describe("introductions", () => {
   const me = introductionOf(1)
+  it("with another cluster's name are reported by the node that dialled", () => {
+    const refusal = compareIntroductions(me, introductionOf(2, { cluster: "x" }))!
+    assert.isTrue(isActionable(refusal, "dialer", false))
+    assert.isFalse(isActionable(refusal, "acceptor", true))
+  })
+
   it("with mismatched fields are refused with that reason, checking the version first", () => {
     const wrong = { version: protocolVersion + 1, cluster: "x", game: "x", gameVersion: 2, peerId: idOf(1) }
     const { gameVersion, cluster, game, peerId } = wrong

@@ -1,11 +1,12 @@
 /** What operators and players learn about a cluster's health, in virtual time. */
-import { Context, Effect, Logger, LogLevel, type Scope, Stream } from "effect"
+import { Context, Effect, Layer, Logger, LogLevel, type Scope, Stream } from "effect"
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { assert, it } from "vitest"
 import { ConditionTimer } from "../../../src/core/standby/ConditionTimer.ts"
 import * as Registry from "../../../src/core/standby/Registry.ts"
 import * as RegistryEvents from "../../../src/core/standby/RegistryEvents.ts"
+import * as Monitoring from "../../../src/layers/cluster/Monitoring.ts"
 import * as OperatorLog from "../../../src/layers/cluster/OperatorLog.ts"
 import { publicName } from "../../../src/layers/gateway/GatewayView.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
@@ -19,6 +20,7 @@ import { RoomPlacement } from "../../../src/services/RoomPlacement.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import * as Halt from "../../../src/web/app/play/Halt.ts"
 import { fleet, raftOf, settle, until } from "../fleet.ts"
+import { machines } from "../voters/machines.ts"
 import { logTo } from "./play.ts"
 
 const run = (body: Effect.Effect<unknown, unknown, Scope.Scope>) =>
@@ -106,6 +108,20 @@ it("a flood of events is cut short, and the next line counts the dropped ones", 
   assert.lengthOf(lines, 258)
   assert.match(lines.slice(-2).join("\n"), /next suppressed=44\n.*last$/)
 })
+
+it("a restarted voter does not log the runners in its stored registry as news", () =>
+  run(Effect.gen(function*() {
+    const [start, lines] = [yield* machines, [] as Array<string>]
+    const [a, b, c] = yield* Effect.all([start(0), start(1), start(2)])
+    yield* settle([a, b, c])
+    yield* Effect.all([a.kill, b.kill, c.kill])
+    const back = yield* start(2, { disk: c.disk })
+    yield* logTo(lines)(back.run(Layer.build(Monitoring.cluster("runner"))))
+    yield* Effect.sleep(2_000)
+    assert.notInclude(lines.join(), "runner joined")
+    yield* settle([back, yield* start(0, { disk: a.disk })])
+    assert.match(lines.join(), /runner joined.*runner left/)
+  })))
 
 it("a condition is reported once it has lasted, and its end only then", () => {
   const lasting = new ConditionTimer<string>(100)

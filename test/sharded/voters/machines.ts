@@ -12,16 +12,19 @@ import { fleet, game } from "../fleet.ts"
 interface Setup extends Options {
   readonly list?: ReadonlyArray<number>
   readonly disk?: RaftStorageMemory.Disk
+  /** How long the runner reads its disk, during which its links are up already. */
+  readonly loadMs?: number
 }
 
 /** Returns a function that starts the runner of a rank. By default its disk is empty, and it lists ranks 0 to 2. */
 export const machines = Effect.gen(function*() {
   let next: Setup & { readonly disk: RaftStorageMemory.Disk }
   const { runner } = yield* fleet(() => {
-    const { disk, list = [0, 1, 2], ...options } = next
+    const { disk, list = [0, 1, 2], loadMs, ...options } = next
+    const storage = RaftStorageMemory.layerOf(disk)
     return Layer.provide(
       ClusterStorageRaft.voterLayer(list.map(peerIdOf), { tickMs: 60, ...options }),
-      RaftStorageMemory.layerOf(disk)
+      loadMs === undefined ? storage : Layer.unwrapEffect(Effect.as(Effect.sleep(loadMs), storage))
     )
   })
   return Effect.fnUntraced(function*(rank: number, setup: Setup = {}) {

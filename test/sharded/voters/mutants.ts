@@ -37,6 +37,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edit(known, "if (hasLog) this.cluster ??=", "if (false) this.cluster ??=")
   ),
   mutant(
+    "waiting for a listed runner that is starting",
+    "two voters lose their disks, and the third is slow to read its own",
+    /^one cluster:/,
+    edit(joining, "if (situation.meetsStartingRunner) return null", "")
+  ),
+  mutant(
     "a majority for founding",
     moving,
     /^one cluster:/,

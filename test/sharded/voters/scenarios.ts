@@ -69,6 +69,19 @@ export const scenarios = {
     yield* check(again.cluster === after.cluster, "one cluster: recovered twice")
   }),
 
+  "two voters lose their disks, and the third is slow to read its own": Effect.gen(function*() {
+    const { a, b, before, c, start } = yield* three
+    yield* Effect.all([a.kill, b.kill, c.kill])
+    const slow = yield* Effect.fork(start(2, { disk: c.disk, loadMs: 6_000 }))
+    yield* Effect.sleep(10)
+    const wiped = yield* Effect.all([start(0), start(1)])
+    yield* slow
+    yield* Effect.sleep(2_000)
+    for (const { voters } of wiped) {
+      yield* check(voters.status()?.cluster === before.cluster, "one cluster: founded beside a starting voter")
+    }
+  }),
+
   "an operator grows a cluster, replaces its leader and removes a dead voter": Effect.gen(function*() {
     const start = yield* machines
     const list = [0]

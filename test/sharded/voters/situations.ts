@@ -43,7 +43,14 @@ const presence = (self: Runner, own: LogReport | null = null): Presence => ({
   log: own
 })
 const joining = (own: Presence, ...peers: ReadonlyArray<Presence>) =>
-  Joining.next({ own, peers, meetsOlderVoter: false, waitedMs: 60_000, foundAfterMs: 1_000 })?._tag
+  Joining.next({
+    own,
+    peers,
+    meetsOlderVoter: false,
+    meetsStartingRunner: false,
+    waitedMs: 60_000,
+    foundAfterMs: 1_000
+  })?._tag
 const unless = (holds: boolean, finding: string) => holds ? null : finding
 
 export const situations = {

@@ -8,9 +8,11 @@ import type { Founding, LogReport, Presence, Runner, VoterChange, VotersStatus }
 import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
 import { Affiliation, type AffiliationService } from "../../links/Affiliation.ts"
 
-const separate = (a: Founding, b: Founding): string =>
+const separate = (a: Founding, b: Founding, haveLogs: boolean): string =>
   `two separately founded clusters: ${[a, b].map(({ by, id }) => `${shortId(id)} (by ${by})`).sort().join(" and ")}. `
-  + "Their voters differ. To move a runner to the other cluster, empty its --data-dir."
+  + (haveLogs
+    ? "Find out which one has your rooms. To move a runner of the other one, empty its --data-dir."
+    : "To move a gateway, or a runner that does not vote, restart it.")
 
 const hasEntries = (presence: Presence | null): boolean => presence?.log?.isEmpty === false
 
@@ -117,7 +119,7 @@ export class Known implements AffiliationService {
     if (hasLog) this.cluster ??= { id: theirs.id, by: theirs.by }
     if (this.cluster === null || this.cluster.id === theirs.id) return null
     if (hasLog) this.refused.add(peer)
-    return separate(this.cluster, theirs)
+    return separate(this.cluster, theirs, hasLog && hasEntries(this.own))
   }
 }
 

@@ -118,6 +118,9 @@ export const make = Effect.fnUntraced(
       own: known.own!,
       peers: known.live(),
       meetsOlderVoter: listed.some((one) => known.older.has(one)),
+      meetsStartingRunner: listed.some((one) =>
+        known.health.has(one) && !known.peers.has(one) && !known.older.has(one)
+      ),
       waitedMs: nowMs() - startedMs,
       foundAfterMs
     })

@@ -103,7 +103,7 @@ export const run = Effect.fnUntraced(function*(
   /** On the leader, the last entry that may hold a roster. Its own roster is current once that is applied. */
   let notedAt = raft.lastIndex
   turned = () => {
-    registry.learn(machine.store.registry)
+    registry.recall(machine.store.registry)
     const now = report()
     if (now.term !== last.term || now.leader !== last.leader) notedAt = raft.lastIndex
     const isSame = (Object.keys(now) as Array<keyof LogReport>).every((key) => now[key] === last[key])

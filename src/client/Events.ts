@@ -25,6 +25,8 @@ export class Events {
 
   listen(listener: (event: unknown, info: EventInfo) => void, options: EventOptions = {}): () => void {
     if (typeof listener !== "function") throw new TypeError("A listener must be a function.")
+    const unknown = Object.keys(options).find((name) => !["predicted", "onCancel", "onGap"].includes(name))
+    if (unknown !== undefined) throw new TypeError(`onEvent() knows predicted, onCancel and onGap, but not ${unknown}.`)
     // Listeners that are added together, as by the components of one render, all count as the first.
     if (this.early !== null) this.client.clock.after(0, this.catchUp)
     const confirmed = (one: Delivery): void =>

@@ -7,6 +7,7 @@ import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { type AnyGame, define } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
+import * as RuleWarnings from "../games/RuleWarnings.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import * as ChildNode from "./ChildNode.ts"
 import * as Compiled from "./rules/Compiled.ts"
@@ -119,7 +120,7 @@ export const option: Options.Options<Chosen> = Options.text("game").pipe(
   )
 )
 
-/** `NODE_ENV=production` turns off the check for mutations, which costs time and ends the room. */
+/** `NODE_ENV=production` turns off the checks of the rules, which cost time and can end the room. */
 const production = Effect.orDie(
   Config.map(Config.withDefault(Config.string("NODE_ENV"), ""), (name) => name === "production")
 )
@@ -134,7 +135,9 @@ export const argument = Args.text({ name: "file" }).pipe(
           const path = resolve(file)
           const report = (message: string) => console.error(`hostless: ${message}`)
           const watched = (again: number) =>
-            read(file, again).then((one) => isProduction ? one : { ...one, game: MutationWatch.watching(one.game) })
+            read(file, again).then((one) =>
+              isProduction ? one : { ...one, game: MutationWatch.watching(RuleWarnings.warning(one.game, report)) }
+            )
           const first = await watched(0)
           const followed = Reloading.follow(path, first, watched, (error) => describe(path, error), report)
           return { file, game: await RulesModules.attach(followed, first.module, true) }

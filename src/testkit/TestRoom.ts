@@ -12,6 +12,7 @@ import * as SecretRandom from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
 import type { AnyGame, Outcome } from "../games/Game.ts"
 import { copyOf, differenceOf } from "../games/Mutations.ts"
+import * as RuleWarnings from "../games/RuleWarnings.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import { migrated, type SavedMatch } from "./Saved.ts"
@@ -332,7 +333,10 @@ class Room implements TestRoom<AnyGame> {
 
 /**
  * Starts a room with these players. Inputs, actions, states and views are checked against the game's schemas, and a rule
- * that changes its state in place throws. For a game with `prepare`, await `prepare(game)` first.
+ * that changes its state in place throws. One that reads a clock or `Math.random` logs a warning.
+ * For a game with `prepare`, await `prepare(game)` first.
  */
 export const testRoom = <G extends AnyGame>(game: G, options: TestRoomOptions = {}): TestRoom<G> =>
-  new Room(game, options) as TestRoom<AnyGame> as TestRoom<G>
+  new Room(RuleWarnings.warning(game, (message) => console.warn(`hostless: ${message}`)), options) as TestRoom<
+    AnyGame
+  > as TestRoom<G>

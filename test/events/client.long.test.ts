@@ -193,3 +193,8 @@ story("between tabs, events outlive the host's tab", async (world) => {
   await world.sleep(2_000)
   assert.deepEqual([one!.heard, other!.heard], [["welcome", "a", "c"], ["welcome", "a", "b", "c"]])
 })
+
+story("a misspelt option of onEvent is refused", async (world) => {
+  const { room } = await (await tableOf(world, Bells)).join(0, { room: "hall" })
+  assert.throws(() => room.onEvent(() => {}, { predict: true } as object), "but not predict")
+})

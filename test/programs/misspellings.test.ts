@@ -12,10 +12,21 @@ it.each([
   ["Events", "Event"],
   ["event", "Event"],
   ["migration", "migrations"],
-  ["onDeadLine", "onDeadline"]
+  ["onDeadLine", "onDeadline"],
+  ["lateJoin", "match.lateJoin"],
+  ["inputDelayTicks", "prediction.inputDelayTicks"]
 ])("warns that %s is not %s", (given, known) => {
   const game = { ...Raftian, [given]: true }
   assert.deepEqual(misspellings(game), [`"${given}" is ignored. Did you mean "${known}"?`])
+})
+
+it("warns about mistakes in match, and about true in place of predict", () => {
+  const match = { ...Pong.match, latejoin: true, absence: "bot" }
+  assert.deepEqual(misspellings({ ...Pong, predict: true, match } as unknown as AnyGame), [
+    `"match.latejoin" is ignored. Did you mean "match.lateJoin"?`,
+    `"predict" must be a function. Did you mean "prediction"?`,
+    `"match.absence" must be a function, such as () => "forfeit".`
+  ])
 })
 
 it("leaves a game's own members alone", () => {

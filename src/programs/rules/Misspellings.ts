@@ -1,6 +1,6 @@
 /** Finds members of a game that `define` ignores, although they look like one that it knows. */
 import { distance } from "fastest-levenshtein"
-import type { AnyGame } from "../../games/Game.ts"
+import type { AnyGame, MatchRules } from "../../games/Contract.ts"
 
 /** The members that a game may lack, so that nothing else would report a misspelling. */
 const optional: ReadonlyArray<keyof AnyGame> = [
@@ -35,11 +35,27 @@ const optional: ReadonlyArray<keyof AnyGame> = [
 const isClose = (given: string, known: string): boolean =>
   distance(given.toLowerCase(), known.toLowerCase()) <= Math.floor(known.length / 5)
 
+const optionalInMatch: ReadonlyArray<keyof MatchRules> = ["internetDefaults", "lateJoin", "pauseWhenAway"]
+
+/** Options that belong inside a member of the game. */
+const nested: ReadonlyArray<string> = [...optionalInMatch.map((name) => `match.${name}`), "prediction.inputDelayTicks"]
+
+/** `paths` are what the object's members may stand for. Its own are at `prefix`. */
+const ignored = (object: object, prefix: string, paths: ReadonlyArray<string>): ReadonlyArray<string> =>
+  Object.keys(object).filter((given) => given !== "view" && !paths.includes(prefix + given)).flatMap((given) => {
+    const known = paths.find((path) => {
+      const name = path.split(".").at(-1)!
+      return isClose(given, name) && (name === given || Reflect.get(object, name) === undefined)
+    })
+    return known === undefined ? [] : [`"${prefix}${given}" is ignored. Did you mean "${known}"?`]
+  })
+
 /** One sentence for each. A game may carry members of its own, so these are warnings. */
-export const misspellings = (game: AnyGame): ReadonlyArray<string> =>
-  Object.keys(game).filter((given) => given !== "view" && !optional.includes(given as keyof AnyGame)).flatMap(
-    (given) => {
-      const known = optional.find((name) => game[name] === undefined && isClose(given, name))
-      return known === undefined ? [] : [`"${given}" is ignored. Did you mean "${known}"?`]
-    }
-  )
+export const misspellings = (game: AnyGame): ReadonlyArray<string> => [
+  ...ignored(game, "", [...optional, ...nested]),
+  ...ignored(game.match ?? {}, "match.", nested),
+  ...game.predict as unknown === true ? [`"predict" must be a function. Did you mean "prediction"?`] : [],
+  ...game.match !== undefined && typeof game.match.absence !== "function"
+    ? [`"match.absence" must be a function, such as () => "forfeit".`]
+    : []
+]

@@ -66,5 +66,7 @@ export const watchControls = (canvas: HTMLElement, onInput: (input: Input) => vo
   })
   on(window, "pointerup", release)
   on(window, "pointercancel", release)
+  // After a reload, the ship still follows the input of the previous page.
+  send()
   return { sticks }
 }

@@ -28,6 +28,9 @@ const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) =>
   const { error, pending, send } = useAction(room)
   const [chosen, choose] = useState<string | null>(null)
   const isMyTurn = useSeat(room) === view.turn
+  // A refusal can arrive after the turn has passed. It is shown until the next one begins.
+  const [[wasMyTurn, stale], setTurn] = useState([isMyTurn, error] as const)
+  if (isMyTurn !== wasMyTurn) setTurn([isMyTurn, isMyTurn ? error : stale])
   const canMove = isMyTurn && !pending
   const move = (action: Action) => {
     choose(null)
@@ -64,7 +67,7 @@ const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) =>
           </button>
         )}
       </div>
-      <p className="error" role="alert">{isMyTurn && error?.message}</p>
+      <p className="error" role="alert">{error !== stale && error?.message}</p>
       <div className="hand" role="group" aria-label="Your hand">
         {hand.map((card) => (
           <span key={card}>

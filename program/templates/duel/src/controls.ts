@@ -55,4 +55,6 @@ export const watchControls = (pad: HTMLElement, onInput: (input: Input) => void)
   pad.addEventListener("contextmenu", (event) => event.preventDefault())
   addEventListener("pointerup", ({ pointerId }) => release(pointerId))
   addEventListener("pointercancel", ({ pointerId }) => release(pointerId))
+  // After a reload, the fighter still holds the buttons of the previous page.
+  send()
 }

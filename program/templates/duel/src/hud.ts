@@ -51,6 +51,7 @@ const showMenu = (room: Duel) => {
   const isOpen = stage === "lobby" || stage === "over"
   byId("menu").hidden = !isOpen
   byId("pad").hidden = isOpen || room.seat === null
+  byId("watching").hidden = isOpen || room.seat !== null
   byId("join").hidden = room.seat !== null
   byId("lobby").hidden = room.seat === null
   byId("bots").hidden = opponent !== undefined

@@ -1,0 +1,83 @@
+/**
+ * Warns about mistakes in rules that break nothing at once. A rule that reads a clock or `Math.random` works on one node,
+ * and only shows as jitter under prediction, or as a desync when a second node joins. A rule may also read them just to
+ * log or to measure, so these are not errors.
+ */
+import { commandsOf } from "../core/Commands.ts"
+import type { AnyGame } from "./Game.ts"
+import { framesOf, type Rule, wrapRules } from "./Mutations.ts"
+
+const useTicks = "Count ticks in the state instead."
+
+/** Returns a function that runs a rule, and calls `onCall` whenever that uses a clock or `Math.random`. */
+const trapping = (onCall: (source: string, advice: string) => void): (run: () => unknown) => unknown => {
+  const calls = (source: string, advice: string): ProxyHandler<Rule> => ({
+    apply: (original, self, given) => {
+      onCall(source, advice)
+      return Reflect.apply(original, self, given)
+    }
+  })
+  const currentDate: ProxyHandler<DateConstructor> = {
+    construct: (original, given, derived) => {
+      if (given.length === 0) onCall("new Date()", useTicks)
+      return Reflect.construct(original, given, derived)
+    }
+  }
+  const [random, date, uptime] = [
+    calls("Math.random()", "Keep a generator from Random.make(seed) in the state instead."),
+    calls("Date.now()", useTicks),
+    calls("performance.now()", useTicks)
+  ]
+  return (run) => {
+    // They are looked up for each call, because a test may have replaced them since the last.
+    const traps: ReadonlyArray<readonly [object, string, ProxyHandler<never>]> = [
+      [Math, "random", random],
+      [Date, "now", date],
+      [performance, "now", uptime],
+      [globalThis, "Date", currentDate]
+    ]
+    const restores = traps.map(([owner, key, handler]) => {
+      const original = Reflect.get(owner, key)
+      Reflect.set(owner, key, new Proxy(original, handler))
+      return () => Reflect.set(owner, key, original)
+    })
+    try {
+      return run()
+    } finally {
+      for (const restore of restores) restore()
+    }
+  }
+}
+
+/** The same game, whose rules report each mistake once. */
+export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame => {
+  const reported = new Set<string>()
+  const watched = (name: string, rule: Rule): Rule => {
+    const warnings: Array<string> = []
+    const note = (mistake: string, rest: () => string): void => {
+      if (!reported.has(mistake)) warnings.push(mistake + rest())
+      reported.add(mistake)
+    }
+    const trapped = trapping((source, advice) =>
+      note(`${name} calls ${source}`, () => {
+        // The first four frames are this function, `note`, `onCall` and the trap.
+        const line = framesOf(new Error())[4] ?? "at an unknown line"
+        return `, ${line}. Nodes and predicting clients each get a different result. ${advice}`
+      })
+    )
+    return (...given) => {
+      const result = trapped(() => rule(...given))
+      const [lost] = commandsOf(result).length > 0 ? Object.keys(result as object) : []
+      if (lost !== undefined) {
+        note(
+          `${name} sets ${lost} on the result of a command`,
+          () => ", which has no effect. Change the state first, as in announce({ ...state, score: 1 }, event)."
+        )
+      }
+      // Logging may read the clock, so it waits until the traps are gone.
+      for (const message of warnings.splice(0)) warn(message)
+      return result
+    }
+  }
+  return { ...wrapRules(game, watched), initial: watched("initial", game.initial.bind(game) as Rule) }
+}

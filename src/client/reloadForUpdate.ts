@@ -2,7 +2,7 @@
 import { TabStore } from "./TabStore.ts"
 
 /**
- * - `reloading`: the page reloads now.
+ * - `reloading`: the page reloads as soon as its server answers.
  * - `waiting`: the last reload brought the old version again, so the next one follows after a pause.
  * - `stopped`: reloading has not helped, or the tab has no storage in which to count. Ask the player to try later.
  */
@@ -19,6 +19,22 @@ type Attempt = readonly [count: number, atMs: number, page: number, firstAtMs?: 
 
 const isAttempt = (value: unknown): value is Attempt => Array.isArray(value) && value.every(Number.isFinite)
 const lastAttempt = (): Attempt | null => new TabStore("hostless").readJson("reload", isAttempt)
+
+/**
+ * An update restarts the page's own server too, and a reload meanwhile would end on the browser's error page for good. So
+ * this waits until the server answers. A page that cannot ask, because of its scheme or its policy, reloads at once.
+ */
+const reloadWhenServed = (): void => {
+  let canAsk = location.href.startsWith("http")
+  document.addEventListener("securitypolicyviolation", ({ blockedURI, disposition }) => {
+    if (disposition === "enforce" && blockedURI.startsWith(location.origin)) canAsk = false
+  })
+  const isDown = (): Promise<boolean> =>
+    fetch(location.href, { cache: "no-store", mode: "no-cors" }).then(({ status }) => status >= 500, () => true)
+  const attempt = async (): Promise<unknown> =>
+    canAsk && await isDown() ? setTimeout(attempt, 1_000) : location.reload()
+  void attempt()
+}
 
 /**
  * Call this when an error has `isOutdated`, or the connection's status is `outdated`. The reloaded page returns to the same
@@ -42,7 +58,7 @@ export const reloadForUpdate = (): Reload => {
     new TabStore("hostless").write("reload", JSON.stringify([count, nowMs + pauseMs, page, beganMs]))
     if (lastAttempt()?.[2] !== page) return "stopped"
     // The players of a server would otherwise all come back at the same moment.
-    setTimeout(() => location.reload(), pauseMs * (1 + Math.random() / 4))
+    setTimeout(reloadWhenServed, pauseMs * (1 + Math.random() / 4))
   }
   return count === 0 ? "reloading" : "waiting"
 }

@@ -4,6 +4,7 @@ import type { Elsewhere } from "../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { Nodes } from "./Nodes.ts"
+import { isAfterUpdate } from "./reloadForUpdate.ts"
 import { roomIn } from "./RoomLink.ts"
 import type { Announce } from "./RoomNotices.ts"
 import { Seats } from "./Seats.ts"
@@ -24,7 +25,8 @@ export interface Options extends WebOptions, Entry {
   readonly relocate?: ((to: Elsewhere) => Promise<boolean>) | undefined
 }
 
-export const usualTimeoutMs = 15_000
+/** An updated node waits for up to a minute for the others to restart, and then keeps the seats for two. */
+export const usualTimeoutMs = (): number => isAfterUpdate() ? 120_000 : 15_000
 
 /** The node in this tab, and what the page shows around it. */
 export interface Tab {
@@ -70,7 +72,7 @@ const localStorageOrNone = (): StorageLike | undefined => {
 }
 
 export const open = async (options: Options, tab: Tab | null, clock: Clock): Promise<Opening> => {
-  const { game, timeoutMs = usualTimeoutMs, url } = options
+  const { game, timeoutMs = usualTimeoutMs(), url } = options
   const href = globalThis.location?.href
   const prefix = game === undefined ? "hostless" : `hostless:app:${game.name}`
   const store = new TabStore(prefix, options.storage ?? tab?.node.storage)

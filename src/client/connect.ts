@@ -34,7 +34,7 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
   readonly storage?: StorageLike | undefined
   /**
    * How long to wait for a node to answer and send the room's first view, in milliseconds. A tab's own node has no limit.
-   * @default 15000
+   * @default 15000, or 120000 in a page that `reloadForUpdate` has just reloaded
    */
   readonly timeoutMs?: number | undefined
   /**
@@ -82,7 +82,7 @@ export const reach = async <A>(
   begin: (room: ConnectedRoom, opening: Opening.Opening) => Promise<A>,
   awaited = "view"
 ): Promise<A> => {
-  const { signal, timeoutMs = Opening.usualTimeoutMs } = options
+  const { signal, timeoutMs = Opening.usualTimeoutMs() } = options
   const endMs = clock.nowMs() + timeoutMs
   const opening = await Opening.open(options, tab, clock)
   const found = await opening.nodes.find(timeoutMs)

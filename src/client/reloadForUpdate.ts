@@ -20,6 +20,9 @@ type Attempt = readonly [count: number, atMs: number, page: number, firstAtMs?: 
 const isAttempt = (value: unknown): value is Attempt => Array.isArray(value) && value.every(Number.isFinite)
 const lastAttempt = (): Attempt | null => new TabStore("hostless").readJson("reload", isAttempt)
 
+/** Whether this page has just been reloaded for an update. */
+export const isAfterUpdate = (): boolean => Date.now() - (lastAttempt()?.[1] ?? -Infinity) < forgottenAfterMs
+
 /**
  * An update restarts the page's own server too, and a reload meanwhile would end on the browser's error page for good. So
  * this waits until the server answers. A page that cannot ask, because of its scheme or its policy, reloads at once.

@@ -1,7 +1,13 @@
 /** `connect` against three virtual nodes, with fake timers. */
 import { Clock, Context, Effect, Exit, Logger, LogLevel, Schema, Scope } from "effect"
-import { afterEach, assert, beforeEach, describe, expect, it, vi } from "vitest"
-import { connect, type ConnectOptions, type Endpoint, type StorageLike } from "../../src/client/index.ts"
+import { afterEach, assert, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest"
+import {
+  connect,
+  type ConnectOptions,
+  type Endpoint,
+  reloadForUpdate,
+  type StorageLike
+} from "../../src/client/index.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { Pong } from "../../src/games/Pong.ts"
@@ -64,7 +70,7 @@ const cluster = async <G extends AnyGame>(played: G) => {
   const endpoints = [host, ...shape.doors().filter((one) => one !== host)].map(endpointOf)
   const transport = { endpoints: async () => endpoints }
   const open = (options: Partial<ConnectOptions<G>> = {}) => settled(connect({ game: played, transport, ...options }))
-  return { host, open }
+  return { host, open, endpoints }
 }
 
 beforeEach(() => {
@@ -74,6 +80,24 @@ beforeEach(() => {
 
 afterEach(async () => {
   await run(Scope.close(scope, Exit.void)).finally(() => vi.useRealTimers())
+})
+
+it("after a reload for an update, connect outwaits a node that is waiting for the others", async () => {
+  const { endpoints: [node], open } = await cluster(game)
+  const openLate = () => {
+    const readyAtMs = Date.now() + 20_000
+    const silent: Endpoint["open"] = () => ({ send: () => {}, close: () => {} })
+    const late: Endpoint = { ...node!, open: (events) => (Date.now() < readyAtMs ? silent : node!.open)(events) }
+    return open({ transport: { endpoints: async () => [late] } })
+  }
+  await expect(openLate()).rejects.toMatchObject({ reason: "unreachable" })
+  vi.stubGlobal("window", { sessionStorage: memory() })
+  onTestFinished(() => void vi.unstubAllGlobals())
+  // The reload itself is not wanted here.
+  const timer = vi.spyOn(globalThis, "setTimeout").mockImplementationOnce(() => 0 as never)
+  assert.equal(reloadForUpdate(), "reloading")
+  timer.mockRestore()
+  assert.equal((await openLate()).seat, 1)
 })
 
 describe("a connected room", () => {

@@ -3,6 +3,7 @@
  * and only shows as jitter under prediction, or as a desync when a second node joins. A rule may also read them just to
  * log or to measure, so these are not errors.
  */
+// oxlint-disable no-restricted-globals -- They are watched here, not read.
 import { commandsOf } from "../core/Commands.ts"
 import type { AnyGame } from "./Game.ts"
 import { framesOf, type Rule, wrapRules } from "./Mutations.ts"

@@ -76,6 +76,9 @@ export interface TestRoom<G extends AnyGame> {
   sleep(ms: number): void
 }
 
+// oxlint-disable-next-line no-console -- A test has no Effect runtime, and its runner shows the console.
+const warn = (message: string): void => console.warn(`hostless: ${message}`)
+
 /** A room does not skip a shorter time. */
 const sleptMsMin = 1_000
 
@@ -337,6 +340,6 @@ class Room implements TestRoom<AnyGame> {
  * For a game with `prepare`, await `prepare(game)` first.
  */
 export const testRoom = <G extends AnyGame>(game: G, options: TestRoomOptions = {}): TestRoom<G> =>
-  new Room(RuleWarnings.warning(game, (message) => console.warn(`hostless: ${message}`)), options) as TestRoom<
+  new Room(RuleWarnings.warning(game, warn), options) as TestRoom<
     AnyGame
   > as TestRoom<G>

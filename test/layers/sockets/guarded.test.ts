@@ -65,10 +65,12 @@ describe("a guarded server", () => {
     )!
     const checks = vi.spyOn(Object.getPrototypeOf(Reflect.get(server, list)), "expired")
     closing.push(() => checks.mockRestore())
+    // Other servers in this process share the prototype.
+    const count = (): number => checks.mock.contexts.filter((one) => one === Reflect.get(server, list)).length
     const checksWhileIdle = async (): Promise<number> => {
       checks.mockClear()
       await new Promise((resolve) => setTimeout(resolve, 100))
-      return checks.mock.calls.length
+      return count()
     }
     for (let round = 0; round < 2; round++) {
       assert.equal(await checksWhileIdle(), 0)
@@ -80,7 +82,7 @@ describe("a guarded server", () => {
       })
       await Promise.all([heard(port, "GET / HTTP/1.1\r\n"), heard(port, "this is no HTTP\r\n\r\n")])
       await Promise.all(closed)
-      assert.ok(checks.mock.calls.length > 0)
+      assert.ok(count() > 0)
     }
     assert.equal(await checksWhileIdle(), 0)
   }, 30_000)

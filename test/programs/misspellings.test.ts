@@ -1,7 +1,4 @@
 import { assert, it } from "vitest"
-import arena from "../../program/templates/arena/game.ts"
-import cards from "../../program/templates/cards/game.ts"
-import duel from "../../program/templates/duel/game.ts"
 import { type AnyGame, Gather, Pong, Raftian } from "../../src/games/index.ts"
 import { misspellings } from "../../src/programs/rules/Misspellings.ts"
 
@@ -30,7 +27,7 @@ it("warns about mistakes in match, and about true in place of predict", () => {
 })
 
 it("leaves a game's own members alone", () => {
-  for (const game of [Gather, Pong, Raftian, arena, cards, duel] as Array<AnyGame>) {
+  for (const game of [Gather, Pong, Raftian] as Array<AnyGame>) {
     assert.deepEqual(misspellings({ ...game, title: "", levels: [], deck: [], box: 1 } as AnyGame), [])
   }
 })

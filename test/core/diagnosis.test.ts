@@ -97,6 +97,16 @@ describe("the diagnosis", () => {
     assert.equal(codesOf({ isQuotaUsedUp: true }), "")
   })
 
+  it("blames neither STUN nor a NAT while every meeting server can carry the game", () => {
+    const carrying = { ...calm.meetingServers[0]!, frames: { state: "available" } }
+    const stranded = [bo]
+    for (const side of [unnamed, strict, blocked, { lacksWebRtc: true }]) {
+      assert.equal(codesOf({ meetingServers: [carrying], network: { ...home, ...side }, stranded }), "too-slow")
+    }
+    assert.equal(codesOf({ meetingServers: [carrying], stranded: [{ ...bo, negotiatedMs: null }] }), "no-answer")
+    assert.equal(codesOf({ meetingServers: [carrying, ...calm.meetingServers], stranded }), "no-route")
+  })
+
   it("waits for the peer's report, and claims nothing about its network without it", () => {
     assert.equal(codesOf({ stranded: [{ ...bo, waitedMs: patienceMs - 1 }] }), "")
     assert.equal(codesOf({ stranded: [{ ...bo, network: null }] }), "")

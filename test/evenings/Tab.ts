@@ -69,6 +69,7 @@ class Port {
 export class Tab {
   isOpen = true
   isFrozen = false
+  private isOnline = true
   /** The name of the slot that this tab has locked. */
   slot: string | null = null
   private state: TabState = "visible"
@@ -101,6 +102,7 @@ export class Tab {
       browser: name,
       languages: ["en"],
       state: () => this.state,
+      isOnline: () => this.isOnline,
       watch: (changed, closing, signal) => {
         const watcher = { changed, closing }
         this.watchers.add(watcher)
@@ -148,6 +150,11 @@ export class Tab {
     for (const thread of this.threads) thread.process.crash()
     for (const home of this.homes) this.internet.kill(home)
     for (const [name, holder] of this.browser.locks) if (holder === this) this.browser.locks.delete(name)
+  }
+
+  loseNetwork() {
+    this.isOnline = false
+    for (const home of this.homes) this.internet.kill(home)
   }
 
   show(state: TabState) {

@@ -71,7 +71,36 @@ const apart = async (evening: Evening, browsers: ReadonlyArray<Browser>) => {
   return [ada!, bo] as const
 }
 
+/** Bo opens the link while his tab is open. Then the phone discards that tab, and he closes the second and returns. */
+const openTwice = (play?: (second: App) => void): Story => async (evening, everybody) => {
+  const { oracle, world } = evening
+  const [, first] = await gather(evening, everybody.slice(0, 2))
+  const second = Object.assign(evening.open(everybody[1]!), { isWriting: false })
+  await world.until(() => second.isPlaying, 10_000)
+  play?.(second)
+  await world.sleep(2_000)
+  if (first!.status!.isSecondTab || !second.status!.isSecondTab) oracle.fail("told", "Bo is not told of his other tab")
+  const { seat } = (play === undefined ? first! : second).room!
+  evening.close(first!, "crash")
+  await world.sleep(3_000)
+  evening.close(second)
+  const again = evening.open(everybody[1]!)
+  await world.until(() => again.isPlaying, 20_000)
+  if (again.room?.seat !== seat) oracle.fail("party", `Bo returns to seat ${again.room?.seat} instead of ${seat}`)
+  if (again.status!.isSecondTab) oracle.fail("told", "Bo is told of a tab that is closed")
+}
+
 export const stories = {
+  "a player opens the link twice by mistake": openTwice(),
+  "a second player in one browser sends an action": openTwice((second) => second.write()),
+  "a second player in one browser sends an input": openTwice(({ room }) => room!.setInput({ note: 0 })),
+  "a player loses the network": async (evening, everybody) => {
+    const both = await gather(evening, everybody.slice(0, 2))
+    both[0]!.tab.loseNetwork()
+    await evening.world.sleep(3_000)
+    const warned = both.filter(({ status }) => status!.isCutOff).map(({ tab }) => tab.name).join()
+    if (warned !== "Ada1") evening.oracle.fail("told", `the warning is shown to [${warned}]`)
+  },
   "the players of two matches join each other at once": async (evening, everybody) => {
     const both = await apart(evening, everybody)
     for (const { status } of both) status!.otherMatch!.join()

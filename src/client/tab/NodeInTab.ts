@@ -93,6 +93,12 @@ export class NodeInTab implements Owner {
     return this.found.inviter
   }
 
+  /** How the tab has come to its match. */
+  get arrival(): "founding" | "joining" | "returning" {
+    const { isFounder, isNew } = this.run.slot
+    return !isNew ? "returning" : isFounder ? "founding" : "joining"
+  }
+
   /** Calls the listener now, and after each change of the status or the party. */
   onStatus(listener: (status: TabStatus) => void): () => void {
     listener(this.status)
@@ -133,7 +139,11 @@ export class NodeInTab implements Owner {
 
   /** Call before an action is sent. The tab then never leaves this match without being asked. */
   willPlay(): void {
-    if (this.restarting === null && !this.run.slot.hasPlay()) this.run.slot.update({ hasPlay: true })
+    if (this.restarting !== null) return
+    const { slot } = this.run
+    if (!slot.hasPlay()) slot.update({ hasPlay: true })
+    // A player who waits for a seat can only chat.
+    if (slot.isSpare() && this.visitor.queued === null) slot.update({ isSpare: false })
   }
 
   async order(order: Order): Promise<Answer> {

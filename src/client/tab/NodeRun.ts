@@ -134,6 +134,7 @@ export class NodeRun {
       case "facts":
         if (this.facts === null || this.facts.hasHost) this.hostedAtMs = page.clock.nowMs()
         if (message.facts.standing === "played" && !this.slot.hasPlay()) this.slot.update({ hasPlay: true })
+        if (message.facts.hasInput === true && this.slot.isSpare()) this.slot.update({ isSpare: false })
         this.facts = message.facts
         this.isSaved = message.isSaved
         return this.owner.changed()

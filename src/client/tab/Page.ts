@@ -31,6 +31,8 @@ export interface Page {
   readonly browser: string
   readonly languages: ReadonlyArray<string>
   readonly state: () => TabState
+  /** False if the device has no network at all. */
+  readonly isOnline: () => boolean
   /** Reports changes of the tab's state, and then its end, until the signal aborts. */
   readonly watch: (changed: (state: TabState) => void, closing: () => void, signal: AbortSignal) => void
 
@@ -98,6 +100,7 @@ export const browserPage = (): Page => ({
     .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser",
   languages: navigator.languages,
   state,
+  isOnline: () => navigator.onLine,
   watch,
   channel: () => new MessageChannel(),
   serve,

@@ -69,6 +69,8 @@ export class Progress {
       ...(outdated === "here" && facts.isSuperseded === true && { mustReload: true }),
       migrationFailure: facts.migrationFailure,
       isReconnecting,
+      ...(stage === "playing" && this.isCutOff(facts) && { isCutOff: true }),
+      ...(run.slot.isSecond && { isSecondTab: true }),
       failure: null,
       isSaved: run.isSaved,
       diagnoses: facts.diagnoses.map((one) => ({
@@ -79,6 +81,12 @@ export class Progress {
     }
     const isDeserted = back !== null && !this.hasPlayed && stage === "nobody" && (back > match || waitedMs >= swappedMs)
     return { status, follow: isDeserted ? back : follow }
+  }
+
+  /** A browser knows at once that it has no network, whereas a meeting server's silence takes a while to show. */
+  private isCutOff({ diagnoses, party, routes }: Facts): boolean {
+    const isOffline = !this.page.isOnline() || diagnoses.some(({ code }) => code === "meeting-unreachable")
+    return isOffline && party.people.length > 1 && routes?.peers.some(({ route }) => route !== null) !== true
   }
 
   private standingOf({ hasHost, standing }: Facts, stage: Stage): Own["standing"] {

@@ -2,6 +2,9 @@
  * Decides which stored node a tab runs. A slot holds one node's identity, match and seat for one invitation, and a tab
  * locks the slot that it uses. A reloaded tab gets its slot back, a duplicated tab gets a new one, and any other tab
  * continues the most recently used slot that is free. Each match of a link has slots of its own.
+ *
+ * Players often open a link twice by mistake. The slot of such a tab is a spare until somebody plays in it, and a spare
+ * is continued only if no other slot is free, so that it never keeps a player from their seat.
  */
 import { randomToken, type StorageLike, TabStore } from "../TabStore.ts"
 import type { Release } from "./Locks.ts"
@@ -15,8 +18,12 @@ export interface Slot {
   readonly isFounder: boolean
   /** Whether the node has played on while its database could not be written. */
   readonly isOutdated: boolean
+  /** Whether another tab had the slot that this one would have continued. */
+  readonly isSecond: boolean
+  readonly isNew: boolean
+  readonly isSpare: () => boolean
   readonly hasPlay: () => boolean
-  readonly update: (change: Pick<Stored, "hasPlay" | "isLeft" | "isOutdated">) => void
+  readonly update: (change: Pick<Stored, "hasPlay" | "isLeft" | "isOutdated" | "isSpare">) => void
   /** For the client's seats. */
   readonly storage: StorageLike
   readonly release: Release
@@ -34,6 +41,7 @@ interface Stored {
   readonly hasPlay?: boolean
   /** Whether the player has changed to another match of the link. */
   readonly isLeft?: boolean
+  readonly isSpare?: boolean
   readonly usedAtMs: number
 }
 
@@ -44,6 +52,8 @@ interface Stored {
  * - `keep`: that slot, which moves to the given topic.
  */
 export type Wish = "open" | "switch" | "found" | { readonly keep: string }
+
+const rankOf = ({ isSpare }: Stored): number => Number(isSpare === true)
 
 const slotName = /^hostless-node-[0-9a-f]{32}$/
 /** Slots that have not been used for this long are deleted. */
@@ -121,7 +131,7 @@ export const take = async (
   const name = kept ?? `hostless-node-${randomToken()}`
   const fresh: Stored = { name, ...place, isFounder: wish === "found", hasPlay: kept !== null, usedAtMs: 0 }
   const waitMs = wish !== "open" || (own !== undefined && session.read("state") === "left") ? reloadMs : 0
-  const candidates = own === undefined ? all.filter(fits) : [own]
+  const candidates = own === undefined ? all.filter(fits).sort((a, b) => rankOf(a) - rankOf(b)) : [own]
 
   const use = (found: Stored, unlock: Release | null): Slot => {
     // The previous holder may have changed the record while this tab waited for the lock.
@@ -137,6 +147,9 @@ export const take = async (
       isFounder: slot.isFounder,
       isOutdated: slot.isOutdated === true,
       storage: storageOf(page, slot.name),
+      isSecond: kept === null && found !== (candidates[0] ?? found),
+      isNew: kept === null && !candidates.includes(found),
+      isSpare: () => slot.isSpare === true,
       hasPlay: () => slot.hasPlay !== false,
       update: (change) => touch(page, slot = { ...slot, ...change }),
       release: () => {
@@ -150,5 +163,5 @@ export const take = async (
     const unlock = await page.lock(slot.name, slot === own ? waitMs : 0, lost)
     if (unlock !== null) return use(slot, unlock)
   }
-  return use(fresh, await page.lock(fresh.name, 0, lost))
+  return use({ ...fresh, isSpare: kept === null && candidates.length > 0 }, await page.lock(fresh.name, 0, lost))
 }

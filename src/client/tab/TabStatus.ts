@@ -50,6 +50,10 @@ export interface TabStatus {
   readonly migrationFailure?: string | null | undefined
   /** Whether the tab was frozen and has not caught up yet. */
   readonly isReconnecting?: boolean
+  /** Set while the tab plays on without reaching the meeting server or any of its other players. Its play may be undone. */
+  readonly isCutOff?: true
+  /** Set if the game was already open in another tab of this browser, so that this tab is another player. */
+  readonly isSecondTab?: true
   /** Why the node has stopped, unless it was closed. */
   readonly failure: string | null
   /** False while the browser's storage is blocked, full or failing, so that a reload would lose the latest play. */

@@ -25,6 +25,7 @@ export type Cause =
   | "wrong-clock"
   | "nobody"
   | "no-answer"
+  | "too-slow"
   | "no-stun"
   | "stun-unreachable"
   | "udp-blocked-here"
@@ -68,9 +69,12 @@ export interface Stranded {
 
 export interface Evidence {
   /** `detail` on a connected server is its reason for refusing the last message. */
-  readonly meetingServers: ReadonlyArray<
-    { readonly state: "connecting" | "connected" | "failed"; readonly detail: string | null; readonly refusal?: string }
-  >
+  readonly meetingServers: ReadonlyArray<{
+    readonly state: "connecting" | "connected" | "failed"
+    readonly detail: string | null
+    readonly refusal?: string
+    readonly frames?: { readonly state: string } | null
+  }>
   /** Set while a node is heard that differs so much that it is never dialled. */
   readonly foreign?: RefusalCause | undefined
   /** How long no meeting server has accepted messages; 0 while one does. */
@@ -141,8 +145,12 @@ const only = (code: Cause, peer: string | null = null): Finding => ({ code, caus
 const ofPair = (
   here: NetworkReport,
   { isTurnTried, name, negotiatedMs, network: there }: Stranded,
-  isQuotaUsedUp: boolean
+  { isQuotaUsedUp, meetingServers }: Evidence
 ): Finding => {
+  // Wherever the two have met, the server would carry their traffic, so they need no other route.
+  if (meetingServers.length > 0 && meetingServers.every(({ frames }) => frames?.state === "available")) {
+    return only(negotiatedMs === null ? "no-answer" : "too-slow", name)
+  }
   const first = direct(here, there)
   if (first.startsWith("no-webrtc")) return only(isQuotaUsedUp ? "quota-used-up" : first, name)
   if (negotiatedMs === null && !first.startsWith("relay-only")) return only("no-answer", name)
@@ -173,12 +181,12 @@ export const meetingCause = (servers: Evidence["meetingServers"]): Cause =>
 
 /** The problems that have lasted long enough to report. Empty while all is well, or too early to tell. */
 export const diagnose = (evidence: Evidence): ReadonlyArray<Finding> => {
-  const { aloneMs, cutOffMs, foreign, isQuotaUsedUp, meetingServers, network, stranded } = evidence
+  const { aloneMs, cutOffMs, foreign, meetingServers, network, stranded } = evidence
   const pairs = [
     ...foreign === undefined ? [] : [only(foreign)],
     ...stranded.flatMap(({ name, refusal }) => refusal === undefined ? [] : [only(refusal, name)]),
     ...stranded.flatMap((peer) =>
-      network !== null && peer.refusal === undefined && isDue(peer) ? [ofPair(network, peer, isQuotaUsedUp)] : []
+      network !== null && peer.refusal === undefined && isDue(peer) ? [ofPair(network, peer, evidence)] : []
     )
   ]
   if (meetingServers.length > 0 && cutOffMs >= patienceMs) {

@@ -85,6 +85,10 @@ export const english: Wording = {
       "They are in the room, but do not answer.",
       "Their device may be asleep or overloaded. Ask them to open the game again."
     ],
+    "too-slow": [
+      "The connection through the meeting server is too slow, or keeps dropping.",
+      "One of the devices or networks may be overloaded. Close other tabs and apps, or try another network."
+    ],
     "no-stun": [
       "No STUN server is named, so players on different networks cannot find a route to each other.",
       "Play on the same network, or ask the game's developer to name a STUN server. "

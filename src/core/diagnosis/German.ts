@@ -80,6 +80,10 @@ export const german: Wording = {
       "Die Gegenseite ist im Raum, antwortet aber nicht.",
       "Das Gerät ist vielleicht im Ruhezustand oder überlastet. Bitte darum, das Spiel neu zu öffnen."
     ],
+    "too-slow": [
+      "Die Verbindung über den Vermittlungsserver ist zu langsam oder bricht immer wieder ab.",
+      "Vielleicht ist eines der Geräte oder Netzwerke überlastet. Schließe andere Tabs und Apps, oder versuche ein anderes Netzwerk."
+    ],
     "no-stun": [
       "Es ist kein STUN-Server angegeben. Spieler in verschiedenen Netzwerken finden deshalb keine Route zueinander.",
       "Spielt im selben Netzwerk oder bitte den Entwickler des Spiels, einen STUN-Server anzugeben. "

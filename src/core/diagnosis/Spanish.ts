@@ -77,6 +77,10 @@ export const spanish: Wording = {
       "Está en la sala, pero no responde.",
       "Puede que su dispositivo esté en reposo o sobrecargado. Pídele que vuelva a abrir el juego."
     ],
+    "too-slow": [
+      "La conexión a través del servidor de encuentro es demasiado lenta o se corta a menudo.",
+      "Puede que un dispositivo o una red estén sobrecargados. Cierra otras pestañas y aplicaciones, o prueba con otra red."
+    ],
     "no-stun": [
       "No se ha indicado ningún servidor STUN, así que los jugadores de redes distintas no encuentran una ruta entre sí.",
       "Jugad en la misma red o pide al desarrollador del juego que indique un servidor STUN. "

@@ -49,6 +49,8 @@ export interface Facts {
   readonly party: Party
   /** `stored`: the node has a log that it cannot read until a majority is back. */
   readonly standing: Standing | "stored"
+  /** Whether a player at this node has sent an input. */
+  readonly hasInput?: boolean
   readonly relays: ReadonlyArray<{ readonly state: "connecting" | "connected" | "failed" }>
   /** The numbers of nodes that have announced themselves, that could not be connected to, and that are linked. */
   readonly heard: number

@@ -20,7 +20,7 @@ export interface Options {
   readonly visitor?: (() => Visitor) | undefined
   /** Called whenever a value changes. `standing` is `waiting` while the node has no room. */
   readonly onParty?:
-    | ((facts: Pick<Facts, "isSuperseded" | "migrationFailure" | "party" | "standing">) => void)
+    | ((facts: Pick<Facts, "hasInput" | "isSuperseded" | "migrationFailure" | "party" | "standing">) => void)
     | undefined
   /** Called when the moderator asks this tab to continue under a new invitation. */
   readonly onMove?: ((invitation: Invitation.Invitation) => void) | undefined
@@ -94,7 +94,9 @@ const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) 
     }
     const standing = rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting"
     const migrationFailure = unmigrated?.problem ?? (rooms.length === 0 ? update.failure : null)
-    const facts = { party, standing, isSuperseded: update.isSuperseded, migrationFailure } as const
+    const self = party.people.find(({ isSelf }) => isSelf)?.id
+    const hasInput = seats.some(({ lastInput, node }) => node === self && lastInput > 0)
+    const facts = { party, standing, hasInput, isSuperseded: update.isSuperseded, migrationFailure } as const
     if (reported !== (reported = JSON.stringify(facts))) onParty?.(facts)
   })
   yield* organ("party", every(lookEveryMs, look))

@@ -42,7 +42,8 @@ export class Following {
     this.hasPlayed ||= status.stage === "playing"
     if (visitor.name !== null && this.hasPlayed) this.name.set(visitor.name)
     this.connections.showPeers(status.routes?.peers ?? [], party.people)
-    this.connections.showDiagnoses(this.hasPlayed ? status.diagnoses : [])
+    // A tab that is cut off has a notice of its own.
+    this.connections.showDiagnoses(this.hasPlayed && !status.isCutOff ? status.diagnoses : [])
     this.others.show(others, () => [others.length > 0 && text(words.waiting.others(listed(others)), "note")])
     this.inviting.update()
     const choice = this.choose(status)
@@ -82,6 +83,6 @@ export class Following {
       return [[stage, diagnoses], () => cards.problem(stage, diagnoses)]
     }
     const step = stage === "nobody" ? "searching" : stage
-    return [step, () => cards.progress(step, hasRelay, node.inviter)]
+    return [step, () => cards.progress(step, hasRelay, node)]
   }
 }

@@ -12,6 +12,8 @@ import type { Card } from "./Overlay.ts"
 import { PartyList } from "./PartyList.ts"
 import { words } from "./words.ts"
 
+const copiedMs = 3_000
+
 /** A canvas, because a Content Security Policy may forbid data URLs. */
 const qrCode = (link: string): HTMLElement => {
   const canvas = element("canvas", { className: "qr", width: 440, height: 440 })
@@ -32,7 +34,8 @@ export class Inviting {
   private readonly unsaved = new Live()
   private readonly party: PartyList
   private codeButton: HTMLElement | null = null
-  private readonly isShareable: boolean
+  /** Whether players on other devices can open the link. */
+  readonly isShareable: boolean
 
   constructor(
     private readonly node: NodeInTab,
@@ -97,7 +100,9 @@ export class Inviting {
     const copy = (pressed: HTMLElement): void => {
       field.select()
       // `navigator.clipboard` is only available over HTTPS.
-      if (document.execCommand("copy")) pressed.textContent = words.copied
+      if (!document.execCommand("copy")) return
+      pressed.textContent = words.copied
+      setTimeout(() => pressed.textContent = words.copy, copiedMs)
     }
     const row = element("div", { className: "link" }, field, button("secondary", words.copy, copy))
     return [this.isShareable && qrCode(this.link()), row]

@@ -7,7 +7,17 @@ import { button, type Child, element } from "./elements.ts"
 import type { Overlay } from "./Overlay.ts"
 import { words } from "./words.ts"
 
-type Name = "rollback" | "host" | "reconnecting" | "unsaved" | "updated" | "unmigrated" | "moved" | "blocked"
+type Name =
+  | "rollback"
+  | "host"
+  | "reconnecting"
+  | "unsaved"
+  | "updated"
+  | "unmigrated"
+  | "moved"
+  | "blocked"
+  | "cut-off"
+  | "second-tab"
 
 const hostShownMs = 4_000
 
@@ -15,8 +25,8 @@ export class Notices {
   private readonly list = element("div", { className: "toasts", role: "status" })
   private isBlocked = false
   private readonly shown = new Map<Name, HTMLElement>()
-  private wasSaved = true
-  private isUnmigrated = false
+  /** The notices whose condition holds, including those that the player has closed. */
+  private readonly holding = new Set<Name>()
   private outdated: TabStatus["outdated"] = null
 
   constructor(overlay: Overlay) {
@@ -36,12 +46,17 @@ export class Notices {
     setTimeout(() => notice.remove(), hostShownMs)
   }
 
-  follow(node: NodeInTab, isApp: boolean): void {
+  /** On a site that is not shareable, a second tab is the only way to a second player, and needs no notice. */
+  follow(node: NodeInTab, isApp: boolean, isShareable: boolean): void {
     this.list.classList.toggle("low", !isApp)
     node.onStatus((status) => {
-      this.showHealth(status, isApp)
+      // The built-in page has its own banner for reconnecting.
+      this.showWhile("reconnecting", isApp && status.isReconnecting === true, words.reconnecting, false)
       this.showVersion(status)
-      this.showMigration(status)
+      this.showWhile("unmigrated", status.migrationFailure != null, words.updated.unmigrated)
+      this.showWhile("unsaved", !status.isSaved, words.notSaved)
+      this.showWhile("cut-off", status.isCutOff === true, words.cutOff)
+      this.showWhile("second-tab", isShareable && status.isSecondTab === true, words.secondTab)
     })
     node.restarts.add((restart) => restart === "moved" && this.show("moved", words.party.hasMoved, true))
   }
@@ -56,19 +71,11 @@ export class Notices {
     else this.show("updated", `${words.updated.title}. ${words.updated[outdated]}`, true, reload("primary"))
   }
 
-  private showMigration({ migrationFailure }: TabStatus): void {
-    if (migrationFailure == null) this.hide("unmigrated")
-    else if (!this.isUnmigrated) this.show("unmigrated", words.updated.unmigrated, true)
-    this.isUnmigrated = migrationFailure != null
-  }
-
-  /** The built-in page has its own banner for reconnecting. */
-  private showHealth({ isReconnecting, isSaved }: TabStatus, isApp: boolean): void {
-    if (!isReconnecting) this.hide("reconnecting")
-    else if (isApp && !this.shown.has("reconnecting")) this.show("reconnecting", words.reconnecting)
-    if (isSaved) this.hide("unsaved")
-    else if (this.wasSaved) this.show("unsaved", words.notSaved, true)
-    this.wasSaved = isSaved
+  private showWhile(name: Name, holds: boolean, text: string, stays = true): void {
+    if (holds && !this.holding.has(name)) {
+      this.holding.add(name)
+      this.show(name, text, stays)
+    } else if (!holds && this.holding.delete(name)) this.hide(name)
   }
 
   /** A notice that `stays` has a button to close it. */

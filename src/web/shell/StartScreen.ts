@@ -22,10 +22,10 @@ export class StartScreen {
   ) {}
 
   /** Resolves to text that holds a valid invitation, or to null for a new game. `leave` is called at the same moment. */
-  run(leave: () => void): Promise<string | null> {
+  run(leave: (isNew: boolean) => void): Promise<string | null> {
     return new Promise((resolve) => {
       this.choose = (link) => {
-        leave()
+        leave(link === null)
         resolve(link)
       }
       this.showStart()

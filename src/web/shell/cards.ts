@@ -2,6 +2,7 @@
 import type { Reload } from "../../client/reloadForUpdate.ts"
 import { absenceWords } from "../../client/tab/AbsenceWords.ts"
 import * as Link from "../../client/tab/Link.ts"
+import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
 import { browserPage } from "../../client/tab/Page.ts"
 import type { Absence, OtherMatch, TabStatus, Waiting } from "../../client/tab/TabStatus.ts"
 import type { Explanation } from "../../core/diagnosis/Explain.ts"
@@ -21,7 +22,11 @@ export const reload = (className: string): HTMLElement => button(className, word
 
 type Step = keyof typeof words.steps
 
-export const progress = (current: Step, hasRelay: boolean, inviter: string | null): Card => {
+export const progress = (
+  current: Step,
+  hasRelay: boolean,
+  { arrival, inviter }: Pick<NodeInTab, "arrival" | "inviter">
+): Card => {
   const steps = (Object.keys(words.steps) as Array<Step>).filter((step) => hasRelay || step !== "contacting")
   const rows = steps.map((step, at) => {
     const className = step === current ? "current" : at < steps.indexOf(current) ? "done" : ""
@@ -31,7 +36,7 @@ export const progress = (current: Step, hasRelay: boolean, inviter: string | nul
   })
   return {
     name: "joining",
-    title: inviter === null ? words.joining : words.invitedBy(inviter),
+    title: arrival === "joining" && inviter !== null ? words.invitedBy(inviter) : words[arrival],
     content: [element("ol", {}, ...rows)]
   }
 }

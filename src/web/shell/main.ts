@@ -87,7 +87,10 @@ const start = async (
     let found = link === null ? Link.ofPage(page) : Link.parse(joinedBy = link)
     failure = null
     if (found === null && !isUnlisted) {
-      const leave = (): void => overlay.show(cards.progress("starting", site.relays.length > 0, null))
+      const leave = (isNew: boolean): void =>
+        overlay.show(
+          cards.progress("starting", site.relays.length > 0, { arrival: isNew ? "founding" : "joining", inviter: null })
+        )
       joinedBy = await new StartScreen(overlay, place, name).run(leave) ?? ""
       found = joinedBy === "" ? null : Link.parse(joinedBy)
     }
@@ -97,7 +100,7 @@ const start = async (
     offering = offerWhile(place, node.ended)
     if (found === null && !isUnlisted) following.inviting.open()
     node.onStatus(following.update)
-    notices.follow(node, isApp)
+    notices.follow(node, isApp, following.inviting.isShareable)
     if (isApp) {
       for (const part of [button("pinned", words.invite, invite), following.connections.notice]) overlay.pin(part)
     }

@@ -20,12 +20,18 @@ export const english = {
   notSaved:
     "This browser cannot save the game. If you close or reload the page, you may lose your seat and your latest moves.",
   reconnecting: "Reconnecting…",
+  cutOff:
+    "You cannot reach the other players. Check your internet connection. If they play on, your moves may be undone.",
+  secondTab:
+    "This game was already open in another tab, so you are a new player here. To keep your seat, close this tab and use the other one.",
   newHost: "The host has changed. The game continues.",
   undone: (seconds: number) =>
     seconds < 1.5
       ? "The last moment of play was undone."
       : `The last ${Math.round(seconds)} seconds of play were undone.`,
   undoneBecause: "Other players continued the game separately, and their version was kept.",
+  founding: "Starting the game",
+  returning: "Returning to the game",
   joining: "Joining the game",
   steps: {
     starting: "Loading the game",
@@ -92,7 +98,8 @@ export const english = {
     reloading: "Reloading…",
     waiting: "Waiting for the new version to load…",
     stopped: "The new version did not load. Reload this page in a few minutes.",
-    unmigrated: "The new version cannot continue your match. The match is still saved, and can continue once the game has been fixed.",
+    unmigrated:
+      "The new version cannot continue your match. The match is still saved, and can continue once the game has been fixed.",
     thereWhilePlaying: "A player has an older version of the game, and must reload to join.",
     unknown: "Not all players have the same version. Everybody needs to reload."
   },

@@ -23,12 +23,18 @@ export const german: Words = {
   notSaved:
     "Dieser Browser kann das Spiel nicht speichern. Wenn du die Seite schließt oder neu lädst, können dein Platz und deine letzten Züge verloren gehen.",
   reconnecting: "Verbindung wird wiederhergestellt…",
+  cutOff:
+    "Du erreichst die anderen nicht. Prüfe deine Internetverbindung. Wenn sie weiterspielen, werden deine Züge vielleicht rückgängig gemacht.",
+  secondTab:
+    "Das Spiel war schon in einem anderen Tab offen, deshalb bist du hier neu dabei. Um deinen Platz zu behalten, schließe diesen Tab und nutze den anderen.",
   newHost: "Der Host hat gewechselt. Das Spiel geht weiter.",
   undone: (seconds) =>
     seconds < 1.5
       ? "Der letzte Moment des Spiels wurde rückgängig gemacht."
       : `Die letzten ${Math.round(seconds)} Sekunden des Spiels wurden rückgängig gemacht.`,
   undoneBecause: "Andere haben getrennt weitergespielt, und ihr Spielstand gilt.",
+  founding: "Das Spiel startet",
+  returning: "Zurück ins Spiel",
   joining: "Du trittst dem Spiel bei",
   steps: {
     starting: "Spiel laden",
@@ -100,7 +106,8 @@ export const german: Words = {
     reloading: "Die Seite wird neu geladen…",
     waiting: "Warten auf die neue Version…",
     stopped: "Die neue Version ließ sich nicht laden. Lade die Seite in ein paar Minuten neu.",
-    unmigrated: "Die neue Version kann eure Partie nicht fortsetzen. Sie bleibt gespeichert und kann weitergehen, sobald das Spiel korrigiert ist.",
+    unmigrated:
+      "Die neue Version kann eure Partie nicht fortsetzen. Sie bleibt gespeichert und kann weitergehen, sobald das Spiel korrigiert ist.",
     thereWhilePlaying: "Jemand hat eine ältere Version des Spiels und muss neu laden, um beizutreten.",
     unknown: "Nicht alle haben dieselbe Version. Alle müssen neu laden."
   },

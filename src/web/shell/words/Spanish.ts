@@ -23,12 +23,18 @@ export const spanish: Words = {
   notSaved:
     "Este navegador no puede guardar la partida. Si cierras o recargas la página, puedes perder tu sitio y tus últimas jugadas.",
   reconnecting: "Reconectando…",
+  cutOff:
+    "No puedes comunicarte con los demás. Comprueba tu conexión a internet. Si siguen jugando, tus jugadas podrían deshacerse.",
+  secondTab:
+    "El juego ya estaba abierto en otra pestaña, así que aquí eres un jugador nuevo. Para conservar tu puesto, cierra esta pestaña y usa la otra.",
   newHost: "El anfitrión ha cambiado. La partida continúa.",
   undone: (seconds) =>
     seconds < 1.5
       ? "Se ha deshecho el último instante de la partida."
       : `Se han deshecho los últimos ${Math.round(seconds)} segundos de la partida.`,
   undoneBecause: "Otros jugadores siguieron por separado y se ha conservado su partida.",
+  founding: "Iniciando la partida",
+  returning: "Volviendo a la partida",
   joining: "Entrando en la partida",
   steps: {
     starting: "Cargando el juego",
@@ -100,7 +106,8 @@ export const spanish: Words = {
     reloading: "Recargando…",
     waiting: "Esperando a que se cargue la nueva versión…",
     stopped: "No se pudo cargar la nueva versión. Recarga la página dentro de unos minutos.",
-    unmigrated: "La nueva versión no puede continuar tu partida. Sigue guardada y podrá continuar cuando se corrija el juego.",
+    unmigrated:
+      "La nueva versión no puede continuar tu partida. Sigue guardada y podrá continuar cuando se corrija el juego.",
     thereWhilePlaying: "Un jugador tiene una versión anterior del juego y debe recargar para unirse.",
     unknown: "No todos tienen la misma versión. Todos deben recargar."
   },

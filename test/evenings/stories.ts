@@ -94,6 +94,16 @@ export const stories = {
   "a player opens the link twice by mistake": openTwice(),
   "a second player in one browser sends an action": openTwice((second) => second.write()),
   "a second player in one browser sends an input": openTwice(({ room }) => room!.setInput({ note: 0 })),
+  "an idle second tab is the last to leave": async (evening, [browser]) => {
+    const [first] = await gather(evening, [browser!])
+    const second = Object.assign(evening.open(browser!), { isWriting: false })
+    for (const app of [first!, second]) {
+      await evening.world.sleep(3_000)
+      evening.close(app)
+    }
+    const again = evening.open(browser!)
+    if (!await evening.world.until(() => again.isPlaying, 10_000)) evening.oracle.fail("playable", "the match waits")
+  },
   "a player loses the network": async (evening, everybody) => {
     const both = await gather(evening, everybody.slice(0, 2))
     both[0]!.tab.loseNetwork()

@@ -114,6 +114,11 @@ export class NodeRun {
     this.running.abort({ failure, isRefused } satisfies Ending)
   }
 
+  private rankSpare({ hasHost, hasInput, linked }: Facts): void {
+    if (hasInput === true) this.slot.update({ isSpare: false })
+    else if (hasHost || linked > 0) this.slot.update({ isLast: linked === 0 })
+  }
+
   private tell(signpost: Signpost | null): void {
     if (signpost !== null && !this.isStopping) this.signposts.send(signpost, `${signpost.kind} ${signpost.echo?.tab}`)
   }
@@ -134,7 +139,7 @@ export class NodeRun {
       case "facts":
         if (this.facts === null || this.facts.hasHost) this.hostedAtMs = page.clock.nowMs()
         if (message.facts.standing === "played" && !this.slot.hasPlay()) this.slot.update({ hasPlay: true })
-        if (message.facts.hasInput === true && this.slot.isSpare()) this.slot.update({ isSpare: false })
+        if (this.slot.isSpare()) this.rankSpare(message.facts)
         this.facts = message.facts
         this.isSaved = message.isSaved
         return this.owner.changed()

@@ -4,7 +4,8 @@
  * continues the most recently used slot that is free. Each match of a link has slots of its own.
  *
  * Players often open a link twice by mistake. The slot of such a tab is a spare until somebody plays in it, and a spare
- * is continued only if no other slot is free, so that it never keeps a player from their seat.
+ * is continued only if no other slot is free, so that it never keeps a player from their seat. The exception is a spare
+ * that was the last node in the game, because the match ends in it.
  */
 import { randomToken, type StorageLike, TabStore } from "../TabStore.ts"
 import type { Release } from "./Locks.ts"
@@ -23,7 +24,7 @@ export interface Slot {
   readonly isNew: boolean
   readonly isSpare: () => boolean
   readonly hasPlay: () => boolean
-  readonly update: (change: Pick<Stored, "hasPlay" | "isLeft" | "isOutdated" | "isSpare">) => void
+  readonly update: (change: Pick<Stored, "hasPlay" | "isLast" | "isLeft" | "isOutdated" | "isSpare">) => void
   /** For the client's seats. */
   readonly storage: StorageLike
   readonly release: Release
@@ -42,6 +43,8 @@ interface Stored {
   /** Whether the player has changed to another match of the link. */
   readonly isLeft?: boolean
   readonly isSpare?: boolean
+  /** For a spare: whether its node had no links when it last ran. */
+  readonly isLast?: boolean
   readonly usedAtMs: number
 }
 
@@ -53,7 +56,7 @@ interface Stored {
  */
 export type Wish = "open" | "switch" | "found" | { readonly keep: string }
 
-const rankOf = ({ isSpare }: Stored): number => Number(isSpare === true)
+const rankOf = ({ isLast, isSpare }: Stored): number => Number(isSpare === true && isLast !== true)
 
 const slotName = /^hostless-node-[0-9a-f]{32}$/
 /** Slots that have not been used for this long are deleted. */

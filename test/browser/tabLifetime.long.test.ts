@@ -22,9 +22,13 @@ describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () =
 
   test("all tabs close, and the first to return continues the match for the others", async () => {
     const { link, open, players } = await gather(2)
-    // The last tab to close holds the end of the match, and is the first whose slot is reused.
-    for (const { tab } of players) await tab.page.close()
     const [ada, bo] = players as [Player, Player]
+    await ada.tab.page.close()
+    // Tabs that close together wait for each other. Bo plays on alone, so his slot holds the end of the match.
+    await until("Bo to host", () => latest(bo).hosts)
+    const { tick } = latest(bo)
+    await until("Bo to play on", () => latest(bo).tick >= tick + 60)
+    await bo.tab.page.close()
     await playing([await open(link, {}, bo)])
     await playing([bo, await open(link, {}, ada)])
     checkHistory(players)

@@ -233,7 +233,7 @@ export const define = <
     Action,
     PrivateView,
     BackendOf<Given, Effect, Value, Data>,
-    "Event" extends Given ? Event : any
+    [Event] extends [never] ? any : Event
   >,
   Given
 > => {

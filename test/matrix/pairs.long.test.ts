@@ -95,8 +95,10 @@ describe.each(["LAN", "runners", "tabs"] as const)("%s", (way) => {
       assert.deepEqual(heard, [["deadline"], ["note 2", "deadline"]])
     })
   })
+})
 
-  it.runIf(way !== "tabs")("an effect is handled once, however often its action is predicted", () => {
+describe.each(["LAN", "runners"] as const)("%s, with a server file", (way) => {
+  it("an effect is handled once, however often its action is predicted", () => {
     const keys: Array<string> = []
     const onEffect: ServerHooks["onEffect"] = ({ coins }, { key }) => keys.push(key) && coins
     return story(way, gameWith(["effects", "prediction", "events"]), { onEffect }, async (running, world) => {
@@ -108,7 +110,7 @@ describe.each(["LAN", "runners", "tabs"] as const)("%s", (way) => {
     })
   })
 
-  it.runIf(way !== "tabs")(
+  it(
     "a room gains effects and accounts in an update, and no account gets an earlier seat",
     () =>
       story(way, gameWith([]), null, async (running, world) => {

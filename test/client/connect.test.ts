@@ -93,10 +93,12 @@ it("after a reload for an update, connect outwaits a node that is waiting for th
   await expect(openLate()).rejects.toMatchObject({ reason: "unreachable" })
   vi.stubGlobal("window", { sessionStorage: memory() })
   onTestFinished(() => void vi.unstubAllGlobals())
-  // The reload itself is not wanted here.
-  const timer = vi.spyOn(globalThis, "setTimeout").mockImplementationOnce(() => 0 as never)
-  assert.equal(reloadForUpdate(), "reloading")
-  timer.mockRestore()
+  // The reload itself is not wanted here. A spy would put the fake timer back when a later file restores all mocks.
+  const { setTimeout: fake } = globalThis
+  globalThis.setTimeout = (() => 0) as never
+  const reload = reloadForUpdate()
+  globalThis.setTimeout = fake
+  assert.equal(reload, "reloading")
   assert.equal((await openLate()).seat, 1)
 })
 

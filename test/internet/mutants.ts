@@ -24,7 +24,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the allowance in Raft's election timeout",
     edits: [edit("layers/group/RaftGroupLinks.ts", "1 + 2 * allowanceMs / timeoutMs", "1")],
-    scenario: "keeps its Raft leader on lossy paths",
+    scenario: "keeps a Raft follower waiting for one retransmission",
     caughtBy: /^(alarm|role):/
   },
   {

@@ -14,19 +14,33 @@ import { alarmsOf, evenly, hostOf, overInternet, unplug } from "./homes.ts"
 const game = tallyOf({ tickRate: 2 })
 const far: Paths = { ...evenly(3, 300), jitterMs: 20 }
 
-const changesOf = (cluster: Cluster): number => cluster.live().reduce((sum, { standings }) => sum + standings.length, 0)
+const rolesOf = (cluster: Cluster): number => cluster.live().reduce((sum, { standings }) => sum + standings.length, 0)
+/** Grows when a node follows another reign, or the host leaves its role. */
+const reignsOf = (cluster: Cluster): number =>
+  cluster.live().reduce(
+    (sum, { standings }) =>
+      sum + new Set(standings.map(({ reign }) => reign?.epoch)).size +
+      standings.filter(({ role }, at) => role !== "host" && standings[at - 1]?.role === "host").length,
+    0
+  )
 
 /** Node 3 founds the game, and the others join it as guests. */
 const join = (cluster: Cluster, n: number) => cluster.start(n, { settings: { guest: n < 3 } })
 const gather = (cluster: Cluster) => Effect.forEach([3, 2, 1], (n) => join(cluster, n))
 
 /** No node raises an alarm or changes its role once the cluster has formed. */
-const steady = (paths: Paths, election: "bully" | "raft", forMs: number) =>
+const steady = (
+  paths: Paths,
+  election: "bully" | "raft",
+  forMs: number,
+  { changesOf = rolesOf, disturb = (_cluster: Cluster): unknown => null } = {}
+) =>
   Effect.gen(function*() {
     const cluster = yield* overInternet(paths, { election, game })
     yield* gather(cluster)
     yield* advance(12_000)
     const [alarms, changes] = [yield* alarmsOf(cluster), changesOf(cluster)]
+    disturb(cluster)
     yield* advance(forMs)
     if (alarms.length > 0) return `alarm: ${alarms[0]}`
     return changesOf(cluster) > changes ? "role: a node changed its role without a fault" : null
@@ -106,7 +120,11 @@ export const scenarios = {
       return alarms.length === 0 ? null : `alarm: ${alarms[0]}`
     }),
   "keeps its host over a lossy relay": () => steady({ ...far, loss: 0.01, relayed: [[0, 2]] }, "bully", 8_000),
-  "keeps its Raft leader on lossy paths": () => steady({ ...evenly(3, 200), loss: 0.02 }, "raft", 8_000),
+  // The election timeout covers one retransmission. If that is lost too, a follower asks for votes, and is refused.
+  "keeps its Raft leader on lossy paths": () =>
+    steady({ ...evenly(3, 200), loss: 0.02 }, "raft", 8_000, { changesOf: reignsOf }),
+  "keeps a Raft follower waiting for one retransmission": () =>
+    steady(evenly(3, 200), "raft", 2_000, { disturb: ({ lan }) => lan.network.stick(idOf(3), idOf(1), 400) }),
   "hands over in one epoch through a relay": () =>
     Effect.gen(function*() {
       const cluster = yield* overInternet({ ...far, relayed: [[1, 2]] }, { game })

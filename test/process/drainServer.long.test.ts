@@ -12,14 +12,16 @@ test("a server hands its rooms to another, and the last one waits for its player
   const [addresses, key] = [[lan.nextAddress(), lan.nextAddress()], "0123456789abcdef0123456789abcdef"]
   const homes = addresses.map(() => ({ XDG_STATE_HOME: temporaryDirectory() }))
   const args = ["serve", "--game", "gather", "--cluster", lan.cluster, "--discovery-port", `${lan.discoveryPort}`]
-  const [last, first] = await Promise.all(addresses.map((address, at) =>
-    new RealNode(address, address, [...args, "--ip", address, "--http-port", "0"], {
-      ...relaxed(),
-      ...homes[at],
-      GAME_KEY: key,
-      GAME_STORAGE: `raft:${addresses[0]}`
-    }).up()
-  ))
+  const [last, first] = await Promise.all(
+    addresses.map((address, at) =>
+      new RealNode(address, address, [...args, "--ip", address, "--http-port", "0"], {
+        ...relaxed(),
+        ...homes[at],
+        GAME_KEY: key,
+        GAME_STORAGE: `raft:${addresses[0]}`
+      }).up()
+    )
+  )
   await untilAll("two runners", [first, last], ({ sharding }) => sharding!.isReady && sharding!.runners.length === 2)
   const player = await connect({ game: Gather, url: last.url, key, name: "Ada", WebSocket: WebSocket as never })
   onTestFinished(player.close)

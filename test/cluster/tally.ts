@@ -86,10 +86,11 @@ export const tallyOf = (
     }
   })
 
-/** A tally whose bots take a seat and send nothing. */
+/** A tally whose only player sends nothing. If it ticks, the seat stays theirs, so that no request tells two logs apart. */
 export const idleTally = (ordering: "tick" | "committed"): AnyGame => ({
   ...tallyOf({ tickRate: 60 }),
   ordering,
+  ...(ordering === "tick" && { seats: { min: 1, max: 1 }, lifetime: { roomMs: 600_000 } }),
   bot: { start: null, think: () => ({ input: null, memory: null }) }
 })
 

@@ -3,6 +3,7 @@ import { games } from "../../../src/games/index.ts"
 import * as Simulation from "../../../src/simulation/Simulation.ts"
 import { scribbling } from "../../actions/notebook.ts"
 import { market } from "../../backend/shop.ts"
+import { idleTally } from "../../cluster/tally.ts"
 import { chimes } from "../../events/chimes.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { showdown } from "../../secrets/showdown.ts"
@@ -20,7 +21,7 @@ const chiming = {
   predictedChimes: () => chimes({ prediction: true })
 }
 
-const testGames = { notebook: scribbling, showdown, market, ...chiming } as Record<string, typeof market>
+const testGames = { notebook: scribbling, showdown, market, idleTally, ...chiming } as Record<string, typeof market>
 
 export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace) => {
   if ("rule" in scenario) return rules[scenario.rule]()

@@ -77,6 +77,18 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^reported: .*without a log/
   },
   {
+    lacks: "a nonce that tells apart two copies that host the same epoch",
+    edits: [edit("layers/ticking/Syncing.ts", "nonce: freshNonce()", "nonce: 0")],
+    scenario: {
+      game: "idleTally",
+      quorum: true,
+      disks: "100ms",
+      durationMs: 9_000,
+      faults: [at(1_500, { kind: "cloned-dir", slot: C, side: [A], forMs: 3_000 })]
+    },
+    caughtBy: /^reported:/
+  },
+  {
     lacks: "dialling an address that announces the node's own id",
     edits: [edit("layers/links/LinkDialer.ts", "target.found === peerId", "true")],
     scenario: { nodes: 1, durationMs: 5_000, faults: [at(600, copy(A, false))] },

@@ -35,9 +35,9 @@ export const templates = readdirSync(at("program/templates")).filter((name) => n
 export const template = async (name: string): Promise<AnyGame> => {
   const [from, to] = [at(`program/templates/${name}`), join(inject("scratch"), `template-${name}-${process.pid}`)]
   mkdirSync(to, { recursive: true })
-  for (const file of readdirSync(from).filter((file) => file.endsWith(".js"))) {
+  for (const file of readdirSync(from).filter((file) => /\.[jt]s$/.test(file))) {
     const source = readFileSync(join(from, file), "utf8").replaceAll(/(?<=from "\.\/\w+\.)js"/g, "ts\"")
-    writeFileSync(join(to, file.replace(/js$/, "ts")), source.replace("hostless/games", at("src/games/index.ts")))
+    writeFileSync(join(to, file.replace(/js$/, "ts")), source.replaceAll("hostless/games", at("src/games/index.ts")))
   }
   return (await import(join(to, "game.ts")) as { default: AnyGame }).default
 }

@@ -157,7 +157,7 @@ export type Defined<G extends AnyGame, Given> = G & { readonly [Name in Given & 
 
 /** The backend of a game that was `Given` these members. The schemas that it lacks stay `any`, as in `AnyGame`. */
 type BackendOf<Given, Effect, Value, Data> = [Given & keyof Backend] extends [never] ? Backend : Backend<
-  "Effect" extends Given ? Effect : any,
+  [Effect] extends [never] ? any : Effect,
   "Answer" extends Given ? Value : any,
   "AccountData" extends Given ? Data : any
 >

@@ -32,7 +32,7 @@ const game = define({
   join: () => ({ phase: "play", at: [1, 0], turn: 1, goal: 1 }),
   migrations: {
     1: (old) => ({ round: old.round }),
-    2: ({ round }: { round: number }) => ({ phase: "bid", at: [1, 1], turn: round, goal: 5 })
+    2: ({ round }) => ({ phase: "bid", at: [1, 1], turn: round, goal: 5 })
   },
   leave: (state) => state,
   step: (state, inputs) => inputs.map(({ seat }) => seat).includes(state.turn) ? { ...state, phase: "play" } : state,

@@ -75,6 +75,7 @@ test("types follow from the schemas, and a mistake is reported where it is", () 
     const line = game.slice(0, game.indexOf(from)).split("\n").length
     const error = errors.find((one) => one.startsWith(`${name}.mts(${line},`)) ?? assert.fail(`${name}: ${stdout}`)
     assert.match(error, message)
-    assert.ok(error.length < 600, error)
+    // A migration may be a function or an object, so its error has a further first line that names that union.
+    assert.ok((name === "wrongMigration" ? error.slice(error.indexOf("\n")) : error).length < 600, error)
   }
 })

@@ -15,9 +15,10 @@ export const ofChangelog = (changelog, version) => [
 ]
 
 const page =
-  /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
+  /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css|png)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
-const tab = /^dist\/tab\/(?:exports\.json|licences\.md|shell\.css|(?:own|built-in|qr|script)\/[\w-]+\.js)$/
+const tab =
+  /^dist\/tab\/(?:(?:ex|im)ports\.json|licences\.md|loading\.js|shell\.css|(?:node|qr|script)\/[\w-]+\.js|pictures\/[\w-]+\.(?:jpg|png))$/
 const program =
   /^dist\/program\/(?:storageThreadMain\.js|(?:compiler|main|own|play|simulation)\.cjs|[\w-]+-[\w-]{8}\.c?js|licences\.md)$/
 
@@ -30,11 +31,14 @@ const program =
  */
 export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, tracked) => {
   /** @param {string} path */
+  const isCompiled = (path) =>
+    path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts"))
+  /** @param {string} path */
   const belongs = (path) =>
     path === "LICENSE" || page.test(path) || lab.test(path) || tab.test(path) || (directory === ""
-      ? tracked.has(path) || program.test(path)
-        || (path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts")))
-      : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz")
+      ? tracked.has(path) || program.test(path) || isCompiled(path)
+      : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz"
+        || (path.startsWith("dist/web/shell/") && isCompiled(path)))
   const modules = Object.values(exports).flatMap((path) =>
     path.includes("*") ? [] : [path, path.replace(/js$/, "d.ts")]
   )

@@ -416,7 +416,10 @@ describe("a follower that was cut off", () => {
           yield* advance(cutMs - 1_000)
           const before = yield* sentBy(3)
           const lacks = (yield* stateOf(cluster.node(3))).seq - seq
-          yield* cluster.rejoin([1], [2, 3])
+          // The host first. A link relayed by node 2 would soon be replaced, and the event in flight on it sent again.
+          yield* cluster.rejoin([1], [3])
+          yield* advance(2_000)
+          yield* cluster.rejoin([1], [2])
           yield* advance(2_000)
           const after = yield* sentBy(3)
           assert.strictEqual(after.snapshotsSent - before.snapshotsSent, whole ? 1 : 0)

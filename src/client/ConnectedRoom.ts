@@ -198,7 +198,8 @@ export class ConnectedRoom implements Room {
 
   readonly addBot = (level: BotLevel = "medium"): void => {
     const { game } = this.setup
-    if (game !== undefined && game.bot === undefined) throw new ClientError("invalid", "This game defines no bot.")
+    if (game !== undefined && game.bot === undefined) invalid("This game defines no bot.")
+    if (!["easy", "medium", "hard"].includes(level)) invalid(`A bot's level is easy, medium or hard, not ${level}.`)
     this.client.connection.send({ _tag: "add-bot", level })
   }
 

@@ -10,6 +10,7 @@ import type { JoinOptions, Room, ViewOf } from "./Room.ts"
 import type { Token } from "./SignIn.ts"
 import type { StorageLike } from "./TabStore.ts"
 import type { Transport } from "./Transport.ts"
+import { warnOfUnknown } from "./UnknownOptions.ts"
 import type { WebOptions } from "./WebTransport.ts"
 
 /** The options of `connect`. Only `game` is required. */
@@ -70,6 +71,8 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   if (typeof options.game?.view !== "function") {
     throw new ClientError("invalid", "connect() needs the game from define().")
   }
+  // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
+  if (!import.meta.env?.PROD) warnOfUnknown(options)
   await prepare(options.game)
   return connectIn(options, await Opening.tabOfSite(options), systemClock)
 }

@@ -173,9 +173,18 @@ describe("a connected room", () => {
     assert.deepEqual([late.id, late.seat, late.players], ["empty", null, []])
   })
 
+  it("warns about an option that it does not have", async () => {
+    const { open } = await cluster(game)
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+    onTestFinished(() => warn.mockRestore())
+    await open({ name: "Ada", quickmatch: true } as object)
+    assert.deepEqual(warn.mock.calls, [[`hostless: connect() has no option "quickmatch", so it is ignored.`]])
+  })
+
   it("starts a match against a bot and draws interpolated frames", async () => {
     const { open } = await cluster(Pong)
     const room = await open({ room: "duel", options: { points: 3 }, track: () => ({ ball: [1, 2] }) })
+    assert.throws(() => room.addBot("hrad" as "hard"), "easy, medium or hard, not hrad")
     room.addBot("easy")
     room.setReady()
     await until(() => room.match?.stage === "playing")

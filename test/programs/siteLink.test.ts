@@ -32,5 +32,7 @@ it.each(["/coins/", "/coins", "/coins/index.html", "/coins/lobby"])("finds the s
 })
 
 it("names the folder that the link gives if there is no site", async () => {
-  for (const text of await relaysAt("/gems")) assert.include(text, "Cannot read http://HOST/gems/hostless.json")
+  const [play, doctor] = await relaysAt("/gems")
+  for (const text of [play, doctor]) assert.include(text, "Cannot read http://HOST/gems/hostless.json")
+  assert.include(doctor, `For a server or a gateway, use "hostless status".`)
 })

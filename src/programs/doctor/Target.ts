@@ -36,6 +36,14 @@ const siteTimeoutMs = 3_000
 
 const fail = (detail: string): StartError => new StartError({ detail })
 
+/** A server or a gateway has no `hostless.json`. */
+const unreadable = (problem: string): StartError =>
+  fail(
+    problem.endsWith(" 404.")
+      ? `${problem} This command checks a site from "hostless build". For a server or a gateway, use "hostless status".`
+      : problem
+  )
+
 /** The parser's own message may quote a password, so only its position is kept. */
 const notJson = ({ message }: SyntaxError): string => `It is not JSON${/ at position \d+/.exec(message)?.[0] ?? ""}.`
 
@@ -65,7 +73,7 @@ export const of = Effect.fnUntraced(function*(given: Given): Effect.fn.Return<Ta
   const link = named !== null && /^https?:\/\//i.test(named) && URL.canParse(named) ? named : null
   if (link !== null && new URL(link).username !== "") return yield* fail("The site's address must not hold a password.")
   const { unknownKeys, ...site }: Site = link !== null
-    ? yield* Effect.mapError(LinkedSite.read(link, siteTimeoutMs), fail)
+    ? yield* Effect.mapError(LinkedSite.read(link, siteTimeoutMs), unreadable)
     : named !== null
     ? yield* fromDisk(named)
     : { relays: [], unknownKeys: [] }

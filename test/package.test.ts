@@ -48,7 +48,6 @@ describe("the packages", () => {
 
   it("declare Effect and optional integrations as peer dependencies", () => {
     assert.deepStrictEqual(Object.keys(library.dependencies), [
-      "@msgpack/msgpack",
       "@noble/ciphers",
       "@noble/curves",
       "@noble/hashes",

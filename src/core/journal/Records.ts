@@ -2,12 +2,12 @@
  * Converts the records of journal and replay files to and from frames. Everything read is validated, game states
  * against the game's schema.
  */
-import { Decoder } from "@msgpack/msgpack"
 import { deflateSync, inflateSync } from "fflate"
 import type { Head, RoomSnapshot } from "../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion, type Header, PlainRecord } from "../../protocol/Journal.ts"
+import { fieldOf } from "../../protocol/MsgpackField.ts"
 import { guardOf } from "../../protocol/PlainForm.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { type BitReader, BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
@@ -15,16 +15,6 @@ import { logsCodec, type Run } from "../codec/Logs.ts"
 import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Segment from "./Segment.ts"
-
-const utf8 = new TextDecoder()
-/** Reads any MessagePack. It puts a dot before each key, because the decoder refuses the key `__proto__`. */
-const withoutLimits = new Decoder({
-  keyDecoder: {
-    canBeCached: () => true,
-    decode: (bytes, at, length) => `.${utf8.decode(bytes.subarray(at, at + length))}`
-  },
-  mapKeyConverter: String
-})
 
 export type Record =
   | PlainRecord
@@ -146,7 +136,7 @@ const isRoomId = guardOf(RoomId.ast)
 /** The room of a snapshot that is otherwise unreadable. */
 const roomIn = (body: Uint8Array): RoomId | undefined => {
   try {
-    const room = (withoutLimits.decode(body.subarray(1)) as { ".state": { ".room": unknown } })[".state"][".room"]
+    const room = fieldOf(body.subarray(1), ["state", "room"])
     return isRoomId(room) ? room as RoomId : undefined
   } catch {
     return undefined

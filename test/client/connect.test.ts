@@ -1,5 +1,5 @@
 /** `connect` against three virtual nodes, with fake timers. */
-import { Clock, Context, Effect, Exit, Logger, LogLevel, Schema, Scope } from "effect"
+import { Clock, Context, Duration, Effect, Exit, Logger, LogLevel, Schema, Scope } from "effect"
 import { afterEach, assert, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest"
 import {
   connect,
@@ -32,7 +32,11 @@ const settled = async <A>(promise: Promise<A>): Promise<A> => {
 }
 
 const run = <A>(effect: Effect.Effect<A>): Promise<A> => {
-  const clock = Object.assign(Clock.make(), { unsafeCurrentTimeNanos: () => BigInt(Date.now()) * 1_000_000n })
+  const clock = Object.assign(Clock.make(), {
+    unsafeCurrentTimeNanos: () => BigInt(Date.now()) * 1_000_000n,
+    // Fake timers round down, so a fiber that waits for a deadline less than 1 ms away would never reach it.
+    sleep: (duration: Duration.Duration) => Clock.make().sleep(Duration.millis(Math.ceil(Duration.toMillis(duration))))
+  })
   return settled(Effect.runPromise(effect.pipe(Effect.withClock(clock), Logger.withMinimumLogLevel(LogLevel.None))))
 }
 

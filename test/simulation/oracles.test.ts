@@ -122,6 +122,18 @@ describe("a host that was replaced during a pause", () => {
   })
 })
 
+it("a committed log may go back only on a node that has begun another group's log", () => {
+  const goesBack = (wasEmpty: boolean, isCommitted = true) => {
+    const state = stateAfter(...ticks(5))
+    const known = knownOf(1, { standing: standingIn("peer", first), state, shown: state, wasEmpty })
+    const { broken, world } = worldOf([known], { quorum: true, isCommitted })
+    new LogOracle(world).folded(known, stateAfter(...ticks(2)))
+    return broken
+  }
+  assert.isEmpty(goesBack(true))
+  assert.deepStrictEqual([goesBack(false), goesBack(true, false)], [["4"], ["4"]])
+})
+
 it("a node that has waited for its majority must play in time after a recovery, but not at once", () => {
   const host = knownOf(1, { standing: standingIn("host", first) }, { state: "running" })
   const waiting = knownOf(2, { standing: standingIn("electing", second, second) }, { state: "running" })

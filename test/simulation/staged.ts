@@ -42,6 +42,7 @@ export const knownOf = (n: number, change: Partial<Known>, node: Partial<Simulat
     standing: null,
     reignedAtMs: 0,
     tasks: 0,
+    wasEmpty: false,
     state: null,
     before: null,
     shown: null,

@@ -3,6 +3,7 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import { type Ack, basesMax } from "../../protocol/ViewBits.ts"
 import { OwnViews } from "./OwnViews.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
+import type { ReceivedView } from "./Views.ts"
 
 export class ViewSender {
   /** Whether the client accepts packed views. */
@@ -22,9 +23,16 @@ export class ViewSender {
   private applied: number | undefined
   /** The ack in `base`. It stays null if views can be lost, so that each of them carries its ack. */
   private ack: Exclude<Ack, "same"> = null
+  /** The last view of a room that had ended before the client came. It was not told of that end, so it sees nothing of it. */
+  private missed: ReceivedView | null = null
 
   /** `isLossy` is whether the transport can lose views. */
   constructor(private readonly isLossy: boolean) {}
+
+  /** The client begins to watch this feed, which other clients may have kept open. */
+  begin({ newest }: RoomFeed): void {
+    this.missed = newest?.view.ended === true ? newest : null
+  }
 
   /** Forgets the client's base, so that the next view is sent in full. */
   reset(): void {
@@ -46,7 +54,7 @@ export class ViewSender {
 
   /** Whether the feed has a view that this client needs. */
   isDue(feed: RoomFeed, seat: SeatId | null): boolean {
-    if (feed.head === null) return false
+    if (feed.head === null || feed.head.shown === this.missed) return false
     if (this.number >= feed.number) return false
     return !this.foresees || !this.readsBits || seat !== this.seat || this.number < feed.newsNumber
       || (seat !== null && feed.head.view.acks[seat]?.[0] !== this.applied)

@@ -211,6 +211,7 @@ export class Screen implements Watcher {
     this.feed = feed
     this.room = room
     feed.watchers.add(this)
+    this.views.begin(feed)
     this.resync()
   }
 

@@ -15,6 +15,8 @@ export interface Known {
   tasks: number
   /** The state of its main room at the last check. */
   state: RoomState | null
+  /** Whether it has been without that room since then. */
+  wasEmpty: boolean
   /** The state held by the node's previous process, and when this process replaced it. */
   readonly before: { readonly state: RoomState | null; readonly untilMs: number } | null
   /** The last state shown to its clients, and the root of its reign at that time. */

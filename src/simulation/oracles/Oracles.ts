@@ -71,6 +71,7 @@ export class Oracles {
       standing: null,
       reignedAtMs: this.world.nowMs(),
       state: null,
+      wasEmpty: false,
       before: former === undefined ? null : { state: former.state, untilMs: this.world.nowMs() },
       shown: null,
       shownLine: null,
@@ -185,6 +186,7 @@ export class Oracles {
       if (this.world.isCommitted) this.effects.shown(state)
       known.state = state
     }
+    known.wasEmpty = state === null
     // A node that is shutting down no longer reports its reign.
     const shown = known.node.isUp ? shownOf(known.node) : null
     if (shown !== null && shown !== known.shown) {

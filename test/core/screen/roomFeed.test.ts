@@ -44,6 +44,8 @@ const roomOf = (game: AnyGame, { foresees = true, isLossy = false, theirs = game
   fold({ _tag: "seated", seat, tokenHash: "1".repeat(64) as never, profile, node: reign.host })
   receive(send()!)
   return {
+    feed,
+    fold,
     send,
     receive,
     tick: (input?: GatherInput) => fold({ _tag: "tick", inputs: input ? [[seat, ++inputs as never, input]] : [] }),
@@ -193,4 +195,21 @@ describe("when views can be lost", () => {
       { numRuns: 30 }
     )
   })
+})
+
+it("a client that arrives after a room has ended gets none of its views, even from a feed that others kept open", () => {
+  const { feed, fold, send } = roomOf(Gather)
+  const arrive = () => {
+    const sender = new ViewSender(false)
+    sender.begin(feed)
+    return sender
+  }
+  assert.isTrue(arrive().isDue(feed, null))
+  fold({ _tag: "ended", why: "rules" })
+  assert.isNotNull(send())
+  const late = arrive()
+  late.reset()
+  assert.isFalse(late.isDue(feed, null))
+  feed.show(roomOf(Gather).feed.newest!)
+  assert.isTrue(late.isDue(feed, null))
 })

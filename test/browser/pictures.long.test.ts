@@ -73,8 +73,8 @@ const stopClock = (page: Page, laterMs = 0): Promise<unknown> =>
   page.evaluate(`{ const nowMs = performance.now() + ${laterMs}; performance.now = () => nowMs }`)
 
 /** Makes the node give this reason over HTTP for the failing WebSocket. */
-const doorSays = (door: string, title: string) => async (page: Page): Promise<void> => {
-  await page.route("**/api/door", (route) => route.fulfill({ json: { door } }))
+const doorSays = (admission: string, title: string) => async (page: Page): Promise<void> => {
+  await page.route("**/api/admission", (route) => route.fulfill({ json: { admission } }))
   await seen(title)(page)
 }
 

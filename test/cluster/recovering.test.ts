@@ -102,3 +102,18 @@ inTime("a majority with too few intact logs logs how to continue, and the advice
     }
   }).pipe(Effect.provide(Logger.replace(Logger.defaultLogger, logger)))
 })
+
+inTime("a newcomer says once why it cannot join a match that lacks its majority", () => {
+  const lines: Array<string> = []
+  const logger = Logger.make(({ message }) => void lines.push(String(message)))
+  return Effect.gen(function*() {
+    const cluster = yield* makeCluster({ election: "raft" })
+    yield* cluster.startAll([1, 2, 3], { bots: 1 })
+    for (const n of [2, 3]) yield* cluster.kill(cluster.node(n))
+    yield* advance(1_000)
+    yield* cluster.start(4)
+    yield* advance(12_000)
+    assert.lengthOf(lines.filter((line) => line.includes("lacks its majority")), 1)
+    assert.isNull((yield* statusOf(cluster.node(4))).epoch)
+  }).pipe(Effect.provide(Logger.replace(Logger.defaultLogger, logger)))
+})

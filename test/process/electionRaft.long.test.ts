@@ -7,7 +7,7 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { rarely } from "../setup/often.ts"
 import { stopwatch } from "./machine.ts"
-import { agreed, allVote, figure, Lan, run, sleep, split, untilAll, watch } from "./nodes.ts"
+import { agreed, allVote, eventually, figure, Lan, run, sleep, split, untilAll, watch } from "./nodes.ts"
 
 const raft = { args: ["--election", "raft"] }
 
@@ -59,9 +59,13 @@ describe("with --election raft", () => {
     await sleep(1_000)
     assert.equal((await last!.status()).clock, clock, "no tick without a majority")
 
-    // Restarted nodes play without it, until a person decides that the others are gone for good.
+    // Newcomers wait with it, until a person decides that the others are gone for good.
     const newcomers = await lan.startAll(2, raft)
-    await untilAll("newcomers to play", newcomers, (status) => status.clock > 60)
+    await eventually(
+      "the reason",
+      async () => newcomers.every(({ stderr }) => /lacks its majority/.test(stderr)) || null
+    )
+    for (const newcomer of newcomers) assert.equal((await newcomer.status()).epoch, null)
     const careful = await run(["recover", "--url", last!.url])
     assert.equal(careful.code, 1)
     assert.match(careful.stderr, /This stops waiting for .*\. Add --yes/)

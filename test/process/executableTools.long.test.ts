@@ -16,7 +16,7 @@ describe.skipIf(!canInstallDebian)("the one file (skipped without root and deboo
     assert.match(await hostless("bench hosted --rooms 1 --seconds 1 --json"), /cpuCores/)
   })
 
-  test("creates a game, plays it with the project's Effect, and reports the line of an error", async () => {
+  test("creates a game, plays it without a second copy of Effect, and reports the line of an error", async () => {
     await hostless("new coins")
     const game = join(debian, "tmp/coins")
     await complete(game, "npm", ...quietly)
@@ -25,9 +25,9 @@ describe.skipIf(!canInstallDebian)("the one file (skipped without root and deboo
       launcher: ["unshare", ...launcher.slice(1, -1), "NODE_DEBUG=esm", "/hostless"]
     })
     await played([node])
-    assert.deepEqual([...new Set(node.stderr.match(/file:\S*(?:fiberRuntime|\/effect-[\w-]+)\.js/g))], [
-      "file:///tmp/coins/node_modules/effect/dist/esm/internal/fiberRuntime.js"
-    ])
+    // The program lends the rules its own Effect.
+    assert.match(node.stderr, /file:\S*\/coins\/\S*game\S*js/)
+    assert.doesNotMatch(node.stderr, /fiberRuntime/)
     writeFileSync(join(game, "broken.js"), "\n\nexport default )")
     await assert.rejects(hostless("play coins/broken.js --ip 127.0.0.1"), /line 3/)
   })

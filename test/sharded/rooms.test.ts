@@ -65,6 +65,25 @@ test(
 )
 
 test(
+  "a drained runner gets no room back when the last one drains too",
+  Effect.fnUntraced(function*({ gateway, runner }) {
+    const [first, last, door] = [yield* runner(), yield* runner(), yield* gateway()]
+    const rooms = ["a", "b", "c", "d", "e", "f"]
+    for (const room of rooms) yield* Effect.fork(door.run(bot(room)))
+    yield* until(door.status, ({ players }) => players.length === rooms.length)
+    for (const one of [first, last]) {
+      yield* Context.get(one.services, Drain).begin
+      yield* until(first.status, ({ sharding }) => sharding!.isDrained)
+    }
+    yield* Effect.sleep("6 seconds")
+    assert.deepEqual([(yield* first.status).rooms.length, (yield* last.status).rooms.length], [0, rooms.length])
+    // The drained runner is still its standby.
+    yield* last.kill
+    yield* until(first.status, ({ players }) => players.length === rooms.length)
+  })
+)
+
+test(
   "rooms of an old version finish on their runners, and new rooms open on the new version",
   Effect.fnUntraced(function*({ gateway, runner }) {
     const [old, oldDoor] = [yield* runner(), yield* gateway()]

@@ -27,6 +27,10 @@ export type Step =
 
 const wait: Step = { _tag: "wait" }
 
+/** Whether a peer holds a match. */
+export const seesMatch = (sights: PeerReports): boolean =>
+  [...sights.values()].some((sight) => sight?.stake !== undefined)
+
 export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, patienceMs }: Patience): Step => {
   let best: Extract<Step, { readonly _tag: "ask" }> | null = null
   let bestWeight: ReturnType<typeof weightOf> = null
@@ -55,7 +59,7 @@ export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, 
   }
   if (best !== null) return best
   // A match that is waiting for its majority may resume, and a second game would then be rolled back.
-  if (forMs < listenMs || [...sights.values()].some((sight) => sight?.stake !== undefined)) return wait
+  if (forMs < listenMs || seesMatch(sights)) return wait
   // A peer that has not reported yet may be in a group.
   const isUnknown = [...sights.values()].some((sight) => sight === null)
   return (isElecting || higher || isUnknown) && forMs < patienceMs ? wait : { _tag: "found" }

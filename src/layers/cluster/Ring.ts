@@ -5,6 +5,7 @@
 import * as RunnerAddress from "@effect/cluster/RunnerAddress"
 import { Hash, HashRing } from "effect"
 import { gameShape } from "../../core/Shape.ts"
+import { locksOf } from "../../core/standby/Registry.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
@@ -32,6 +33,18 @@ export const eligible = (members: ReadonlyArray<Member>): ReadonlyArray<Member> 
 
 export const membersOf = ({ members }: Registry, group: string): ReadonlyArray<Member> =>
   members.filter((one) => one.group === group)
+
+/**
+ * The members among which the shards are divided. If all are draining, one that has given its shards away gets none back,
+ * because its operator has been told that it can be stopped.
+ */
+export const ownersIn = (registry: Registry, group: string): ReadonlyArray<Member> => {
+  const members = eligible(membersOf(registry, group))
+  const owners = members.filter(({ isDraining, number }) =>
+    !isDraining || locksOf(registry, group).some((lock) => lock?.owner === number)
+  )
+  return owners.length > 0 ? owners : members
+}
 
 /** Returns a function that maps each shard to a member's number (empty without members). It caches its last result. */
 export const assigner = (): (members: ReadonlyArray<Member>) => ReadonlyArray<number> => {

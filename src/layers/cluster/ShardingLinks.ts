@@ -83,18 +83,18 @@ export const serve = Effect.map(
 export const listing = (registry: () => Registry, group: string, self: Self | null): RunnerStorage["Type"] => {
   const entry = (member: Self, isHealthy: boolean) =>
     [Runner.make({ address: Ring.addressOf(member), groups: [group], weight: 1 }), isHealthy] as const
-  let last: { readonly members: Registry["members"]; readonly list: Array<ReturnType<typeof entry>> } | undefined
+  let last: { readonly registry: Registry; readonly list: Array<ReturnType<typeof entry>> } | undefined
   return {
     // `Sharding` polls this, and gives each poll 5 s. A new registry ends the wait.
     getRunners: Effect.map(whileIdle(idleMs), () => {
-      const { members } = registry()
-      if (last?.members === members) return last.list
-      const healthy = Ring.eligible(Ring.membersOf(registry(), group))
+      const now = registry()
+      if (last?.registry === now) return last.list
+      const healthy = Ring.ownersIn(now, group)
       const list = healthy.map((member) => entry(member, true))
       if (self !== null && !healthy.some(({ peerId }) => peerId === self.peerId)) {
         list.push(entry(self, list.length === 0))
       }
-      last = { members, list }
+      last = { registry: now, list }
       return list
     }),
     register: () => Effect.map(Random.nextIntBetween(0, 1_024), MachineId.make),

@@ -17,6 +17,11 @@ import type { GroupState } from "./GroupState.ts"
  */
 const forgottenMs = 3_000
 
+/** A newcomer says why it waits after this long, which is more than any election takes. */
+const explainsAfterMs = 5_000
+const withoutMajority = "This node cannot join yet, because the cluster's match lacks its majority. "
+  + `Run "hostless status" on a node of that match to see who is missing.`
+
 export const make = (
   state: GroupState,
   { found, freshId, join, leave, recover, resume }: GroupLifecycle,
@@ -24,6 +29,16 @@ export const make = (
   isUpdating: () => boolean
 ) => {
   const { peers, nowMs, options, self } = state
+
+  let explainedFor: number | null = null
+
+  /** Warns once for each wait. A node without a group knows no members, so its own status cannot list the missing ones. */
+  const explain = (forMs: number): Effect.Effect<void> => {
+    const isBlocked = forMs >= explainsAfterMs && Founding.seesMatch(peers.sights)
+    if (!isBlocked || explainedFor === state.sinceMs) return Effect.void
+    explainedFor = state.sinceMs
+    return Effect.logWarning(withoutMajority)
+  }
 
   const hasBetterChance = ({ group }: GroupMembership): boolean =>
     (nowMs() - state.sinceMs >= forgottenMs && !peers.seesVoter(group) && !state.isMatchInLog)
@@ -46,7 +61,7 @@ export const make = (
       const step = Founding.next({ self, sights, dissolved, forMs }, { listenMs, ...patience })
       switch (step._tag) {
         case "wait":
-          return Effect.void
+          return explain(forMs)
         case "found":
           return (guest === true && state.guard.seq() === 0) || isUpdating() ? Effect.void : found
         case "ask":

@@ -75,7 +75,7 @@ export const make = Effect.fnUntraced(
     let isSettled = false
 
     const members = () => Ring.membersOf(known.now, group)
-    const owners = () => ownersAmong(Ring.eligible(members()))
+    const owners = () => ownersAmong(Ring.ownersIn(known.now, group))
 
     const plan = (): ReadonlyArray<LockChange> => {
       const { me } = membership

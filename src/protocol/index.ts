@@ -9,6 +9,7 @@
  * ```
  */
 export * as Action from "./Action.ts"
+export type { Announced } from "./Announced.ts"
 export * as Beat from "./Beat.ts"
 export * as Bully from "./Bully.ts"
 export * as Conversation from "./Conversation.ts"

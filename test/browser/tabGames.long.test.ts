@@ -104,7 +104,9 @@ describe.skipIf(findChromium() === null)("a static site (skipped without Chromiu
     await open(link)
     await until(cleo, ({ seat, view }, [own, before]) => seat === own && view!.seq >= before!, [seat, seq])
     await entered(cleo)
-    await move(cleo, "2")
+    // A city that is away cannot be attacked.
+    await until(cleo, ({ view }) => view!.seats["1"]?.away === false)
+    await move(cleo, "1")
     assert.deepEqual(errors(), [])
   })
 })

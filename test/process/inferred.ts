@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import { define, Gather } from "hostless/games"
 import {
   BotsPlaying,
+  ClusterNode,
   Engine,
   GameClientRemote,
   LanNode,
@@ -68,6 +69,7 @@ export const over = PeerLinksOver.layer
 export const lan = VirtualLan.make()
 export const bot = BotsPlaying.play
 export const vnode = Effect.flatMap(lan, (l) => VirtualNode.start(l, { game: Gather, rank: 1 }))
+export const gateway = ClusterNode.gatewayLayer
 export const remote = GameClientRemote.layer
 export const raftLog = RaftLogLinks.layer
 export const own = define(Gather)

@@ -97,7 +97,10 @@ const theirs = (bytes: Uint8Array): unknown => {
     mapKeyConverter: (key) => typeof key === "string" ? key : intended(),
     extensionCodec: { tryToEncode: () => null, decode: intended }
   }).decode(bytes)
-  return depthOf(decoded) > depthMax ? intended() : decoded
+  // A repeated key replaces the earlier value, but that value's depth counts too.
+  let keys = 0
+  const whole = bytes.length < depthMax ? decoded : new Decoder({ mapKeyConverter: () => keys++ }).decode(bytes)
+  return depthOf(whole) > depthMax ? intended() : decoded
 }
 
 const refused = Symbol("refused")

@@ -16,6 +16,7 @@ import * as ReplicaFolding from "../ticking/ReplicaFolding.ts"
 import { backend } from "./EngineBackend.ts"
 import { aroundPlaced, health } from "./EngineParts.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
+import { hidePrivate } from "./PrivateServices.ts"
 
 export { around, health } from "./EngineParts.ts"
 
@@ -25,7 +26,8 @@ const game = backend.pipe(
   Layer.provideMerge(Layer.provide(GameClientLocal.layer, SleepingRooms.replica)),
   Layer.provideMerge(GameServerSequencing.layer),
   Layer.provideMerge(Layer.provide(ReplicaFolding.layer, SleepingRooms.journal)),
-  Layer.provideMerge(SleepingRooms.layer)
+  Layer.provideMerge(SleepingRooms.layer),
+  hidePrivate
 )
 
 /** The same engines without the handover on release, so that they stop like a crashed process. */

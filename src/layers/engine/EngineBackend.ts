@@ -3,5 +3,8 @@ import { Layer } from "effect"
 import * as DeliveryOnHost from "../backend/DeliveryOnHost.ts"
 import * as OwnRoomsLocal from "../clients/OwnRoomsLocal.ts"
 import * as RoomFinders from "../clients/RoomFinders.ts"
+import { hidePrivate } from "./PrivateServices.ts"
 
-export const backend = Layer.provide(Layer.merge(RoomFinders.layer, OwnRoomsLocal.layer), DeliveryOnHost.layer)
+export const backend = hidePrivate(
+  Layer.provide(Layer.merge(RoomFinders.layer, OwnRoomsLocal.layer), DeliveryOnHost.layer)
+)

@@ -23,6 +23,7 @@ import * as Post from "../cluster/Post.ts"
 import * as Ring from "../cluster/Ring.ts"
 import * as RoomEntity from "../cluster/RoomEntity.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
+import { hidePrivate } from "../engine/PrivateServices.ts"
 import { handleInline } from "../queues/Inline.ts"
 import * as Attaching from "./Attaching.ts"
 import * as GatewayFinder from "./GatewayFinder.ts"
@@ -131,4 +132,4 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       take: (room, player) => Effect.zipRight(use(room), client.take(room, player))
     })
   )
-}))
+})).pipe(hidePrivate)

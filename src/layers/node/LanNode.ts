@@ -15,6 +15,7 @@ import { MessageTap } from "../../services/Tracing.ts"
 import * as GameClientReplay from "../clients/GameClientReplay.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
+import { hidePrivate } from "../engine/PrivateServices.ts"
 import * as Shutdown from "../engine/Shutdown.ts"
 import * as TraceKept from "../engine/TraceKept.ts"
 import * as AsideRetention from "../group/AsideRetention.ts"
@@ -217,7 +218,7 @@ const membersOf = ({ dataDir }: Options) => dataDir === undefined ? Layer.empty 
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
     Layer.provideMerge(
-      SleepDiskFiles.layer({ dataDir: options.dataDir, isServer: capacity === ofServer }),
+      hidePrivate(SleepDiskFiles.layer({ dataDir: options.dataDir, isServer: capacity === ofServer })),
       journalOf(options)
     ),
     Layer.mergeAll(

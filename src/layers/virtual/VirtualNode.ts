@@ -15,6 +15,7 @@ import { Organs } from "../../services/Organs.ts"
 import type { RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
+import { hidePrivate } from "../engine/PrivateServices.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
 import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
 import type { Disk } from "../journal/Disk.ts"
@@ -75,7 +76,9 @@ const baseLayerOf = (lan: VirtualLan, { game, identity, journal, settings, sleep
     Layer.provideMerge(MessageQueuesBounded.layer),
     // Never inherit the storage of a real node that is running this one.
     Layer.provideMerge(
-      sleeping === undefined ? SleepDisk.none : Layer.orDie(SleepDisk.layer({ disk: sleeping, isStored: true }))
+      hidePrivate(
+        sleeping === undefined ? SleepDisk.none : Layer.orDie(SleepDisk.layer({ disk: sleeping, isStored: true }))
+      )
     ),
     Layer.provideMerge(journal ?? Layer.succeed(Journal, noJournal)),
     Layer.provideMerge(identity),

@@ -1,0 +1,15 @@
+/**
+ * Leaves the services that the package does not export out of a layer's type. A user's declarations could not name them,
+ * and would no longer compile. The layer still provides them, and their users look them up as optional services.
+ */
+import type { Layer } from "effect"
+import type { OwnRooms } from "../../services/OwnRooms.ts"
+import type { RoomFinder } from "../../services/RoomFinder.ts"
+import type { Sleeping } from "../../services/Sleeping.ts"
+import type { SleepDisk } from "../sleeping/SleepDisk.ts"
+import type { Decorated } from "../sleeping/SleepingRooms.ts"
+import type { SleepHooks } from "../ticking/SleepHooks.ts"
+
+type Private = Decorated | OwnRooms | RoomFinder | SleepDisk | SleepHooks | Sleeping
+
+export const hidePrivate = <A, E, R>(layer: Layer.Layer<A, E, R>): Layer.Layer<Exclude<A, Private>, E, R> => layer

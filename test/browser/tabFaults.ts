@@ -2,7 +2,17 @@
 import { strict as assert } from "node:assert"
 import { figure } from "../process/nodes.ts"
 import { shortened } from "../setup/slice.ts"
-import { buildLedger, checkHistory, hostOf, latest, longestGapMs, playing, startPlayers, until } from "./ledger.ts"
+import {
+  buildLedger,
+  checkHistory,
+  hostOf,
+  latest,
+  longestGapMs,
+  type Player,
+  playing,
+  startPlayers,
+  until
+} from "./ledger.ts"
 import { configure, serveStatic, startRelay } from "./tabs.ts"
 
 const trials = Number(process.env["TAB_TRIALS"] ?? shortened(2, 20))
@@ -22,16 +32,22 @@ export const gather = async (count: number, { host = "127.0.0.1", isPhone = fals
   return { players, link, open }
 }
 
+/** The host and its process. Finding a process is slow, and a busy host may hand over meanwhile. */
+const hostProcessOf = async (players: ReadonlyArray<Player>): Promise<readonly [Player, number]> => {
+  const host = await hostOf(players)
+  const pid = await host.tab.pid()
+  return latest(host).hosts ? [host, pid] : hostProcessOf(players)
+}
+
 /** `settings` go into the site's `hostless.json`. */
 export const loseHost = async (fault: "closed" | "reloaded" | "hidden" | "killed", settings = {}): Promise<void> => {
   const { link, open, players } = await gather(3, { isPhone: fault === "hidden", settings })
   assert.ok(players[0]!.seen.every(({ hosts }, at) => hosts || at < 5), "a newcomer took over")
   const gapsMs: Array<number> = []
   for (let trial = 0; trial < trials; trial++) {
-    const victim = await hostOf(players)
+    const [victim, renderer] = fault === "killed" ? await hostProcessOf(players) : [await hostOf(players), 0]
     const others = players.filter((one) => one !== victim)
-    const { page, pid, setHidden } = victim.tab
-    const renderer = fault === "killed" ? await pid() : 0
+    const { page, setHidden } = victim.tab
     const [sinceMs, { epoch }] = [Date.now(), latest(victim)]
     if (fault === "closed") await page.close()
     else if (fault === "reloaded") await page.reload()

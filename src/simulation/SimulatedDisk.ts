@@ -45,9 +45,7 @@ export class SimulatedDisk {
   )
   private readonly files = new JournalMemory.MemoryDisk({
     // Most writes only reach the page cache.
-    write: Effect.suspend(() =>
-      this.hangs > 0 || this.isFull || this.chance.happens(0.05) ? this.journaled : Effect.void
-    ),
+    write: Effect.suspend(() => this.isHung || this.isFull || this.chance.happens(0.05) ? this.journaled : Effect.void),
     sync: this.journaled
   })
 
@@ -82,7 +80,7 @@ export class SimulatedDisk {
 
   /** Resets the flags once the oracles have checked the recovered journal. */
   looked(): void {
-    this.wasSlow = this.hangs > 0
+    this.wasSlow = this.isHung
     this.wasHarmed = this.lostUnsynced = false
   }
 
@@ -106,6 +104,10 @@ export class SimulatedDisk {
 
   empty(): void {
     if (this.fills > 0) this.fills--
+  }
+
+  get isHung(): boolean {
+    return this.hangs > 0
   }
 
   /** Blocks all writes until `release` is called. */

@@ -91,6 +91,10 @@ export class SimulatedNode extends SimulatedProcess {
     return this.options.disk
   }
 
+  protected override get isDiskHung(): boolean {
+    return this.disk?.isHung === true
+  }
+
   /** Whether it is a guest without a game, which waits for a host however long that takes. */
   get awaitsGame(): boolean {
     return this.options.settings?.guest === true && (this.room?.state() ?? null) === null

@@ -103,6 +103,8 @@ export abstract class SimulatedProcess {
   mayEnd = false
   /** The process will stop as soon as it runs. A paused process has not noticed yet. */
   isDoomed = false
+  /** A process that shuts down waits only briefly for its last write. */
+  private gaveUpOnDisk = false
   private readonly asked = Effect.unsafeMakeLatch(false)
   private readonly fibers: Fibers
 
@@ -122,7 +124,11 @@ export abstract class SimulatedProcess {
   }
 
   get hasStoppedCleanly(): boolean {
-    return this.state === "ended" && !this.mayEnd
+    return this.state === "ended" && !this.mayEnd && !this.gaveUpOnDisk
+  }
+
+  protected get isDiskHung(): boolean {
+    return false
   }
 
   /** The number of running fibers. */
@@ -190,6 +196,7 @@ export abstract class SimulatedProcess {
     fiber.addObserver((exit) => {
       if (this.state === "crashed") return
       this.state = "ended"
+      this.gaveUpOnDisk = this.isDiskHung
       if (Exit.isFailure(exit) && !Cause.isInterruptedOnly(exit.cause)) {
         this.died(firstDefect(exit) ?? Cause.pretty(exit.cause))
       }

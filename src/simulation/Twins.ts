@@ -104,6 +104,10 @@ export class Twins {
   look(): void {
     const { cluster, pair, world: { disturbances, fail, nowMs } } = this
     if (pair === null || !pair.twin.isUp) return
+    // Nodes of two versions do not link, so none could meet both. The update retires the copy.
+    const { game, slot } = pair.twin
+    const original = cluster.at(slot)
+    if (original instanceof SimulatedNode && original.game.version !== game.version) return this.switchOff(slot)
     const calmMs = Math.min(nowMs() - pair.startedAtMs, disturbances.calmMs(), cluster.cables.unjammedForMs)
     if (calmMs > detectedWithinMs && cluster.missing().length === 0) {
       fail("twins", `${pair.twin.name} and its original both still run after ${Math.round(calmMs)} ms without faults`)

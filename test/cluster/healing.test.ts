@@ -134,13 +134,13 @@ describe("a split network", () => {
             yield* cluster.startAll([5, 4, 3, 2, 1], { bots: 1 })
             yield* cluster.split([1, 2, 3], [4, 5])
             yield* advance(cutMs)
-            const epoch = (yield* statusOf(cluster.node(1))).epoch!
+            const { election, epoch } = yield* statusOf(cluster.node(1))
             yield* cluster.rejoin([1, 2, 3], [4, 5])
             yield* advance(2_000)
             yield* settledOn(cluster, 3)
-            // Healing raises the epoch by one, so no other node interfered.
+            // No other node interfered. With a quorum, only a voter that was removed meanwhile needs an epoch to return.
             const after = (yield* statusOf(cluster.node(1))).epoch!
-            assert.isAtMost(after, epoch + (quorum ? 0 : 2))
+            assert.isAtMost(after, epoch! + (quorum ? 5 - election.voters.length : 2))
             yield* unbroken([1, 2, 3].map(cluster.node))
           })
       )

@@ -15,6 +15,7 @@ const names = [
   "codec",
   "computing",
   "election",
+  "feel",
   "flood",
   "journal",
   "lab",
@@ -67,7 +68,7 @@ describe("npm run bench", () => {
 })
 
 describe("the hostless command", () => {
-  const own = ["cluster", "failover", "hosted", "lan", "soak", "start", "undisturbed"]
+  const own = ["cluster", "cluster-cpu", "failover", "hosted", "lan", "soak", "start", "undisturbed"]
   const forwarded = ["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "tabs", "udp"]
 
   test("lists its own benchmarks and the studies that it forwards", async () => {

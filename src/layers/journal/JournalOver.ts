@@ -165,7 +165,10 @@ export const make = Effect.fnUntraced(function*(
   yield* Effect.addFinalizer(() => {
     log.take()
     const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
-    return apart(Effect.timeout(last, lastWriteMs))
+    const unfinished = `The disk of the journal in ${disk.place} did not respond, so this stop counts as a crash.`
+    return apart(
+      Effect.catchTag(Effect.timeout(last, lastWriteMs), "TimeoutException", () => Effect.logWarning(unfinished))
+    )
   })
   yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
 

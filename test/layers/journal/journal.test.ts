@@ -158,6 +158,19 @@ describe("a journal", () => {
       assert.include(verify(tally, Replay.seal(tally, yield* journal.read("main-00000007"))), { kind: "gap", tick: 11 })
     })))
 
+  it("warns if its disk hangs while it closes", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const [running, lines] = [yield* Effect.makeLatch(true), [] as Array<string>]
+      const logger = Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => lines.push(String(message))))
+      yield* JournalOver.make(new MemoryDisk({ write: running.await, sync: Effect.void }), {}).pipe(
+        Effect.flatMap((journal) => play(journal, 0, 10)),
+        Effect.zipRight(running.close),
+        Effect.scoped,
+        Effect.provide([ClusterConfig.layer(), CurrentGame.layer(tally), logger])
+      )
+      assert.match(lines.join("\n"), /did not respond, so this stop counts as a crash/)
+    })))
+
   it("keeps one replay of a match across kills, up to its last event and within its size limit", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk()

@@ -117,7 +117,9 @@ describe("when large packets are dropped", () => {
       yield* advance(4_000)
       yield* settledOn(cluster, 3)
       assert.deepStrictEqual(yield* viaOf(one, 3), [idOf(2)])
-      yield* unbroken([one, cluster.node(2)])
+      yield* unbroken([cluster.node(2)])
+      // Its direct handshake with the host timed out.
+      yield* unbroken([one], true)
     }))
 
   slow(inTime)("the page learns that its node is stalled", () =>

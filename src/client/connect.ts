@@ -10,7 +10,6 @@ import type { JoinOptions, Room, ViewOf } from "./Room.ts"
 import type { Token } from "./SignIn.ts"
 import type { StorageLike } from "./TabStore.ts"
 import type { Transport } from "./Transport.ts"
-import { warnOfUnknown } from "./UnknownOptions.ts"
 import type { WebOptions } from "./WebTransport.ts"
 
 /** The options of `connect`. Only `game` is required. */
@@ -52,6 +51,44 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
   readonly signal?: AbortSignal | undefined
   /** Replaces WebSockets, along with `url` and `key`. */
   readonly transport?: Transport | undefined
+}
+
+/** In JavaScript, nothing else would report a misspelt option. */
+const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
+  aheadMsMax: true,
+  autoJoin: true,
+  budgetMs: true,
+  code: true,
+  color: true,
+  create: true,
+  game: true,
+  key: true,
+  name: true,
+  onCheck: true,
+  options: true,
+  predicts: true,
+  quickMatch: true,
+  room: true,
+  signal: true,
+  snapBeyond: true,
+  spectate: true,
+  storage: true,
+  timeoutMs: true,
+  token: true,
+  track: true,
+  transport: true,
+  unlisted: true,
+  url: true,
+  WebSocket: true
+}
+
+/** This only warns, because an app may pass an object that also holds settings of its own. */
+const warnOfUnknown = (options: ConnectOptions): void => {
+  for (const name of Object.keys(options)) {
+    if (!Object.hasOwn(optionNames, name)) {
+      console.warn(`hostless: connect() has no option "${name}", so it is ignored.`)
+    }
+  }
 }
 
 /**

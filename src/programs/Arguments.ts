@@ -20,7 +20,7 @@ const unexpanded = /^(?:~[^/\\]+|\$\{?\w+\}?|%\w+%)(?=$|[/\\])/
 /** An invitation, alone or in a link. */
 const invitation = /^h1-[0-9a-z -]{24,}$|#.*h1-[0-9a-z -]{24}/i
 /** These parse their value as a secret, and explain a wrong kind themselves. */
-const secretOptions = ["--join", "--player-key"]
+const secretOptions: ReadonlySet<string> = new Set(["--join", "--player-key"])
 
 export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Cleaned => {
   const args: Array<string> = []
@@ -46,7 +46,7 @@ export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Clea
   const valueOf = (text: string, name: string, { choices, placeholder }: Help.OptionForm): string => {
     const value = tidy(text)
     // As a name or an address, the secret would be announced on the network or sent to a name server.
-    if (!secretOptions.includes(name) && invitation.test(value)) {
+    if (!secretOptions.has(name) && invitation.test(value)) {
       const advice = options.has("--join") ? "To join a private game, use --join." : "This command does not take one."
       errors.push(`${name} was given an invitation. ${advice}`)
     }

@@ -46,6 +46,14 @@ const patienceMs = 250
 /** How long a stopping node waits for its last write. */
 const lastWriteMs = 2_000
 const deferredMax = 1_024
+
+/** A node that shuts down waits only briefly for its disk. */
+const lastWrite = <E>(write: Effect.Effect<unknown, E>, place: string): Effect.Effect<unknown> =>
+  apart(Effect.catchTag(
+    Effect.timeout(Effect.exit(write), lastWriteMs),
+    "TimeoutException",
+    () => Effect.logWarning(`The disk of the journal in ${place} did not respond, so this stop counts as a crash.`)
+  ))
 /** How often a journal that has stopped tries to resume. */
 const retryEveryMs = 2_000
 
@@ -165,10 +173,7 @@ export const make = Effect.fnUntraced(function*(
   yield* Effect.addFinalizer(() => {
     log.take()
     const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
-    const unfinished = `The disk of the journal in ${disk.place} did not respond, so this stop counts as a crash.`
-    return apart(
-      Effect.catchTag(Effect.timeout(last, lastWriteMs), "TimeoutException", () => Effect.logWarning(unfinished))
-    )
+    return lastWrite(last, disk.place)
   })
   yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
 

@@ -177,23 +177,33 @@ describe("a group's leader", () => {
 
 describe("a node's membership stage", () => {
   const [self, other] = [id(1), id(2)]
-  const at = { configurationIndex: 5, commit: 5, welcomedAt: 3 }
+  const at = { configurationIndex: 5, committed: null, welcomedAt: 3 }
   const voters = initial([self, other])
   const learner = { ...initial([other]), learners: [self] }
+
+  const added = { index: 5, configuration: learner }
 
   it("follows from the log entries about its current incarnation", () => {
     assert.strictEqual(stageOf(self, { ...at, configuration: voters }), "voter")
     assert.strictEqual(stageOf(self, { ...at, configuration: voters, configurationIndex: 3 }), "welcomed")
-    assert.strictEqual(stageOf(self, { ...at, configuration: learner }), "learner")
+    assert.strictEqual(stageOf(self, { ...at, configuration: learner, committed: added }), "learner")
     assert.strictEqual(stageOf(self, { ...at, configuration: initial([other]) }), "welcomed")
   })
 
   it("is learner only once that is committed", () => {
-    assert.strictEqual(stageOf(self, { ...at, configuration: learner, commit: 4 }), "welcomed")
+    for (const committed of [null, { index: 4, configuration: initial([other]) }, { ...added, index: 3 }]) {
+      assert.strictEqual(stageOf(self, { ...at, configuration: learner, committed }), "welcomed")
+    }
+  })
+
+  it("stays learner while a later change is not known to be committed, unless that removes it", () => {
+    const later = { ...at, configurationIndex: 6, committed: added }
+    assert.strictEqual(stageOf(self, { ...later, configuration: { ...learner, learners: [self, id(3)] } }), "learner")
+    assert.strictEqual(stageOf(self, { ...later, configuration: initial([other]) }), "welcomed")
   })
 
   it("is voter from the start for the founder", () => {
-    const founded = { configuration: initial([self]), configurationIndex: 0, commit: 0, welcomedAt: -1 }
+    const founded = { configuration: initial([self]), configurationIndex: 0, committed: null, welcomedAt: -1 }
     assert.strictEqual(stageOf(self, founded), "voter")
   })
 })

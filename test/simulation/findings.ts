@@ -565,7 +565,8 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a promotion that had to wait kept out the node that it was waiting for",
     tests: [
-      ["core/group.test.ts", "admits newcomers before it changes the voters, which may have to wait for them"]
+      ["core/group.test.ts", "admits newcomers before it changes the voters, which may have to wait for them"],
+      ["core/group.test.ts", "stays learner while a later change is not known to be committed, unless that removes it"]
     ],
     seed: 60123n,
     seconds: 60,

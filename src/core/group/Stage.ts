@@ -11,18 +11,22 @@ export interface Place {
   readonly configuration: Configuration
   /** The index of the entry that holds the configuration. */
   readonly configurationIndex: number
-  readonly commit: number
+  /** The latest configuration that is known to be committed, and the index of its entry. */
+  readonly committed: { readonly index: number; readonly configuration: Configuration } | null
   /** Entries up to this index may refer to an earlier incarnation of this node's id. It is -1 if none do. */
   readonly welcomedAt: number
 }
 
 export type Stage = "welcomed" | "learner" | "voter"
 
-export const stageOf = (self: PeerId, { commit, configuration, configurationIndex, welcomedAt }: Place): Stage => {
+export const stageOf = (self: PeerId, { committed, configuration, configurationIndex, welcomedAt }: Place): Stage => {
   if (configurationIndex <= welcomedAt) return "welcomed"
   // A node is promoted to voter only after it has reported being a learner.
   if (isVoter(configuration, self)) return "voter"
-  return configuration.learners.includes(self) && commit >= configurationIndex ? "learner" : "welcomed"
+  // A later, uncommitted entry must not take this back. The node may have been promoted without knowing, and the group
+  // would then wait for its vote forever.
+  const isAdded = committed !== null && committed.index > welcomedAt && committed.configuration.learners.includes(self)
+  return isAdded && configuration.learners.includes(self) ? "learner" : "welcomed"
 }
 
 /**

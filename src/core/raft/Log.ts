@@ -153,7 +153,12 @@ export class Log {
     this.configurations = [{ index: snapshot.index, configuration: snapshot.configuration }]
   }
 
+  /** The configuration in force at `index` and the index of its entry, or null if the snapshot is later. */
+  configurationUpTo(index: number): ConfigurationAt | null {
+    return this.configurations.findLast((one) => one.index <= index) ?? null
+  }
+
   private configured(index: number): ConfigurationAt {
-    return this.configurations.findLast((one) => one.index <= index)!
+    return this.configurationUpTo(index)!
   }
 }

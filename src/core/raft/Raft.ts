@@ -141,6 +141,11 @@ export class Raft {
     return this.core.log.configuration
   }
 
+  /** The latest configuration up to `keptCommit` and the index of its entry, or null if none is known. */
+  get keptConfiguration(): { readonly index: number; readonly configuration: Configuration } | null {
+    return this.core.log.configurationUpTo(this.keptCommit)
+  }
+
   /** The index of the latest configuration's entry. It is committed once `commit` reaches it. */
   get configurationIndex(): number {
     return this.core.log.configurationIndex

@@ -40,8 +40,13 @@ export class GroupMembership {
    * restart.
    */
   get stage(): Stage {
-    const { configuration, configurationIndex, keptCommit, self } = this.node.raft
-    return stageOf(self, { commit: keptCommit, configuration, configurationIndex, welcomedAt: this.welcomedAt })
+    const { configuration, configurationIndex, keptConfiguration, self } = this.node.raft
+    return stageOf(self, {
+      committed: keptConfiguration,
+      configuration,
+      configurationIndex,
+      welcomedAt: this.welcomedAt
+    })
   }
 
   get voters(): ReadonlyArray<PeerId> {

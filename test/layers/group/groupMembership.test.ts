@@ -6,7 +6,8 @@ import { idOf } from "../../../src/testing/LinkNodes.ts"
 it("a node reports that it is a learner only once it would still know that after a restart", () => {
   const configuration = { voters: [idOf(1)], outgoing: [], learners: [idOf(2)] }
   const stageWith = (keptCommit: number) => {
-    const node = { raft: { self: idOf(2), configuration, configurationIndex: 5, commit: 5, keptCommit } }
+    const keptConfiguration = keptCommit < 5 ? null : { index: 5, configuration }
+    const node = { raft: { self: idOf(2), configuration, configurationIndex: 5, commit: 5, keptConfiguration } }
     const unused = undefined as never
     return new GroupMembership(unused, 0, unused, node as unknown as RaftNode, unused, false, () => true, unused).stage
   }

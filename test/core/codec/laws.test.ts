@@ -51,6 +51,14 @@ describe("a codec of any schema", () => {
     )
   })
 
+  it("does not take a date or bytes for a record that precedes them in a union", () => {
+    const record = Schema.Record({ key: Schema.String, value: Schema.Int })
+    const codec = compile(Schema.Union(record, Schema.DateFromNumber, Schema.Uint8ArrayFromSelf))
+    for (const value of [{}, new Date(0), Uint8Array.of(1)]) {
+      assert.deepStrictEqual(read(codec, written(codec, value)), value)
+    }
+  })
+
   it("decodes arbitrary bytes into a valid value, or reports an error", () => {
     fc.assert(
       fc.property(cases, ({ at, noise, schema, values: [base, value] }) => {

@@ -67,7 +67,7 @@ export const diff = (base: unknown, next: unknown): Patch => {
 
 /** Like `diff`, but returns `undefined` if nothing changed. */
 const between = (base: unknown, next: unknown): Patch | undefined => {
-  if (base === next) return undefined
+  if (base === next || Object.is(base, next)) return undefined
   if (isContainer(base) && isContainer(next)) {
     const baseIsArray = Array.isArray(base)
     const nextIsArray = Array.isArray(next)

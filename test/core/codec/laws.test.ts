@@ -59,6 +59,15 @@ describe("a codec of any schema", () => {
     }
   })
 
+  it("sends a change to a number that is not finite inside a class", () => {
+    class Reach extends Schema.Class<Reach>("Reach")({ x: Schema.Number }) {}
+    const [codec, base] = [compile(Reach), new Reach({ x: 0 })]
+    for (const x of [Infinity, -Infinity, NaN]) {
+      assert.deepStrictEqual(read(codec, written(codec, new Reach({ x }), base), base), new Reach({ x }))
+      assert.isFalse(codec.write(out, new Reach({ x }), new Reach({ x })))
+    }
+  })
+
   it("decodes arbitrary bytes into a valid value, or reports an error", () => {
     fc.assert(
       fc.property(cases, ({ at, noise, schema, values: [base, value] }) => {

@@ -105,7 +105,7 @@ export const step = (
     case "wake":
       break
   }
-  reportRollback(draft)
+  reportRollback(draft, draft.nowMs)
   advanceActions(draft)
   return { state: draft.state, outputs: draft.outputs }
 }
@@ -256,14 +256,16 @@ const refused = (
   draft.set({ seat: null })
   if (cause === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
   else if (reason === "ended" || reason === "closed") {
+    reportRollback(draft, Infinity)
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none })
     draft.abandon("all", "the room ended")
   } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${cause ?? reason})`)
   draft.out({ _tag: "refused", reason: cause ?? reason, detail })
 }
 
-const reportRollback = (draft: Draft): void => {
-  const [losses, ticks] = Losses.due(draft.state.losses, draft.nowMs)
+/** Reports a rollback that is due by `byMs`. */
+const reportRollback = (draft: Draft, byMs: number): void => {
+  const [losses, ticks] = Losses.due(draft.state.losses, byMs)
   draft.set({ losses })
   const { shown } = draft.state.views
   if (ticks !== null && shown !== null) draft.out({ _tag: "set-back", ticks, shown })

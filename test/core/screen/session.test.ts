@@ -265,6 +265,19 @@ describe("a client's session", () => {
     }
   })
 
+  it("reports a rollback before the end of the room, even if the node could still report it", () => {
+    const world = started()
+    world.enter("young")
+    world.run(60)
+    world.epoch++
+    world.clocks.young.clock -= 30
+    world.run(10)
+    world.say({ _tag: "refused", subscription: 1, reason: "ended", detail: "The room has ended." })
+    world.run(10)
+    const notices = world.outputs.map(({ _tag }) => _tag).filter((tag) => tag === "set-back" || tag === "refused")
+    assert.deepStrictEqual(notices, ["set-back", "refused"])
+  })
+
   it("does not join a node that runs another game", () => {
     const world = started()
     world.enter("young")

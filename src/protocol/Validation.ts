@@ -6,6 +6,8 @@
 import { Either, Option, type ParseResult, Schema, type SchemaAST } from "effect"
 
 type Check = (value: unknown) => boolean
+/** Compiles the parts of a schema. */
+type Compiler = (ast: SchemaAST.AST) => Check | null
 type Fields = { readonly [name: string]: unknown }
 
 const always: Check = () => true
@@ -18,7 +20,7 @@ const isObject = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !isBytes(value)
 
 /** Returns null if the schema needs its full decoder. */
-const compile = (ast: SchemaAST.AST): Check | null => {
+const compileWith = (inner: Compiler, ast: SchemaAST.AST): Check | null => {
   switch (ast._tag) {
     case "Literal":
       return (value) => value === ast.literal
@@ -34,33 +36,33 @@ const compile = (ast: SchemaAST.AST): Check | null => {
     case "Declaration":
       return ast === Schema.Uint8ArrayFromSelf.ast ? isBytes : null
     case "Refinement":
-      return refined(ast)
+      return refined(inner, ast)
     case "TupleType":
-      return tuple(ast)
+      return tuple(inner, ast)
     case "TypeLiteral":
-      return ast.indexSignatures.length > 0 ? record(ast) : struct(ast)
+      return ast.indexSignatures.length > 0 ? record(inner, ast) : struct(inner, ast)
     case "Union":
-      return union(ast)
+      return union(inner, ast)
     case "Suspend":
-      return suspended(ast)
+      return suspended(inner, ast)
     default:
       return null
   }
 }
 
-const all = (asts: ReadonlyArray<SchemaAST.AST>): ReadonlyArray<Check> | null => {
-  const checks = asts.map(compile)
+const all = (inner: Compiler, asts: ReadonlyArray<SchemaAST.AST>): ReadonlyArray<Check> | null => {
+  const checks = asts.map(inner)
   return checks.includes(null) ? null : checks as ReadonlyArray<Check>
 }
 
-const refined = (ast: SchemaAST.Refinement): Check | null => {
-  const from = compile(ast.from)
+const refined = (inner: Compiler, ast: SchemaAST.Refinement): Check | null => {
+  const from = inner(ast.from)
   return from && ((value) => from(value) && Option.isNone(ast.filter(value, noOptions, ast)))
 }
 
-const tuple = ({ elements, rest }: SchemaAST.TupleType): Check | null => {
-  const checks = all(elements.map(({ type }) => type))
-  const more = all(rest.map(({ type }) => type))
+const tuple = (inner: Compiler, { elements, rest }: SchemaAST.TupleType): Check | null => {
+  const checks = all(inner, elements.map(({ type }) => type))
+  const more = all(inner, rest.map(({ type }) => type))
   if (checks === null || more === null || more.length > 1) return null
   const [each] = more
   const least = elements.filter(({ isOptional }) => !isOptional).length
@@ -72,10 +74,10 @@ const tuple = ({ elements, rest }: SchemaAST.TupleType): Check | null => {
   }
 }
 
-const struct = ({ propertySignatures }: SchemaAST.TypeLiteral): Check | null => {
+const struct = (inner: Compiler, { propertySignatures }: SchemaAST.TypeLiteral): Check | null => {
   // A struct without fields accepts any value, so leave it to the decoder.
   if (propertySignatures.length === 0 || propertySignatures.some(({ name }) => typeof name !== "string")) return null
-  const checks = all(propertySignatures.map(({ type }) => type))
+  const checks = all(inner, propertySignatures.map(({ type }) => type))
   if (checks === null) return null
   const names = propertySignatures.map(({ name }) => name as string)
   const optional = propertySignatures.map(({ isOptional }) => isOptional)
@@ -94,11 +96,11 @@ const struct = ({ propertySignatures }: SchemaAST.TypeLiteral): Check | null => 
   }
 }
 
-const record = ({ indexSignatures, propertySignatures }: SchemaAST.TypeLiteral): Check | null => {
+const record = (inner: Compiler, { indexSignatures, propertySignatures }: SchemaAST.TypeLiteral): Check | null => {
   const [signature, ...others] = indexSignatures
   if (signature === undefined || others.length > 0 || propertySignatures.length > 0) return null
-  const key = compile(signature.parameter)
-  const field = compile(signature.type)
+  const key = inner(signature.parameter)
+  const field = inner(signature.type)
   if (key === null || field === null) return null
   return (value) => {
     if (!isObject(value)) return false
@@ -132,30 +134,44 @@ const isPrimitive = (ast: SchemaAST.AST): boolean => {
   }
 }
 
-const union = ({ types }: SchemaAST.Union): Check | null => {
+const union = (inner: Compiler, { types }: SchemaAST.Union): Check | null => {
   const tags = types.map(tagOf)
   if (tags.every((tag) => tag !== undefined) && new Set(tags).size === tags.length) {
-    const byTag = new Map<unknown, Check | null>(tags.map((tag, i) => [tag, compile(types[i]!)]))
+    const byTag = new Map<unknown, Check | null>(tags.map((tag, i) => [tag, inner(types[i]!)]))
     return (value) => isObject(value) && (byTag.get(value["_tag"])?.(value) ?? false)
   }
-  const checks = all(types)
-  if (checks === null) return null
   // With several object types, the decoder picks the first that fits and strips extra fields, which a check cannot
   // imitate. An array that comes first is the exception, because no check of a record accepts one.
   const objects = types.filter((type) => !isPrimitive(type)).map(({ _tag }) => _tag)
   if (objects.length > 1 && objects.join() !== "TupleType,TypeLiteral") return null
+  const checks = all(inner, types)
+  return checks && some(checks)
+}
+
+const some = (checks: ReadonlyArray<Check>): Check => (value) => {
+  for (const check of checks) if (check(value)) return true
+  return false
+}
+
+const suspended = (inner: Compiler, ast: SchemaAST.Suspend): Check => {
+  let check: Check | null | undefined
   return (value) => {
-    for (const check of checks) if (check(value)) return true
-    return false
+    check ??= inner(ast.f())
+    return check !== null && check(value)
   }
 }
 
-const suspended = (ast: SchemaAST.Suspend): Check => {
-  let check: Check | null | undefined
-  return (value) => {
-    check ??= compile(ast.f())
-    return check !== null && check(value)
-  }
+const compile: Compiler = (ast) => compileWith(compile, ast)
+
+/** To Effect, a date, a map or a byte array is also a record. Encoding it as one would lose its content. */
+const isBuiltIn: Check = (value) =>
+  typeof value === "object" && Object.prototype.toString.call(value) !== "[object Object]"
+
+const compileExact = (ast: SchemaAST.AST): Check => {
+  const check = compileWith(compileExact, ast) ?? (ast._tag === "Union"
+    ? some(ast.types.map(compileExact))
+    : Schema.is(Schema.make(ast), { onExcessProperty: "error" }))
+  return ast._tag === "TypeLiteral" ? (value) => !isBuiltIn(value) && check(value) : check
 }
 
 /** Like `Schema.decodeUnknownEither`, but returns an already valid value itself instead of a copy. */
@@ -167,12 +183,9 @@ export const decoder = <A, I>(
   return check === null ? decode : (value) => check(value) ? Either.right(value as A) : decode(value)
 }
 
-/** Like `Schema.is`, but rejects values with extra fields. */
-export const exactGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => boolean => {
-  const check = compile(Schema.typeSchema(schema).ast)
-  const is = Schema.is(schema, { onExcessProperty: "error" })
-  return (value) => check?.(value) === true || is(value)
-}
+/** Like `Schema.is`, but rejects values with extra fields, and built-in objects in the place of a struct or record. */
+export const exactGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => boolean =>
+  compileExact(Schema.typeSchema(schema).ast)
 
 /** A faster `Schema.is`. */
 export const guard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => value is A => {

@@ -92,10 +92,7 @@ export const guardsOf = (types: ReadonlyArray<SchemaAST.AST>): ReadonlyArray<Mem
     )
   }
   // Prefer an exact match, because the first loose match could drop fields that its schema does not name.
-  // To a schema, a date or a byte array is a record too.
-  const exact = types.map(exactGuardOf).map((is, at) => (value: unknown) =>
-    is(value) && !(structs[at]!._tag === "TypeLiteral" && Object.prototype.toString.call(value) !== "[object Object]")
-  )
+  const exact = types.map(exactGuardOf)
   return types.map(guardOf).map((fits, at) => (value) =>
     exact[at]!(value) || (fits(value) && !exact.some((is) => is(value)))
   )

@@ -1,6 +1,6 @@
 /** Laws for every schema: values round-trip against any base, and arbitrary bytes are harmless. */
 import { Arbitrary, Schema } from "effect"
-import { isDeepStrictEqual } from "node:util"
+import { inspect, isDeepStrictEqual } from "node:util"
 import { assert, describe, it } from "vitest"
 import { type BitReader, BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
 import { type Codec, compile } from "../../../src/core/codec/Codec.ts"
@@ -53,9 +53,18 @@ describe("a codec of any schema", () => {
 
   it("does not take a date or bytes for a record that precedes them in a union", () => {
     const record = Schema.Record({ key: Schema.String, value: Schema.Int })
-    const codec = compile(Schema.Union(record, Schema.DateFromNumber, Schema.Uint8ArrayFromSelf))
-    for (const value of [{}, new Date(0), Uint8Array.of(1)]) {
-      assert.deepStrictEqual(read(codec, written(codec, value)), value)
+    const members: Array<Schema.Schema.AnyNoContext> = [record, Schema.DateFromNumber, Schema.Uint8ArrayFromSelf]
+    const places: Array<[(schema: Schema.Schema.AnyNoContext) => Schema.Schema.AnyNoContext, (value) => unknown]> = [
+      [(schema) => schema, (value) => value],
+      [(value) => Schema.TaggedStruct("same", { value }), (value) => ({ _tag: "same", value })],
+      [(schema) => Schema.Array(Schema.UndefinedOr(schema)), (value) => [value]],
+      [(value) => Schema.Record({ key: Schema.String, value: Schema.Tuple(value) }), (value) => ({ a: [value] })]
+    ]
+    for (const [schemaAround, around] of places) {
+      const codec = compile(Schema.Union(...members.map(schemaAround)))
+      for (const value of [{}, new Date(0), Uint8Array.of(1)].map(around)) {
+        assert.deepStrictEqual(read(codec, written(codec, value)), value)
+      }
     }
   })
 
@@ -87,7 +96,7 @@ describe("a codec of any schema", () => {
           ] as const
         ) {
           const made = read(codec, bytes, from)
-          assert.isTrue(made instanceof Unreadable || is(made), String(made))
+          if (!(made instanceof Unreadable || is(made))) assert.fail(inspect(made))
         }
       }),
       { numRuns: often(150, 1_500) }

@@ -198,39 +198,42 @@ const applyToObject = (
  * Whether an untrusted value is a well-formed `Patch`: plain data without `undefined`, nested at most `patchDepthMax`
  * deep, and without the keys `__proto__`, `constructor` or `prototype`. Only `apply` checks whether it fits a base.
  */
-export const isPatch = (value: unknown): value is Patch => isPatchWithin(value, patchDepthMax, false)
+export const isPatch = (value: unknown, isNumber: IsNumber = Number.isFinite): value is Patch =>
+  isPatchWithin(value, patchDepthMax, false, isNumber)
 
-const isScalar = (value: unknown): boolean =>
-  value === null || typeof value === "boolean" || typeof value === "string" || Number.isFinite(value) ||
+type IsNumber = (value: unknown) => boolean
+
+const isScalar = (value: unknown, isNumber: IsNumber): boolean =>
+  value === null || typeof value === "boolean" || typeof value === "string" || isNumber(value) ||
   value instanceof Uint8Array
 
-const isPatchWithin = (value: unknown, depthLeft: number, removable: boolean): boolean => {
-  if (!isContainer(value)) return isScalar(value)
+const isPatchWithin = (value: unknown, depthLeft: number, removable: boolean, isNumber: IsNumber): boolean => {
+  if (!isContainer(value)) return isScalar(value, isNumber)
   if (Array.isArray(value)) {
     // The wrapper array does not count as a nesting level.
     return value.length === 0
       ? removable
-      : value.length === 1 && isContainer(value[0]) && isPlainWithin(value[0], depthLeft)
+      : value.length === 1 && isContainer(value[0]) && isPlainWithin(value[0], depthLeft, isNumber)
   }
   if (depthLeft === 0 || !isPlainObject(value)) return false
   for (const key of Object.keys(value)) {
-    if (isRefusedKey(key) || !isPatchWithin(value[key], depthLeft - 1, true)) return false
+    if (isRefusedKey(key) || !isPatchWithin(value[key], depthLeft - 1, true, isNumber)) return false
   }
   return true
 }
 
-const isPlainWithin = (value: unknown, depthLeft: number): boolean => {
-  if (!isContainer(value)) return isScalar(value)
+const isPlainWithin = (value: unknown, depthLeft: number, isNumber: IsNumber): boolean => {
+  if (!isContainer(value)) return isScalar(value, isNumber)
   if (depthLeft === 0) return false
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index++) {
-      if (!isPlainWithin(value[index], depthLeft - 1)) return false
+      if (!isPlainWithin(value[index], depthLeft - 1, isNumber)) return false
     }
     return true
   }
   if (!isPlainObject(value)) return false
   for (const key of Object.keys(value)) {
-    if (isRefusedKey(key) || !isPlainWithin(value[key], depthLeft - 1)) return false
+    if (isRefusedKey(key) || !isPlainWithin(value[key], depthLeft - 1, isNumber)) return false
   }
   return true
 }

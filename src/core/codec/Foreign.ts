@@ -26,11 +26,8 @@ export const readBytes = (from: BitReader): Uint8Array => {
   return body
 }
 
-/** `isPatch` allows only the numbers of JSON, but here the schema decides whether one may be infinite. */
-const withoutNumbers = (value: unknown): unknown =>
-  typeof value === "number" ? 0 : Array.isArray(value) ? value.map(withoutNumbers) : value?.constructor === Object
-    ? Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withoutNumbers(inner)]))
-    : value
+/** A patch may hold any number, because the schema decides whether it must be finite. */
+const isNumber = (value: unknown): boolean => typeof value === "number"
 
 export const foreign = (ast: SchemaAST.AST): Part => {
   const { back, of } = plainForm(ast)
@@ -49,8 +46,8 @@ export const foreign = (ast: SchemaAST.AST): Part => {
     read: (from, base) => {
       const body = decodeBody(readBytes(from))
       if (base === undefined) return back(body)
-      if (!Delta.isPatch(withoutNumbers(body))) throw new Unreadable("invalid patch")
-      return back(Delta.apply(of(base), body as Delta.Patch))
+      if (!Delta.isPatch(body, isNumber)) throw new Unreadable("invalid patch")
+      return back(Delta.apply(of(base), body))
     }
   }
 }

@@ -23,7 +23,7 @@ export class ViewSender {
   private applied: number | undefined
   /** The ack in `base`. It stays null if views can be lost, so that each of them carries its ack. */
   private ack: Exclude<Ack, "same"> = null
-  /** The last view of a room that had ended before the client came. It was not told of that end, so it sees nothing of it. */
+  /** The final view of a room that ended before this client joined. It is withheld, because no end notice would follow it. */
   private missed: ReceivedView | null = null
 
   /** `isLossy` is whether the transport can lose views. */

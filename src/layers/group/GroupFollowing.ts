@@ -17,7 +17,7 @@ import type { GroupState } from "./GroupState.ts"
  */
 const forgottenMs = 3_000
 
-/** A newcomer says why it waits after this long, which is more than any election takes. */
+/** How long a newcomer waits before it logs the reason. No election takes this long. */
 const explainsAfterMs = 5_000
 const withoutMajority = "This node cannot join yet, because the cluster's match lacks its majority. "
   + `Run "hostless status" on a node of that match to see who is missing.`

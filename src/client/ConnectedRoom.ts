@@ -145,7 +145,7 @@ export class ConnectedRoom implements Room {
 
   readonly onEvent: Room["onEvent"] = (listener, options) => {
     const { game } = this.setup
-    if (game !== undefined && game.Event === undefined) invalid("This game defines no Event.")
+    if (game !== undefined && game.Event === undefined) console.warn("hostless: this game defines no Event.")
     return this.events.listen(listener, options)
   }
 

@@ -1,9 +1,9 @@
 // @duration 15 s
 /** `room.onEvent`, in virtual time. */
 import { Context, Effect, Stream } from "effect"
-import { assert, describe, it } from "vitest"
+import { assert, describe, it, vi } from "vitest"
 import type { Room } from "../../src/client/index.ts"
-import type { AnyGame } from "../../src/games/index.ts"
+import { type AnyGame, Gather } from "../../src/games/index.ts"
 import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
@@ -193,6 +193,17 @@ story("between tabs, events outlive the host's tab", async (world) => {
   await world.sleep(2_000)
   assert.deepEqual([one!.heard, other!.heard], [["welcome", "a", "c"], ["welcome", "a", "b", "c"]])
 })
+
+story(
+  "a listener in a game without events gets a warning, so that an adapter can listen to any game",
+  async (world) => {
+    const { room } = await (await tableOf(world, Gather)).join(0, { room: "hall" })
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+    room.onEvent(() => {})
+    assert.deepEqual(warn.mock.calls, [["hostless: this game defines no Event."]])
+    warn.mockRestore()
+  }
+)
 
 story("a misspelt option of onEvent is refused", async (world) => {
   const { room } = await (await tableOf(world, Bells)).join(0, { room: "hall" })

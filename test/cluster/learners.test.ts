@@ -1,9 +1,9 @@
-/** A leader promotes a learner, and needs its vote before the learner knows of the promotion. */
+/** A node is cut off from its leader on the way from newcomer to voter. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
 import { Election } from "../../src/services/Election.ts"
 import { inTime } from "./checks.ts"
-import { advance, agreedHost, makeCluster, stateOf, type TestNode } from "./cluster.ts"
+import { advance, agreedHost, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
 
 const votersAt = (node: TestNode) =>
@@ -39,5 +39,22 @@ describe("a learner that is cut off just as it is promoted", () => {
       assert.isTrue(yield* Context.get(learner.context, Election).recover)
       yield* advance(2_000)
       assert.strictEqual(yield* agreedHost([learner]), learner.peerId)
+    }))
+})
+
+describe("a newcomer whose leader falls silent before it has become a learner", () => {
+  inTime("joins a group that it can reach, before the link has timed out", () =>
+    Effect.gen(function*() {
+      const cluster = yield* makeCluster({ election: "raft", game: tallyOf({ tickRate: 5 }) })
+      yield* cluster.start(2)
+      yield* advance(1_000)
+      const newcomer = yield* cluster.start(1)
+      while ((yield* statusOf(newcomer)).peers.length === 0) yield* advance(0.5)
+      // By now it has been welcomed, but has no log yet.
+      yield* advance(6)
+      yield* cluster.split([1, 3], [2])
+      const other = yield* cluster.start(3)
+      yield* advance(3_000)
+      assert.strictEqual(yield* agreedHost([newcomer, other]), other.peerId)
     }))
 })

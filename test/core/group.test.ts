@@ -33,11 +33,13 @@ describe("a node without a group", () => {
   const next = (
     sights: ReadonlyArray<readonly [number, Presence | null]>,
     forMs: number,
-    dissolved: ReadonlyArray<string> = []
+    dissolved: ReadonlyArray<string> = [],
+    silent: ReadonlyArray<number> = []
   ) =>
     Founding.next({
       self: id(2),
       sights: new Map(sights.map(([n, one]) => [id(n), one])),
+      silent: new Set(silent.map(id)),
       dissolved: new Set(dissolved.map(group)),
       forMs
     }, patience)
@@ -76,6 +78,13 @@ describe("a node without a group", () => {
   it("trusts only the leader's own report of who leads", () => {
     const step = next([[6, sight("a", 5)], [7, sight("a", 7)], [8, sight("a", 5)]], 0)
     assert.deepStrictEqual(step, { _tag: "ask", group: group("a"), leader: id(7) })
+  })
+
+  it("prefers any leader that responds to a silent one, but founds no group beside that one", () => {
+    const heavy = sight("a", 5, { voters: [id(5), id(6)] })
+    const step = next([[1, sight("b", 1)], [5, heavy], [6, heavy]], 0, [], [5])
+    assert.deepStrictEqual(step, { _tag: "ask", group: group("b"), leader: id(1) })
+    assert.strictEqual(next([[5, heavy]], 60_000, [], [5])._tag, "wait")
   })
 
   it("never asks to join a dissolved group", () => {

@@ -8,6 +8,8 @@ export interface Situation {
   readonly self: PeerId
   /** The linked peers and their latest reports. */
   readonly sights: PeerReports
+  /** The linked peers that have stopped responding. Their reports may be out of date. */
+  readonly silent: ReadonlySet<PeerId>
   readonly dissolved: ReadonlySet<GroupId>
   /** How long this node has been without a group. */
   readonly forMs: number
@@ -31,12 +33,16 @@ const wait: Step = { _tag: "wait" }
 export const seesMatch = (sights: PeerReports): boolean =>
   [...sights.values()].some((sight) => sight?.stake !== undefined)
 
-export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, patienceMs }: Patience): Step => {
+export const next = (
+  { dissolved, forMs, self, sights, silent }: Situation,
+  { listenMs, patienceMs }: Patience
+): Step => {
   let best: Extract<Step, { readonly _tag: "ask" }> | null = null
   let bestWeight: ReturnType<typeof weightOf> = null
   /** Whether `best` comes from the leader's own report. */
   let isOwnWord = false
   let isElecting = false
+  let isLeaderUnheard = false
   let higher = false
   for (const [peer, sight] of sights) {
     if (sight === null) continue
@@ -45,6 +51,10 @@ export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, 
     if (group === null || dissolved.has(group)) continue
     if (leader === null || leader === self) {
       isElecting = true
+      continue
+    }
+    if (silent.has(peer) || silent.has(leader)) {
+      isLeaderUnheard = true
       continue
     }
     const weight = weightOf(sight)!
@@ -58,8 +68,8 @@ export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, 
     bestWeight = weight
   }
   if (best !== null) return best
-  // A match that is waiting for its majority may resume, and a second game would then be rolled back.
-  if (forMs < listenMs || seesMatch(sights)) return wait
+  // A match that is waiting for its majority or behind a silent link may resume, and a second game would then be rolled back.
+  if (forMs < listenMs || isLeaderUnheard || seesMatch(sights)) return wait
   // A peer that has not reported yet may be in a group.
   const isUnknown = [...sights.values()].some((sight) => sight === null)
   return (isElecting || higher || isUnknown) && forMs < patienceMs ? wait : { _tag: "found" }

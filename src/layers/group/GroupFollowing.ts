@@ -46,6 +46,9 @@ export const make = (
       sight?.leader === peer && sight.group !== group && !peers.dissolved.has(sight.group!)
     )
 
+  const leaveForBetter = (mine: GroupMembership): Effect.Effect<unknown, RaftStorageError> =>
+    mine.stage === "welcomed" && state.stake === undefined && hasBetterChance(mine) ? leave(mine) : Effect.void
+
   return {
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
       const { dissolved, sights, welcome } = peers
@@ -58,7 +61,8 @@ export const make = (
         ? { listenMs: options.removeAfterMs, patienceMs: options.removeAfterMs }
         : options
       const forMs = nowMs() - state.sinceMs
-      const step = Founding.next({ self, sights, dissolved, forMs }, { listenMs, ...patience })
+      const silent = new Set([...sights.keys()].filter((peer) => !state.isHere(peer)))
+      const step = Founding.next({ self, sights, silent, dissolved, forMs }, { listenMs, ...patience })
       switch (step._tag) {
         case "wait":
           return explain(forMs)
@@ -84,8 +88,8 @@ export const make = (
       peers.missNobody()
       const { term } = mine.node.raft
       const heard = mine.leader ?? peers.leaderOf(mine.group, term, self)
-      // There is a leader, but this node cannot hear it yet.
-      if (heard !== null && !state.isHere(heard)) return
+      // There is a leader, but this node cannot hear it.
+      if (heard !== null && !state.isHere(heard)) return yield* leaveForBetter(mine)
       yield* state.renew(mine.leader === null && heard !== null ? [heard] : [])
       const sight = heard === null ? null : peers.sights.get(heard) ?? null
       const stage = heardStage(self, mine.stage, mine.group, term, heard, sight)
@@ -94,7 +98,7 @@ export const make = (
         return
       }
       if (heard !== null) yield* state.ask(heard, mine.group, stage)
-      else if (mine.stage === "welcomed" && state.stake === undefined && hasBetterChance(mine)) yield* leave(mine)
+      else yield* leaveForBetter(mine)
     })
   }
 }

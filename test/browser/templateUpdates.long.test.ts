@@ -103,8 +103,15 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     const [seats, before] = [await seatsAt(first, 2), await kept()]
 
     cpSync(join(app, "index.html"), join(app, "old.html"))
-    const stale = (page: Page) =>
-      page.route(`${first.url}/`, (route) => route.continue({ url: `${first.url}/old.html` }), { times: 1 })
+    // Before it reloads, a page also fetches its own address to see whether the server is up.
+    const stale = (page: Page) => {
+      let isDue = true
+      return page.route(`${first.url}/`, (route) => {
+        if (!isDue || !route.request().isNavigationRequest()) return route.fallback()
+        isDue = false
+        return route.continue({ url: `${first.url}/old.html` })
+      })
+    }
     let loads = 0
     bo.on("domcontentloaded", () => loads++)
     await stale(bo)

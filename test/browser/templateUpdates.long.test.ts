@@ -127,7 +127,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
 
     for (const [size, page] of [["desktop", ada], ["phone", bo]] as const) {
       await stale(page)
-      await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now(), 0])))
+      await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now(), 0, 0])))
       await page.reload()
       await page.getByText("the new version did not load").waitFor()
       await photograph(page, `${name}-${size}`)
@@ -146,7 +146,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     await until(page, (shown, own) => shown.seat === own, seat)
     assert.deepEqual(await seatsAt(second, 1), seats)
 
-    await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now() + 60_000, 0])))
+    await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now() + 60_000, 0, 0])))
     // Without this, the page would notice the other rules and reload anyway.
     await page.route("**/game", (route) => route.abort())
     edit(updated[1], "version: 3,")

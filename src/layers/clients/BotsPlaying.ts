@@ -191,7 +191,8 @@ export const play = (
           actedAtMs = nowMs()
           yield* held.act(due.act, due.ballot)
         }
-        if (view.match.stage !== "playing") return
+        // An input from before the pause may still be unacknowledged.
+        if (view.match.stage !== "playing") return yield* sendDue
       }
       coming.push({ game: view.game, own: privateView && held.privateView?.(shown), seq: view.seq, atMs: nowMs() })
       // Actions produce views between ticks. A bot that thought on each of them would act as fast as the network allows.
@@ -205,7 +206,6 @@ export const play = (
       while (coming.length > 0 && now - coming[0]!.atMs >= lateMs) newest = coming.shift()!
       if (inputs?.ledger == null || newest === null) return Effect.void
       const { seat } = inputs
-      let { ledger } = inputs
       if (
         turn.mayThink(newest.seq) &&
         (isCommitted || now - thoughtAtMs >= thinkEveryMs)
@@ -222,14 +222,20 @@ export const play = (
         if (thought.input !== null) {
           const checked = check("input", stripped(Input, thought.input), Input)
           if (typeof checked === "string") return failure(checked)
-          const [pushed, number] = InputLedger.push(ledger, checked.value)
-          ledger = pushed
+          const [pushed, number] = InputLedger.push(inputs.ledger, checked.value)
+          inputs = { ...inputs, ledger: pushed }
           if (number !== null) options.record?.({ _tag: "input", seat, number, input: checked.value })
         }
       }
-      const due = InputLedger.due(ledger, now)
-      inputs = { ...inputs, ledger: due === null ? ledger : InputLedger.sent(ledger, now) }
-      return due === null ? Effect.void : held.input(due as ReadonlyArray<NumberedInput>)
+      return sendDue
+    })
+
+    const sendDue = Effect.suspend((): Effect.Effect<void> => {
+      if (inputs?.ledger == null) return Effect.void
+      const due = InputLedger.due(inputs.ledger, nowMs())
+      if (due === null) return Effect.void
+      inputs = { ...inputs, ledger: InputLedger.sent(inputs.ledger, nowMs()) }
+      return held.input(due as ReadonlyArray<NumberedInput>)
     })
 
     // A committed game only produces a view after a commit, so without a timer no bot would make the first move.

@@ -69,6 +69,27 @@ describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"
         assert.deepEqual([sold.size, room.view.sales], [259, 0])
       })
     })
+
+    it("shows latecomers nothing of an ended room that still has effects", () => {
+      const gates: Array<() => void> = []
+      const onEffect = () => new Promise<number>((resolve) => gates.push(() => resolve(0)))
+      return story(shape, market(ordering), () => ({ onEffect }), async (cluster, world) => {
+        const room = await cluster.join({ room: "a", door: 0 })
+        room.onError(() => {})
+        await room.send(buy(1, 2))
+        await room.send({ _tag: "throw" }).catch(() => {})
+        await world.sleep(500)
+        const salesAtFirst = [0, 1].map((door) =>
+          cluster.join({ room: "a", door, spectate: true }).then(({ view }) => view.sales)
+        )
+        for (let step = 0; step < 3; step++) {
+          await world.sleep(500)
+          gates.shift()?.()
+        }
+        await room.join()
+        assert.deepEqual(await Promise.all(salesAtFirst), [0, 0])
+      })
+    })
   }
 )
 

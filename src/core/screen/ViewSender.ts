@@ -3,7 +3,6 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import { type Ack, basesMax } from "../../protocol/ViewBits.ts"
 import { OwnViews } from "./OwnViews.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
-import type { ReceivedView } from "./Views.ts"
 
 export class ViewSender {
   /** Whether the client accepts packed views. */
@@ -23,15 +22,15 @@ export class ViewSender {
   private applied: number | undefined
   /** The ack in `base`. It stays null if views can be lost, so that each of them carries its ack. */
   private ack: Exclude<Ack, "same"> = null
-  /** The final view of a room that ended before this client joined. It is withheld, because no end notice would follow it. */
-  private missed: ReceivedView | null = null
+  /** Whether the room ended before this client joined. Its views are withheld, because no end notice would follow them. */
+  private hasMissedEnd = false
 
   /** `isLossy` is whether the transport can lose views. */
   constructor(private readonly isLossy: boolean) {}
 
   /** The client begins to watch this feed, which other clients may have kept open. */
   begin({ newest }: RoomFeed): void {
-    this.missed = newest?.view.ended === true ? newest : null
+    this.hasMissedEnd = newest?.view.ended === true
   }
 
   /** Forgets the client's base, so that the next view is sent in full. */
@@ -54,7 +53,7 @@ export class ViewSender {
 
   /** Whether the feed has a view that this client needs. */
   isDue(feed: RoomFeed, seat: SeatId | null): boolean {
-    if (feed.head === null || feed.head.shown === this.missed) return false
+    if (feed.head === null || (this.hasMissedEnd && feed.head.view.ended)) return false
     if (this.number >= feed.number) return false
     return !this.foresees || !this.readsBits || seat !== this.seat || this.number < feed.newsNumber
       || (seat !== null && feed.head.view.acks[seat]?.[0] !== this.applied)
@@ -71,6 +70,7 @@ export class ViewSender {
     const base = this.base !== null && feed.isDelta(message, this.base) ? this.base : null
     const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription)
     this.number = head.number
+    this.hasMissedEnd = false
     this.seat = seat
     this.applied = seat === null ? undefined : head.view.acks[seat]?.[0]
     if (this.isLossy) {

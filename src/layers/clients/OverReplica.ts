@@ -57,10 +57,14 @@ export const make = Effect.fnUntraced(
 
     const withheld = yield* withheldViews(acting.run)
 
-    /** Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. */
+    /**
+     * Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. A room that ended
+     * before the subscriber saw it yields none either, because no end notice would follow its views.
+     */
     const viewed = (): (shown: Shown) => Option.Option<ShownView> => {
       let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
       return ({ epoch, state }) => {
+        if ((state.ended || state.closing === true) && previous?.state.seed !== state.seed) return Option.none()
         try {
           previous = { state, view: Room.view(game, state, previous) }
           return Option.some(new LocalView(epoch, previous.view, state))

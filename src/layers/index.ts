@@ -75,3 +75,10 @@ export * as ReplicaFolding from "./ticking/ReplicaFolding.ts"
 export * as VirtualCluster from "./virtual/VirtualCluster.ts"
 export * as VirtualLan from "./virtual/VirtualLan.ts"
 export * as VirtualNode from "./virtual/VirtualNode.ts"
+
+// These appear in the types of a cluster's layers, which a library's declarations must be able to name.
+export type { KnownRegistry } from "./cluster/KnownRegistry.ts"
+export type { Routes } from "./cluster/Routes.ts"
+export type { KnownVoters } from "./cluster/voters/KnownVoters.ts"
+export type { Affiliation } from "./links/Affiliation.ts"
+export type { Calls } from "./links/Calls.ts"

@@ -70,6 +70,7 @@ export const lan = VirtualLan.make()
 export const bot = BotsPlaying.play
 export const vnode = Effect.flatMap(lan, (l) => VirtualNode.start(l, { game: Gather, rank: 1 }))
 export const gateway = ClusterNode.gatewayLayer
+export const runner = ClusterNode.runnerLayer
 export const remote = GameClientRemote.layer
 export const raftLog = RaftLogLinks.layer
 export const own = define(Gather)

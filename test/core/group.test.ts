@@ -230,6 +230,16 @@ describe("a group that has permanently lost its majority", () => {
     assert.strictEqual(successor(holds(3, 9), [[2, holds(3, 10)], [7, sight("b", 7, { age: [9, 9] })]]), id(2))
   })
 
+  it("recovers from a node that has the newest log, but has missed its own removal", () => {
+    const inEpoch = (epoch: number, members: ReadonlyArray<number>, seq: number) => {
+      const ref = { epoch: Epoch.make(epoch), host: id(3) }
+      const stake = { reign: { ...ref, members: members.map(id), root: { ...ref, epoch: Epoch.make(1) } }, held: 8 }
+      return sight("a", null, { voters: members.map(id), stake, age: [8, seq] })
+    }
+    assert.strictEqual(successor(inEpoch(8, [1, 2, 3], 20), [[2, inEpoch(10, [2, 3], 10)]]), id(1))
+    assert.isNull(successor(inEpoch(10, [1, 2, 3], 20), [[2, inEpoch(8, [2, 3], 10)]]), "the other one is out of date")
+  })
+
   it("does not recover while there is a majority or a leader", () => {
     assert.isNull(successor(holds(3, 9), [[2, holds(3, 8)], [3, holds(3, 8)]]))
     assert.isNull(successor(holds(3, 9), [[2, sight("a", 4, { voters })]]))

@@ -19,8 +19,12 @@ export const successor = ({ mine, self, sights }: Situation): PeerId | null => {
   }
   if ([...members.values()].some(({ leader }) => leader !== null)) return null
   const [newest, its] = [...members].reduce((best, next) => isNewer(next, best) ? next : best)
-  return lacksVotes(mine, members) || lacksVotes(its, members) ? newest : null
+  // The node with the newest events may have missed a later change of the voters.
+  const latest = [...members.values()].reduce((best, next) => epochOf(next) > epochOf(best) ? next : best, its)
+  return [mine, its, latest].some((one) => lacksVotes(one, members)) ? newest : null
 }
+
+const epochOf = ({ stake }: Presence): number => stake?.reign.epoch ?? 0
 
 const isNewer = (
   [a, { age: [a1, a2] }]: readonly [PeerId, Presence],

@@ -2,6 +2,7 @@
 import { Duration, Effect, Option, Stream, Struct } from "effect"
 import * as Actions from "../../core/Actions.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
+import { isMissed } from "../../core/replica/Missed.ts"
 import * as Room from "../../core/Room.ts"
 import { Claim } from "../../core/SeatTokens.ts"
 import * as Secrets from "../../core/Secrets.ts"
@@ -57,14 +58,11 @@ export const make = Effect.fnUntraced(
 
     const withheld = yield* withheldViews(acting.run)
 
-    /**
-     * Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. A room that ended
-     * before the subscriber saw it yields none either, because no end notice would follow its views.
-     */
+    /** Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. */
     const viewed = (): (shown: Shown) => Option.Option<ShownView> => {
       let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
       return ({ epoch, state }) => {
-        if ((state.ended || state.closing === true) && previous?.state.seed !== state.seed) return Option.none()
+        if (isMissed(state, previous?.state)) return Option.none()
         try {
           previous = { state, view: Room.view(game, state, previous) }
           return Option.some(new LocalView(epoch, previous.view, state))

@@ -2,6 +2,7 @@
  * Combines the oracles of a run. They inspect every node whenever the scheduler is idle, and receive the nodes'
  * notices.
  */
+import { isMissed } from "../../core/replica/Missed.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign } from "../../protocol/Reign.ts"
@@ -189,13 +190,13 @@ export class Oracles {
     known.wasEmpty = state === null
     // A node that is shutting down no longer reports its reign.
     const shown = known.node.isUp ? shownOf(known.node) : null
-    if (shown !== null && shown !== known.shown) {
-      this.screens.shown(known, shown)
-      this.effects.shown(shown)
-      known.shown = shown
-      known.shownLine = known.standing?.reign?.root ?? null
-      known.shownAtMs = this.world.nowMs()
-    }
+    if (shown === null || shown === known.shown) return
+    this.effects.shown(shown)
+    if (isMissed(shown, known.shown)) return
+    this.screens.shown(known, shown)
+    known.shown = shown
+    known.shownLine = known.standing?.reign?.root ?? null
+    known.shownAtMs = this.world.nowMs()
   }
 
   /** Returns null for a late event from a process that has since been replaced by a restart. */

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** Compiles the library's modules to JavaScript. Comments are left out, because the declarations have them. */
+/** Compiles the library's modules to JavaScript. Comments are left out, because the declarations have them, and local names are shortened. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve, sep } from "node:path"
 import { minifySync, transformSync } from "rolldown/utils"
@@ -34,7 +34,8 @@ for (const path of modules) {
   const printed = minifySync(file, codeOf(path, compiled), {
     module: true,
     compress: false,
-    mangle: false,
+    // Stack traces keep their lines and the names of functions and classes.
+    mangle: { toplevel: false, keepNames: true },
     // Annotations such as `@vite-ignore` are for users' bundlers.
     codegen: {
       removeWhitespace: false,

@@ -42,14 +42,17 @@ export const packagesOf = (root, output) =>
   output.flatMap((file) => file.type === "chunk" ? file.moduleIds : [])
     .flatMap((id) => packageOf(relative(root, id).replaceAll(sep, "/")))
 
-/** The packages' licences as Markdown. @param {string} root @param {string} title @param {Iterable<string>} packages */
-export const licencesOf = (root, title, packages) =>
-  [
-    `# ${title}`,
-    ...[...new Set(packages)].sort().flatMap((directory) => [
-      `## ${directory.replace(/.*node_modules\//, "")}`,
-      ...readdirSync(join(root, directory)).filter((name) => /^licen[cs]e/i.test(name)).map((name) =>
-        readFileSync(join(root, directory, name), "utf8")
-      )
-    ])
-  ].join("\n\n")
+/**
+ * The packages' licences as Markdown. Packages with the same text share a section.
+ * @param {string} root @param {string} title @param {Iterable<string>} packages
+ */
+export const licencesOf = (root, title, packages) => {
+  /** @type {Map<string, Array<string>>} */
+  const namesByText = new Map()
+  for (const directory of [...new Set(packages)].sort()) {
+    const text = readdirSync(join(root, directory)).filter((name) => /^licen[cs]e/i.test(name))
+      .map((name) => readFileSync(join(root, directory, name), "utf8")).join("\n\n")
+    namesByText.set(text, [...namesByText.get(text) ?? [], directory.replace(/.*node_modules\//, "")])
+  }
+  return [`# ${title}`, ...[...namesByText].map(([text, names]) => `## ${names.join(", ")}\n\n${text}`)].join("\n\n")
+}

@@ -23,7 +23,23 @@ import { CallMessage, ShardMessage } from "./Shards.ts"
  */
 export type DeliveryClass = "control" | "replication" | "input" | "hint"
 
-export const conversations = {
+// Without this annotation, the declaration file would repeat every schema in full.
+export const conversations: {
+  readonly handshake: { readonly schema: typeof HandshakeMessage; readonly delivery: "control" }
+  readonly beat: { readonly schema: typeof Beat; readonly delivery: "hint" }
+  readonly bully: { readonly schema: typeof BullyMessage; readonly delivery: "control" }
+  readonly sync: { readonly schema: typeof SyncMessage; readonly delivery: "control" }
+  readonly progress: { readonly schema: typeof ProgressMessage; readonly delivery: "control" }
+  readonly replication: { readonly schema: typeof ReplicationMessage; readonly delivery: "replication" }
+  readonly input: { readonly schema: typeof InputMessage; readonly delivery: "input" }
+  readonly relay: { readonly schema: typeof RelayMessage; readonly delivery: "replication" }
+  readonly ways: { readonly schema: typeof WaysMessage; readonly delivery: "control" }
+  readonly raft: { readonly schema: typeof RaftFrame; readonly delivery: "replication" }
+  readonly shards: { readonly schema: typeof ShardMessage; readonly delivery: "replication" }
+  readonly call: { readonly schema: typeof CallMessage; readonly delivery: "replication" }
+  readonly group: { readonly schema: typeof GroupMessage; readonly delivery: "control" }
+  readonly leadership: { readonly schema: typeof LeadershipMessage; readonly delivery: "control" }
+} = {
   handshake: { schema: HandshakeMessage, delivery: "control" },
   beat: { schema: Beat, delivery: "hint" },
   bully: { schema: BullyMessage, delivery: "control" },

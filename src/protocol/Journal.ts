@@ -45,7 +45,10 @@ export type Trailer = typeof Trailer.Type
 /**
  * Records that a node and its host got different states from the same event. `before` is the node's state before it.
  */
-export const Desync = Schema.TaggedStruct("desync", {
+export const Desync: Schema.TaggedStruct<
+  "desync",
+  { before: typeof RoomSnapshot; event: typeof Event; ours: typeof RoomSnapshot; theirs: typeof RoomSnapshot }
+> = Schema.TaggedStruct("desync", {
   before: RoomSnapshot,
   event: Event,
   ours: RoomSnapshot,

@@ -115,5 +115,6 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
 /** Advances what clients may see without sending new events. Used with a quorum. */
 export const Shown = Schema.TaggedStruct("shown", { reign: ReignRef, logs: Reached })
 
-export const ReplicationMessage = Schema.Union(Events, Packed, Shown, Snapshot)
+export const ReplicationMessage: Schema.Union<[typeof Events, typeof Packed, typeof Shown, typeof Snapshot]> = Schema
+  .Union(Events, Packed, Shown, Snapshot)
 export type ReplicationMessage = typeof ReplicationMessage.Type

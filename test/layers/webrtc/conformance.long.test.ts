@@ -2,14 +2,17 @@
 /** The conformance suites over WebRTC: in memory, and over real connections with a real meeting server on loopback. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Layer, Logger, LogLevel } from "effect"
+import { WebSocket } from "ws"
 import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
 import * as DiscoveryMeeting from "../../../src/layers/webrtc/DiscoveryMeeting.ts"
+import * as DriverClock from "../../../src/layers/webrtc/DriverClock.ts"
 import * as NodeRtc from "../../../src/layers/webrtc/NodeRtc.ts"
 import * as WebRtcNode from "../../../src/layers/webrtc/WebRtcNode.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { discoverySuite } from "../../../src/testing/DiscoverySuite.ts"
 import { type Runner, suite } from "../../../src/testing/PeerLinksSuite.ts"
 import type { MeetingDriver } from "../../../src/webrtc/Driver.ts"
+import * as Nostr from "../../../src/webrtc/Nostr.ts"
 import { isSlow } from "./ladder.ts"
 import { inMemory, meetingOf, wiringOf } from "./network.ts"
 import { play, scenarios } from "./scenarios.ts"
@@ -20,6 +23,18 @@ const relay = Effect.orDie(Effect.flatMap(
   MeetServer.serve({ address, port: 0 }),
   (port) => WebRtcNode.nostr([`ws://${address}:${port}`])
 ))
+
+/** One address has room for a full cluster, and the suite needs one node more. So they come from two addresses. */
+const relayForMany = Effect.gen(function*() {
+  const port = yield* Effect.orDie(MeetServer.serve({ address, port: 0 }))
+  let sockets = 0
+  class FromTwoAddresses extends WebSocket {
+    constructor(url: string) {
+      super(url, { localAddress: `127.0.0.${1 + sockets++ % 2}` })
+    }
+  }
+  return Nostr.driver([`ws://${address}:${port}`], FromTwoAddresses as never, { clock: yield* DriverClock.make })
+})
 
 const live: Runner = (name, body, timeout) =>
   it.scopedLive(name, () => Logger.withMinimumLogLevel(body() as never, LogLevel.None), timeout)
@@ -42,7 +57,7 @@ suite(
   "WebRTC",
   Effect.map(
     Effect.all({
-      meeting: relay,
+      meeting: relayForMany,
       rtc: Effect.orDie(Effect.map(NodeRtc.drivers(address), (driverFor) => driverFor([])))
     }),
     wiringOf

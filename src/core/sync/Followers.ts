@@ -2,6 +2,7 @@
  * A host's view of its followers during one reign: how much of each room's log each holds, and therefore what clients
  * may see. Synchronous; times are monotonic milliseconds.
  */
+import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import * as Held from "../Held.ts"
 import type { RoomStore } from "../RoomStore.ts"
@@ -29,6 +30,8 @@ export class Followers {
   /** Live peers that may soon follow, and until when each is awaited. */
   private readonly expected = new Map<PeerId, number>()
   private readonly readers = new Set<PeerId>()
+  /** The ends that each follower is about to acknowledge for rooms that the host no longer has. */
+  private readonly closing = new Map<PeerId, Array<Cut>>()
   private turn = 0
   /** Until when a host without followers shows nothing, because it may have lost its own network. */
   cutOffUntilMs = -Infinity
@@ -90,6 +93,22 @@ export class Followers {
     this.held.delete(peer)
     this.expected.delete(peer)
     this.readers.delete(peer)
+    this.closing.delete(peer)
+  }
+
+  /**
+   * The follower has been told to end its log of an earlier room at `seq`. Its acknowledgement says nothing about a new room
+   * of that name, whose events may have the same numbers.
+   */
+  closes(peer: PeerId, room: RoomId, seq: Seq): void {
+    this.closing.set(peer, [...this.closing.get(peer) ?? [], { room, seq }])
+  }
+
+  acknowledged(peer: PeerId, room: RoomId, seq: Seq): void {
+    const ends = this.closing.get(peer)
+    const at = ends?.findIndex((end) => end.room === room && end.seq === seq) ?? -1
+    if (at < 0) this.holds(peer, room, seq)
+    else ends!.splice(at, 1)
   }
 
   /** Records that the follower holds the room's log at least up to `seq`. */

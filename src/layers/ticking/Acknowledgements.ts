@@ -29,7 +29,7 @@ export const make = ({ links, store }: HostContext, { showWhatIsHeld }: Ordering
         : { epoch: message.reign.epoch, logs: message.logs }
       if (said instanceof Unreadable) return links.reject(from, `acknowledgement: ${said.reason}`)
       if (said.epoch !== mine.reign.epoch || !mine.followers.has(from)) return Effect.void
-      for (const { room, seq } of said.logs) mine.followers.holds(from, room, seq)
+      for (const { room, seq } of said.logs) mine.followers.acknowledged(from, room, seq)
       return showMore(mine, said.logs.map(({ room }) => room))
     },
 

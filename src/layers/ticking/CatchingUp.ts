@@ -90,6 +90,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
       return links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room })
     }
     const ended: Event = { _tag: "ended", seq: seq + 1 as Seq, why: end?.why ?? "elsewhere" }
+    mine.followers.closes(peer, room, ended.seq)
     return resend(mine, peer, room, { reign }, { events: [ended], shown: ended.seq })
   }
 

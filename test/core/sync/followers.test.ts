@@ -51,6 +51,15 @@ describe("a follower's clients", () => {
 })
 
 describe("a host", () => {
+  it("does not count the end of an earlier room as progress in the room that has replaced it", () => {
+    const followers = following(new Followers({ members: [self, b, c], self }), [[b, 0]])
+    followers.closes(b, room, seq(8))
+    followers.acknowledged(b, room, seq(8))
+    assert.strictEqual(followers.shownSeq(room, seq(9), 0), seq(0))
+    followers.acknowledged(b, room, seq(8))
+    assert.strictEqual(followers.shownSeq(room, seq(9), 0), seq(8))
+  })
+
   it("never lowers a follower's progress, and ignores non-followers", () => {
     const followers = following(new Followers(null), [[b, 7]])
     followers.holds(b, room, seq(3))

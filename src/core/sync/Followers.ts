@@ -104,11 +104,13 @@ export class Followers {
     this.closing.set(peer, [...this.closing.get(peer) ?? [], { room, seq }])
   }
 
-  acknowledged(peer: PeerId, room: RoomId, seq: Seq): void {
+  /** Records an acknowledgement. Returns false if it may be that of an earlier room's end, and was not counted. */
+  acknowledged(peer: PeerId, room: RoomId, seq: Seq): boolean {
     const ends = this.closing.get(peer)
     const at = ends?.findIndex((end) => end.room === room && end.seq === seq) ?? -1
     if (at < 0) this.holds(peer, room, seq)
     else ends!.splice(at, 1)
+    return at < 0
   }
 
   /** Records that the follower holds the room's log at least up to `seq`. */

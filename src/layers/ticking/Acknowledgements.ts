@@ -9,7 +9,11 @@ import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 
-export const make = ({ links, store }: HostContext, { showWhatIsHeld }: Ordering) => {
+export const make = (
+  { links, store }: HostContext,
+  { showWhatIsHeld }: Ordering,
+  askAgain: (mine: Hosting, peer: PeerId, cut: Cut) => Effect.Effect<unknown>
+) => {
   const showMore = (mine: Hosting, rooms: ReadonlyArray<RoomId>): Effect.Effect<unknown> => {
     const logs: Array<Cut> = []
     for (const room of rooms) {
@@ -29,8 +33,11 @@ export const make = ({ links, store }: HostContext, { showWhatIsHeld }: Ordering
         : { epoch: message.reign.epoch, logs: message.logs }
       if (said instanceof Unreadable) return links.reject(from, `acknowledgement: ${said.reason}`)
       if (said.epoch !== mine.reign.epoch || !mine.followers.has(from)) return Effect.void
-      for (const { room, seq } of said.logs) mine.followers.acknowledged(from, room, seq)
-      return showMore(mine, said.logs.map(({ room }) => room))
+      const uncounted = said.logs.filter(({ room, seq }) => !mine.followers.acknowledged(from, room, seq))
+      const shown = showMore(mine, said.logs.map(({ room }) => room))
+      return uncounted.length === 0
+        ? shown
+        : Effect.andThen(shown, Effect.forEach(uncounted, (cut) => askAgain(mine, from, cut)))
     },
 
     /**

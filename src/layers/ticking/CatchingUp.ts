@@ -8,7 +8,7 @@ import { weightOfEvents } from "../../core/codec/Weight.ts"
 import * as Nonces from "../../core/Nonces.ts"
 import { isEndOf } from "../../core/RoomStore.ts"
 import { snapshotBytesMax } from "../../games/StateProblems.ts"
-import type { Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
+import type { Cut, Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
@@ -96,6 +96,10 @@ export const make = (context: HostContext, { compared }: Ordering) => {
 
   return {
     counters,
+
+    /** Has the follower acknowledge the room again, if no later event will make it do so. */
+    askAgain: (mine: Hosting, peer: PeerId, { room, seq }: Cut): Effect.Effect<unknown> =>
+      store.get(room)?.state.seq === seq ? sendSnapshot(mine, peer, room, "lag") : Effect.void,
 
     /** A follower applied the same events and got a different state. */
     differs: (mine: Hosting, peer: PeerId, { hashes, room, seq }: MessageOf<"differs">) =>

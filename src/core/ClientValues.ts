@@ -96,6 +96,9 @@ export const stripped = (schema: Schema.Schema.AnyNoContext, value: unknown): un
   }
 }
 
+/** The one mismatch that Effect does not report. */
+const notAnObject = "an array is not an object"
+
 const stepsShownMax = 4
 
 const describe = (thrown: unknown): string => {
@@ -116,7 +119,7 @@ export const check = (
   const mismatch = (one: unknown): string | null =>
     schema === undefined || fitsExactly(schema, one)
       ? null
-      : `The ${kind} does not match the game's ${name} schema: ${schemaProblem(schema, one, true)}`
+      : `The ${kind} does not match the game's ${name} schema: ${schemaProblem(schema, one, true) ?? notAnObject}`
   try {
     const copy = normal(value, valueDepthMax)
     const bytes = weightOf(copy) < bytesMax ? 0 : encodeBody(copy, "msgpack").length

@@ -53,6 +53,14 @@ describe("a remote client's input is refused with the cause", () => {
   ])("%#", (input, cause) => assert.match(Boundary.unchangedInput(Move, input) as string, cause))
 })
 
+it("an array in the place of a struct or record is refused, because encoding it as one would lose its content", () => {
+  const Scores = Schema.Record({ key: Schema.String, value: Schema.Number })
+  const cases = [[Schema.Struct({}), [1]], [Schema.Struct({ scores: Scores }), { scores: Uint8Array.of(1) }]] as const
+  for (const [schema, action] of cases) {
+    assert.match(check("action", action, schema) as string, /Action schema: an array is not an object$/)
+  }
+})
+
 it("a program's input loses its unknown fields, and gets the field order and the zero that followers will read", () => {
   const checked = Boundary.input(Move, { say: "\ufeffa\ud800", event: new Date(0), dx: -0 }) as { value: object }
   deepStrictEqual(Object.entries(checked.value), [["dx", 0], ["say", "a\ufffd"]])

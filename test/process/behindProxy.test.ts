@@ -12,7 +12,9 @@ import { dialler, letIn, thirtyPlay } from "./pupils.ts"
 /** Headers with which a client pretends to be another client, or local. */
 const forged = { "x-forwarded-for": "127.0.0.1", forwarded: "for=127.0.0.1" }
 
-test("thirty players play behind an https proxy, and each address is held to its quota", async () => {
+const proxied = test.skipIf(!Proxy.hasOpenssl)
+
+proxied("thirty players play behind an https proxy, each address within its quota (needs openssl)", async () => {
   const kinds = Object.keys(Proxy.kinds) as ReadonlyArray<keyof typeof Proxy.kinds>
   const kindOf = (client: string) => kinds[Number(client.split(".")[3]) % kinds.length]!
   const proxy = await Proxy.start("/class/", kindOf)

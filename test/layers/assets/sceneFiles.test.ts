@@ -1,10 +1,10 @@
 /** Which of a user's files the page serves. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { symlinkSync } from "node:fs"
+import { statSync, symlinkSync } from "node:fs"
 import { join } from "node:path"
 import { get, house } from "../page/gatewayHouse.ts"
-import { shelf } from "./sceneShelf.ts"
+import { hasMkfifo, shelf } from "./sceneShelf.ts"
 
 describe("a user's scene", () => {
   it.scoped("is served with the directory of the same name, and no other neighbouring files", () =>
@@ -18,7 +18,7 @@ describe("a user's scene", () => {
       }
       assert.strictEqual((yield* asked("/scene/coins/same.png")).body, "coins/coin.png")
       const others = ["photo.png", "other.js", "letters/love.png", "coins2/x.png", "coins/notes.txt", "coins", "coins/"]
-      const links = ["coins/out.png", "coins/letters/love.png", "coins/shown.png", "coins/notes.png", "coins/pipe.png"]
+      const links = ["coins/out.png", "coins/letters/love.png", "coins/shown.png", "coins/notes.png"]
       const ways = [
         "coins/../photo.png",
         "coins/%2e%2e/photo.png",
@@ -29,6 +29,14 @@ describe("a user's scene", () => {
       for (const path of [...others, ...links, ...ways]) {
         assert.strictEqual((yield* asked(`/scene/${path}`)).status, 404, path)
       }
+    }))
+
+  it.scoped.skipIf(!hasMkfifo)("is not served with a named pipe (needs mkfifo)", () =>
+    Effect.gen(function*() {
+      const directory = yield* shelf
+      assert.isTrue(statSync(join(directory, "coins/pipe.png")).isFIFO())
+      const { port } = yield* house({}, { scene: join(directory, "coins.js") })
+      assert.strictEqual((yield* get(port, "/scene/coins/pipe.png", { host: `127.0.0.1:${port}` })).status, 404)
     }))
 
   it.scoped("is not served with a directory that is a symbolic link", () =>

@@ -1,9 +1,12 @@
 /** A directory with a scene in it, for tests. */
 import { Effect } from "effect"
-import { execFileSync } from "node:child_process"
+import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+
+/** Node cannot create a named pipe by itself. */
+export const hasMkfifo = spawnSync("mkfifo").error === undefined
 
 /** The directory also has unrelated files. Each file contains its own name. */
 export const shelf = Effect.acquireRelease(
@@ -21,7 +24,7 @@ export const shelf = Effect.acquireRelease(
     symlinkSync("../letters", join(directory, "coins/letters"))
     symlinkSync(".hidden/x.png", join(directory, "coins/shown.png"))
     symlinkSync("notes.txt", join(directory, "coins/notes.png"))
-    execFileSync("mkfifo", [join(directory, "coins/pipe.png")])
+    if (hasMkfifo) spawnSync("mkfifo", [join(directory, "coins/pipe.png")])
     return directory
   }),
   (directory) => Effect.sync(() => rmSync(directory, { recursive: true }))

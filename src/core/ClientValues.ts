@@ -6,7 +6,7 @@ import type { Schema } from "effect"
 import { actionBytesMax } from "../protocol/Action.ts"
 import { encodeBody, strangerBodyBytesMax } from "../protocol/Frame.ts"
 import { accountBytesMax, effectBytesMax, eventBytesMax } from "../protocol/Limits.ts"
-import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import { exactProblem } from "../protocol/SchemaProblem.ts"
 import { withoutExcess } from "../protocol/Stripping.ts"
 import { exactGuard } from "../protocol/Validation.ts"
 import { weightOf } from "./codec/Weight.ts"
@@ -96,9 +96,6 @@ export const stripped = (schema: Schema.Schema.AnyNoContext, value: unknown): un
   }
 }
 
-/** The one mismatch that Effect does not report. */
-const notAnObject = "an array is not an object"
-
 const stepsShownMax = 4
 
 const describe = (thrown: unknown): string => {
@@ -119,7 +116,7 @@ export const check = (
   const mismatch = (one: unknown): string | null =>
     schema === undefined || fitsExactly(schema, one)
       ? null
-      : `The ${kind} does not match the game's ${name} schema: ${schemaProblem(schema, one, true) ?? notAnObject}`
+      : `The ${kind} does not match the game's ${name} schema: ${exactProblem(schema, one)}`
   try {
     const copy = normal(value, valueDepthMax)
     const bytes = weightOf(copy) < bytesMax ? 0 : encodeBody(copy, "msgpack").length

@@ -5,7 +5,7 @@
 import type { Schema } from "effect"
 import type { RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import type { RoomId, SeatId } from "../protocol/Ids.ts"
-import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
+import { exactProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { hasSecrets, type OwnView } from "../protocol/View.ts"
 import { fitsExactly } from "./ClientValues.ts"
 import type { AnyRules } from "./Rules.ts"
@@ -20,7 +20,7 @@ export class ViewMismatch extends TypeError {}
 const checked = (rule: string, name: string, schema: Schema.Schema.AnyNoContext | undefined, view: unknown) => {
   if (schema === undefined) throw new ViewMismatch(`a game with secrets needs a ${name} schema`)
   if (fitsExactly(schema, view)) return view
-  const problem = withoutValue(schemaProblem(schema, view, true) ?? "")
+  const problem = withoutValue(exactProblem(schema, view))
   throw new ViewMismatch(`the result of ${rule} does not match the ${name} schema: ${problem}`)
 }
 

@@ -24,3 +24,7 @@ export const schemaProblem = (schema: Schema.Schema.AnyNoContext, value: unknown
     : message
   return (field === "" ? text : `${field}: ${text}`).slice(0, lengthMax)
 }
+
+/** Why `exactGuard` has rejected a value. It is stricter than Effect about what counts as an object. */
+export const exactProblem = (schema: Schema.Schema.AnyNoContext, value: unknown): string =>
+  schemaProblem(schema, value, true) ?? "a struct or record must be a plain object"

@@ -57,7 +57,7 @@ it("an array in the place of a struct or record is refused, because encoding it 
   const Scores = Schema.Record({ key: Schema.String, value: Schema.Number })
   const cases = [[Schema.Struct({}), [1]], [Schema.Struct({ scores: Scores }), { scores: Uint8Array.of(1) }]] as const
   for (const [schema, action] of cases) {
-    assert.match(check("action", action, schema) as string, /Action schema: an array is not an object$/)
+    assert.match(check("action", action, schema) as string, /Action schema: a struct or record must be a plain object$/)
   }
 })
 

@@ -2,6 +2,7 @@
  * Tells histories apart by their contents. Two copies of one node can host the same epoch, and then order different
  * events under the same numbers, which no lineage reveals.
  */
+import * as Nonces from "../../core/Nonces.ts"
 import * as Room from "../../core/Room.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import { BoundedMap } from "./BoundedMap.ts"
@@ -34,7 +35,9 @@ export class Branches {
     this.last.set(node, state)
     this.isEmpty = false
     if (this.points.get(nameOf(state)) !== undefined) return
+    // A new host may adopt the other copy's history and extend it between two looks.
     const continues = before?.seed === state.seed && before.seq < state.seq && Room.contains(state, before)
+      && Nonces.forkedAt(before, state) === null
     this.points.set(nameOf(state), { seq: state.seq, parent: continues ? this.points.get(nameOf(before)) : undefined })
   }
 

@@ -34,3 +34,11 @@ it("a node that adopts the other history and extends it in one step has left its
   see(branches, branch(2, 1), branch(2, 4))
   assert.isFalse(branches.haveForked(branch(2, 5), branch(2, 4)))
 })
+
+it("a migration is not a fork", () => {
+  const [branches, old] = [new Branches(), branch(1, 2)]
+  const migrated = { ...old, game: "new", migrated: { from: 1, seq: old.seq } }
+  see(branches, old)
+  see(branches, migrated)
+  assert.isFalse(branches.haveForked(migrated, old))
+})

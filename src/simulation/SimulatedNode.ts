@@ -1,5 +1,6 @@
 /** A node of a simulated cluster: the real services on a virtual LAN, with bots as its players. */
 import { Context, Effect, FiberId, Layer, Runtime, type Scope, Stream } from "effect"
+import { longestOf } from "../core/health/Path.ts"
 import type { RoomState } from "../core/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 import * as HostPlacement from "../layers/engine/HostPlacement.ts"
@@ -167,6 +168,11 @@ export class SimulatedNode extends SimulatedProcess {
   /** The nodes, possibly including this one, that it considers too slow to host. */
   get slow(): ReadonlyArray<PeerId> {
     return this.detector === null ? [] : Effect.runSync(this.detector.tooSlow)
+  }
+
+  /** The largest allowance that it has measured for the path to a live peer. */
+  get allowanceMs(): number {
+    return this.detector === null ? 0 : longestOf(Effect.runSync(this.detector.health))
   }
 
   /** Whether it waits because it assumes that its own network has failed. */

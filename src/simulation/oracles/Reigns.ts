@@ -21,6 +21,9 @@ const wholeMs = 500
 /** The round trips of an election in which a peer does not answer. Deadlines grow by them on wide-area paths. */
 const electionTrips = 10
 
+/** The allowances in the timeouts of such an election: the head start, the wait for `OK`, and the claim. */
+const electionAllowances = 6
+
 /** After this long under overload and no other fault, the host may change at most `changesMax` times. */
 const settlesMs = 20_000
 const changesMax = 2
@@ -103,8 +106,14 @@ export class ReignOracle {
       !isUp || hindered || awaitsGame || isCutOff || (known.standing !== null && known.standing.role !== "electing")
     ) {
       known.hostedAtMs = nowMs()
-    } else if (nowMs() - Math.max(known.hostedAtMs, lastStop?.endedAtMs ?? 0) > withinMs) {
-      fail("elects", `${name} has had no host for ${Math.round(withinMs)} ms`)
+      return
+    }
+    const waitedMs = nowMs() - Math.max(known.hostedAtMs, lastStop?.endedAtMs ?? 0)
+    if (waitedMs <= withinMs) return
+    // A starved peer's late answers look like a long path, and the timeouts grow to match (see docs/latency).
+    const isStarved = disturbances.calmMs((scope) => scope === "starved") < waitedMs
+    if (waitedMs > withinMs + (isStarved ? electionAllowances * known.node.allowanceMs : 0)) {
+      fail("elects", `${name} has had no host for ${Math.round(waitedMs)} ms`)
     }
   }
 

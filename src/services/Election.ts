@@ -35,6 +35,8 @@ export interface ElectionService {
   readonly now: () => Standing
   /** Whether this node still takes its host's events while it is `electing`, because no other host is in sight. */
   readonly awaitsHost?: () => boolean
+  /** Whether the standing already reflects the stall that ended at this time (see `Stalls.lastEnd`). */
+  readonly hasNoticed?: (stallEndMs: number) => boolean
   /** Emits the current standing, then every change in order. */
   readonly changes: Stream.Stream<Standing>
   /** The same values as `changes`, delivered to an observer. */

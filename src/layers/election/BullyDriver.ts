@@ -179,7 +179,8 @@ export const layer = Layer.scoped(
     // Wait while the broker is unavailable: no node could hear the result of an election.
     const lastStall = Effect.zipRight(medium.there, stalls.lastEnd)
     const stalled = Effect.zipRight(woken.stalled, advance({ _tag: "stalled" }))
-    yield* organ("the election", takeEach(mailbox, -Infinity, lastStall, stalled, take))
+    const { hasNoticed, run } = takeEach(mailbox, -Infinity, lastStall, stalled, take)
+    yield* organ("the election", run)
     const hear = (envelopes: ReadonlyArray<Envelope<"bully">>) => mailbox.offerAll(envelopes.map(received))
     yield* detector.watch((change) => {
       backlog.note(change)
@@ -197,6 +198,7 @@ export const layer = Layer.scoped(
 
     return {
       ...standings.service,
+      hasNoticed,
       wishes: Stream.fromPubSub(wishes),
       offers: Stream.fromPubSub(offers),
       handOver: Effect.fnUntraced(function*(to, cuts) {

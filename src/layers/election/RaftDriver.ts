@@ -141,7 +141,8 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
     if (mail._tag === "look" && mail.seen !== undefined) Deferred.unsafeDone(mail.seen, Effect.void)
   })
 
-  yield* organ("the election", takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take))
+  const { hasNoticed, run } = takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take)
+  yield* organ("the election", run)
   yield* group.watch(() => post({ _tag: "look" }))
   const received = (envelopes: ReadonlyArray<Envelope<"leadership">>) => post({ _tag: "received", envelopes })
   yield* detector.watch((change) => {
@@ -164,7 +165,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   yield* Updating.watch(standings.service)
 
   const wishes = by === "bully" && config.preempt ? yield* Preempting.handoverTargets(standings.service) : Stream.empty
-  const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost }
+  const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost, hasNoticed }
   return serviceOf(post, standings, own, group, asked, peerId, by)
 })
 
@@ -231,7 +232,7 @@ const guardOf = (electing: Electing, asked: Asked, self: PeerId, isGuest: boolea
 const serviceOf = (
   post: (mail: Mail) => Effect.Effect<unknown>,
   standings: Standings,
-  own: Pick<ElectionService, "awaitsHost" | "offers" | "wishes">,
+  own: Pick<ElectionService, "awaitsHost" | "hasNoticed" | "offers" | "wishes">,
   group: RaftGroupService,
   asked: Asked,
   self: PeerId,

@@ -19,7 +19,7 @@ import { inOrder } from "../queues/HandleEach.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
 import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
-import { Hosting } from "./Hosting.ts"
+import { Hosting, type IsSure } from "./Hosting.ts"
 import * as Ordering from "./Ordering.ts"
 import * as Seating from "./Seating.ts"
 import { SleepHooks } from "./SleepHooks.ts"
@@ -126,10 +126,11 @@ export const layer = Layer.scoped(
     const alone = mutex.withPermits(1)
 
     const ordering = Ordering.make(context, yield* Moderator)
-    const syncing = Syncing.make(context, ordering, running)
-    const seating = Seating.make(context, ordering, election, stalls.lastEnd, refusals)
+    const isSure: IsSure = (mine) => Effect.map(stalls.lastEnd, (atMs) => mine.isSure(election, atMs))
+    const syncing = Syncing.make(context, ordering, running, isSure)
+    const seating = Seating.make(context, ordering, election, isSure, refusals)
     const sleep = yield* SleepHooks
-    context.sleep = sleep && (yield* sleep({ context, ordering, syncing, alone, isSure: seating.isSure }))
+    context.sleep = sleep && (yield* sleep({ context, ordering, syncing, alone, isSure }))
     const onStanding = follow(context, syncing, stalls.lastEnd)
     const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 

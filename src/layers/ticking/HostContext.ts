@@ -96,13 +96,6 @@ export class HostContext {
   holders(mine: Hosting): ReadonlySet<PeerId> {
     return mine.holders(this.store.ids(), (room) => this.tipOf(this.store.get(room)!.state))
   }
-
-  get livePeers(): Effect.Effect<ReadonlyArray<PeerId>> {
-    return Effect.map(
-      this.detector.health,
-      (health) => [...health.values()].filter((peer) => peer.state === "up").map((peer) => peer.peerId)
-    )
-  }
 }
 
 export const make = Effect.gen(function*() {

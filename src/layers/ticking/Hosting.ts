@@ -1,10 +1,12 @@
 /** A host's state during one reign. */
+import type { Effect } from "effect"
 import { isCommitted } from "../../core/Held.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { Followers } from "../../core/sync/Followers.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { ref, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
+import type { ElectionService } from "../../services/Election.ts"
 
 export interface Options
   extends Pick<Parameters<typeof Sync.initial>[0], "deposed" | "forgot" | "own" | "self" | "sinceMs">
@@ -16,6 +18,9 @@ export interface Options
   /** When this node's last known stall ended, in monotonic milliseconds. */
   readonly knownStall: number
 }
+
+/** `Hosting.isSure` as of now. */
+export type IsSure = (mine: Hosting) => Effect.Effect<boolean>
 
 export class Hosting {
   readonly reign: ReignRef
@@ -45,6 +50,12 @@ export class Hosting {
   /** Whether the host is ordering events. */
   get running(): boolean {
     return this.sync.stage === "over"
+  }
+
+  /** After a stall another node may be the host, and this one is not sure of its role until the election has looked. */
+  isSure(election: ElectionService, stallEndMs: number): boolean {
+    return stallEndMs <= this.knownStall && election.hasNoticed?.(stallEndMs) !== false &&
+      election.now().role === "host"
   }
 
   /** How much of the room's log this node's clients may see. `tip` is how much this node holds. */

@@ -159,6 +159,10 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     )
     const logs = turns.tick(store.ids(), (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
     yield* replicate(mine, logs, true)
+    // A lone host may have withheld the last events of a room that has since ended or come to rest.
+    if (mine.followers.size === 0 && logs.length < states.length) {
+      for (const { room } of states) if (store.get(room)?.shown !== store.get(room)?.state) showWhatIsHeld(mine, room)
+    }
     for (const { room, thrown } of faults.splice(0)) {
       const annotations = { room, game: game.name }
       yield* Effect.annotateLogs(

@@ -7,17 +7,20 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { HostContext } from "./HostContext.ts"
-import type { Hosting } from "./Hosting.ts"
+import type { Hosting, IsSure } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<M, T> = Extract<M, { readonly _tag: T }>
 
-/** `stallEnd` is when this node's last stall ended. `refusals` receives the refusals for this node's own clients. */
+/**
+ * Requests are dropped unless the host `isSure` of its role, and clients repeat them. `refusals` receives the refusals
+ * for this node's own clients.
+ */
 export const make = (
   context: HostContext,
   ordering: Ordering,
   election: ElectionService,
-  stallEnd: Effect.Effect<number>,
+  isSure: IsSure,
   refusals: PubSub.PubSub<SeatRefused>
 ) => {
   const { game, links, self, sequencer, store } = context
@@ -43,10 +46,6 @@ export const make = (
     onInputs(self, message)
     return true
   }
-
-  /** After a stall, another node may be the host. Clients repeat their requests until the election knows. */
-  const isSure = ({ knownStall }: Hosting): Effect.Effect<boolean> =>
-    Effect.map(stallEnd, (atMs) => atMs <= knownStall && election.now().role === "host")
 
   const onInput = Effect.fnUntraced(function*(from: PeerId, message: InputMessage) {
     if (message._tag === "seat-refused") return yield* refusals.publish(message)
@@ -76,5 +75,5 @@ export const make = (
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
   })
 
-  return { onInput, takeOwn, counters, isSure }
+  return { onInput, takeOwn, counters }
 }

@@ -1,7 +1,7 @@
 /** Where the game server meets `layers/sleeping`, which a tab does without. */
 import { Context, type Effect, type Scope } from "effect"
 import type { Hooks, HostContext } from "./HostContext.ts"
-import type { Hosting } from "./Hosting.ts"
+import type { IsSure } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 import type { Syncing } from "./Syncing.ts"
 
@@ -12,7 +12,7 @@ export interface Host {
   /** Takes the host's lock. */
   readonly alone: <A>(effect: Effect.Effect<A>) => Effect.Effect<A>
   /** False after a stall, until the election has checked that this node still hosts. */
-  readonly isSure: (mine: Hosting) => Effect.Effect<boolean>
+  readonly isSure: IsSure
 }
 
 export class SleepHooks extends Context.Reference<SleepHooks>()("hostless/SleepHooks", {

@@ -13,7 +13,7 @@ import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
 import * as Acknowledgements from "./Acknowledgements.ts"
 import * as CatchingUp from "./CatchingUp.ts"
 import type { HostContext } from "./HostContext.ts"
-import type { Hosting } from "./Hosting.ts"
+import type { Hosting, IsSure } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
 import { freshNonce, saltOf } from "./Seeds.ts"
@@ -42,7 +42,7 @@ const continuing = ({ game, store }: HostContext, { order }: Ordering) =>
   })
 
 /** Stops waiting for a peer's acknowledgements. */
-const dropping = (context: HostContext, { showWhatIsHeld }: Ordering) =>
+const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: IsSure) =>
   Effect.fnUntraced(function*(mine: Hosting, peer: PeerId) {
     const { config, detector, nowMs, store } = context
     // Record what the peer has stored before its acknowledgements are forgotten.
@@ -51,7 +51,8 @@ const dropping = (context: HostContext, { showWhatIsHeld }: Ordering) =>
     mine.followers.remove(peer)
     mine.late.delete(peer)
     context.sleep?.gone(peer)
-    for (const room of store.ids()) showWhatIsHeld(mine, room)
+    // During a stall the peer may have left to play on without this node. If it has not, the next tick shows the rest.
+    if (yield* isSure(mine)) { for (const room of store.ids()) showWhatIsHeld(mine, room) }
   })
 
 /** Returns null if a peer's snapshot may be adopted, and otherwise the effect that reports why not. */
@@ -83,9 +84,9 @@ const whileHostingIn =
   (context: HostContext) => (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
     Effect.suspend(() => context.hosting === null ? Effect.void : each(context.hosting))
 
-export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch) => {
+export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch, isSure: IsSure) => {
   const { open, order } = ordering
-  const drop = dropping(context, ordering)
+  const drop = dropping(context, ordering, isSure)
   const { detector, game, links, nowMs, periodMs, rooms, store } = context
   const refusal = refusing(context)
   const { activate, askAgain, counters, differs, missing } = CatchingUp.make(context, ordering)

@@ -46,17 +46,15 @@ export const make = (
       }
       // Do not order events while the transport is down.
       if (medium.away() !== null) yield* medium.there
-      // After a stall, let the election check with the peers first. It has noticed the stall too, and may stop this
-      // host.
+      // After a stall, let the election check with the peers first. It may stop this host.
       const stallEnd = yield* stalls.lastEnd
       if (stallEnd > mine.knownStall) {
         mine.knownStall = stallEnd
         yield* Effect.yieldNow()
-        if ((yield* context.livePeers).length > 0) yield* Effect.sleep(Duration.millis(1))
         mine.nextTickAt = nowMs()
         continue
       }
-      if (context.hosting !== mine || election.now().role !== "host") {
+      if (context.hosting !== mine || !mine.isSure(election, stallEnd)) {
         yield* Effect.sleep(Duration.millis(1))
         continue
       }

@@ -8,7 +8,7 @@ import * as TickLoop from "../../../src/layers/ticking/TickLoop.ts"
 it.live("ticks that overrun their period do not starve other work", () =>
   Effect.gen(function*() {
     const nowMs = () => performance.now()
-    const hosting = { running: true, nextTickAt: nowMs(), knownStall: 0 }
+    const hosting = { running: true, nextTickAt: nowMs(), knownStall: 0, isSure: () => true }
     let [ticks, turns] = [0, 0]
     const turn = (): void => {
       turns++
@@ -17,7 +17,7 @@ it.live("ticks that overrun their period do not starve other work", () =>
     setImmediate(turn)
     const running = yield* Effect.makeLatch(true)
     const loop = TickLoop.make({ hosting, nowMs, periodMs: 5 } as unknown as HostContext, {
-      election: { now: () => ({ role: "host" }) } as never,
+      election: {} as never,
       medium: { away: () => null } as never,
       running,
       stalls: { lastEnd: Effect.succeed(0) } as never,

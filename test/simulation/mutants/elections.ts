@@ -165,11 +165,6 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
         "core/bully/Verification.ts",
         "if (phase._tag !== \"hosting\" && !offered) return",
         "if (phase._tag !== \"hosting\" || !offered) return"
-      ),
-      edit(
-        "layers/ticking/TickLoop.ts",
-        "if (stallEnd > mine.knownStall) {",
-        "if (stallEnd > mine.knownStall && stallEnd < 0) {"
       )
     ],
     scenario: { nodes: 2, durationMs: 2_500, network: { latencyMs: 30 }, faults: [at(1_200, pause(B, 1_000))] },

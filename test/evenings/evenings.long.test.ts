@@ -10,7 +10,8 @@ it.each(Object.keys(stories))("no promise is broken if %s", async (story) => {
 it.each([
   [23, "a returning voter can continue without a lost majority before it has a room"],
   [26, "a tab hears of a loss although its first view is only behind"],
-  [1028, "a tab that could not save does not host the same epoch again"]
+  [1028, "a tab that could not save does not host the same epoch again"],
+  [912305038, "a host that wakes confirms nothing before it has asked its peers"]
 ])("seed %i: %s", async (seed) => {
   assert.isNull((await play(planOf(seed))).finding)
 })

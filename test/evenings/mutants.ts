@@ -22,12 +22,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^no surprise:/
   },
   {
-    lacks: "a woken host's wait for its election",
-    edits: [edit("layers/election/ElectionMailbox.ts", "(stallEndMs) => stallEndMs <= knownStall", "() => true")],
-    scenario: "a frozen host wakes with actions waiting, after its peer has closed their link",
-    caughtBy: /^no surprise:/
-  },
-  {
     lacks: "asking before a played match is left for another",
     edits: [edit("core/tab/Matches.ts", "best === undefined || standing === \"played\"", "best === undefined")],
     scenario: "friends start without a founder who has played",

@@ -161,18 +161,6 @@ export const stories = {
     await evening.world.sleep(22_000)
     await evening.end(browsers, false)
   },
-  "a frozen host wakes with actions waiting, after its peer has closed their link": async (evening, everybody) => {
-    const { oracle, world } = evening
-    const browsers = everybody.slice(0, 2)
-    const [ada] = await gather(evening, browsers)
-    await evening.freeze(ada!, 35_000, "debugger")
-    await world.sleep(34_999)
-    ada!.write()
-    ada!.write()
-    await world.sleep(5_000)
-    if (oracle.counts.rollbacks > 0) oracle.fail("no surprise", "the host showed events before it had asked its peer")
-    await evening.end(browsers, false)
-  },
   "the browser closes the database of the tab that takes over": async (evening, everybody) => {
     const browsers = everybody.slice(0, 2)
     const [ada, bo] = await gather(evening, browsers)

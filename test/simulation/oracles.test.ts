@@ -83,14 +83,21 @@ describe("a loss", () => {
 it("a thin client's clock may go back if its room has ended", () => {
   const player = { name: "P1.1" } as SimulatedPlayer
   const viewAt = (clock: number) => ({ epoch: 1, view: { seq: 1, clock, acks: {}, seats: {} } }) as ShownView
-  const goesBack = (ended: ReadonlyArray<number>) => {
-    const { broken, world } = worldOf([knownOf(1, { state: stateAfter() })], { endedRooms: new Set(ended) })
+  /** The view at clock 51 arrives when no node is running. */
+  const goesBack = (ended: ReadonlyArray<number>, clocks: ReadonlyArray<number>) => {
+    const standing = standingIn("host", first)
+    const all = [knownOf(1, { standing, state: stateAfter() })]
+    let clock = 0
+    const [alive, reignsOf] = [() => clock === 51 ? [] : all, () => [standing.reign!]]
+    const { broken, world } = worldOf(all, { alive, endedRooms: new Set(ended), quorum: true, reignsOf })
     const oracle = new ThinScreenOracle(world)
-    for (const clock of [50, 0]) oracle.showed(player, viewAt(clock))
+    for (clock of clocks) oracle.showed(player, viewAt(clock))
     return broken
   }
-  assert.isEmpty(goesBack([1]))
-  assert.deepStrictEqual(goesBack([7]), ["2"])
+  for (const clocks of [[50, 0], [50, 51, 0]]) {
+    assert.isEmpty(goesBack([1], clocks))
+    assert.deepStrictEqual(goesBack([7], clocks), ["2"])
+  }
 })
 
 describe("a host that was replaced during a pause", () => {

@@ -40,13 +40,13 @@ export class ThinScreenOracle {
     const holders = world.alive().filter(({ standing, state }) =>
       state !== null && state.seq >= view.seq && equals(standing?.reign?.root ?? null, line)
     )
-    const seeds = holders.map(({ state }) => state!.seed)
+    const what = before === undefined ? null : setBack(before.shown, shown)
+    // A view may arrive after all its holders have stopped. It then shows the same room as the view that it continues.
+    const seeds = holders.length === 0 && what === null ? before?.seeds ?? [] : holders.map(({ state }) => state!.seed)
     // A client that was paused may read views from a reign that has since ended. They are dated like the previous view.
     const isLate = before?.shown.epoch === epoch && world.reignsOf(epoch + 1 as typeof epoch).length > 0
     this.sights.set(player, { shown, line, atMs: isLate ? before.atMs : world.nowMs(), holders, seeds })
-    if (before === undefined) return
-    const what = setBack(before.shown, shown)
-    if (what === null || this.setbacks.seesAnother(player)) return
+    if (before === undefined || what === null || this.setbacks.seesAnother(player)) return
     const sameLine = !world.quorum || equals(before.line, line)
     const hasEnded = before.seeds.some((seed) => world.endedRooms.has(seed))
     if (sameLine && !hasEnded && isKept(world, before)) world.fail("2", `client ${player.name} saw ${what}`)

@@ -11,6 +11,7 @@ import type { GroupNotes } from "./GroupNotes.ts"
 
 export class GroupMembership {
   private votes = false
+  private readonly enteredInTerm: number
   private known: ReadonlyArray<unknown> = []
 
   constructor(
@@ -23,7 +24,9 @@ export class GroupMembership {
     private readonly followsAnother: boolean,
     private readonly runs: () => boolean,
     readonly scope: Scope.CloseableScope
-  ) {}
+  ) {
+    this.enteredInTerm = node.raft.term
+  }
 
   /** The known leader; null if there is none or the log has failed. */
   get leader(): PeerId | null {
@@ -75,12 +78,13 @@ export class GroupMembership {
 
   /**
    * A newcomer may have voted before it lost its state, so it ignores vote requests until that vote can no longer
-   * count.
+   * count. A node that gave up a forked log has kept its vote, and the group may need it if the leader is lost before
+   * it has sent its own log. Such a node votes only for a log that includes that leader's.
    */
   readonly accepts = (message: RaftMessage): boolean => {
     if (message._tag !== "vote" && message._tag !== "pre-vote") return true
     this.votes ||= this.stage !== "welcomed"
-    return this.votes
+    return this.votes || (this.welcomedAt < 0 && message.lastTerm >= this.enteredInTerm)
   }
 
   standing(): GroupStanding {

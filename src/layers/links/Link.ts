@@ -28,6 +28,8 @@ export interface Wire {
   readonly remote: string
   /** The local and remote IP addresses; null if the transport has none or the link is relayed. */
   readonly ends: Ends | null
+  /** The address that the peer announces, if the transport knows it before the handshake, as WebRTC does. */
+  readonly announced?: string
   /** For a relayed link, the remote address as last reported by the relaying peer; null if unknown. */
   readonly seen?: string | null
   /** Whether the transport is repairing an outage, which loses nothing. The link is then not renewed, or relayed soon. */

@@ -70,13 +70,14 @@ export class LinkTable {
 
   /**
    * Whether the peer has a handshake in progress. Anyone can claim a peer's id, so `from` restricts the check to
-   * connections from that address.
+   * connections from that address. A connection whose address is known counts before the peer has introduced itself.
    */
   beingDialledBy(peerId: PeerId, from?: string): boolean {
     return Iterable.some(
       this.pending,
       ({ handshake, wire }) =>
-        handshake.other?.peerId === peerId && (from === undefined || wire.ends === null || wire.ends.there === from)
+        (from !== undefined && wire.announced === from) ||
+        (handshake.other?.peerId === peerId && (from === undefined || wire.ends === null || wire.ends.there === from))
     )
   }
 

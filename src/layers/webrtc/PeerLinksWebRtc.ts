@@ -48,6 +48,7 @@ const wireOf = (stream: RtcStream, session: RtcSession, end: LinkEnd): Wire => {
   return {
     remote: "WebRTC",
     ends: null,
+    announced: Endpoints.placeOf(session.remote).address,
     isHealing: () => session.isHealing,
     refused: (refusal) => void (session.findings.refusal = Diagnosing.causeOf(refusal)),
     wake: flush,

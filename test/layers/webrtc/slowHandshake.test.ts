@@ -1,4 +1,4 @@
-/** What two nodes without a STUN server report while their handshake is slow, in virtual time. */
+/** What two nodes without a STUN server do and report while their handshake is slow, in virtual time. */
 import { Effect, HashMap, Logger, Option } from "effect"
 import { assert, it } from "vitest"
 import * as DriverClock from "../../../src/layers/webrtc/DriverClock.ts"
@@ -11,17 +11,19 @@ interface Handshake {
   readonly signalMs: number
   /** How long ICE takes with a candidate. Null if there is no route. */
   readonly iceMs: number | null
+  /** The delay of each message on a data channel. */
+  readonly channelMs?: number
   /** The founder's id and the newcomer's. The lower one dials. */
   readonly ids?: readonly [number, number]
 }
 
-/** The links of both nodes after `forMs`, and the `no-stun` warnings that they have logged. */
-const attempt = ({ iceMs, ids: [founder, newcomer] = [1, 2], signalMs }: Handshake, forMs: number) => {
+/** The links of both nodes after `forMs`, their `no-stun` warnings, and how many peer connections they have made. */
+const attempt = ({ channelMs, iceMs, ids: [founder, newcomer] = [1, 2], signalMs }: Handshake, forMs: number) => {
   const warnings: Array<string> = []
   const logger = Logger.make(({ annotations, message }) => {
     if (Option.contains(HashMap.get(annotations, "diagnosis"), "no-stun")) warnings.push(String(message))
   })
-  const linked = Effect.gen(function*() {
+  const run = Effect.gen(function*() {
     const network = yield* inMemory
     const { after } = yield* DriverClock.make
     network.connects = iceMs !== null
@@ -31,17 +33,21 @@ const attempt = ({ iceMs, ids: [founder, newcomer] = [1, 2], signalMs }: Handsha
     }
     const rtc: RtcDriver = (role, emit) => {
       const control = network.rtc(role, emit)
-      return (command) =>
-        command._tag === "candidate" ? void after(iceMs ?? 0, () => control(command)) : control(command)
+      const delaysMs = { candidate: iceMs ?? 0, message: channelMs, hint: channelMs }
+      return (command) => {
+        const delayMs = delaysMs[command._tag]
+        if (delayMs === undefined) control(command)
+        else after(delayMs, () => control(command))
+      }
     }
     const drivers = { meeting, rtc, probe: Effect.succeed(withoutStun) }
     const first = yield* node(drivers, founder)
     yield* Effect.sleep(10_000)
     const second = yield* node(drivers, newcomer)
     yield* Effect.sleep(forMs)
-    return [yield* first.linked, yield* second.linked]
+    return { linked: [yield* first.linked, yield* second.linked], connections: network.created() / 2 }
   })
-  return { linked: VirtualTime.runSync(Effect.provide(linked, Logger.replace(Logger.defaultLogger, logger))), warnings }
+  return { ...VirtualTime.runSync(Effect.provide(run, Logger.replace(Logger.defaultLogger, logger))), warnings }
 }
 
 it.each<Handshake>([
@@ -49,8 +55,17 @@ it.each<Handshake>([
   { signalMs: 1_800, iceMs: 2_000, ids: [2, 1] },
   { signalMs: 3_000, iceMs: 500, ids: [2, 1] }
 ])("does not blame STUN for the time that signals take: %j", (handshake) => {
-  assert.deepEqual(attempt(handshake, 15_000), { linked: [1, 1], warnings: [] })
+  const { linked, warnings } = attempt(handshake, 15_000)
+  assert.deepEqual([linked, warnings], [[1, 1], []])
 })
+
+it.each([200, 500, 800, 1_100, 1_400].flatMap((iceMs) => [[iceMs, 1, 2], [iceMs, 2, 1]]))(
+  "does not dial a peer whose own connection is in its handshake: ICE takes %i ms, ids %i and %i",
+  (iceMs, ...ids) => {
+    const { connections, linked } = attempt({ signalMs: 100, iceMs, channelMs: 200, ids }, 10_000)
+    assert.deepEqual({ connections, linked }, { connections: 1, linked: [1, 1] })
+  }
+)
 
 it("allows for a slow connection when it cannot tell that from a missing route", () => {
   const { linked, warnings } = attempt({ signalMs: 20, iceMs: 8_000 }, 10_000)

@@ -51,6 +51,8 @@ export const make = (
       if (stallEnd > mine.knownStall) {
         mine.knownStall = stallEnd
         yield* Effect.yieldNow()
+        // An election that cannot say when it has looked gets a moment to do so.
+        if (election.hasNoticed === undefined) yield* Effect.sleep(Duration.millis(1))
         mine.nextTickAt = nowMs()
         continue
       }

@@ -1,6 +1,6 @@
-/** An overloaded host still hears its players, because I/O runs between its ticks. */
+/** The tick loop leaves room for I/O and for the election. */
 import { it } from "@effect/vitest"
-import { Effect } from "effect"
+import { Effect, TestClock } from "effect"
 import { strict as assert } from "node:assert"
 import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
 import * as TickLoop from "../../../src/layers/ticking/TickLoop.ts"
@@ -30,4 +30,23 @@ it.live("ticks that overrun their period do not starve other work", () =>
     yield* Effect.raceFirst(loop, Effect.repeat(Effect.sleep(5), { until: () => !hosting.running }))
     assert.equal(ticks, 20)
     assert.ok(turns >= 10, `${turns} turns in ${ticks} ticks`)
+  }))
+
+it.scoped("after a stall, an election without `hasNoticed` gets a moment before the next tick", () =>
+  Effect.gen(function*() {
+    const clock = yield* Effect.clock
+    const hosting = { running: true, nextTickAt: 0, knownStall: -1, isSure: () => true }
+    const context = { hosting, nowMs: () => clock.unsafeCurrentTimeMillis(), periodMs: 5 } as unknown as HostContext
+    let ticks = 0
+    yield* Effect.forkScoped(TickLoop.make(context, {
+      election: {} as never,
+      medium: { away: () => null } as never,
+      running: yield* Effect.makeLatch(true),
+      stalls: { lastEnd: Effect.succeed(0) } as never,
+      tick: () => Effect.sync(() => void ticks++)
+    }))
+    yield* Effect.repeatN(Effect.yieldNow(), 10)
+    assert.equal(ticks, 0)
+    yield* TestClock.adjust(1)
+    assert.equal(ticks, 1)
   }))

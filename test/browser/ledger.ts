@@ -72,20 +72,30 @@ export const hostOf = async <A extends Viewer>(players: ReadonlyArray<A>): Promi
   return players.find((one) => latest(one).hosts)!
 }
 
+export interface PlayerOptions extends TabOptions {
+  /**
+   * How many views the page logs at a time. The debugging protocol cannot keep up with a message per view from many
+   * tabs, and its backlog also holds up new tabs. A tab that closes loses its unlogged views, so the default is 1.
+   */
+  readonly viewsPerLog?: number
+}
+
 /** Opens a player's tab. With `player`, that player returns. */
 export const startPlayers = async (machine?: Namespace): Promise<
-  (url: string, options?: TabOptions, player?: Player) => Promise<Player>
+  (url: string, options?: PlayerOptions, player?: Player) => Promise<Player>
 > => {
   const open = await startBrowser(machine)
-  return async (url, options = {}, player) => {
+  return async (url, { viewsPerLog = 1, ...options } = {}, player) => {
     const seen = player?.seen ?? []
     const tab = await open(url, {
       ...options,
-      prepare: async (page) =>
-        page.on(
-          "console",
-          (line) => line.type() === "debug" ? seen.push(JSON.parse(line.text())) : console.log(line.text())
-        )
+      prepare: async (page) => {
+        await page.addInitScript(`globalThis.viewsPerLog = ${viewsPerLog}`)
+        page.on("console", (line) => {
+          if (line.type() !== "debug") console.log(line.text())
+          else for (const view of line.text().split("\n")) seen.push(JSON.parse(view))
+        })
+      }
     })
     return player === undefined ? { tab, seen } : Object.assign(player, { tab })
   }

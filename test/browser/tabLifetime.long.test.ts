@@ -10,7 +10,7 @@ import { insecureHost } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () => {
   test("eight tabs share one history", async () => {
-    const { players } = await gather(8)
+    const { players } = await gather(8, { viewsPerLog: 16 })
     const before = players.map(latest)
     await until("300 ticks", () => players.every((one, at) => latest(one).tick >= before[at]!.tick + 300))
     const rates = players.map(latest).map(({ atMs, tick }, at) =>

@@ -1,10 +1,12 @@
 /** Sends heartbeats ("beats") as UDP datagrams. */
 import { Effect, Layer } from "effect"
+import { deafFactor } from "../../core/health/State.ts"
+import type { Beat } from "../../protocol/Beat.ts"
 import { BeatChannel, BeatError } from "../../services/BeatChannel.ts"
-import type { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { ClusterConfig, type Timeouts } from "../../services/ClusterConfig.ts"
 import type { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
-import { everywhere } from "../sockets/Networks.ts"
+import { everywhere, recheck } from "../sockets/Networks.ts"
 import * as UdpSocket from "../udp/UdpSocket.ts"
 import * as BeatIntake from "./BeatIntake.ts"
 
@@ -18,7 +20,15 @@ export interface Options {
   readonly port?: number | undefined
 }
 
+/**
+ * Whether the peer that a heartbeat goes to has just fallen silent. This machine's address may have changed, and the
+ * node must then reconnect before its peers take it for deaf.
+ */
+const isUnanswered = ({ echoAgeMs, idle, rests }: Beat, { beatEveryMs, suspectAfterMs }: Timeouts): boolean =>
+  rests !== true && idle !== "patient" && echoAgeMs > 2 * beatEveryMs && echoAgeMs < deafFactor * suspectAfterMs
+
 const make = Effect.fnUntraced(function*({ address, port = 0 }: Options) {
+  const config = yield* ClusterConfig
   const intake = yield* BeatIntake.make
   const place = `UDP port ${port}${address === everywhere ? "" : ` of ${address}`}`
   const socket = yield* UdpSocket.open({ address, port }).pipe(
@@ -43,6 +53,7 @@ const make = Effect.fnUntraced(function*({ address, port = 0 }: Options) {
       beatPort === null
         ? Effect.succeed(false)
         : Effect.sync(() => {
+          if (isUnanswered(beat, config)) recheck()
           const datagram = intake.encode(peerId, beat)
           if (datagram !== null) socket.send(datagram, beatPort, address, lost)
           return datagram !== null

@@ -1,6 +1,6 @@
 /**
  * The machine's network interfaces, shared by everything in the process. Listing them blocks the thread, is slow on
- * Windows and can fail while an adapter changes, so the system is asked at most once a second.
+ * Windows and can fail while an adapter changes, so the system is normally asked once a second.
  */
 import type { NetworkInterfaceInfo } from "node:os"
 
@@ -8,7 +8,7 @@ export type Interfaces = NodeJS.Dict<
   ReadonlyArray<Pick<NetworkInterfaceInfo, "address" | "family" | "internal" | "netmask">>
 >
 
-const maxAgeMs = 1_000
+const usualAgeMs = 1_000
 
 export class InterfaceCache {
   private last: Interfaces = {}
@@ -20,7 +20,7 @@ export class InterfaceCache {
   constructor(private readonly read: () => Interfaces, private readonly nowMs: () => number) {}
 
   /** After an error this is the last successful answer, or no interfaces if there has been none. */
-  current(): Interfaces {
+  current(maxAgeMs: number = usualAgeMs): Interfaces {
     if (this.nowMs() - this.readAtMs < maxAgeMs) return this.last
     try {
       this.last = this.read()

@@ -102,16 +102,32 @@ export const addressTowards = (
     broadcastOf({ address, netmask }) === broadcastOf({ address: other, netmask })
   ) ?? networks[0])?.address ?? listening
 
+const watchers = new Set<() => void>()
+
+/** Looks for a change of address now, unless the interfaces have only just been listed. */
+export const recheck = (): void => {
+  if (watchers.size > 0) interfaceCache.current(lookEveryMs)
+  for (const compare of watchers) compare()
+}
+
 /** Calls `changed` with the networks of `address` whenever this machine's addresses change, until the scope closes. */
 export const watch = (
   address: string,
   changed: (networks: ReadonlyArray<Network>) => void
 ): Effect.Effect<void, never, Scope.Scope> => {
   let before = ownAddresses().join()
-  const look = Effect.suspend(() => {
+  const compare = (): void => {
     const now = ownAddresses().join()
-    if (now !== before) changed(networksOf(address))
+    if (now === before) return
     before = now
+    changed(networksOf(address))
+  }
+  const registered = Effect.acquireRelease(
+    Effect.sync(() => watchers.add(compare)),
+    () => Effect.sync(() => watchers.delete(compare))
+  )
+  const look = Effect.suspend(() => {
+    compare()
     const error = interfaceCache.takeError()
     return error === null
       ? Effect.void
@@ -119,5 +135,5 @@ export const watch = (
   })
   return isLoopback(address)
     ? Effect.void
-    : organ("network watcher", paced(lookEveryMs, idleMs, look))
+    : Effect.zipRight(registered, organ("network watcher", paced(lookEveryMs, idleMs, look)))
 }

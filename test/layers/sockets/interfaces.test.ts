@@ -1,8 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Effect, Logger, TestClock } from "effect"
+import { Effect, Layer, Logger, TestClock } from "effect"
 import { vi } from "vitest"
+import * as BeatChannelUdp from "../../../src/layers/health/BeatChannelUdp.ts"
+import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
 import { InterfaceCache, interfaceCache, type Interfaces } from "../../../src/layers/sockets/Interfaces.ts"
 import * as Networks from "../../../src/layers/sockets/Networks.ts"
+import type { Beat } from "../../../src/protocol/Beat.ts"
+import { BeatChannel } from "../../../src/services/BeatChannel.ts"
+import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { idOf } from "../../../src/testing/LinkNodes.ts"
 
 const on = (address: string): Interfaces => ({
   wlan: [{ address, netmask: "255.255.255.0", family: "IPv4", internal: false }]
@@ -55,4 +61,28 @@ describe("the machine's network interfaces", () => {
       Effect.provide(Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => logged.push(message))))
     )
   })
+
+  it.scoped("are listed at once when a peer has just fallen silent, but not while it rests or stays away", () =>
+    Effect.gen(function*() {
+      const { cache, state } = machine(on("192.0.2.5"))
+      vi.spyOn(interfaceCache, "current").mockImplementation((maxAgeMs) => cache.current(maxAgeMs))
+      yield* Effect.addFinalizer(() => Effect.sync(() => vi.restoreAllMocks()))
+      const seen: Array<string> = []
+      yield* Networks.watch(Networks.everywhere, ([first]) => void seen.push(first!.address))
+      const channel = yield* BeatChannel
+      const self = { address: "127.0.0.1", beatPort: channel.port, peerId: idOf(1) } as never
+      const send = (beat: Partial<Beat>) => channel.send(self, beat as Beat)
+
+      Object.assign(state, { answer: on("192.0.2.6"), nowMs: 200 })
+      yield* send({ echoAgeMs: 60 })
+      yield* send({ echoAgeMs: 150, rests: true })
+      yield* send({ echoAgeMs: 150, idle: "patient" })
+      yield* send({ echoAgeMs: 2_000 })
+      assert.deepStrictEqual([state.calls, seen], [1, []])
+      for (let peer = 0; peer < 4; peer++) yield* send({ echoAgeMs: 150 })
+      assert.deepStrictEqual([state.calls, seen], [2, ["192.0.2.6"]])
+    }).pipe(Effect.provide(Layer.provide(
+      BeatChannelUdp.layer({ address: "127.0.0.1" }),
+      Layer.merge(ClusterConfig.layer({}), NodeIdentityFixed.layer({ peerId: idOf(1), name: "Ada" }))
+    ))))
 })

@@ -8,6 +8,12 @@ import { RelayClient } from "./nostr/RelayClient.ts"
 import { Signer } from "./nostr/Signer.ts"
 import { invalidRelay, redacted } from "./ServerUrls.ts"
 
+/**
+ * The fraction of the thread's time that signing may take, for all relays together. The same thread runs the peer
+ * connections, so on a slow device the repeats of a signal would otherwise delay the answer that they are waiting for.
+ */
+const signingShare = 0.25
+
 export interface Options {
   readonly clock?: Clock
   /** Finds out the time, once the relay at `url` has refused an event's date. Answers null if it cannot. */
@@ -23,7 +29,7 @@ export const driver = (
   { askDate = (_url, answer) => answer(null), clock = systemClock, invalid = [] }: Options = {}
 ): MeetingDriver => {
   const connecting = (url: string): MeetingDriver => (topic, emit) => {
-    const signer = new Signer(clock, (answer) => askDate(url, answer))
+    const signer = new Signer(clock, (answer) => askDate(url, answer), signingShare / urls.length)
     return new RelayClient({ url, topic, websocket, clock, signer }, emit).control
   }
   const failing = (text: string): MeetingDriver => (_topic, emit) => {

@@ -8,7 +8,7 @@ import type { Problem } from "./Messages.ts"
 export interface Post {
   readonly bytes: Uint8Array
   readonly purpose: Purpose
-  /** A later post with the same key replaces this one. */
+  /** A later post with the same key replaces this one, and takes its place in the queue. */
   readonly key: string | undefined
   readonly postedAtMs: number
 }
@@ -46,7 +46,9 @@ export class Outbox {
   add(post: Post): void {
     const isSame = ({ key }: Post): boolean => key !== undefined && key === post.key
     for (const sent of this.sent.values()) sent.isReplaced ||= isSame(sent.post)
-    this.waiting = [...this.waiting.filter((one) => !isSame(one)), post].slice(-postsMax)
+    const at = this.waiting.findIndex(isSame)
+    if (at >= 0) this.waiting[at] = post
+    else this.waiting = [...this.waiting, post].slice(-postsMax)
   }
 
   /** Forgets the messages for a connection that has ended. A pause outlasts it. */

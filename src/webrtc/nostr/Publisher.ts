@@ -101,14 +101,15 @@ export class Publisher {
   private flush(): void {
     const { outbox, owner: { changed, clock, send, signer, topic } } = this
     if (this.isClosed || this.isCorrectingDate) return
-    const nowMs = clock.nowMs()
-    if (nowMs < this.authDueAtMs) return this.alarm.set(this.authDueAtMs)
-    for (let post = outbox.take(nowMs); post !== null; post = outbox.take(nowMs)) {
+    if (clock.nowMs() < this.authDueAtMs) return this.alarm.set(this.authDueAtMs)
+    while (clock.nowMs() >= signer.readyAtMs) {
+      const post = outbox.take(clock.nowMs())
+      if (post === null) break
       const event = signer.sign(eventKind, [["x", topic]], btoa(String.fromCharCode(...post.bytes)))
-      outbox.sending(event.id, post, nowMs)
+      outbox.sending(event.id, post, clock.nowMs())
       send(event)
     }
-    this.alarm.set(outbox.dueAtMs())
+    this.alarm.set(Math.max(outbox.dueAtMs(), signer.readyAtMs))
     changed()
   }
 }

@@ -15,18 +15,30 @@ const minuteMs = 60_000
  */
 const guessesMs = { behind: [10 * minuteMs, 65 * minuteMs], ahead: [-15 * minuteMs, -55 * minuteMs] }
 
+/** How far signing may run ahead of its share of the time, so that a burst of events leaves at once. */
+const burstMs = 1_000
+/** The longest pause for one signature. One that seems to cost more was interrupted, as when a tab is frozen. */
+const pauseMsMax = 2_000
+
 export class Signer {
+  /** When the next event may be signed. */
+  readyAtMs = -Infinity
   private readonly secretKey = generateSecretKey()
   private offsetMs = 0
   /** The corrections that are left to try. Null while the date is not in doubt. */
   private untried: Array<number> | null = null
   private waiting: Array<(isWorthRetrying: boolean) => void> = []
 
-  constructor(private readonly clock: Clock, private readonly askDate: AskDate) {}
+  /** `share` is the fraction of this thread's time that signatures may take. */
+  constructor(private readonly clock: Clock, private readonly askDate: AskDate, private readonly share: number) {}
 
   sign(kind: number, tags: Array<Array<string>>, content: string): { readonly id: string } {
+    const beganAtMs = this.clock.nowMs()
     const seconds = Math.floor((this.clock.dateMs() + this.offsetMs) / 1_000)
-    return finalizeEvent({ kind, tags, content, created_at: seconds }, this.secretKey)
+    const event = finalizeEvent({ kind, tags, content, created_at: seconds }, this.secretKey)
+    const pauseMs = Math.min((this.clock.nowMs() - beganAtMs) / this.share, pauseMsMax)
+    this.readyAtMs = Math.max(this.readyAtMs, beganAtMs - burstMs) + pauseMs
+    return event
   }
 
   accepted(): void {

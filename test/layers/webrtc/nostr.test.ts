@@ -55,6 +55,44 @@ test("backs off when it is rate-limited, and then sends signals before announcem
   assert.deepEqual([heard, statuses.at(-1)!.detail], [["offer", "here"], null])
 })
 
+/** A client whose clock advances by `signatureMs()` with each signature, and the texts that come back to it. */
+const slowClient = Effect.fnUntraced(function*(signatureMs: () => number) {
+  const { clock, websocket } = yield* mockRelay({})
+  const heard: Array<string> = []
+  let signingMs = 0
+  const dateMs = () => {
+    signingMs += signatureMs()
+    return clock.dateMs()
+  }
+  const control = Nostr.driver(["ws://relay"], websocket, {
+    clock: { ...clock, dateMs, nowMs: () => clock.nowMs() + signingMs }
+  })("topic", (event) => event._tag === "message" && heard.push(Buffer.from(event.bytes).toString()))
+  yield* Effect.addFinalizer(() => Effect.sync(() => control({ _tag: "close" })))
+  yield* Effect.sleep(1_000)
+  return { heard, publish: (key: string, text = key) => control({ _tag: "publish", bytes: Buffer.from(text), key }) }
+})
+
+test("leaves most of a slow device's time for other work, and serves each peer in turn", function*() {
+  const { heard, publish } = yield* slowClient(() => 200)
+  const peers = Array.from("abcdef")
+  for (let second = 0; second < 10; second++) {
+    for (const peer of peers) publish(peer, peer + second)
+    yield* Effect.sleep(1_000)
+  }
+  assert.isAtMost(heard.length, 20)
+  assert.sameMembers(heard.slice(-6).map(([peer]) => peer), peers)
+  yield* Effect.sleep(5_000)
+  assert.includeMembers(heard, peers.map((peer) => `${peer}9`))
+})
+
+test("does not mistake a frozen tab for a slow signature", function*() {
+  const costsMs = [60_000]
+  const { heard, publish } = yield* slowClient(() => costsMs.pop() ?? 5)
+  for (const peer of "abcdef") publish(peer)
+  yield* Effect.sleep(200)
+  assert.equal(heard.join(""), "abcdef")
+})
+
 test("stops when it is blocked", function*() {
   const { announceFor, cause, relay } = yield* visit({ refuse: () => "blocked: not welcome" })
   yield* announceFor(600)

@@ -90,6 +90,22 @@ describe("the ladder", () => {
     }
   })
 
+  it("uses a path whose answers stay late, but only as a last resort", () => {
+    const [ladder, direct, meet] = ladderOf(["direct", 20], ["meet", 100])
+    direct!.isUp = false
+    for (const sentAt of [1_000, 1_500]) direct!.answered(sentAt, 4_000)
+    assert.isFalse(direct!.isUp, "one outage explains these")
+    direct!.answered(4_500, 7_500)
+    direct!.answered(4_500, 9_000)
+    assert.equal(direct!.rttMs, 3_000, "a replay does not count")
+    ladder.choose(9_000)
+    assert.strictEqual(ladder.chosen, meet)
+    ladder.paths.delete(meet!)
+    ladder.choose(9_000)
+    assert.strictEqual(ladder.chosen, direct)
+    assert.isFalse(ladder.isSettled(9_000))
+  })
+
   it("copies to one spare path while heartbeats are missing", () => {
     const [ladder, chosen, , turn] = ladderOf(["player", 20], ["player", 30], ["turn", 20], ["meet", 20])
     for (const now of [50, 100]) ladder.beat(now)

@@ -46,21 +46,38 @@ export class Path {
   pingedAt = -Infinity
   /** When the oldest unanswered ping was sent. */
   waitingSince: number | null = null
+  /** A late answer counts only if its ping was sent after this time. Null while the answers are punctual. */
+  private lateAt: number | null = null
+  /** Stands in for the round trip until that is measured. */
+  private assumedMs = patienceMs
 
   constructor(public route: Route) {}
+
+  /** Allows for a slow peer until the first answer. A negotiation takes at least two round trips. */
+  expect(negotiatedMs: number): void {
+    this.assumedMs = Math.max(patienceMs, negotiatedMs / 2)
+    this.lateAt = -Infinity
+  }
 
   /** Records the answer to the ping that was sent at `sentAt`. */
   answered(sentAt: number, now: number): void {
     const sample = now - sentAt
-    // The answer was held up by an outage, or is a replay.
-    if (sample < 0 || sample > oneWayMs) return
+    // A late answer was held up by an outage, or is a replay. If later pings fare no better, the path is that slow.
+    if (sample < 0 || (sample > oneWayMs && sentAt <= (this.lateAt ??= now))) return
+    this.lateAt = sample > oneWayMs ? sentAt : null
     this.rttMs = this.rttMs === null || !this.isUp ? sample : this.rttMs + (sample - this.rttMs) / 4
     this.shortestMs = Math.min(this.shortestMs, sample)
     this.isUp = true
     this.waitingSince = null
   }
 
+  /** Whether the path is only better than none. */
+  get isSlow(): boolean {
+    return (this.rttMs ?? 0) > oneWayMs
+  }
+
   rank(now: number): number {
+    if (this.isSlow) return ranks.meet + 2
     return now < Math.max(this.avoided.until, this.avoided.untilThere) ? ranks.meet + 1 : ranks[this.route]
   }
 
@@ -73,7 +90,7 @@ export class Path {
 
   /** Whether an answer is later than two round trips plus `marginMs`. */
   isOverdue(marginMs: number, now: number): boolean {
-    return this.waitingSince !== null && now - this.waitingSince > 2 * (this.rttMs ?? patienceMs) + marginMs
+    return this.waitingSince !== null && now - this.waitingSince > 2 * (this.rttMs ?? this.assumedMs) + marginMs
   }
 }
 
@@ -88,15 +105,22 @@ export class Ladder<P extends Path> {
   private heartbeatAt = -Infinity
   /** When the chosen path was last found quiet. */
   quietAt = -Infinity
+  /** The last round trip on any path, even a late one. */
+  latestMs: number | null = null
 
   /** Among equally good paths one side decides and the other `follows`, so that both use the same. */
-  constructor(private readonly follows: boolean, now: number) {
-    this.connectedAt = now
+  constructor(private readonly follows: boolean, readonly beganAt: number) {
+    this.connectedAt = beganAt
+  }
+
+  /** The minimum interval between pings on a path. A peer that is slow to answer gets slower with each extra ping. */
+  paceMs(now: number): number {
+    return Math.min((this.latestMs ?? (now - this.beganAt) / 2) / 2, pingMs.usual)
   }
 
   /** Whether the peer is reached directly and heard, so that no other path is needed. */
   isSettled(now: number): boolean {
-    return this.chosen?.route === "direct" && !this.isInDoubt(now)
+    return this.chosen?.route === "direct" && !this.chosen.isSlow && !this.isInDoubt(now)
   }
 
   /** Call before sending a heartbeat. Frequent heartbeats are mutual, so silence then means trouble. */
@@ -141,20 +165,22 @@ export class Ladder<P extends Path> {
   pings(now: number): ReadonlyArray<P> {
     const isInDoubt = this.isInDoubt(now)
     const isSettled = this.isSettled(now)
-    const everyMs = isInDoubt && now - this.connectedAt < searchMs ? pingMs.search : pingMs.usual
+    const doubtMs = Math.max(pingMs.doubt, this.paceMs(now))
+    const soonMs = Math.max(pingMs.search, doubtMs)
+    const everyMs = isInDoubt && now - this.connectedAt < searchMs ? soonMs : pingMs.usual
     const all = Array.from(this.paths)
     const isUntried = ({ heardAt, isUp, route }: P): boolean =>
       route === "player" && !isUp && now - heardAt > pingMs.usual
     const due = all.filter((path) => {
       if (path === this.chosen) {
-        return now - path.pingedAt >= (isInDoubt || path.isOverdue(0, now) ? pingMs.doubt : pingMs.usual)
+        return now - path.pingedAt >= (isInDoubt || path.isOverdue(0, now) ? doubtMs : pingMs.usual)
       }
       // A direct pair must cost other players and the meeting server nothing.
       if (isSettled && (path.route === "player" || path.route === "meet")) {
         path.waitingSince = null
         return path.isUp = false
       }
-      return !isUntried(path) && now - path.pingedAt >= (path.isOverdue(0, now) && path.isUp ? pingMs.search : everyMs)
+      return !isUntried(path) && now - path.pingedAt >= (path.isOverdue(0, now) && path.isUp ? soonMs : everyMs)
     })
     const untried = all.filter(isUntried).sort((a, b) => a.pingedAt < b.pingedAt ? -1 : 1)
     const ready = all.filter(({ isUp, route }) => isUp && route === "player").length

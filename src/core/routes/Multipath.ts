@@ -87,10 +87,12 @@ export class Multipath {
         if (payload[1] === 1) path.avoided.untilThere = now + avoidedThereMs
         this.put(path, PacketKind.pong, number, nothing)
         // The peer has found a path, which this side need not search for.
-        if (!path.isUp && this.ladder.chosen === null && now - path.pingedAt > gapEveryMs / 4) this.ping(path, now)
+        if (path.isUp || this.ladder.chosen !== null) break
+        if (now - path.pingedAt > Math.max(gapEveryMs / 4, this.ladder.paceMs(now))) this.ping(path, now)
         break
       case PacketKind.pong:
-        path.answered(now - ((Math.floor(now) - number) | 0), now)
+        this.ladder.latestMs = (Math.floor(now) - number) | 0
+        path.answered(now - this.ladder.latestMs, now)
         if (path !== this.ladder.chosen) this.ladder.choose(now)
         return this.flush(now)
       case PacketKind.gap:

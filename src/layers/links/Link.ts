@@ -30,6 +30,8 @@ export interface Wire {
   readonly ends: Ends | null
   /** The address that the peer announces, if the transport knows it before the handshake, as WebRTC does. */
   readonly announced?: string
+  /** How long the handshake may take by the transport's own measurements. Called when the usual time has run out. */
+  readonly handshakeMs?: () => number
   /** For a relayed link, the remote address as last reported by the relaying peer; null if unknown. */
   readonly seen?: string | null
   /** Whether the transport is repairing an outage, which loses nothing. The link is then not renewed, or relayed soon. */

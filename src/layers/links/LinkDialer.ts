@@ -83,7 +83,7 @@ const attempt = <Connection>(
       })
     }).pipe(
       Effect.timeoutTo({
-        duration: negotiateMs + handshakeMs,
+        duration: negotiateMs + Math.max(negotiateMs, handshakeMs),
         onSuccess: (outcome) => outcome,
         onTimeout: (): DialOutcome => {
           isReached ||= Number(now() - beganAt) / 1e6 > handshakeMs + overdueMs

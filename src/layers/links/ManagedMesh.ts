@@ -27,7 +27,14 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   const run = yield* runner("peer links")
   const nowNanos = () => clock.unsafeCurrentTimeNanos()
   const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via = []) => {
-    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), mesh.table.handshakeMs(via)))
+    const usualMs = mesh.table.handshakeMs(via)
+    const expire = Effect.gen(function*() {
+      yield* Effect.sleep(usualMs)
+      const measuredMs = link.wire.handshakeMs?.() ?? 0
+      if (measuredMs > usualMs) yield* Effect.sleep(measuredMs - usualMs)
+      mesh.expire(link)
+    })
+    const timer = run(expire)
     const onSettled = (outcome: DialOutcome) => {
       timer.unsafeInterruptAsFork(FiberId.none)
       settled?.(outcome)

@@ -15,7 +15,7 @@ import * as Diagnosing from "./Diagnosing.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { presenceAt } from "./Presence.ts"
 import { RouteTable } from "./RouteTable.ts"
-import { negotiateMs } from "./RtcConnection.ts"
+import { negotiateMsMax } from "./RtcConnection.ts"
 import * as RtcEndpoint from "./RtcEndpoint.ts"
 import type { RtcSession } from "./RtcSession.ts"
 import type { RtcStream } from "./RtcStream.ts"
@@ -49,6 +49,7 @@ const wireOf = (stream: RtcStream, session: RtcSession, end: LinkEnd): Wire => {
     remote: "WebRTC",
     ends: null,
     announced: Endpoints.placeOf(session.remote).address,
+    handshakeMs: () => session.handshakeMs,
     isHealing: () => session.isHealing,
     refused: (refusal) => void (session.findings.refusal = Diagnosing.causeOf(refusal)),
     wake: flush,
@@ -79,7 +80,7 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
   const { dial, endpoint, listen } = yield* RtcEndpoint.make(driver, () => report(false))
   const made: PeerLinksOver.Transport<RtcStream> = {
     place: Endpoints.placeOf((yield* Meeting).endpoint),
-    negotiateMs,
+    negotiateMs: negotiateMsMax,
     listen,
     connect: (place, connected, failed) => dial(Endpoints.of(place), connected, failed),
     wire: (stream, end) => {

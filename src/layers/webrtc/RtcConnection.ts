@@ -3,8 +3,10 @@ import { Carrier } from "../../core/routes/Multipath.ts"
 import { candidateLengthMax, candidatesMax, type Signal } from "../../protocol/Meeting.ts"
 import type { RtcCommand, RtcDriver, RtcEvent, RtcRole } from "../../webrtc/Driver.ts"
 
-/** How long a negotiation may take. */
+/** How long a negotiation may go without progress. On a slow device, each description takes seconds. */
 export const negotiateMs = 10_000
+/** How long it may take in all: for the offer, for the answer, and to find a route. */
+export const negotiateMsMax = 3 * negotiateMs
 /** Candidates that are found within this time share one signal, because relays limit the rate of messages. */
 const gatherMs = 15
 /**
@@ -45,16 +47,12 @@ export class RtcConnection {
   private isSignalDue = false
   private repeatAfterMs = repeatMs
   private cancelSignal = (): void => {}
-  private readonly cancelDeadline: () => void
+  private cancelDeadline = (): void => {}
 
   /** `number` comes from the side that offers. */
   constructor(private readonly owner: ConnectionOwner, readonly role: RtcRole, readonly number: number) {
     this.command = owner.driver(role, (event) => this.onEvent(event))
-    this.cancelDeadline = owner.after(
-      negotiateMs,
-      () =>
-        this.end(this.failure ?? (this.remoteCandidates === null ? "no answer to the offer" : "no route to the peer"))
-    )
+    this.restartDeadline()
   }
 
   control(command: RtcCommand): void {
@@ -64,7 +62,10 @@ export class RtcConnection {
   onSignal({ candidates, sdp }: Description): void {
     const known = this.remoteCandidates ?? new Set()
     if (sdp === "" && !this.isOpen) this.failure ??= "the peer cannot use WebRTC"
-    if (this.remoteCandidates === null) this.control({ _tag: "description", sdp })
+    if (this.remoteCandidates === null) {
+      this.restartDeadline()
+      this.control({ _tag: "description", sdp })
+    }
     this.remoteCandidates = known
     for (const candidate of candidates) {
       if (known.has(candidate) || known.size >= candidatesMax) continue
@@ -91,6 +92,16 @@ export class RtcConnection {
     this.cancelSignal = this.owner.after(gatherMs, () => this.signal())
   }
 
+  private restartDeadline(): void {
+    if (this.isOpen) return
+    this.cancelDeadline()
+    this.cancelDeadline = this.owner.after(
+      negotiateMs,
+      () =>
+        this.end(this.failure ?? (this.remoteCandidates === null ? "no answer to the offer" : "no route to the peer"))
+    )
+  }
+
   private end(detail: string): void {
     this.close()
     this.owner.ended(this, detail)
@@ -100,6 +111,7 @@ export class RtcConnection {
     if (this.isClosed || this.failure !== null) return
     switch (event._tag) {
       case "description":
+        if (this.local.sdp === "") this.restartDeadline()
         this.local.sdp = event.sdp
         return this.signalSoon()
       case "candidate":

@@ -86,6 +86,11 @@ export class RtcConnections {
     this.pending = new RtcConnection(this.owner, session.role, this.newest = session.number)
   }
 
+  /** Whether the peer has sent a signal for this session. */
+  get isAnswered(): boolean {
+    return this.keys !== null || this.isBare
+  }
+
   onSignal(signal: Signal): void {
     const { connection: number, sdp, session: { proof } = {} } = signal
     if (number === this.session.number) this.agree(proof)
@@ -134,7 +139,7 @@ export class RtcConnections {
   }
 
   private agree(key: Uint8Array | undefined): void {
-    if (this.keys !== null || this.isBare) return
+    if (this.isAnswered) return
     const { keyPair, meeting, randomBytes } = this.around
     const { number, remote, role } = this.session
     const name = `${role === "offer" ? meeting.endpoint : remote} ${number}`

@@ -37,6 +37,7 @@ const reviewEveryMs = 100
 /** The interval at which the relays are checked while a peer is cut off. */
 const checkEveryMs = 1_000
 const iceErrorsMax = 32
+const beingDialled = "the peer is already dialling this node"
 
 export interface Remote extends Findings {
   readonly endpoint: string
@@ -128,7 +129,7 @@ export class RtcEndpoint implements SessionOwner {
     const refusal = this.remotes.get(to).hasLeft
       ? "the tab was closed"
       : Array.from(this.offers).some(({ remote }) => remote === to)
-      ? "the peer is already dialling this node"
+      ? beingDialled
       : this.dials.size >= membersMax
       ? "too many connections are being negotiated"
       : this.redials.take(to, 1, this.nowMs())
@@ -230,11 +231,15 @@ export class RtcEndpoint implements SessionOwner {
     if (this.accept === null || signal.role !== "offer" || signal.connection !== number) return
     if (number <= remote.offered || !this.mayAnswer()) return
     remote.offered = number
+    // When two offers cross, the one from the lower endpoint stands.
+    const crossed = this.sessions.get(from)?.find((one) => this.dials.has(one) && !one.connections.isAnswered)
+    if (crossed !== undefined && this.meeting.endpoint < from) return
     const session = this.begin("answer", from, number)
     this.offers.add(session)
     session.connections.onSignal(signal)
     const oldest = this.waiting.enter(session, { name: from, isHere: false })
     if (oldest !== null) this.cancel(oldest)
+    if (crossed !== undefined) this.cancel(crossed)?.failed(beingDialled)
   }
 
   private begin(role: RtcRole, remote: string, number: number): RtcSession {
@@ -252,10 +257,11 @@ export class RtcEndpoint implements SessionOwner {
     return dial
   }
 
-  /** Closes a session without blaming the peer. */
-  private cancel(session: RtcSession): void {
-    this.settle(session)
+  /** Closes a session without blaming the peer, and returns its dial if it has one. */
+  private cancel(session: RtcSession): Dial | undefined {
+    const dial = this.settle(session)
     session.close("cancelled")
+    return dial
   }
 }
 

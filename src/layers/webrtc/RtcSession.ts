@@ -8,7 +8,7 @@ import { joined } from "../../protocol/Bytes.ts"
 import type { Neighbour } from "../../services/Meeting.ts"
 import { channelClosed, Kind, type RtcCommand, type RtcRole } from "../../webrtc/Driver.ts"
 import type { Detours } from "./Detours.ts"
-import { negotiateMs, type RtcConnection } from "./RtcConnection.ts"
+import { negotiateMsMax, type RtcConnection } from "./RtcConnection.ts"
 import { type Dependencies, type Findings, RtcConnections, type Session } from "./RtcConnections.ts"
 import { RtcStream, windowBytes } from "./RtcStream.ts"
 
@@ -24,6 +24,8 @@ const keptBytesMax = 8 * windowBytes
 const healingMs = 5_000
 /** A connection that the peer closes within this time of its last packet was closed on purpose. */
 const freshMs = 1_500
+/** A link's handshake needs less than half of these, but the round trips of a busy device vary widely. */
+const handshakeRoundTrips = 8
 
 const goodbye = encode({ kind: PacketKind.goodbye, number: 0, received: 0, payload: new Uint8Array(0) })
 
@@ -62,8 +64,8 @@ export class RtcSession implements Session {
       owner.nowMs()
     )
     this.connections = new RtcConnections(owner, this)
-    // The first connection times out just before, and records why.
-    this.cancelDeadline = owner.after(negotiateMs + 1, () => this.close(findings.failure ?? "no route to the peer"))
+    // The first connection normally times out before this, and ends the session.
+    this.cancelDeadline = owner.after(negotiateMsMax, () => this.close(findings.failure ?? "no route to the peer"))
   }
 
   /** The path in use, or null. */
@@ -88,6 +90,12 @@ export class RtcSession implements Session {
   get isHealing(): boolean {
     const { quietAt, troubledAt } = this.channel.ladder
     return this.owner.nowMs() - Math.max(quietAt, troubledAt) < healingMs
+  }
+
+  /** The time for a link's handshake. A peer that has not answered a ping yet counts as being that slow. */
+  get handshakeMs(): number {
+    const { beganAt, latestMs } = this.channel.ladder
+    return Math.min(handshakeRoundTrips * (latestMs ?? this.owner.nowMs() - beganAt), negotiateMsMax)
   }
 
   readonly isLive = (): boolean => this.open !== null && this.path !== null && !this.isHealing
@@ -136,6 +144,7 @@ export class RtcSession implements Session {
 
   opened({ path }: RtcConnection): void {
     if (this.connections.isBare) return void this.stream()
+    if (this.open === null) path.expect(this.owner.nowMs() - this.channel.ladder.beganAt)
     path.isUp = true
     this.channel.ladder.paths.add(path)
     this.review()
@@ -159,7 +168,7 @@ export class RtcSession implements Session {
   ended({ isOpen, path }: RtcConnection, detail: string): void {
     const { isBare, open } = this.connections
     const isOnPurpose = detail === channelClosed && open.size === 0 && this.owner.nowMs() - path.heardAt < freshMs
-    if (isOpen && (isBare || isOnPurpose)) this.close(detail)
+    if (this.open === null || (isOpen && (isBare || isOnPurpose))) this.close(detail)
   }
 
   // ------------------------------------------------------------------------------------------------------ the stream

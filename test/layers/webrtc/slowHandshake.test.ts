@@ -20,6 +20,7 @@ interface Handshake {
 /** The links of both nodes after `forMs`, their `no-stun` warnings, and how many peer connections they have made. */
 const attempt = ({ channelMs, iceMs, ids: [founder, newcomer] = [1, 2], signalMs }: Handshake, forMs: number) => {
   const warnings: Array<string> = []
+  const counts = { answers: 0, probes: 0 }
   const logger = Logger.make(({ annotations, message }) => {
     if (Option.contains(HashMap.get(annotations, "diagnosis"), "no-stun")) warnings.push(String(message))
   })
@@ -34,7 +35,9 @@ const attempt = ({ channelMs, iceMs, ids: [founder, newcomer] = [1, 2], signalMs
     const rtc: RtcDriver = (role, emit) => {
       const control = network.rtc(role, emit)
       const delaysMs = { candidate: iceMs ?? 0, message: channelMs, hint: channelMs }
+      if (role === "answer") counts.answers++
       return (command) => {
+        if (command._tag === "hint") counts.probes++
         const delayMs = delaysMs[command._tag]
         if (delayMs === undefined) control(command)
         else after(delayMs, () => control(command))
@@ -47,7 +50,11 @@ const attempt = ({ channelMs, iceMs, ids: [founder, newcomer] = [1, 2], signalMs
     yield* Effect.sleep(forMs)
     return { linked: [yield* first.linked, yield* second.linked], connections: network.created() / 2 }
   })
-  return { ...VirtualTime.runSync(Effect.provide(run, Logger.replace(Logger.defaultLogger, logger))), warnings }
+  return {
+    ...VirtualTime.runSync(Effect.provide(run, Logger.replace(Logger.defaultLogger, logger))),
+    ...counts,
+    warnings
+  }
 }
 
 it.each<Handshake>([
@@ -66,6 +73,22 @@ it.each([200, 500, 800, 1_100, 1_400].flatMap((iceMs) => [[iceMs, 1, 2], [iceMs,
     assert.deepEqual({ connections, linked }, { connections: 1, linked: [1, 1] })
   }
 )
+
+it.each<Handshake>([
+  { signalMs: 1_500, iceMs: 2_000, channelMs: 900 },
+  { signalMs: 2_000, iceMs: 3_000, channelMs: 1_500 },
+  { signalMs: 4_000, iceMs: 5_000, channelMs: 100 },
+  { signalMs: 3_000, iceMs: 6_000, channelMs: 2_500, ids: [2, 1] }
+])("links with a device on which every step is slow, and adds little to its work: %j", (handshake) => {
+  const { answers, linked, probes } = attempt(handshake, 60_000)
+  assert.deepEqual({ answers, linked }, { answers: 1, linked: [1, 1] })
+  assert.isAtMost(probes, 4 * 60, "each side sends a ping and an answer a second")
+})
+
+it.each([600, 1_200, 1_800])("links with a device that slows down once it is connected: %i ms", (channelMs) => {
+  const { linked } = attempt({ signalMs: 20, iceMs: 100, channelMs }, 15_000)
+  assert.deepEqual(linked, [1, 1])
+})
 
 it("allows for a slow connection when it cannot tell that from a missing route", () => {
   const { linked, warnings } = attempt({ signalMs: 20, iceMs: 8_000 }, 10_000)

@@ -119,6 +119,17 @@ export const comes = (what: string, holds: () => boolean | Promise<boolean>): Pr
 export const isDrawn = (page: Page): Promise<unknown> =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 
+/** Waits until a built-in scene has loaded and drawn more than its background. Before that, it ignores input. */
+export const isPainted = async (page: Page): Promise<void> => {
+  await comes("the scene to be painted", () =>
+    page.locator(".canvas canvas").evaluate((canvas: HTMLCanvasElement) => {
+      const sample = new OffscreenCanvas(32, 32).getContext("2d")!
+      sample.drawImage(canvas, 0, 0, 32, 32)
+      return new Set(new Uint32Array(sample.getImageData(0, 0, 32, 32).data.buffer)).size > 1
+    }))
+  await isDrawn(page)
+}
+
 /** Whether a point is drawn within one pixel of its position on the host. */
 export const isNear = (drawn: ReadonlyArray<number> | undefined, x: number, y: number): boolean =>
   drawn !== undefined && Math.hypot(drawn[0]! - x, drawn[1]! - y) <= 1

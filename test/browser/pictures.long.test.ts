@@ -194,15 +194,11 @@ const states: { readonly [name: string]: State } = {
     reach: async (fixture, page) => {
       const token = await tokenOf(page)
       const other = await page.context().newPage()
-      await other.goto(fixture.page)
-      await other.evaluate((kept) => {
-        for (const name of Object.keys(sessionStorage)) {
-          if (name.startsWith("hostless:seat")) sessionStorage.removeItem(name)
-        }
+      await other.addInitScript((kept) => {
         sessionStorage.setItem("hostless:token", kept)
         sessionStorage.setItem("hostless:room", "main")
       }, token)
-      await other.reload()
+      await other.goto(fixture.page)
       await seen("Playing in another window")(page)
     }
   },

@@ -99,6 +99,8 @@ export const raftianOn = (count: number) =>
       await Promise.all(players.map((player) => hp(player, others[0]!, 70)))
       await picture(others[0]!.page, "before")
 
+      // Otherwise the leader's page moves to another node, and its city is away only for a moment.
+      await leader.page.route("**/*", (route) => route.abort())
       await Promise.all([
         ...others.map((player, i) => attack(player, others[(i + 1) % others.length]!)),
         leader.node.kill()

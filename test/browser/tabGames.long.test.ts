@@ -4,7 +4,7 @@ import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { figure } from "../process/nodes.ts"
-import { join, known, until } from "./browsing.ts"
+import { isPainted, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { buildSite, card, entered, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
 
@@ -22,6 +22,7 @@ const threeTabs = async (game: string) => {
 
 /** Holds a key until the host has acknowledged the input. */
 const move = async (page: Page, key: string): Promise<void> => {
+  await isPainted(page)
   const before = await known(page, ({ inputs }) => inputs!.acknowledged[0])
   await page.keyboard.down(key)
   await until(page, ({ inputs }, number) => inputs!.acknowledged[0] > number, before)

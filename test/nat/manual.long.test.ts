@@ -37,11 +37,16 @@ describe.skipIf(missing !== null)(`the page about the internet (needs ${missing 
     await join(first.page, "Ada")
     await join(second.page, "Bo")
     for (const { page } of [first, second]) await move(page, "ArrowLeft")
-    const epoch = await known(first.page, ({ epoch }) => epoch!)
     assert.notEqual(await known(first.page, ({ seat }) => seat), await known(second.page, ({ seat }) => seat))
-    await first.page.close()
-    await until(second.page, ({ epoch }, before) => epoch! > before, epoch)
-    await move(second.page, "ArrowUp")
+    // On a busy machine, the friend may have taken over already.
+    const { epoch, isHost } = await known(first.page, ({ seat, view }) => {
+      const { epoch, host } = view!.lineage.at(-1)!.reign
+      return { epoch, isHost: host === view!.seats[seat!]!.node }
+    })
+    const [host, guest] = isHost ? [first, second] : [second, first]
+    await host.page.close()
+    await until(guest.page, ({ epoch }, before) => epoch! > before, epoch)
+    await move(guest.page, "ArrowUp")
     assert.deepEqual([...first.errors, ...second.errors], [])
   })
 

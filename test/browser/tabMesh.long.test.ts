@@ -33,7 +33,11 @@ const startFirefox = async () => {
   return async (url: string): Promise<Player> => {
     const page = await browser.newPage()
     const player: Player = { tab: { page, errors: [] } as unknown as Tab, seen: [] }
-    page.on("console", (line) => void (line.type() === "debug" && player.seen.push(JSON.parse(line.text()))))
+    // A console message for every view keeps Firefox's main thread too busy to serve its connections.
+    await page.evaluateOnNewDocument(() => void Object.assign(globalThis, { viewsPerLog: 16 }))
+    page.on("console", (line) => {
+      if (line.type() === "debug") player.seen.push(...line.text().split("\n").map((view) => JSON.parse(view)))
+    })
     page.on("pageerror", (error) => void player.tab.errors.push(String(error)))
     await page.goto(url)
     return player
@@ -80,6 +84,8 @@ describe.skipIf(findChromium() === null)("separate browsers (skipped without Chr
     const guest = await inChromium(link)
     await playing([founder, guest])
     assert.equal(await hostOf([founder, guest]), founder)
+    // Its last views must be checked too.
+    await founder.tab.page.evaluate("globalThis.viewsPerLog = 1")
     await closeHost([founder, guest])
 
     const returned = await inFirefox(link)

@@ -54,8 +54,11 @@ const causes: Readonly<Record<ReignCause, (previous: string) => string>> = {
 
 export const failover = ({ cause, from, interregnumMs, nothingLost, room, to }: HostChanged): string =>
   [
-    `${nameOf(to.name, to.self)} is now the host${room === undefined ? "" : ` of room ${room}`}`,
-    ` ${causes[cause](from?.name ?? "the previous host")}.`,
+    `${nameOf(to.name, to.self)} is ${from?.peerId === to.peerId ? "still" : "now"} the host${
+      room === undefined ? "" : ` of room ${room}`
+    }`,
+    ` ${causes[cause](from?.peerId === to.peerId ? "it" : from?.name ?? "the previous host")}.`,
     interregnumMs === null ? "" : ` Failover time: ${Math.round(interregnumMs)} ms.`,
-    nothingLost ? " Nothing was lost." : ""
+    // After a split, the other side may have lost play.
+    nothingLost ? ` Nothing was lost${cause === "heal" ? " on this node" : ""}.` : ""
   ].join("")

@@ -2,9 +2,17 @@
  * Logs go to standard error, one structured line each, leaving standard output for results. Without `--log-level`,
  * runners and gateways log at `info`, and other commands log only warnings and errors.
  */
-import { Context, Effect, Layer, Logger, LogLevel } from "effect"
+import { Context, Effect, HashMap, Layer, Logger, LogLevel } from "effect"
 
-export const toStandardError = Logger.withConsoleError(Logger.logfmtLogger)
+/** Writes the object in `log("text", { key: value })` as fields, because logfmt would repeat the key `message` for it. */
+export const logfmt: Logger.Logger<unknown, string> = Logger.mapInputOptions(Logger.logfmtLogger, (options) => {
+  const [message, fields, ...rest] = Array.isArray(options.message) ? options.message : []
+  if (fields?.constructor !== Object || rest.length > 0) return options
+  const annotations = HashMap.union(options.annotations, HashMap.fromIterable(Object.entries(fields)))
+  return { ...options, message, annotations }
+})
+
+export const toStandardError = Logger.withConsoleError(logfmt)
 
 const levelOf: Readonly<Record<string, LogLevel.LogLevel>> = {
   all: LogLevel.All,

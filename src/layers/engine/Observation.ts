@@ -168,7 +168,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
         takeover.over(nowNs)
         if (interregnumMs === null) return Effect.void
         interregnum.unsafeUpdate(interregnumMs / 1_000, tags)
-        return log("play resumed", { interregnumMs, nothingLost })
+        return log("play resumed", { interregnumMs: Math.round(interregnumMs), nothingLost })
       }
       case "lost":
         losses.unsafeUpdate(1, tags)

@@ -81,7 +81,7 @@ export class ConnectedRoom implements Room {
     this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose))
     this.news = new RoomNotices(
       this.client,
-      () => tab && seats.setPlayed(this.seating.wanted.room, null),
+      () => seats.setPlayed(this.seating.wanted.room, null),
       tab?.announce
     )
     this.queue = new SeatQueue(this.client, tab?.node, game)
@@ -250,6 +250,10 @@ export class ConnectedRoom implements Room {
     this.queue.leave()
     this.client.close()
     this.news.tell()
+    // The updated page finds out whether the play so far has survived the update.
+    if (error?.isOutdated && this.opening.tab === null && this.shown !== null) {
+      this.opening.seats.setPlayed(this.shown.view.room, this.shown.view)
+    }
     this.refresh()
     const failure = error ?? new ClientError("cancelled", "The room was closed.")
     const wasFinding = this.finder.cancel(failure)
@@ -307,6 +311,7 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "viewed") {
       this.news.showing(this.opening.tab?.node.place.match ?? "")
       this.takeTurns(this.client.isReady)
+      if (this.opening.tab === null) this.seating.forgetPlayed()
     }
     this.refresh()
     this.seating.checkOptions()

@@ -1,7 +1,7 @@
 /**
  * The one place where a client stores its seats. Each room has its own entries, so a page can play in several:
  * - `seat:ROOM`, the player's profile and first token, and `tokens:ROOM`, the tokens that have replaced that one.
- * - `played:ROOM`, how far the room's log went when the player's last action was confirmed.
+ * - `played:ROOM`, how far the room's log went when a tab's last action was confirmed, or when a server's page became outdated.
  * - `seat`, a copy for the room that a client enters if it names none.
  * - `created`, the unlisted room that this tab has opened.
  * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume.

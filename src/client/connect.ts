@@ -114,6 +114,11 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   return connectIn(options, await Opening.tabOfSite(options), systemClock)
 }
 
+const whyLate = ({ client: { cluster, session } }: ConnectedRoom): string =>
+  cluster?.updating
+    ? `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
+    : `Its cluster may have no host${session.node === null ? ", or a proxy may be blocking WebSockets" : ""}.`
+
 /** Finds a node and runs `begin` within the timeout. If that fails, the room is closed. */
 export const reach = async <A>(
   options: ConnectOptions,
@@ -131,13 +136,12 @@ export const reach = async <A>(
 
   const room = new ConnectedRoom(options, opening)
   signal?.addEventListener("abort", room.close)
-  const late = `${found.address} answers, but sent no ${awaited} within ${timeoutMs} ms. `
-    + "Its cluster may have no host, or a proxy may be blocking WebSockets."
+  const late = (): string => `${found.address} answers, but sent no ${awaited} within ${timeoutMs} ms. ${whyLate(room)}`
   // A tab's own node is always there, and reports by itself why it has no host.
   const cancel = tab === null
     ? clock.after(
       endMs - clock.nowMs(),
-      () => room.end(room.error?.reason === "version" ? room.error : new ClientError("unreachable", late))
+      () => room.end(room.error?.reason === "version" ? room.error : new ClientError("unreachable", late()))
     )
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   try {

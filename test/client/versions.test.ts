@@ -77,6 +77,7 @@ slow(it)(
       const applied = await Promise.all(writing)
       assert.equal((await lost).reason, "outdated")
       assert.equal((await promise(Effect.flip(held.action!({ note: 1 })))).reason, "cancelled")
+      const rollbacks: Array<unknown> = []
       for (const waitMs of [0, 5_000]) {
         await world.sleep(waitMs)
         for (const options of [{ room: ada.id }, { room: ada.id, spectate: true }, { room: ada.id, create: false }]) {
@@ -92,8 +93,10 @@ slow(it)(
           const back = await join(migrating, () => [old, next], { storage, unlisted: at === 0 })
           assert.deepEqual([back.id, back.seat], [ada.id, at + 1])
           assert.deepEqual(back.view, { 1: applied[0], 2: applied[1], Player: applied[2], migrated: [] })
+          back.onRollback((rollback) => rollbacks.push(rollback))
         }
       }
+      assert.isEmpty(rollbacks)
     })
 )
 

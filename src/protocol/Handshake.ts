@@ -9,6 +9,7 @@
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
+import { Head } from "./Event.ts"
 import { Count, GroupId, Name, PeerId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 
@@ -25,6 +26,8 @@ export const Introduction = Schema.Struct({
   gameVersion: Schema.Int,
   /** The oldest version whose matches this one continues. Set if the game has migrations. */
   migratesFrom: optional(Count),
+  /** The end of a log that the node has failed to migrate. */
+  unmigrated: optional(Head),
   /** A hash of the game's schemas, which catches changes made without a new game version. */
   gameShape: Count,
   /** A hash of the rules' code. Only pages that `hostless build` has written have one. */

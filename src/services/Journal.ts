@@ -7,6 +7,7 @@ import type { Unmigrated } from "../core/journal/Carrying.ts"
 import type { Segment } from "../core/journal/Segment.ts"
 import type { Held } from "../core/journal/WriteAhead.ts"
 import type { RoomState } from "../core/Room.ts"
+import type { RecentPeer } from "../core/sync/RecentPeers.ts"
 import type { Event, Head } from "../protocol/Event.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Recording, Trouble } from "../protocol/Journal.ts"
@@ -25,7 +26,10 @@ export interface JournalService {
     readonly isWhole: boolean
     readonly before?: ReadonlyArray<RoomState>
     readonly unmigrated?: ReadonlyArray<Unmigrated>
+    readonly peers?: ReadonlyArray<RecentPeer>
   }
+  /** Sets the peers that the journal stores when it closes, and that the next start finds. */
+  readonly keepPeers?: (peers: ReadonlyArray<RecentPeer>) => void
   /**
    * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the
    * earlier state. Never blocks: once 4,800 of a room's events are queued for the disk, a snapshot replaces them, which

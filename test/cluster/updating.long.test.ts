@@ -1,6 +1,6 @@
-// @duration 75 s
+// @duration 120 s
 /** Nodes with journals restart one by one with a newer version of their game. */
-import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
+import { Context, Effect, Exit, Layer, Logger, LogLevel, Schedule, Scope, Stream } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../src/core/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
@@ -12,7 +12,7 @@ import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import { Election } from "../../src/services/Election.ts"
-import { GameClient } from "../../src/services/GameClient.ts"
+import { GameClient, type SeatError } from "../../src/services/GameClient.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { NodeStatus } from "../../src/services/NodeStatus.ts"
 import { Replica } from "../../src/services/Replica.ts"
@@ -31,6 +31,7 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
   let running: { readonly scope: Scope.CloseableScope; readonly context: Context.Context<VirtualNode.TickServices> }
   let isRunning = false
   const losses: Array<unknown> = []
+  const refusals: Array<SeatError> = []
   const state = Effect.suspend(() => Context.get(running.context, Replica).state(mainRoom))
   const end = Effect.fnUntraced(function*(isClean: boolean) {
     if (!isRunning) return null
@@ -45,7 +46,7 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
     if (!isClean) disk = before
     return last
   })
-  const start = Effect.fnUntraced(function*(game: AnyGame) {
+  const start = Effect.fnUntraced(function*(game: AnyGame, plays: boolean = true) {
     const identity = NodeIdentityFixed.layer({
       peerId,
       name: `node ${n}`,
@@ -61,7 +62,8 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
     ;[running, isRunning] = [{ scope, context }, true]
     const client = Context.get(context, GameClient)
     const player = { token: `${n}`.repeat(32) as SeatToken, profile: { name: `player ${n}`, color: `#${n}00000` } }
-    yield* Effect.forkIn(Scope.extend(client.take(mainRoom, player), seating), scope)
+    const take = Effect.tapError(client.take(mainRoom, player), (error) => Effect.sync(() => refusals.push(error)))
+    if (plays) yield* Effect.forkIn(Scope.extend(Effect.retry(take, Schedule.spaced(500)), seating), scope)
     yield* Effect.forkIn(
       Stream.runForEach(client.notices, (one) => Effect.sync(() => "lost" in one && losses.push(one))),
       scope
@@ -69,6 +71,8 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
   })
   return {
     losses,
+    refusals,
+    peerId,
     start,
     state,
     status: Effect.suspend(() => Context.get(running.context, NodeStatus).status),
@@ -84,7 +88,7 @@ type Steps = Generator<any, void, any>
 const test = (
   name: string,
   mode: Mode,
-  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine) => Steps
+  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine, lan: VirtualLan.VirtualLan) => Steps
 ) =>
   it(name, () =>
     VirtualTime.runSync(
@@ -94,7 +98,7 @@ const test = (
         yield* Effect.addFinalizer(() => Effect.forEach(all, ({ kill }) => kill))
         for (const { start } of all) yield* Effect.zipRight(start(v1), advance(1_500))
         yield* advance(5_000)
-        yield* body([...all] as never, (saves) => all[all.push(machineOn(lan, mode, all.length + 1, saves)) - 1]!)
+        yield* body([...all] as never, (saves) => all[all.push(machineOn(lan, mode, all.length + 1, saves)) - 1]!, lan)
       }).pipe(Effect.scoped, Logger.withMinimumLogLevel(LogLevel.None)) as Effect.Effect<void>
     ))
 
@@ -112,6 +116,22 @@ const continues = Effect.fnUntraced(function*(all: ReadonlyArray<Machine>, last:
     assert.isEmpty(losses)
   }
 })
+
+const faulty = tallyAt(2, () => ({}))
+
+/** Restarts the machines one by one, and returns the state with which the last one stopped. */
+const rollOut = Effect.fnUntraced(function*(all: ReadonlyArray<Machine>, game: AnyGame, downMs: number = 0) {
+  let last!: Room.RoomState
+  for (const { start, stop } of all) {
+    last = (yield* stop)!
+    yield* Effect.all([advance(downMs), start(game), advance(4_000)])
+  }
+  return last
+})
+
+/** A version whose migration fails for the states on one side of this tick. */
+const failing = (side: "before" | "after", tick: number) =>
+  tallyAt(2, (old) => old.ticks < tick === (side === "before") ? {} : { ...old, upgrades: 1 })
 
 const orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]] as const
 
@@ -157,6 +177,49 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
       }
     )
   }
+
+  for (const [order, corrected] of [[orders[0], v2], [orders[5], v2], [orders[1], v3]] as const) {
+    test(
+      `continues from the newest log when version ${corrected.version} corrects it, in the order ${order}`,
+      mode,
+      function*(all) {
+        const newest = yield* rollOut(all, faulty)
+        yield* advance(70_000)
+        const told = all.map(({ refusals }) => refusals.at(-1))
+        const { waitsFor } = yield* all[0].status
+        yield* rollOut(order.map((at) => all[at]), corrected, 3_000)
+        yield* advance(3_000)
+        yield* continues(all, newest, corrected.version - 1)
+        for (const error of told) {
+          assert.match(`${error?.reason} ${error?.message}`, /^migration .*"main" cannot be migrated/)
+        }
+        assert.equal(waitsFor, "node 1, node 2, node 3 to restart with a corrected migration")
+      }
+    )
+  }
+
+  test("does not continue from an older log if only the newest one fails", mode, function*(all) {
+    const newest = yield* rollOut(all, failing("after", (yield* all[0].state).game.ticks + 40))
+    yield* advance(70_000)
+    yield* rollOut([all[1], all[2]], v2, 3_000)
+    yield* advance(3_000)
+    yield* continues(all, newest)
+  })
+
+  test("continues if only an older log fails", mode, function*(all) {
+    const newest = yield* rollOut(all, failing("before", (yield* all[0].state).game.ticks + 40))
+    yield* advance(3_000)
+    yield* continues(all, newest)
+  })
+
+  test("returns to the old version after two failed attempts", mode, function*(all) {
+    const newest = yield* rollOut(all, faulty)
+    yield* rollOut(all, faulty)
+    for (const { stop } of all) yield* stop
+    for (const { start } of all) yield* start(v1)
+    yield* advance(6_000)
+    yield* continues(all, newest, 0)
+  })
 
   test("keeps a newcomer from starting another match meanwhile", mode, function*(all, spare) {
     const newcomer = spare()
@@ -237,3 +300,25 @@ test("a version without a migration starts a new match beside the old one", "bul
   yield* advance(1_000)
   assert.notEqual((yield* first.state).seed, own.seed)
 })
+
+for (const isSilent of [false, true]) {
+  test(
+    `an update waits for a ${isSilent ? "silent" : "responding"} server without players`,
+    "bully",
+    function*([first, ...others], spare, lan) {
+      for (const { stop } of others) yield* stop
+      const server = spare()
+      yield* Effect.zipRight(server.start(v1, false), advance(8_000))
+      if (isSilent) yield* Effect.zipRight(lan.cut(first.peerId, server.peerId), advance(1_500))
+      yield* first.stop
+      yield* Effect.zipRight(lan.heal(first.peerId, server.peerId), advance(6_000))
+      const newest = yield* server.stop
+      // A second start must not forget the server.
+      for (const _ of [1, 2]) yield* Effect.all([first.stop, first.start(v2), advance(8_000)])
+      assert.include((yield* first.status).waitsFor, "node 4 to restart with this version")
+      yield* Effect.zipRight(server.start(v2, false), advance(5_000))
+      assert.isTrue(Room.contains(yield* first.state, newest))
+      assert.isEmpty(server.losses)
+    }
+  )
+}

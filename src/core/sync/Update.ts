@@ -1,9 +1,12 @@
 /**
  * After an update, nodes restart one by one, while those with the old version play on and will have the newest log. A
- * node that can migrate their match therefore does not start it before they have restarted too. Times are in milliseconds.
+ * node that can migrate their match therefore does not start it before they have restarted too. For the same reason, no
+ * node with peers plays while a log that may be the newest cannot be migrated. Times are in milliseconds.
  */
+import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { setBounded } from "../BoundedMap.ts"
+import { type RecentPeer, RecentPeers } from "./RecentPeers.ts"
 
 export interface Introduced {
   readonly name: string
@@ -12,6 +15,7 @@ export interface Introduced {
 }
 
 interface Refused extends Introduced {
+  readonly address: string
   /** The address without its port. */
   readonly machine: string
   readonly version: number
@@ -20,12 +24,25 @@ interface Refused extends Introduced {
 
 export interface Wait {
   readonly migratesFrom: (version: number) => boolean
-  /** Set if this node has just migrated a match, or has failed to: the nodes that were in it, with their players' names. */
+  /** Set if this node has just migrated a match, or has failed to: the nodes that were in it, with their names. */
   readonly company: ReadonlyMap<PeerId, string> | null
+  /** Set if this node has failed to migrate a match. */
+  readonly failed: { readonly name: string; readonly hadPeers: boolean } | null
+  /** Whether this node has migrated a room at this event or a later one. */
+  readonly holds: (head: Head) => boolean
   /** A refused node that is not refused again within this time has stopped. */
   readonly silentMs: number
   /** How long a stopped node may take to return with its journal. */
   readonly restartMs: number
+}
+
+export interface AwaitedNodes {
+  /** Empty while it is too early to tell. */
+  readonly names: ReadonlyArray<string>
+  /** What these nodes must restart with: this version, or a corrected migration. */
+  readonly needs: "version" | "correction"
+  /** Whether this node's own migration has failed. */
+  readonly hasFailed: boolean
 }
 
 /** The time it takes to notice a node with the old version. */
@@ -43,6 +60,8 @@ export class Update {
   isSuperseded = false
   /** Why this node cannot migrate the log of a committed game, while it waits for another node to do so. */
   failure: string | null = null
+  readonly peers = new RecentPeers()
+  private readonly failedPeers = new Map<PeerId, { readonly name: string; readonly head: Head; untilMs: number }>()
   private readonly refusals = new Map<string, Refused>()
   private readonly linkedAtMs = new Map<string, number>()
 
@@ -55,7 +74,7 @@ export class Update {
     setBounded(
       this.refusals,
       node,
-      { name, saves, machine: address.replace(/:\d+$/, ""), version, atMs: nowMs },
+      { name, saves, address, machine: address.replace(/:\d+$/, ""), version, atMs: nowMs },
       nodesMax
     )
   }
@@ -64,13 +83,49 @@ export class Update {
     if (!this.linkedAtMs.has(node)) setBounded(this.linkedAtMs, node, nowMs, nodesMax)
   }
 
-  /** The names of the nodes to wait for. Empty while it is too early to tell, and null if play may begin. */
-  awaited({ company, migratesFrom, restartMs, silentMs }: Wait, nowMs: number): ReadonlyArray<string> | null {
+  /** A peer has linked. `head` is that of a room which it cannot migrate. */
+  introduced(peerId: PeerId, name: string, head: Head | undefined, nowMs: number): void {
+    const before = this.failedPeers.get(peerId)
+    if (head !== undefined) setBounded(this.failedPeers, peerId, { name, head, untilMs: Infinity }, nodesMax)
+    else if (before !== undefined) before.untilMs = Math.min(before.untilMs, nowMs + settleMs)
+  }
+
+  /** The peers to store at a stop. Until this node has played, it cannot tell that anybody's log is older than its own. */
+  peersToKeep(stored: ReadonlyArray<RecentPeer>, nowMs: number): ReadonlyArray<RecentPeer> {
+    const recent = this.peers.list(nowMs)
+    if (this.isOver) return recent
+    const met = recent.filter(({ peerId }) => !stored.some((one) => one.peerId === peerId))
+    return [...stored, ...met.map((peer) => ({ ...peer, hasLeft: false }))].slice(0, nodesMax)
+  }
+
+  /** The nodes to wait for, or null if play may begin. */
+  awaited(wait: Wait, nowMs: number): AwaitedNodes | null {
     if (this.isOver) return null
+    const [outdated, failed] = [this.outdated(wait, nowMs), this.uncorrected(wait, nowMs)]
+    const hasFailed = wait.failed !== null
+    if (outdated !== null) return { names: outdated, needs: "version", hasFailed }
+    return failed.length === 0 ? null : { names: failed, needs: "correction", hasFailed }
+  }
+
+  /** A node without peers has the only log, so its other rooms can continue. */
+  private uncorrected({ failed, holds, restartMs }: Wait, nowMs: number): ReadonlyArray<string> {
+    const names = [...this.failedPeers]
+      .filter(([id, { head, untilMs }]) =>
+        nowMs < Math.min(untilMs, this.peers.goneAtMs(id) + restartMs) && !holds(head)
+      )
+      .map(([, { name }]) => name)
+    if (failed !== null && (failed.hadPeers || !this.peers.isEmpty)) names.push(failed.name)
+    return names.sort()
+  }
+
+  private outdated({ company, migratesFrom, restartMs, silentMs }: Wait, nowMs: number): ReadonlyArray<string> | null {
     const nodes = new Map<string, readonly [name: string, untilMs: number]>()
     for (const [id, name] of company ?? []) nodes.set(id, [name, this.startedAtMs + restartMs])
-    for (const [node, { atMs, name, saves, version }] of this.refusals) {
-      if (migratesFrom(version)) nodes.set(node, [name, atMs + Math.max(silentMs, saves ? restartMs : 0)])
+    for (const [node, { address, atMs, name, saves, version }] of this.refusals) {
+      if (migratesFrom(version)) {
+        const known = name === address ? company?.get(node as PeerId) : undefined
+        nodes.set(node, [known ?? name, atMs + Math.max(silentMs, saves ? restartMs : 0)])
+      }
     }
     const pending = [...nodes]
       .filter(([node, [, untilMs]]) => nowMs < Math.min(untilMs, (this.linkedAtMs.get(node) ?? Infinity) + settleMs))

@@ -108,7 +108,9 @@ export const make = Effect.gen(function*() {
       },
       ...(broker === null ? {} : { waitsFor: broker }),
       ...(missing.length === 0 ? {} : { missing, voters: voters.length }),
-      ...(updating.length === 0 ? {} : { updating: updating.slice(0, membersMax).map((name) => nameOf(name, 48)) }),
+      ...(!updating?.names.length
+        ? {}
+        : { updating: updating.names.slice(0, membersMax).map((name) => nameOf(name, 48)) }),
       ...(unanswered.length === 0 ? {} : { unanswered }),
       ...(diagnoses.length === 0 ? {} : { diagnoses }),
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
 import { majority } from "../../core/raft/Quorum.ts"
+import type { AwaitedNodes } from "../../core/sync/Update.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
@@ -17,8 +18,8 @@ export interface NoHostReason {
   readonly broker: string | null
   /** The names of the missing members. */
   readonly missing: ReadonlyArray<string>
-  /** The names of the nodes that must restart with this version of the game. */
-  readonly updating: ReadonlyArray<string>
+  /** The nodes that must restart to complete an update of the game. */
+  readonly updating: AwaitedNodes | null
 }
 
 export const make = Effect.gen(function*() {
@@ -46,7 +47,7 @@ export const make = Effect.gen(function*() {
   const updating = yield* Updating.awaited
   const now = Effect.map(
     missing,
-    (missing): NoHostReason => ({ broker: medium.away(), missing, updating: updating() ?? [] })
+    (missing): NoHostReason => ({ broker: medium.away(), missing, updating: updating() })
   )
   return { nameOf, now }
 })

@@ -106,7 +106,7 @@ const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
 
 const describe = ({ broker, missing, updating }: NoHostReason.NoHostReason, isUnanswered: boolean): string | null => {
   if (broker !== null) return broker
-  if (updating.length > 0) return Updating.describe(updating)
+  if (updating?.names.length) return Updating.describe(updating)
   if (missing.length > 0) return missing.join(", ")
   return isUnanswered ? "a node that runs the game with this invitation" : null
 }

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import * as Founding from "../../core/group/Founding.ts"
 import { heardStage } from "../../core/group/Stage.ts"
+import type { AwaitedNodes } from "../../core/sync/Update.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import type { GroupLifecycle } from "./GroupLifecycle.ts"
@@ -26,7 +27,7 @@ export const make = (
   state: GroupState,
   { found, freshId, join, leave, recover, resume }: GroupLifecycle,
   { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">,
-  isUpdating: () => boolean
+  updating: () => AwaitedNodes | null
 ) => {
   const { peers, nowMs, options, self } = state
 
@@ -50,6 +51,10 @@ export const make = (
     mine.stage === "welcomed" && state.stake === undefined && hasBetterChance(mine) ? leave(mine) : Effect.void
 
   return {
+    /** A node whose migration has failed must not help to elect a host without its log, but may follow one. */
+    isHeldBack: (): boolean =>
+      updating()?.hasFailed === true && ![...peers.sights].some(([peer, sight]) => sight?.leader === peer),
+
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
       const { dissolved, sights, welcome } = peers
       peers.welcome = null
@@ -67,7 +72,7 @@ export const make = (
         case "wait":
           return explain(forMs)
         case "found":
-          return (guest === true && state.guard.seq() === 0) || isUpdating() ? Effect.void : found
+          return (guest === true && state.guard.seq() === 0) || updating() !== null ? Effect.void : found
         case "ask":
           return state.ask(step.leader, step.group, "fresh")
       }

@@ -56,8 +56,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const state = new GroupState(self, options, links, nowMs, look)
   const { peers } = state
   const lifecycle = yield* GroupLifecycle.make(state, Effect.suspend(() => announce))
-  const updating = yield* Updating.awaited
-  const following = GroupFollowing.make(state, lifecycle, config, () => updating() !== null)
+  const following = GroupFollowing.make(state, lifecycle, config, yield* Updating.awaited)
   const lead = GroupLeading.make(state)
   const rejoin = GroupRejoining.make(state, lifecycle)
 
@@ -109,6 +108,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   })
 
   const run = Effect.gen(function*() {
+    while (following.isHeldBack()) yield* Effect.zipRight(queues.drain("raft"), Effect.sleep(config.repeatMs))
     yield* lifecycle.enterLast
     while (true) {
       yield* work.await

@@ -1,67 +1,115 @@
-/** Connects `core/sync/Update` to a node's game, journal and election. */
+/** Connects `core/sync/Update` to a node's game, journal, election and clients. */
 import { Effect, Option } from "effect"
-import type { Wait } from "../../core/sync/Update.ts"
+import { contains, type RoomState } from "../../core/Room.ts"
+import { isEndOf } from "../../core/RoomStore.ts"
+import type { RecentPeer } from "../../core/sync/RecentPeers.ts"
+import type { AwaitedNodes, Wait } from "../../core/sync/Update.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { ElectionService } from "../../services/Election.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import { SeatError } from "../../services/GameClient.ts"
 import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand } from "../../services/Organs.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
+import { inline } from "../queues/Subscribers.ts"
+import { failures } from "../sockets/FailedMigrations.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 
 const restartMs = 60_000
 /** Dials repeat at least every two seconds on a LAN, and less often through a meeting server. */
 const silentMs = { lan: 5_000, internet: 15_000 }
-const reportEveryMs = 500
+const lookEveryMs = 500
 
 const never = (): null => null
 
-/** Returns a function that names the nodes whose update this one waits for (see `Update.awaited`). */
-export const awaited: Effect.Effect<() => ReadonlyArray<string> | null, never, NodeIdentity> = Effect.gen(function*() {
-  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
-  const { before, rooms } = (yield* Journal).found
-  const isUnplayed = rooms.every(({ migrated, seq }) => migrated?.seq === seq)
-  if (game?.migrations === undefined || game.ordering !== "tick" || !(before || isUnplayed)) return never
-  const { acceptedBefore, peerId } = yield* NodeIdentity
-  const { nowMs, update } = yield* OtherProtocols.ofNode
-  const config = Option.getOrNull(yield* Effect.serviceOption(ClusterConfig))
-  const old = before ?? rooms
-  // The last state before a crash may not show everybody who was there.
-  const members = old.length > rooms.length ? acceptedBefore?.members ?? [] : []
+/** A tab has its own record of its peers, and waits until its player decides otherwise (see `core/tab/LastSeenPeers`). */
+const isTab: Effect.Effect<boolean> = Effect.map(TabPresence, (presence) => presence() !== null)
+
+/** After a crash, the record of the peers is outdated, and only `members` and the seats tell who was there. */
+const companyOf = (
+  old: ReadonlyArray<RoomState>,
+  members: ReadonlyArray<PeerId>,
+  peers: ReadonlyArray<RecentPeer>
+): Map<PeerId, string> => {
   const company = new Map(members.map((id) => [id, id.slice(0, 8)]))
   for (const { awaySince, node, profile } of old.flatMap(({ seats }) => seats)) {
     if (awaySince === null) company.set(node, profile.name)
   }
+  for (const { hasLeft, name, peerId } of peers) if (!hasLeft || company.has(peerId)) company.set(peerId, name)
+  return company
+}
+
+/** Returns a function that names the nodes whose update this one waits for (see `Update.awaited`). */
+export const awaited: Effect.Effect<() => AwaitedNodes | null, never, NodeIdentity> = Effect.gen(function*() {
+  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
+  const { before, ends, peers = [], rooms } = (yield* Journal).found
+  const isUnplayed = rooms.every(({ migrated, seq }) => migrated?.seq === seq)
+  if (game?.migrations === undefined || game.ordering !== "tick" || !(before || isUnplayed)) return never
+  const { acceptedBefore, name, peerId } = yield* NodeIdentity
+  const { nowMs, update } = yield* OtherProtocols.ofNode
+  const config = Option.getOrNull(yield* Effect.serviceOption(ClusterConfig))
+  const failed = (yield* failures).map(({ old }) => old)
+  const old = [...before ?? rooms, ...failed]
+  const company = companyOf(old, old.length > rooms.length ? acceptedBefore?.members ?? [] : [], peers)
   company.delete(peerId)
   const wait: Wait = {
     migratesFrom: (version) => migratesFrom(game, version),
     company: old.length === 0 ? null : company,
+    failed: failed.length === 0 ? null : { name, hadPeers: peers.length > 0 },
+    holds: (head) =>
+      rooms.some((own) => own.room === head.room && own.seed === head.seed && contains(own, head))
+      || ends.some((end) => end.room === head.room && isEndOf(end, head)),
     silentMs: config?.isInternet === true ? silentMs.internet : silentMs.lan,
-    // A tab waits for closed tabs until its player decides otherwise (see `core/tab/LastSeenPeers`).
-    restartMs: (yield* TabPresence)() === null ? restartMs : 0
+    restartMs: (yield* isTab) ? 0 : restartMs
   }
   return () => update.awaited(wait, nowMs())
 })
 
-export const describe = (names: ReadonlyArray<string>): string => `${names.join(", ")} to restart with this version`
+export const describe = ({ names, needs }: AwaitedNodes): string =>
+  `${names.join(", ")} to restart with ${needs === "version" ? "this version" : "a corrected migration"}`
 
-/** Logs the wait, and ends it when the node has a host. */
+const reasons: Record<AwaitedNodes["needs"], string> = {
+  version: "because the match may have continued there. This node waits up to a minute for one that has stopped.",
+  correction:
+    "because a log that cannot be migrated may be the newest one. The match is kept. To undo the update instead, "
+    + "stop all nodes and start the old version."
+}
+
+/** For clients: completes once only a corrected migration can open the room. Undefined unless one has failed here. */
+export const barred = Effect.gen(function*() {
+  const [now, failed, { update }] = [yield* awaited, yield* failures, yield* OtherProtocols.ofNode]
+  return failed.length === 0 ? undefined : Effect.fnUntraced(function*(room: RoomId): Effect.fn.Return<SeatError> {
+    // A peer that has migrated a newer log needs a moment to become the host.
+    for (let looks = 0; looks < 6; looks = now()?.needs === "correction" ? looks + 1 : 0) {
+      yield* update.isOver ? Effect.never : Effect.sleep(lookEveryMs)
+    }
+    const explanation = failed.find(({ old }) => old.room === room)?.problem
+      ?? "The game's update has failed. The match is kept, and continues once the servers have a corrected version."
+    return new SeatError({ reason: "migration", explanation })
+  })
+})
+
+/** Logs the wait, ends it when the node has a host, and records the peers for the next update. */
 export const watch = Effect.fnUntraced(function*({ watch }: Pick<ElectionService, "watch">) {
-  const [names, { update }] = [yield* awaited, yield* OtherProtocols.ofNode]
+  const [now, { nowMs, update }, { found, keepPeers }] = [yield* awaited, yield* OtherProtocols.ofNode, yield* Journal]
   yield* watch(({ role }) => Effect.sync(() => update.isOver ||= role !== "electing"))
-  if (names === never) return
+  yield* (yield* FailureDetector).watch(inline((change) => {
+    if (change._tag === "down") update.peers.down(change.peerId, change.reason === "left", nowMs())
+    else if (change._tag === "up" && change.peer.incarnation > 0) update.peers.up(change.peer.peerId, change.peer.name)
+  }))
+  const record = Effect.sync(() => keepPeers?.(update.peersToKeep(found.peers ?? [], nowMs())))
+  if (!(yield* isTab)) yield* Effect.addFinalizer(() => record)
+  if (now === never) return
   const report = Effect.gen(function*() {
-    for (let told: ReadonlyArray<string> = []; !update.isOver; yield* Effect.sleep(reportEveryMs)) {
-      const now = names() ?? []
-      const isNews = now.some((name) => !told.includes(name))
-      told = now
-      if (!isNews) continue
-      yield* Effect.logWarning(
-        `Waiting for ${describe(now)}, because the match may have gone on there. `
-          + "A node that has stopped is awaited for a minute at most."
-      )
+    for (let told: AwaitedNodes | null = null; !update.isOver; yield* Effect.sleep(lookEveryMs)) {
+      const next = now()
+      const isNews = next?.names.some((name) => told?.needs !== next.needs || !told.names.includes(name))
+      if (next && isNews) yield* Effect.logWarning(`Waiting for ${describe(next)}, ${reasons[next.needs]}`)
+      told = next
     }
   })
   yield* errand("update report", report)

@@ -15,6 +15,7 @@ import { inOrder } from "../queues/HandleEach.ts"
 import type { Keep } from "./Archive.ts"
 import { type Disk, idOf, undoneIdOf, wholeName } from "./Disk.ts"
 import * as LogFiles from "./LogFiles.ts"
+import * as PeersFile from "./PeersFile.ts"
 import * as Reading from "./Reading.ts"
 import * as Recovery from "./Recovery.ts"
 
@@ -66,6 +67,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
   const { before, files: present, isWhole, log, plan, unmigrated } = yield* Recovery.recover(disk, game, owner, guest)
   const files = LogFiles.make(disk, game, keep, present, plan, states)
+  const peers = yield* PeersFile.open(disk)
   /** Writes snapshots of all rooms as they are now. */
   const restart = Effect.suspend(() => {
     log.take()
@@ -76,8 +78,15 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
     game,
     log,
     files,
+    peers,
     restart,
-    found: { ...log.held, isWhole, ...(before && { before }), ...(unmigrated.length > 0 && { unmigrated }) }
+    found: {
+      ...log.held,
+      isWhole,
+      ...(before && { before }),
+      ...(unmigrated.length > 0 && { unmigrated }),
+      ...(peers.found.length > 0 && { peers: peers.found })
+    }
   }
 })
 
@@ -94,13 +103,18 @@ const stoppedBy = (cause: Cause.Cause<JournalError>): Trouble => ({
     + "The journal resumes by itself once the disk can be written to."
 })
 
+const slowDisk = (place: string, shed: number): Trouble => ({
+  what: "slow",
+  detail: `The disk of ${place} is slow; ${shed} events were dropped.`
+})
+
 /** `states` needs a disk whose appends are atomic. */
 export const make = Effect.fnUntraced(function*(
   disk: Disk,
   { keep = usualKeep, sync = "100ms" }: Options,
   states: FreshStates | null = null
 ) {
-  const { files, found, game, log, restart } = yield* open(disk, keep, states)
+  const { files, found, game, log, peers, restart } = yield* open(disk, keep, states)
   const isStrict = sync === "ack" || (yield* ClusterConfig).quorum
   const clock = yield* Effect.clock
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -173,12 +187,13 @@ export const make = Effect.fnUntraced(function*(
   yield* Effect.addFinalizer(() => {
     log.take()
     const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
-    return lastWrite(last, disk.place)
+    return lastWrite(Effect.zip(peers.flush, last, { concurrent: true }), disk.place)
   })
   yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
 
   return {
     found,
+    keepPeers: peers.keep,
     append: (state, event) => {
       hasApplied ||= event !== null
       log.append(state, event)
@@ -206,11 +221,7 @@ export const make = Effect.fnUntraced(function*(
         return Effect.void
       }),
     watch: (effect) => void watchers.push(effect),
-    trouble: () =>
-      stopped
-        ?? (isSlow()
-          ? { what: "slow", detail: `The disk of ${disk.place} is slow; ${log.shed} events were dropped.` }
-          : null),
+    trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null),
     recordings: Reading.recordings(disk),
     read: (id) => Reading.read(disk, game, id)
   } satisfies JournalService as JournalService

@@ -1,5 +1,6 @@
 /** The part of a node's introduction that is the same on all its links. */
 import { Effect, Option } from "effect"
+import { headOf } from "../../core/RoomStore.ts"
 import { processOf } from "../../core/Twins.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
@@ -11,6 +12,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
+import { failures } from "../sockets/FailedMigrations.ts"
 
 export type OwnIntroduction = Omit<Introduction, "nonce" | "address">
 
@@ -21,12 +23,14 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
   const application = yield* Application
   const clock = yield* Effect.clock
   const olderVersions = Object.keys(Option.getOrNull(yield* Effect.serviceOption(CurrentGame))?.migrations ?? {})
+  const [failed] = yield* failures
   const me: OwnIntroduction = {
     version: protocolVersion,
     cluster: config.cluster,
     game: application.name,
     gameVersion: application.version,
     ...(olderVersions.length > 0 && { migratesFrom: Math.min(...olderVersions.map(Number)) }),
+    ...(failed && { unmigrated: headOf(failed.old) }),
     gameShape: application.shape ?? 0,
     // A quorum runs on Raft. Earlier releases had another protocol for it, and must not link with this one.
     election: config.quorum ? "raft" : config.election,

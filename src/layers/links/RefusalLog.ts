@@ -13,10 +13,11 @@ export class RefusalLog {
   constructor(private readonly otherProtocols: OtherProtocols | undefined) {}
 
   /** A link has come up, so earlier refusals of this node or address no longer count. */
-  linked({ peer, wire }: Link): void {
-    for (const node of [peer!.peerId, wire.remote]) {
-      this.otherProtocols?.update.linked(node, this.otherProtocols.nowMs())
-    }
+  linked({ handshake, wire }: Link): void {
+    if (this.otherProtocols === undefined) return
+    const [{ nowMs, update }, { name, peerId, unmigrated }] = [this.otherProtocols, handshake.other!]
+    for (const node of [peerId, wire.remote]) update.linked(node, nowMs())
+    update.introduced(peerId, name, unmigrated, nowMs())
   }
 
   /** `ours` is true if this node refused. */

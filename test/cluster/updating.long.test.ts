@@ -322,3 +322,20 @@ for (const isSilent of [false, true]) {
     }
   )
 }
+
+test(
+  "a failed migration starts no other match on a peer without a journal",
+  "bully",
+  function*([first, ...others], spare) {
+    for (const { stop } of others) yield* stop
+    yield* advance(15_000)
+    // After these restarts, the node has forgotten its earlier peers.
+    yield* rollOut([first, first], v1)
+    const guest = spare(false)
+    yield* Effect.zipRight(guest.start(v1), advance(4_000))
+    const newest = yield* rollOut([guest, first], faulty)
+    yield* advance(130_000)
+    yield* rollOut([first], v2, 3_000)
+    yield* continues([first, guest], newest)
+  }
+)

@@ -18,10 +18,6 @@ const togetherMs = 2_000
 export class RecentPeers {
   private readonly peers = new Map<PeerId, RecentPeer & { readonly goneAtMs: number }>()
 
-  get isEmpty(): boolean {
-    return this.peers.size === 0
-  }
-
   up(peerId: PeerId, name: string): void {
     setBounded(this.peers, peerId, { peerId, name, hasLeft: false, goneAtMs: Infinity }, membersMax)
   }

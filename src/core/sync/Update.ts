@@ -114,7 +114,7 @@ export class Update {
         nowMs < Math.min(untilMs, this.peers.goneAtMs(id) + restartMs) && !holds(head)
       )
       .map(([, { name }]) => name)
-    if (failed !== null && (failed.hadPeers || !this.peers.isEmpty)) names.push(failed.name)
+    if (failed !== null && (failed.hadPeers || this.linkedAtMs.size + this.refusals.size > 0)) names.push(failed.name)
     return names.sort()
   }
 

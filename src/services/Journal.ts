@@ -26,6 +26,8 @@ export interface JournalService {
     readonly isWhole: boolean
     readonly before?: ReadonlyArray<RoomState>
     readonly unmigrated?: ReadonlyArray<Unmigrated>
+    /** Set if a newer version of the game ran last, and the journal has returned to the log from before it. */
+    readonly isUndo?: true
     readonly peers?: ReadonlyArray<RecentPeer>
   }
   /** Sets the peers that the journal stores when it closes, and that the next start finds. */

@@ -83,6 +83,7 @@ export class Liveness {
       if (this.cluster.options.upgrade === undefined) return
       for (let ms = 0; ms < updateWithinMs; ms += lookEveryMs) {
         yield* Effect.sleep(Duration.millis(lookEveryMs))
+        for (const node of this.cluster.nodes()) node.giveUpOldLog()
         const isStarting = this.cluster.latestNodes().some(({ state }) => state !== "running")
         if (!isStarting && !this.cluster.nodes().some((node) => node.awaitsUpdate())) return
       }

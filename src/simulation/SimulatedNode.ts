@@ -7,6 +7,7 @@ import * as HostPlacement from "../layers/engine/HostPlacement.ts"
 import * as Shutdown from "../layers/engine/Shutdown.ts"
 import * as Updating from "../layers/health/Updating.ts"
 import { twinCheck } from "../layers/links/TwinCheck.ts"
+import * as OtherProtocols from "../layers/sockets/OtherProtocols.ts"
 import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
 import { equals } from "../protocol/Reign.ts"
@@ -72,6 +73,8 @@ export class SimulatedNode extends SimulatedProcess {
   recover = (): boolean => false
   /** Whether it waits for other nodes to restart with its version of the game. */
   awaitsUpdate = (): boolean => false
+  /** What an operator may do if the node waits with the log of an old version that has crashed. */
+  giveUpOldLog = (): void => {}
   /** If the node hosts, offers that role to the follower selected by 0 ≤ `which` < 1. False if it has no follower. */
   handOver = (_which: number): boolean => false
   /** The main room's state when the node last made such an offer. */
@@ -132,6 +135,8 @@ export class SimulatedNode extends SimulatedProcess {
       const context = yield* handler === undefined ? built : Effect.provideService(built, EffectHandler, handler)
       const awaited = yield* Effect.provide(Updating.awaited, context)
       this.awaitsUpdate = () => awaited() !== null
+      const { update } = yield* Effect.provide(OtherProtocols.ofNode, context)
+      this.giveUpOldLog = () => void (update.isOver ||= awaited()?.needs === "old version")
       this.organs = Context.get(context, Organs)
       this.recover = () => Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)

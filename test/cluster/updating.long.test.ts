@@ -1,6 +1,6 @@
 // @duration 120 s
 /** Nodes with journals restart one by one with a newer version of their game. */
-import { Context, Effect, Exit, Layer, Logger, LogLevel, Schedule, Scope, Stream } from "effect"
+import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../src/core/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
@@ -12,7 +12,7 @@ import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import { Election } from "../../src/services/Election.ts"
-import { GameClient, type SeatError } from "../../src/services/GameClient.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { NodeStatus } from "../../src/services/NodeStatus.ts"
 import { Replica } from "../../src/services/Replica.ts"
@@ -31,7 +31,6 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
   let running: { readonly scope: Scope.CloseableScope; readonly context: Context.Context<VirtualNode.TickServices> }
   let isRunning = false
   const losses: Array<unknown> = []
-  const refusals: Array<SeatError> = []
   const state = Effect.suspend(() => Context.get(running.context, Replica).state(mainRoom))
   const end = Effect.fnUntraced(function*(isClean: boolean) {
     if (!isRunning) return null
@@ -62,8 +61,7 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
     ;[running, isRunning] = [{ scope, context }, true]
     const client = Context.get(context, GameClient)
     const player = { token: `${n}`.repeat(32) as SeatToken, profile: { name: `player ${n}`, color: `#${n}00000` } }
-    const take = Effect.tapError(client.take(mainRoom, player), (error) => Effect.sync(() => refusals.push(error)))
-    if (plays) yield* Effect.forkIn(Scope.extend(Effect.retry(take, Schedule.spaced(500)), seating), scope)
+    if (plays) yield* Effect.forkIn(Scope.extend(client.take(mainRoom, player), seating), scope)
     yield* Effect.forkIn(
       Stream.runForEach(client.notices, (one) => Effect.sync(() => "lost" in one && losses.push(one))),
       scope
@@ -71,7 +69,6 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
   })
   return {
     losses,
-    refusals,
     peerId,
     start,
     state,
@@ -185,14 +182,10 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
       function*(all) {
         const newest = yield* rollOut(all, faulty)
         yield* advance(70_000)
-        const told = all.map(({ refusals }) => refusals.at(-1))
         const { waitsFor } = yield* all[0].status
         yield* rollOut(order.map((at) => all[at]), corrected, 3_000)
         yield* advance(3_000)
         yield* continues(all, newest, corrected.version - 1)
-        for (const error of told) {
-          assert.match(`${error?.reason} ${error?.message}`, /^migration .*"main" cannot be migrated/)
-        }
         assert.equal(waitsFor, "node 1, node 2, node 3 to restart with a corrected migration")
       }
     )

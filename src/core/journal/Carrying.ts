@@ -41,16 +41,13 @@ export interface Unmigrated {
   readonly events: ReadonlyArray<Event> | null
 }
 
-/**
- * The played rooms whose migration has failed in the update that is under way. A room of a later epoch among
- * `others` shows that the node has played since.
- */
-export const failuresOf = (
+/** Leaves out the rooms of earlier updates. A room of a later epoch among `others` shows that the node has played since. */
+export const ofThisUpdate = (
   all: ReadonlyArray<Unmigrated>,
   others: ReadonlyArray<RoomState>
 ): ReadonlyArray<Unmigrated> => {
   const epoch = others.reduce((newest, { reign }) => Math.max(newest, reign.epoch), 0)
-  return all.filter(({ old, problem }) => problem !== undefined && old.nextSeat > 1 && old.reign.epoch >= epoch)
+  return all.filter(({ old }) => old.reign.epoch >= epoch)
 }
 
 /** Whether the room is looked at again at the next start. */

@@ -22,12 +22,17 @@ interface Refused extends Introduced {
   readonly atMs: number
 }
 
+/** What a node must restart with: this version, a corrected migration, or the old version in order to stop it cleanly. */
+export type Need = "version" | "correction" | "old version"
+
 export interface Wait {
   readonly migratesFrom: (version: number) => boolean
   /** Set if this node has just migrated a match, or has failed to: the nodes that were in it, with their names. */
   readonly company: ReadonlyMap<PeerId, string> | null
-  /** Set if this node has failed to migrate a match. */
-  readonly failed: { readonly name: string; readonly hadPeers: boolean } | null
+  /** Set if this node cannot migrate a log that the match needs. */
+  readonly failed: { readonly name: string; readonly hadPeers: boolean; readonly needs: Need } | null
+  /** Whether this node has just returned to the log from before an update. */
+  readonly isUndo?: boolean
   /** Whether this node has migrated a room at this event or a later one. */
   readonly holds: (head: Head) => boolean
   /** A refused node that is not refused again within this time has stopped. */
@@ -39,10 +44,9 @@ export interface Wait {
 export interface AwaitedNodes {
   /** Empty while it is too early to tell. */
   readonly names: ReadonlyArray<string>
-  /** What these nodes must restart with: this version, or a corrected migration. */
-  readonly needs: "version" | "correction"
-  /** Whether this node's own migration has failed. */
-  readonly hasFailed: boolean
+  readonly needs: Need
+  /** Whether this node must not vote meanwhile, because a majority would not be sure to have the newest log. */
+  readonly abstains: boolean
 }
 
 /** The time it takes to notice a node with the old version. */
@@ -102,9 +106,9 @@ export class Update {
   awaited(wait: Wait, nowMs: number): AwaitedNodes | null {
     if (this.isOver) return null
     const [outdated, failed] = [this.outdated(wait, nowMs), this.uncorrected(wait, nowMs)]
-    const hasFailed = wait.failed !== null
-    if (outdated !== null) return { names: outdated, needs: "version", hasFailed }
-    return failed.length === 0 ? null : { names: failed, needs: "correction", hasFailed }
+    const abstains = wait.failed !== null || wait.isUndo === true
+    if (outdated !== null) return { names: outdated, needs: "version", abstains }
+    return failed.length === 0 ? null : { names: failed, needs: wait.failed?.needs ?? "correction", abstains }
   }
 
   /** A node without peers has the only log, so its other rooms can continue. */

@@ -8,11 +8,9 @@ import { GameClient } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
-import * as Updating from "../health/Updating.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
-import type { Rooms } from "./SeatsHeld.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
 
 export { hashToken } from "./Tokens.ts"
@@ -24,9 +22,6 @@ const clusterEveryMs = 1_000
  */
 const settleMs = 20
 
-const alsoBarred = (rooms: Rooms, barred: Rooms["barred"]): Rooms =>
-  barred ? { ...rooms, barred: (room) => Effect.raceFirst(barred(room), rooms.barred?.(room) ?? Effect.never) } : rooms
-
 export const layer = Layer.scoped(
   GameClient,
   Effect.gen(function*() {
@@ -36,11 +31,7 @@ export const layer = Layer.scoped(
     const replica = ServiceDefaults.ofReplica(yield* Replica)
     const server = yield* GameServer
     const { lookAround, nameOf } = yield* ClusterPicture.make
-    const { client, giveUpOrphans } = yield* OverReplica.make(
-      alsoBarred(replica, yield* Updating.barred),
-      server,
-      nameOf
-    )
+    const { client, giveUpOrphans } = yield* OverReplica.make(replica, server, nameOf)
 
     const cluster = yield* SubscriptionRef.make(yield* lookAround)
     const refresh = Effect.flatMap(lookAround, (view) => SubscriptionRef.set(cluster, view))

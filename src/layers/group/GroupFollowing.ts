@@ -51,9 +51,9 @@ export const make = (
     mine.stage === "welcomed" && state.stake === undefined && hasBetterChance(mine) ? leave(mine) : Effect.void
 
   return {
-    /** A node whose migration has failed must not help to elect a host without its log, but may follow one. */
+    /** A node that abstains during an update stays out of its group until the others have a leader. */
     isHeldBack: (): boolean =>
-      updating()?.hasFailed === true && ![...peers.sights].some(([peer, sight]) => sight?.leader === peer),
+      updating()?.abstains === true && ![...peers.sights].some(([peer, sight]) => sight?.leader === peer),
 
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
       const { dissolved, sights, welcome } = peers

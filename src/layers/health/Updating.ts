@@ -1,16 +1,16 @@
-/** Connects `core/sync/Update` to a node's game, journal, election and clients. */
+/** Connects `core/sync/Update` to a node's game, journal and election. */
 import { Effect, Option } from "effect"
+import { ofThisUpdate } from "../../core/journal/Carrying.ts"
 import { contains, type RoomState } from "../../core/Room.ts"
 import { isEndOf } from "../../core/RoomStore.ts"
 import type { RecentPeer } from "../../core/sync/RecentPeers.ts"
-import type { AwaitedNodes, Wait } from "../../core/sync/Update.ts"
+import type { AwaitedNodes, Need, Wait } from "../../core/sync/Update.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
-import { SeatError } from "../../services/GameClient.ts"
 import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand } from "../../services/Organs.ts"
@@ -46,20 +46,32 @@ const companyOf = (
 /** Returns a function that names the nodes whose update this one waits for (see `Update.awaited`). */
 export const awaited: Effect.Effect<() => AwaitedNodes | null, never, NodeIdentity> = Effect.gen(function*() {
   const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
-  const { before, ends, peers = [], rooms } = (yield* Journal).found
+  const { before, ends, isUndo = false, peers = [], rooms, unmigrated = [] } = (yield* Journal).found
   const isUnplayed = rooms.every(({ migrated, seq }) => migrated?.seq === seq)
-  if (game?.migrations === undefined || game.ordering !== "tick" || !(before || isUnplayed)) return never
+  const isUpdate = game?.migrations !== undefined && (before !== undefined || isUnplayed)
+  if (game?.ordering !== "tick" || !(isUpdate || (isUndo && peers.length > 0))) return never
   const { acceptedBefore, name, peerId } = yield* NodeIdentity
   const { nowMs, update } = yield* OtherProtocols.ofNode
   const config = Option.getOrNull(yield* Effect.serviceOption(ClusterConfig))
   const failed = (yield* failures).map(({ old }) => old)
-  const old = [...before ?? rooms, ...failed]
-  const company = companyOf(old, old.length > rooms.length ? acceptedBefore?.members ?? [] : [], peers)
+  const unfinished = ofThisUpdate(unmigrated, [...before ?? [], ...rooms]).filter(({ problem }) =>
+    problem === undefined
+  )
+  const old = [...before ?? rooms, ...failed, ...unfinished.map((one) => one.old)]
+  const members = unfinished.length > 0 ? acceptedBefore?.members ?? [] : []
+  // The order in which the nodes left the newer version says nothing about their old logs.
+  const company = companyOf(old, members, isUndo ? peers.map((peer) => ({ ...peer, hasLeft: false })) : peers)
   company.delete(peerId)
+  // The last member of a majority has acknowledged events that no other node has.
+  const crashedLast = config?.quorum === true && members.length === 1 && members[0] === peerId
+  const hadPeers = peers.length > 0 || (crashedLast && acceptedBefore?.removed !== undefined)
   const wait: Wait = {
     migratesFrom: (version) => migratesFrom(game, version),
     company: old.length === 0 ? null : company,
-    failed: failed.length === 0 ? null : { name, hadPeers: peers.length > 0 },
+    failed: failed.length > 0 || crashedLast
+      ? { name, hadPeers, needs: crashedLast ? "old version" : "correction" }
+      : null,
+    isUndo,
     holds: (head) =>
       rooms.some((own) => own.room === head.room && own.seed === head.seed && contains(own, head))
       || ends.some((end) => end.room === head.room && isEndOf(end, head)),
@@ -69,29 +81,25 @@ export const awaited: Effect.Effect<() => AwaitedNodes | null, never, NodeIdenti
   return () => update.awaited(wait, nowMs())
 })
 
-export const describe = ({ names, needs }: AwaitedNodes): string =>
-  `${names.join(", ")} to restart with ${needs === "version" ? "this version" : "a corrected migration"}`
-
-const reasons: Record<AwaitedNodes["needs"], string> = {
-  version: "because the match may have continued there. This node waits up to a minute for one that has stopped.",
-  correction:
-    "because a log that cannot be migrated may be the newest one. The match is kept. To undo the update instead, "
-    + "stop all nodes and start the old version."
+const wording: Record<Need, { readonly what: string; readonly why: string }> = {
+  "version": {
+    what: "this version",
+    why: "the match may have continued there. This node waits up to a minute for one that has stopped."
+  },
+  "correction": {
+    what: "a corrected migration",
+    why: "a log that cannot be migrated may be the newest one. The match is kept. To undo the update instead, "
+      + "stop the updated nodes and then start the old version."
+  },
+  "old version": {
+    what: "the old version",
+    why: "it crashed with moves that no other node has. Stop that version cleanly, and then update again. "
+      + "To give those moves up instead, stop the node and move its newest .aside file out of the journal."
+  }
 }
 
-/** For clients: completes once only a corrected migration can open the room. Undefined unless one has failed here. */
-export const barred = Effect.gen(function*() {
-  const [now, failed, { update }] = [yield* awaited, yield* failures, yield* OtherProtocols.ofNode]
-  return failed.length === 0 ? undefined : Effect.fnUntraced(function*(room: RoomId): Effect.fn.Return<SeatError> {
-    // A peer that has migrated a newer log needs a moment to become the host.
-    for (let looks = 0; looks < 6; looks = now()?.needs === "correction" ? looks + 1 : 0) {
-      yield* update.isOver ? Effect.never : Effect.sleep(lookEveryMs)
-    }
-    const explanation = failed.find(({ old }) => old.room === room)?.problem
-      ?? "The game's update has failed. The match is kept, and continues once the servers have a corrected version."
-    return new SeatError({ reason: "migration", explanation })
-  })
-})
+export const describe = ({ names, needs }: AwaitedNodes): string =>
+  `${names.join(", ")} to restart with ${wording[needs].what}`
 
 /** Logs the wait, ends it when the node has a host, and records the peers for the next update. */
 export const watch = Effect.fnUntraced(function*({ watch }: Pick<ElectionService, "watch">) {
@@ -108,7 +116,7 @@ export const watch = Effect.fnUntraced(function*({ watch }: Pick<ElectionService
     for (let told: AwaitedNodes | null = null; !update.isOver; yield* Effect.sleep(lookEveryMs)) {
       const next = now()
       const isNews = next?.names.some((name) => told?.needs !== next.needs || !told.names.includes(name))
-      if (next && isNews) yield* Effect.logWarning(`Waiting for ${describe(next)}, ${reasons[next.needs]}`)
+      if (next && isNews) yield* Effect.logWarning(`Waiting for ${describe(next)}, because ${wording[next.needs].why}`)
       told = next
     }
   })

@@ -65,7 +65,12 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
   const { cluster, guest, invitation } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
-  const { before, files: present, isWhole, log, plan, unmigrated } = yield* Recovery.recover(disk, game, owner, guest)
+  const { before, files: present, isUndo, isWhole, log, plan, unmigrated } = yield* Recovery.recover(
+    disk,
+    game,
+    owner,
+    guest
+  )
   const files = LogFiles.make(disk, game, keep, present, plan, states)
   const peers = yield* PeersFile.open(disk)
   /** Writes snapshots of all rooms as they are now. */
@@ -84,6 +89,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
       ...log.held,
       isWhole,
       ...(before && { before }),
+      ...(isUndo && { isUndo }),
       ...(unmigrated.length > 0 && { unmigrated }),
       ...(peers.found.length > 0 && { peers: peers.found })
     }

@@ -6,6 +6,7 @@
 import { Effect } from "effect"
 import { readFrames } from "../../core/journal/Frames.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
+import { headerIn } from "../../core/journal/Records.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Disk, idOf, type Moved, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
@@ -107,7 +108,8 @@ export const recover = Effect.fnUntraced(
     const { closedBeside, lists, reject } = yield* Misfits.make(disk, game, aside, storedTag)
     /** The moves of the logs that are migrated. */
     const kept: typeof writes = []
-    for (const file of yield* read(({ kind }) => kind === "log")) {
+    const lastRun = yield* read(({ kind }) => kind === "log")
+    for (const file of lastRun) {
       yield* Reading.checkFormat(disk, file)
       const foreign = foreignTo(owner, stored ?? unrecorded, isGuest)
       const name = movedName(file.number, "aside", ownTag)
@@ -182,6 +184,7 @@ export const recover = Effect.fnUntraced(
       plan: { writes: [...lists, ...kept, ...writes], logs, notes, spared } satisfies Plan,
       files,
       before,
+      isUndo: isBack && lastRun.some(({ content }) => (headerIn(content)?.version ?? 0) > game.version),
       unmigrated: [...closed.rooms, ...migration.unmigrated]
     }
   }

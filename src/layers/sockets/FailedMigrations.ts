@@ -1,6 +1,6 @@
 /** The rooms whose failed migration keeps this node from hosting, if it has peers. It tells them in its introduction. */
 import { Effect, Option } from "effect"
-import { failuresOf, type Unmigrated } from "../../core/journal/Carrying.ts"
+import { ofThisUpdate, type Unmigrated } from "../../core/journal/Carrying.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal } from "../../services/Journal.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
@@ -10,5 +10,8 @@ export const failures: Effect.Effect<ReadonlyArray<Unmigrated>> = Effect.gen(fun
   const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
   const { before = [], rooms, unmigrated = [] } = (yield* Journal).found
   const isTab = (yield* TabPresence)() !== null
-  return game?.migrations === undefined || isTab ? [] : failuresOf(unmigrated, [...before, ...rooms])
+  if (game?.migrations === undefined || isTab) return []
+  return ofThisUpdate(unmigrated, [...before, ...rooms]).filter(({ old, problem }) =>
+    problem !== undefined && old.nextSeat > 1
+  )
 })

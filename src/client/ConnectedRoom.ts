@@ -282,6 +282,7 @@ export class ConnectedRoom implements Room {
     const { link, session } = this.client
     this.isRequested = this.seating.isChosen && session.isWelcome && link.standing._tag === "open"
     if (this.isRequested) this.seating.request()
+    this.news.isAfterUpdate ||= this.opening.tab === null && this.client.session.played !== undefined
   }
 
   private arrive(): Promise<void> {
@@ -311,7 +312,8 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "viewed") {
       this.news.showing(this.opening.tab?.node.place.match ?? "")
       this.takeTurns(this.client.isReady)
-      if (this.opening.tab === null) this.seating.forgetPlayed()
+      // The stored position is used only once, because a server may open another room of this name.
+      if (this.news.isAfterUpdate && this.arrival !== null) this.opening.seats.setPlayed(this.seating.wanted.room, null)
     }
     this.refresh()
     this.seating.checkOptions()

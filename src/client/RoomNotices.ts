@@ -23,6 +23,8 @@ const warn: Announce = (rollback) =>
 export class RoomNotices {
   readonly hostChanges = new Listeners<HostChange>()
   lastChange: HostChanged | null = null
+  /** Whether the page before this one played on a server with the old version. */
+  isAfterUpdate = false
   private readonly rollbacks = new Listeners<Rollback>()
   private untold: Array<Rollback> = []
   private seen: { readonly room: string; readonly host: string } | null = null
@@ -72,8 +74,9 @@ export class RoomNotices {
     if (output._tag === "lost") {
       const { scores, ticks, wasStored } = output.lost
       this.undone(wasStored ? "absence" : "split", ticks, scores)
-    } else if (output._tag === "set-back") this.undone(this.hasMoved ? "failover" : "absence", output.ticks, [])
-    else if (output._tag === "welcomed") this.hasMoved = this.seen !== null
+    } else if (output._tag === "set-back") {
+      this.undone(this.hasMoved || this.isAfterUpdate ? "failover" : "absence", output.ticks, [])
+    } else if (output._tag === "welcomed") this.hasMoved = this.seen !== null
     else if (output._tag === "viewed") this.viewed(output.shown)
     else if (output._tag === "passed" && output.message._tag === "host-changed") {
       const { cause, epoch, interregnumMs, room = this.seen?.room, to } = this.lastChange = output.message

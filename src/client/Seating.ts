@@ -29,7 +29,6 @@ export class Seating {
   private readonly id = randomToken()
   private options: RoomOptions | undefined
   private freshToken = ""
-  private hasPlayed = false
 
   /** `isDefault`: the app has named no room, so that it returns to the last one after a reload. */
   constructor(
@@ -107,16 +106,7 @@ export class Seating {
     // A player's request opens a room with the default options. A spectator's does not.
     const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
     if (opening !== undefined) client.signIn.send({ _tag: "open", room, options: opening })
-    const played = this.seats.playedIn(room)
-    this.hasPlayed = played !== undefined
-    client.enter(room, token === null ? null : { token, profile }, profile.name, played)
-  }
-
-  /** Drops the stored position once a view has been compared with it, because a server may open another room of this name. */
-  forgetPlayed(): void {
-    if (!this.hasPlayed || this.client.session.played !== undefined) return
-    this.hasPlayed = false
-    this.seats.setPlayed(this.wanted.room, null)
+    client.enter(room, token === null ? null : { token, profile }, profile.name, this.seats.playedIn(room))
   }
 
   /** Warns once about options for the main room, which the host has opened with the game's defaults. */

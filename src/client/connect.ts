@@ -47,6 +47,11 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
    * see the same. A server never calls it.
    */
   readonly onCheck?: ((check: string) => void) | undefined
+  /**
+   * Called if the servers are in the middle of an update, so that the app can tell the player. With it, `connect` waits for
+   * as long as the update takes, whatever `timeoutMs` says.
+   */
+  readonly onUpdating?: (() => void) | undefined
   /** Cancels the connection attempt, or closes the room. */
   readonly signal?: AbortSignal | undefined
   /** Replaces WebSockets, along with `url` and `key`. */
@@ -65,6 +70,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   key: true,
   name: true,
   onCheck: true,
+  onUpdating: true,
   options: true,
   predicts: true,
   quickMatch: true,
@@ -114,10 +120,10 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   return connectIn(options, await Opening.tabOfSite(options), systemClock)
 }
 
-const whyLate = ({ client: { cluster, session } }: ConnectedRoom): string =>
+const whyLate = ({ client: { cluster } }: ConnectedRoom): string =>
   cluster?.updating
     ? `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
-    : `Its cluster may have no host${session.node === null ? ", or a proxy may be blocking WebSockets" : ""}.`
+    : "Its cluster may have no host, or a proxy may be blocking WebSockets."
 
 /** Finds a node and runs `begin` within the timeout. If that fails, the room is closed. */
 export const reach = async <A>(
@@ -144,6 +150,12 @@ export const reach = async <A>(
       () => room.end(room.error?.reason === "version" ? room.error : new ClientError("unreachable", late()))
     )
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
+  const unwatch = room.updates.add(() => {
+    if (tab || !options.onUpdating || !room.client.cluster?.updating) return
+    unwatch()
+    cancel()
+    options.onUpdating()
+  })
   try {
     room.start(found)
     return await begin(room, opening)
@@ -151,6 +163,7 @@ export const reach = async <A>(
     room.close()
     throw error
   } finally {
+    unwatch()
     cancel()
   }
 }

@@ -27,7 +27,7 @@ const reloaded = async (servers: Servers) => {
 it.each(
   [
     ["stop", { moves: [1, 2], rollbacks: [] }],
-    ["kill", { moves: [1], rollbacks: ["absence"] }]
+    ["kill", { moves: [1], rollbacks: ["failover"] }]
   ] as const
 )(
   "after a %s of the last old server, the updated page reports only what was lost",
@@ -47,19 +47,66 @@ it.each(
     })
 )
 
-it("connect names the server that an update waits for, and then the failed migration", () =>
-  story({}, async (servers) => {
+it("connect names the server that an update waits for, and with onUpdating outlasts a failed migration", () =>
+  story({}, async (servers, world) => {
     await servers.start(1, 2)
     await servers.visit("ann", "main", { move: 1 })
-    const refusal = (room: string) => servers.join("ann", { through: 1, room }).catch((error) => error)
     await update(servers, faulty, 1)
-    assert.match((await refusal("main")).message, /being updated, and waits for server-2\.$/)
+    const error = await servers.join("ann", { through: 1 }).catch((thrown) => thrown)
+    assert.match(error.message, /being updated, and waits for server-2\.$/)
+    let told = 0
+    const joining = servers.join("ann", { through: 1, onUpdating: () => told++ })
     await update(servers, faulty, 2)
-    const [own, other] = [await refusal("main"), await refusal("other")]
-    assert.deepEqual([own.reason, other.reason], ["migration", "migration"])
-    assert.match(own.message, /"main" cannot be migrated.*stamps/)
-    assert.notInclude(other.message, "main")
+    await world.sleep(150_000)
+    for (const rank of [1, 2]) await update(servers, corrected, rank)
+    const { seat, view } = await joining
+    assert.deepEqual([told, seat, view.moves], [1, 1, [1]])
   }))
+
+/** Server 1 gets the new version, and Ann then makes a second move on server 2. */
+const halfway = async (servers: Servers, game: AnyGame) => {
+  await servers.start(1, 2)
+  await servers.world.sleep(3_000)
+  await servers.visit("ann", "main", { move: 1 })
+  await update(servers, game, 1)
+  servers.game = post
+  await servers.visit("ann", "main", { move: 2 }, 2)
+}
+
+describe.each(["bully", "quorum", "raft"] as const)("an undo with %s", (mode) => {
+  for (const [name, game] of Object.entries({ faulty, corrected })) {
+    it.each([[1, 2], [2, 1]])(
+      `of a ${name} update returns to the newest log, in the order %i, %i`,
+      (...ranks) =>
+        story({ mode }, async (servers, world) => {
+          await halfway(servers, game)
+          await update(servers, game, 2)
+          await world.sleep(5_000)
+          for (const rank of ranks) await servers.stop(rank).then(() => world.sleep(3_000))
+          servers.game = post
+          for (const rank of [1, 2]) await servers.start(rank).then(() => world.sleep(10_000))
+          assert.deepEqual((await servers.visit("ann", "main")).moves, [1, 2])
+        })
+    )
+  }
+})
+
+it.each(["quorum", "raft"] as const)(
+  "with %s, an update waits for the log of a last server that has crashed",
+  (mode) =>
+    story({ mode }, async (servers, world) => {
+      await halfway(servers, corrected)
+      servers.kill(2)
+      servers.game = corrected
+      await servers.start(2)
+      await update(servers, corrected, 2)
+      await world.sleep(70_000)
+      assert.isUndefined(servers.host)
+      assert.match(servers.logs.join("\n"), /Waiting for server-2 to restart with the old version/)
+      for (const game of [post, corrected]) await update(servers, game, 2)
+      assert.deepEqual((await servers.visit("ann", "main")).moves, [1, 2])
+    })
+)
 
 it("an update does not wait for a server that left before it", () =>
   story({}, async (servers, world) => {

@@ -4,7 +4,7 @@ import game, { winnerOf } from "../game.ts"
 import { isFlying, rules } from "../physics.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
-import { handleError, showNotices } from "./notices.ts"
+import { handleError, showNotices, updating } from "./notices.ts"
 
 type Arena = Room<typeof game>
 
@@ -66,6 +66,7 @@ const play = (room: Arena) => {
 connect({
   game,
   autoJoin: false,
+  onUpdating: () => status.textContent = updating,
   // These values are smoothed between ticks. Everything else is drawn from its launch and the smoothed tick.
   track: ({ ships, tick }) => ({
     ...Object.fromEntries(Object.entries(ships).map(([seat, { x, y }]) => [seat, [x, y]])),

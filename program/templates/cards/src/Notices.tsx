@@ -10,6 +10,8 @@ export const updates: Record<Reload, string> = {
   stopped: "The game was updated, but the new version did not load. Reload this page in a few minutes."
 }
 
+export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
+
 export const Status = ({ room }: RoomProps) => {
   const { error, host, hostPlayer, status } = useConnection(room)
   const texts: Record<string, string> = {

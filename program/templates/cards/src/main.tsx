@@ -6,7 +6,7 @@ import { createRoot } from "react-dom/client"
 import game from "../game.ts"
 import { Chat } from "./Chat.tsx"
 import { Lobby, Welcome } from "./Lobby.tsx"
-import { Notices, Status, updates } from "./Notices.tsx"
+import { Notices, Status, updates, updating } from "./Notices.tsx"
 import type { RoomProps } from "./props.ts"
 import { Table } from "./Table.tsx"
 
@@ -28,10 +28,11 @@ const Room = ({ room }: RoomProps) => {
 
 /** A player who arrives during a match, or at a full table, watches until there is a seat. */
 const Connect = ({ name }: { name: string }) => {
-  const { error, room } = useRoom({ game, name, spectate: "if-full" })
+  const [progress, setProgress] = useState("Connecting…")
+  const { error, room } = useRoom({ game, name, spectate: "if-full", onUpdating: () => setProgress(updating) })
   const reload = useReload({ error, room })
   if (reload !== null) return <p id="updated" className="sheet" role="status">{updates[reload]}</p>
-  return room === null ? <p className="sheet" role="status">{error?.message ?? "Connecting…"}</p> : <Room room={room} />
+  return room === null ? <p className="sheet" role="status">{error?.message ?? progress}</p> : <Room room={room} />
 }
 
 const App = () => {

@@ -5,7 +5,7 @@ import type { Event } from "../schemas.ts"
 import { watchControls } from "./controls.ts"
 import { painter } from "./draw.ts"
 import { byId, type Duel, showHud } from "./hud.ts"
-import { handleError, showNotices } from "./notices.ts"
+import { handleError, showNotices, updating } from "./notices.ts"
 import { particles } from "./particles.ts"
 import { speaker } from "./sounds.ts"
 
@@ -54,6 +54,7 @@ const play = (room: Duel) => {
 connect({
   game,
   autoJoin: false,
+  onUpdating: () => byId("status").textContent = updating,
   // These points move smoothly between ticks, and glide to their new place after a correction.
   track: ({ fighters }) => Object.fromEntries(Object.entries(fighters).map(([seat, { x, y }]) => [seat, [x, y]])),
   snapBeyond: 150

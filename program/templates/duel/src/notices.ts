@@ -9,6 +9,8 @@ const updates: Record<Reload, string> = {
   stopped: "The game was updated, but the new version did not load. Reload this page in a few minutes."
 }
 
+export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
+
 /** The error's text. If the game was updated, it also reloads the page, which then returns to the same seat. */
 export const handleError = (error: ClientError) => error.isOutdated ? updates[reloadForUpdate()] : error.message
 

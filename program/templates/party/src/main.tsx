@@ -7,7 +7,7 @@ import game from "../game.ts"
 import { type Entry, isInvited, savedEntry, saveEntry, startOver, token } from "./entry.ts"
 import { Invite } from "./Invite.tsx"
 import { Lobby } from "./Lobby.tsx"
-import { explain, Notices, updates } from "./Notices.tsx"
+import { explain, Notices, updates, updating } from "./Notices.tsx"
 import type { RoomProps } from "./props.ts"
 import { Turn } from "./Turn.tsx"
 import { Logo, Welcome } from "./Welcome.tsx"
@@ -52,6 +52,7 @@ const Room = ({ isTv, room }: RoomProps & { isTv: boolean }) => {
 const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => void }) => {
   const [check, onCheck] = useState<string | null>(null)
   const isTv = entry.name === null
+  const [progress, setProgress] = useState("Connecting…")
   const { error, room } = useRoom({
     game,
     name: entry.name ?? "TV",
@@ -59,6 +60,7 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
     code: entry.code,
     unlisted: entry.code === undefined && !entry.invited,
     onCheck,
+    onUpdating: () => setProgress(updating),
     token,
     key: import.meta.env.VITE_GAME_KEY
   })
@@ -69,7 +71,7 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
     <main className="welcome">
       <Logo />
       <div className="card" role="status">
-        {reload !== null ? <p id="updated">{updates[reload]}</p> : check === null ? <p>Connecting…</p> : (
+        {reload !== null ? <p id="updated">{updates[reload]}</p> : check === null ? <p>{progress}</p> : (
           <>
             <p className="check">{check}</p>
             <p>If the TV shows the same three pictures, ask someone to let you in there.</p>

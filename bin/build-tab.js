@@ -4,6 +4,7 @@
  * rules may import, since an installed package has no bundler. They share their chunks, so a player downloads Effect once.
  * Also builds the client as one file, for a plain `<script type="module">`.
  */
+import { transform } from "esbuild"
 import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { build } from "rolldown"
@@ -114,8 +115,11 @@ const [chunks, qr] = await Promise.all([
   bundle("qr", { input: { qrcode: "qrcode" } }),
   bundle("script", { input: { hostless: "bin/script.js" } }, false)
 ])
-for (const name of ["shell.css", "loading.js", "pictures"]) {
-  cpSync(join(root, "src/web/shell", name), join(outdir, name), { recursive: true })
+cpSync(join(root, "src/web/shell/pictures"), join(outdir, "pictures"), { recursive: true })
+for (const name of ["shell.css", "loading.js"]) {
+  const source = readFileSync(join(root, "src/web/shell", name))
+  const { code } = await transform(source, { loader: name.endsWith(".css") ? "css" : "js", minifyWhitespace: true })
+  writeFileSync(join(outdir, name), code)
 }
 writeFileSync(
   join(outdir, "licences.md"),

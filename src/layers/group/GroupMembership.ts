@@ -89,7 +89,9 @@ export class GroupMembership {
 
   standing(): GroupStanding {
     const { followsAnother, group, isEstablished, isSettled, leader, learners, log, voters } = this
-    const { note, recovered, recoveries } = this.notes
+    const { recovered, recoveries } = this.notes
+    // A newcomer replays the group's history, but was admitted under the note that was current at its welcome.
+    const note = this.node.applied.index < this.welcomedAt ? null : this.notes.note
     const { term } = this.node.raft
     return {
       group,

@@ -275,3 +275,20 @@ describe("a member that was down when its group dissolved", () => {
       yield* groups.together([1, ...others])
     }))
 })
+
+describe("a newcomer", () => {
+  inTime("ignores the outdated note in a snapshot from before its welcome", () =>
+    Effect.gen(function*() {
+      const groups = yield* Groups.make()
+      const leader = yield* startAll(groups, [2])
+      leader.group.note(Uint8Array.of(1))
+      for (let n = 0; n < 600; n++) yield* say(leader, "")
+      leader.group.note(Uint8Array.of(2))
+      yield* say(leader, "")
+      const seen = new Set<number>()
+      const newcomer = yield* groups.start(1)
+      yield* newcomer.group.watch((standing) => Effect.sync(() => standing?.note && seen.add(standing.note.body[0]!)))
+      yield* groups.together([1, 2])
+      assert.deepStrictEqual([...seen], [2])
+    }))
+})

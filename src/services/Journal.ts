@@ -26,7 +26,7 @@ export interface JournalService {
     readonly isWhole: boolean
     readonly before?: ReadonlyArray<RoomState>
     readonly unmigrated?: ReadonlyArray<Unmigrated>
-    /** Set if a newer version of the game ran last, and the journal has returned to the log from before it. */
+    /** Set if a node with peers has returned to the log from before an update, and has not played since. */
     readonly isUndo?: true
     readonly peers?: ReadonlyArray<RecentPeer>
   }

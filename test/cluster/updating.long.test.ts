@@ -239,6 +239,24 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     yield* continues(all, yield* restart(v3), 2)
   })
 
+  for (const [how, attempt] of [["stop", faulty], ["kill", v2]] as const) {
+    test(`is undone from the newest log, despite a ${how} during the wait`, mode, function*(all) {
+      const [first, ...others] = all
+      const newest = yield* rollOut(all, attempt)
+      for (const { stop } of all.toReversed()) yield* Effect.zipRight(stop, advance(3_000))
+      for (const _ of [1, 2, 3]) {
+        yield* Effect.all([first[how], first.start(v1), advance(15_000)])
+        assert.match((yield* first.status).waitsFor, /node 2, node 3 to restart with this version/)
+      }
+      for (const { start } of others) yield* Effect.zipRight(start(v1), advance(6_000))
+      yield* continues(all, newest, 0)
+      // The next restart is an ordinary one.
+      for (const { stop } of all.toReversed()) yield* Effect.zipRight(stop, advance(3_000))
+      yield* Effect.zipRight(first.start(v1), advance(5_000))
+      assert.equal((yield* first.status).role, "host")
+    })
+  }
+
   test("is over once it has played, whatever old node turns up", mode, function*(all, spare) {
     const [, , newest] = yield* Effect.forEach(all, ({ stop }) => stop)
     for (const { start } of all) yield* start(v2)

@@ -49,7 +49,7 @@ export const awaited: Effect.Effect<() => AwaitedNodes | null, never, NodeIdenti
   const { before, ends, isUndo = false, peers = [], rooms, unmigrated = [] } = (yield* Journal).found
   const isUnplayed = rooms.every(({ migrated, seq }) => migrated?.seq === seq)
   const isUpdate = game?.migrations !== undefined && (before !== undefined || isUnplayed)
-  if (game?.ordering !== "tick" || !(isUpdate || (isUndo && peers.length > 0))) return never
+  if (game?.ordering !== "tick" || !(isUpdate || isUndo)) return never
   const { acceptedBefore, name, peerId } = yield* NodeIdentity
   const { nowMs, update } = yield* OtherProtocols.ofNode
   const config = Option.getOrNull(yield* Effect.serviceOption(ClusterConfig))

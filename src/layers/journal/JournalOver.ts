@@ -18,6 +18,7 @@ import * as LogFiles from "./LogFiles.ts"
 import * as PeersFile from "./PeersFile.ts"
 import * as Reading from "./Reading.ts"
 import * as Recovery from "./Recovery.ts"
+import * as UndoFile from "./UndoFile.ts"
 
 export interface Options {
   /**
@@ -65,7 +66,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
   const { cluster, guest, invitation } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
-  const { before, files: present, isUndo, isWhole, log, plan, unmigrated } = yield* Recovery.recover(
+  const { before, beginsUndo, files: present, isWhole, log, plan, unmigrated } = yield* Recovery.recover(
     disk,
     game,
     owner,
@@ -73,6 +74,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
   )
   const files = LogFiles.make(disk, game, keep, present, plan, states)
   const peers = yield* PeersFile.open(disk)
+  const isUndo = peers.found.length > 0 && (yield* UndoFile.check(disk, log.held.rooms, beginsUndo))
   /** Writes snapshots of all rooms as they are now. */
   const restart = Effect.suspend(() => {
     log.take()

@@ -184,7 +184,7 @@ export const recover = Effect.fnUntraced(
       plan: { writes: [...lists, ...kept, ...writes], logs, notes, spared } satisfies Plan,
       files,
       before,
-      isUndo: isBack && lastRun.some(({ content }) => (headerIn(content)?.version ?? 0) > game.version),
+      beginsUndo: isBack && lastRun.some(({ content }) => (headerIn(content)?.version ?? 0) > game.version),
       unmigrated: [...closed.rooms, ...migration.unmigrated]
     }
   }

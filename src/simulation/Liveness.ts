@@ -85,7 +85,7 @@ export class Liveness {
         yield* Effect.sleep(Duration.millis(lookEveryMs))
         for (const node of this.cluster.nodes()) node.giveUpOldLog()
         const isStarting = this.cluster.latestNodes().some(({ state }) => state !== "running")
-        if (!isStarting && !this.cluster.nodes().some((node) => node.awaitsUpdate())) return
+        if (!isStarting && !this.cluster.nodes().some((node) => node.awaitsUpdate() || node.awaitsLog())) return
       }
     })
   }

@@ -73,6 +73,8 @@ export class SimulatedNode extends SimulatedProcess {
   recover = (): boolean => false
   /** Whether it waits for other nodes to restart with its version of the game. */
   awaitsUpdate = (): boolean => false
+  /** Whether that wait continues, because an updated node has stopped before play resumed. */
+  awaitsLog = (): boolean => false
   /** What an operator may do if the node waits with the log of an old version that has crashed. */
   giveUpOldLog = (): void => {}
   /** If the node hosts, offers that role to the follower selected by 0 ≤ `which` < 1. False if it has no follower. */
@@ -135,7 +137,9 @@ export class SimulatedNode extends SimulatedProcess {
       const context = yield* handler === undefined ? built : Effect.provideService(built, EffectHandler, handler)
       const awaited = yield* Effect.provide(Updating.awaited, context)
       this.awaitsUpdate = () => awaited() !== null
-      const { update } = yield* Effect.provide(OtherProtocols.ofNode, context)
+      const { nowMs, update } = yield* Effect.provide(OtherProtocols.ofNode, context)
+      this.awaitsLog = () =>
+        update.required(Infinity, nowMs()).some(({ peerId }) => update.peers.goneAtMs(peerId) < Infinity)
       this.giveUpOldLog = () => void (update.isOver ||= awaited()?.needs === "old version")
       this.organs = Context.get(context, Organs)
       this.recover = () => Effect.runSync(Context.get(context, Election).recover)

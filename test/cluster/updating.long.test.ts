@@ -1,4 +1,4 @@
-// @duration 120 s
+// @duration 170 s
 /** Nodes with journals restart one by one with a newer version of their game. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
 import { assert, describe, it } from "vitest"
@@ -257,6 +257,34 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     })
   }
 
+  for (const isUndo of [false, true]) {
+    for (
+      const [how, order] of [["falls silent", orders[0]], ["falls silent", orders[5]], ["dies", orders[1]]] as const
+    ) {
+      const name = `${
+        isUndo ? "is undone" : "continues"
+      } from the newest log if its node ${how} after linking (${order})`
+      test(name, mode, function*(all, _, lan) {
+        const [first, second, last] = order.map((at) => all[at]) as typeof all
+        const game = isUndo ? v1 : v2
+        yield* rollOut([first, second], v2)
+        const newest = yield* last.stop
+        if (isUndo) {
+          yield* Effect.zipRight(last.start(v2), advance(6_000))
+          for (const { stop } of [last, second, first]) yield* Effect.zipRight(stop, advance(1_000))
+          for (const { start } of [first, second]) yield* Effect.zipRight(start(v1), advance(3_000))
+        }
+        yield* Effect.zipRight(last.start(game), advance(100))
+        assert.lengthOf((yield* first.status).peers, 2)
+        yield* how === "dies" ? last.kill : lan.detach(last.peerId)
+        yield* advance(8_000)
+        yield* how === "dies" ? last.start(game) : lan.attach(last.peerId)
+        yield* advance(8_000)
+        yield* continues(all, newest, isUndo ? 0 : 1)
+      })
+    }
+  }
+
   test("is over once it has played, whatever old node turns up", mode, function*(all, spare) {
     const [, , newest] = yield* Effect.forEach(all, ({ stop }) => stop)
     for (const { start } of all) yield* start(v2)
@@ -291,6 +319,14 @@ test("an update goes on without a node that has not returned after a minute", "b
   assert.isNull((yield* first.status).host)
   yield* advance(10_000)
   yield* continues([first], own)
+})
+
+test("an update goes on a minute after a node has linked and died", "bully", function*([first, second, last]) {
+  const own = yield* rollOut([first, second], v2)
+  yield* Effect.all([last.stop, last.start(v2), advance(100), last.kill, advance(55_000)])
+  assert.isAtMost((yield* first.state).seq, own.seq)
+  yield* advance(12_000)
+  yield* continues([first, second], own)
 })
 
 test("an update does not wait for a stopped node that had no journal", "bully", function*(all, spare) {

@@ -29,6 +29,10 @@ export interface Restart {
   readonly prevailsOver?: (head: Head) => boolean
 }
 
+/** Whether every peer that has answered still has its log as it found it. */
+export const areRestored = (answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>): boolean =>
+  [...answers.values()].flat().every(({ restored }) => restored === true)
+
 /**
  * The cause to record for a new reign. The election sees a blackout as a lost host or a healed partition. It was a
  * blackout if neither the host nor any peer that answered has played since restarting.
@@ -38,14 +42,14 @@ export const causeOf = (
   restart: Restart | null,
   answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>
 ): ReignCause =>
-  restart?.isIdle?.() === true && [...answers.values()].flat().every(({ restored }) => restored === true)
+  restart?.isIdle?.() === true && areRestored(answers)
     ? "start"
     : elected
 
 /** Whether the sync must keep waiting. It need not once a peer answers that never went down or has resumed play. */
 export const waits = (restart: Restart, answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>): boolean =>
   restart.ranMs() < othersAwaitedMs && restart.others.some((peer) => !answers.has(peer))
-  && [...answers.values()].flat().every(({ restored }) => restored === true)
+  && areRestored(answers)
 
 /**
  * Whether a log that arrives after the wait replaces the host's. For example, A was switched off at event 1,000 and B

@@ -119,6 +119,8 @@ export interface Context {
   readonly head: (room: RoomId) => Head | undefined
   /** Set if this node restarted from its journal. */
   readonly restart?: ColdStart.Restart | null
+  /** After an update, the peers that may have the newest log. They are awaited even if they are silent or gone. */
+  readonly required?: ReadonlyArray<PeerId>
 }
 
 export interface Step {
@@ -159,7 +161,7 @@ export const step = (state: State, input: Input, context: Context): Step => {
     case "accepted": {
       if (state.stage === "over") return { state, outputs: [] }
       const begun: State = { ...state, stage: "begun" }
-      return input.whole && state.quorum === null ? over(begun) : settle(begun, context)
+      return input.whole && state.quorum === null && !context.required?.length ? over(begun) : settle(begun, context)
     }
     case "answered": {
       const { forgot, from, heads } = input
@@ -217,9 +219,13 @@ export const awaited = (
   ).map(([peer]) => peer)
 }
 
+/** Whether a required log cannot be read now. None is needed once a peer has resumed play. */
+const lacksRequired = ({ answers }: State, { health, required = [] }: Context): boolean =>
+  required.some((peer) => !answers.has(peer) || health.get(peer)?.state !== "up") && ColdStart.areRestored(answers)
+
 /** Once a majority, or else every awaited peer, has answered, fetches the longest logs and then completes the sync. */
 const settle = (state: State, context: Context): Step => {
-  if (state.stage !== "begun") return { state, outputs: [] }
+  if (state.stage !== "begun" || lacksRequired(state, context)) return { state, outputs: [] }
   const { fetching, quorum, sinceMs } = state
   // A link whose stream has stalled must be closed before the sync gives up on its peer, as on a LAN.
   const withinMs = patienceMs + 2 * resentMs(longestOf(context.health))

@@ -60,6 +60,8 @@ const nodesMax = 64
 export class Update {
   /** Set once this node has had a host. From then on, a node with an old version is only an outsider. */
   isOver = false
+  /** Until this node has applied an event, the wait that a sync must complete. Null if a majority has the newest log anyway. */
+  unsynced: Wait | null = null
   /** Set once a node with a newer version is known that would continue this node's match. */
   isSuperseded = false
   /** Why this node cannot migrate the log of a committed game, while it waits for another node to do so. */
@@ -97,7 +99,7 @@ export class Update {
   /** The peers to store at a stop. Until this node has played, it cannot tell that anybody's log is older than its own. */
   peersToKeep(stored: ReadonlyArray<RecentPeer>, nowMs: number): ReadonlyArray<RecentPeer> {
     const recent = this.peers.list(nowMs)
-    if (this.isOver) return recent
+    if (this.isOver && this.unsynced === null) return recent
     const met = recent.filter(({ peerId }) => !stored.some((one) => one.peerId === peerId))
     return [...stored, ...met.map((peer) => ({ ...peer, hasLeft: false }))].slice(0, nodesMax)
   }
@@ -109,6 +111,20 @@ export class Update {
     const abstains = wait.failed !== null || wait.isUndo === true
     if (outdated !== null) return { names: outdated, needs: "version", abstains }
     return failed.length === 0 ? null : { names: failed, needs: wait.failed?.needs ?? "correction", abstains }
+  }
+
+  /**
+   * The peers that a sync which began at `sinceMs` must hear. A link ends the wait for a node, but it may still stall or
+   * stop before the new host has read its log.
+   */
+  required(sinceMs: number, nowMs: number): ReadonlyArray<RecentPeer> {
+    const { peers, refusals, unsynced: wait } = this
+    return wait === null ?
+      [] :
+      peers.list(nowMs).filter(({ peerId }) =>
+        (wait.company?.has(peerId) || wait.migratesFrom(refusals.get(peerId)?.version ?? Infinity))
+        && nowMs < Math.min(sinceMs, peers.goneAtMs(peerId)) + wait.restartMs
+      )
   }
 
   /** A node without peers has the only log, so its other rooms can continue. */

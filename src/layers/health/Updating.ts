@@ -78,6 +78,7 @@ export const awaited: Effect.Effect<() => AwaitedNodes | null, never, NodeIdenti
     silentMs: config?.isInternet === true ? silentMs.internet : silentMs.lan,
     restartMs: (yield* isTab) ? 0 : restartMs
   }
+  if (!update.isOver && (isUndo || config?.quorum !== true)) update.unsynced = wait
   return () => update.awaited(wait, nowMs())
 })
 

@@ -32,7 +32,7 @@ export class Hosting {
   readonly followers: Followers
   /** The rooms requested from peers whose journals arrived late (see `LateLogs`). */
   readonly late = new Map<PeerId, Set<RoomId>>()
-  /** Whether the log has said that lost logs block the sync. */
+  /** Whether the log has said what blocks the sync. */
   hasReportedBlock = false
   /** Whether every room has got this reign's first event. */
   hasBegun = false

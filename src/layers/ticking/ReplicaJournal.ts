@@ -18,6 +18,7 @@ import { Election } from "../../services/Election.ts"
 import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import type { UndonePlay } from "./UndonePlay.ts"
 
 export type ReplicaJournal = Effect.Effect.Success<ReturnType<typeof make>>
@@ -28,6 +29,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const { tickRate } = yield* CurrentGame
   const { acceptedBefore, peerId } = yield* NodeIdentity
+  const { update } = yield* OtherProtocols.ofNode
   const { ends, isWhole, rooms: found } = journal.found
 
   // If the node has lost its identity file, its journal has a higher epoch than any that it would claim.
@@ -105,6 +107,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     vouch: quorum ? journal.onceKept : (effect: Effect.Effect<unknown>) => effect,
     folded: (state: RoomState, event: Event): void => {
       isAsFound = isIdle = false
+      update.unsynced = null
       journal.append(state, event._tag === "opened" ? null : event)
     },
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {

@@ -67,13 +67,18 @@ const refusing = (context: HostContext) => {
   }
 }
 
-/** Warns once per reign if lost logs have blocked the sync for a while. */
-const reportBlock = (mine: Hosting, nowMs: number): Effect.Effect<void> => {
-  const block = mine.hasReportedBlock || nowMs - mine.sync.sinceMs < Sync.patienceMs ? null : Sync.blocked(mine.sync)
-  if (block === null) return Effect.void
+/** Warns once per reign if lost or unread logs have blocked the sync for a while. */
+const reportBlock = ({ nowMs, update }: HostContext, mine: Hosting): Effect.Effect<void> => {
+  const { answers, sinceMs } = mine.sync
+  if (mine.hasReportedBlock || nowMs() - sinceMs < Sync.patienceMs) return Effect.void
+  const unread = update.required(sinceMs, nowMs()).find(({ peerId }) => !answers.has(peerId))
+  const block = Sync.blocked(mine.sync)
+  if (block === null && unread === undefined) return Effect.void
   mine.hasReportedBlock = true
   return Effect.logWarning(
-    `The game is waiting for ${block.missing.join(", ")}, because too many other members have lost their logs. `
+    block === null ?
+      `The game is waiting up to a minute for ${unread!.name}, because the match may have continued there.` :
+      `The game is waiting for ${block.missing.join(", ")}, because too many other members have lost their logs. `
       + `To continue anyway, stop ${block.toStop} of the other nodes, run "hostless recover" here, `
       + "and start them again."
   )
@@ -101,6 +106,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
         nowMs: nowMs(),
         health,
         restart: rooms.restart,
+        required: context.update.required(mine.sync.sinceMs, nowMs()).map(({ peerId }) => peerId),
         head: (room) => store.head(room)
       })
       mine.sync = state
@@ -200,6 +206,6 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     peerThere: (peer: PeerId) => whileHosting((mine) => step(mine, { _tag: "there", peer })),
 
     /** Repeats the request to peers that have not answered. */
-    askAgain: whileHosting((mine) => Effect.flatMap(step(mine, { _tag: "ask" }), () => reportBlock(mine, nowMs())))
+    askAgain: whileHosting((mine) => Effect.flatMap(step(mine, { _tag: "ask" }), () => reportBlock(context, mine)))
   }
 }

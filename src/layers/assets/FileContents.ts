@@ -4,7 +4,7 @@ import { open } from "node:fs/promises"
 import { Readable } from "node:stream"
 import { buffer } from "node:stream/consumers"
 import { pipeline } from "node:stream/promises"
-import { createGzip } from "node:zlib"
+import { constants, createGzip } from "node:zlib"
 import type { File } from "./PublicFiles.ts"
 
 /** A response holds about two chunks at a time. */
@@ -45,7 +45,7 @@ export const compressor = (): (file: File) => Promise<Uint8Array | null> => {
     if (file.size > compressedBytesMax) return null
     if (!fits(file)) { for (const path of copies.keys()) if (!existsSync(path)) copies.delete(path) }
     if (!fits(file)) return null
-    const packed = pipeline(stream(file), createGzip(), buffer).catch(() => null)
+    const packed = pipeline(stream(file), createGzip({ level: constants.Z_BEST_COMPRESSION }), buffer).catch(() => null)
     copies.set(file.path, { file, packed })
     return packed
   }

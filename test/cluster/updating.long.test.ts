@@ -1,136 +1,16 @@
-// @duration 170 s
+// @duration 120 s
 /** Nodes with journals restart one by one with a newer version of their game. */
-import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
-import { assert, describe, it } from "vitest"
+import { Effect } from "effect"
+import { assert, describe } from "vitest"
 import * as Room from "../../src/core/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
-import * as RaftGroupStorageMemory from "../../src/layers/group/RaftGroupStorageMemory.ts"
-import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
-import * as JournalMemory from "../../src/layers/journal/JournalMemory.ts"
-import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
-import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
-import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
-import type { Reign } from "../../src/protocol/Reign.ts"
-import { Election } from "../../src/services/Election.ts"
-import { GameClient } from "../../src/services/GameClient.ts"
-import { GameServer } from "../../src/services/GameServer.ts"
-import { NodeStatus } from "../../src/services/NodeStatus.ts"
-import { Replica } from "../../src/services/Replica.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { advance, idOf } from "./cluster.ts"
-import { tallyAt, tallyOf } from "./tally.ts"
-
-const modes = { bully: {}, quorum: { settings: { quorum: true } }, raft: { election: "raft" } } as const
-type Mode = keyof typeof modes
-const [v1, v2, v3] = [tallyOf(), tallyAt(2), tallyAt(3)]
-
-/** A player's machine, whose disk outlives its node. */
-const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = true) => {
-  const [peerId, groups] = [idOf(n), RaftGroupStorageMemory.layerOf(new RaftGroupStorageMemory.GroupDisk())]
-  let [disk, incarnation, acceptedBefore] = [new JournalMemory.MemoryDisk(), 0, null as Reign | null]
-  let running: { readonly scope: Scope.CloseableScope; readonly context: Context.Context<VirtualNode.TickServices> }
-  let isRunning = false
-  const losses: Array<unknown> = []
-  const state = Effect.suspend(() => Context.get(running.context, Replica).state(mainRoom))
-  const end = Effect.fnUntraced(function*(isClean: boolean) {
-    if (!isRunning) return null
-    isRunning = false
-    if (isClean) yield* Context.get(running.context, GameServer).retire
-    const [last, before] = [yield* state, new JournalMemory.MemoryDisk()]
-    for (const [name, file] of disk.files) before.files.set(name, { ...file, writes: [...file.writes] })
-    acceptedBefore = Context.get(running.context, Election).now().reign
-    // A page does not give up its seat when its node stops.
-    yield* lan.crash(peerId)
-    yield* Scope.close(running.scope, Exit.void)
-    if (!isClean) disk = before
-    return last
-  })
-  const start = Effect.fnUntraced(function*(game: AnyGame, plays: boolean = true) {
-    const identity = NodeIdentityFixed.layer({
-      peerId,
-      name: `node ${n}`,
-      acceptedBefore,
-      incarnation: saves ? ++incarnation : 0
-    })
-    const journal = saves ? JournalMemory.layer({ disk }) : undefined
-    const [scope, seating] = [yield* Scope.make(), yield* Scope.make()]
-    const context = yield* Layer.buildWithScope(
-      VirtualNode.layerOf(lan, { ...modes[mode], game, groups, identity, journal }),
-      scope
-    )
-    ;[running, isRunning] = [{ scope, context }, true]
-    const client = Context.get(context, GameClient)
-    const player = { token: `${n}`.repeat(32) as SeatToken, profile: { name: `player ${n}`, color: `#${n}00000` } }
-    if (plays) yield* Effect.forkIn(Scope.extend(client.take(mainRoom, player), seating), scope)
-    yield* Effect.forkIn(
-      Stream.runForEach(client.notices, (one) => Effect.sync(() => "lost" in one && losses.push(one))),
-      scope
-    )
-  })
-  return {
-    losses,
-    peerId,
-    start,
-    state,
-    status: Effect.suspend(() => Context.get(running.context, NodeStatus).status),
-    stop: end(true),
-    kill: end(false)
-  }
-}
-type Machine = ReturnType<typeof machineOn>
-
-// oxlint-disable-next-line typescript/no-explicit-any -- the body of an `Effect.gen`
-type Steps = Generator<any, void, any>
-
-const test = (
-  name: string,
-  mode: Mode,
-  body: (all: [Machine, Machine, Machine], spare: (saves?: boolean) => Machine, lan: VirtualLan.VirtualLan) => Steps
-) =>
-  it(name, () =>
-    VirtualTime.runSync(
-      Effect.gen(function*() {
-        const lan = yield* VirtualLan.make()
-        const all = [1, 2, 3].map((n) => machineOn(lan, mode, n))
-        yield* Effect.addFinalizer(() => Effect.forEach(all, ({ kill }) => kill))
-        for (const { start } of all) yield* Effect.zipRight(start(v1), advance(1_500))
-        yield* advance(5_000)
-        yield* body([...all] as never, (saves) => all[all.push(machineOn(lan, mode, all.length + 1, saves)) - 1]!, lan)
-      }).pipe(Effect.scoped, Logger.withMinimumLogLevel(LogLevel.None)) as Effect.Effect<void>
-    ))
-
-/** Checks that all play on from this state, each on its own seat. */
-const continues = Effect.fnUntraced(function*(all: ReadonlyArray<Machine>, last: Room.RoomState, upgrades = 1) {
-  for (const { losses, state } of all) {
-    const now = (yield* state)!
-    assert.isTrue(now.seed === last.seed && Room.contains(now, last) && now.seq > last.seq, "the match continues")
-    assert.equal((now.game as { upgrades?: number }).upgrades ?? 0, upgrades)
-    const present = now.seats.filter(({ awaySince }) => awaySince === null)
-    assert.lengthOf(present, all.length)
-    for (const { profile, seat, tokenHash } of last.seats) {
-      assert.equal(now.seats.find((one) => one.tokenHash === tokenHash)?.seat, seat, profile.name)
-    }
-    assert.isEmpty(losses)
-  }
-})
-
-const faulty = tallyAt(2, () => ({}))
-
-/** Restarts the machines one by one, and returns the state with which the last one stopped. */
-const rollOut = Effect.fnUntraced(function*(all: ReadonlyArray<Machine>, game: AnyGame, downMs: number = 0) {
-  let last!: Room.RoomState
-  for (const { start, stop } of all) {
-    last = (yield* stop)!
-    yield* Effect.all([advance(downMs), start(game), advance(4_000)])
-  }
-  return last
-})
+import { advance } from "./cluster.ts"
+import { tallyAt } from "./tally.ts"
+import { continues, faulty, orders, rollOut, test, v1, v2, v3 } from "./updatedMachines.ts"
 
 /** A version whose migration fails for the states on one side of this tick. */
 const failing = (side: "before" | "after", tick: number) =>
   tallyAt(2, (old) => old.ticks < tick === (side === "before") ? {} : { ...old, upgrades: 1 })
-
-const orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]] as const
 
 describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) => {
   for (const order of mode === "bully" ? orders : [orders[0], orders[mode === "raft" ? 3 : 5]]) {
@@ -238,52 +118,6 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     yield* continues(all, before, 0)
     yield* continues(all, yield* restart(v3), 2)
   })
-
-  for (const [how, attempt] of [["stop", faulty], ["kill", v2]] as const) {
-    test(`is undone from the newest log, despite a ${how} during the wait`, mode, function*(all) {
-      const [first, ...others] = all
-      const newest = yield* rollOut(all, attempt)
-      for (const { stop } of all.toReversed()) yield* Effect.zipRight(stop, advance(3_000))
-      for (const _ of [1, 2, 3]) {
-        yield* Effect.all([first[how], first.start(v1), advance(15_000)])
-        assert.match((yield* first.status).waitsFor, /node 2, node 3 to restart with this version/)
-      }
-      for (const { start } of others) yield* Effect.zipRight(start(v1), advance(6_000))
-      yield* continues(all, newest, 0)
-      // The next restart is an ordinary one.
-      for (const { stop } of all.toReversed()) yield* Effect.zipRight(stop, advance(3_000))
-      yield* Effect.zipRight(first.start(v1), advance(5_000))
-      assert.equal((yield* first.status).role, "host")
-    })
-  }
-
-  for (const isUndo of [false, true]) {
-    for (
-      const [how, order] of [["falls silent", orders[0]], ["falls silent", orders[5]], ["dies", orders[1]]] as const
-    ) {
-      const name = `${
-        isUndo ? "is undone" : "continues"
-      } from the newest log if its node ${how} after linking (${order})`
-      test(name, mode, function*(all, _, lan) {
-        const [first, second, last] = order.map((at) => all[at]) as typeof all
-        const game = isUndo ? v1 : v2
-        yield* rollOut([first, second], v2)
-        const newest = yield* last.stop
-        if (isUndo) {
-          yield* Effect.zipRight(last.start(v2), advance(6_000))
-          for (const { stop } of [last, second, first]) yield* Effect.zipRight(stop, advance(1_000))
-          for (const { start } of [first, second]) yield* Effect.zipRight(start(v1), advance(3_000))
-        }
-        yield* Effect.zipRight(last.start(game), advance(100))
-        assert.lengthOf((yield* first.status).peers, 2)
-        yield* how === "dies" ? last.kill : lan.detach(last.peerId)
-        yield* advance(8_000)
-        yield* how === "dies" ? last.start(game) : lan.attach(last.peerId)
-        yield* advance(8_000)
-        yield* continues(all, newest, isUndo ? 0 : 1)
-      })
-    }
-  }
 
   test("is over once it has played, whatever old node turns up", mode, function*(all, spare) {
     const [, , newest] = yield* Effect.forEach(all, ({ stop }) => stop)

@@ -2,7 +2,18 @@
  * Runs a CommonJS bundle with V8's code cache, which saves compiling it at every start. Node 20 has no cache of its own,
  * and cannot use one for ES modules.
  */
-import { accessSync, constants, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs"
+/// <reference lib="es2024.arraybuffer" />
+import {
+  accessSync,
+  closeSync,
+  constants,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readSync,
+  renameSync,
+  writeFileSync
+} from "node:fs"
 import module from "node:module"
 import { dirname } from "node:path"
 import { Script } from "node:vm"
@@ -13,11 +24,34 @@ import { Script } from "node:vm"
  */
 const stagesMs = [300, 5_000]
 const hashBytes = 32
+/** One byte would do, but V8 copies data that is not aligned. */
+const stageBytes = 8
+
+/**
+ * Reads a file into a resizable buffer, which does not come from `malloc`. Once glibc has freed a block of some
+ * megabytes, it keeps twice as much unused memory for each thread, and a larger process fails over more slowly.
+ * @param {string} file
+ * @returns {Buffer}
+ */
+const read = (file) => {
+  const descriptor = openSync(file, "r")
+  try {
+    const { size } = fstatSync(descriptor)
+    const bytes = Buffer.from(new ArrayBuffer(size, { maxByteLength: size }), 0, size)
+    for (let length = 0;;) {
+      const count = readSync(descriptor, bytes, length, size - length, length)
+      if (count === 0) return bytes.subarray(0, length)
+      length += count
+    }
+  } finally {
+    closeSync(descriptor)
+  }
+}
 
 /** @param {string} file */
 const readIfPossible = (file) => {
   try {
-    return readFileSync(file)
+    return read(file)
   } catch {
     return Buffer.alloc(0)
   }
@@ -29,17 +63,18 @@ const readIfPossible = (file) => {
  */
 export const runCached = (file, cacheFile) => {
   const require = module.createRequire(file)
-  const source = readFileSync(file)
+  const source = read(file)
   // V8 checks its own version and flags, but would run code that is damaged or belongs to another build.
   const ofSource = require("node:crypto").createHash("sha256").update(source)
   const hashOf = (/** @type {Buffer} */ data) => ofSource.copy().update(data).digest()
-  // The file holds a hash, the number of completed stages in one byte, and V8's data.
+  // The file holds a hash, the number of completed stages, and V8's data.
   const stored = readIfPossible(cacheFile)
   const data = stored.subarray(hashBytes)
   const isIntact = data.length > 0 && hashOf(data).equals(stored.subarray(0, hashBytes))
-  const script = new Script(`(function(exports,require,module,__filename,__dirname){${source}\n})`, {
+  // `v8.js` refers to the function by its name.
+  const script = new Script(`(function bundleBody(exports,require,module,__filename,__dirname){${source}\n})`, {
     filename: file,
-    cachedData: isIntact ? data.subarray(1) : undefined
+    cachedData: isIntact ? data.subarray(stageBytes) : undefined
   })
   // Chunks that the bundle loads on demand require it in turn.
   const bundle = require.cache[file] = Object.assign(new module(file), { filename: file, loaded: true })
@@ -49,7 +84,7 @@ export const runCached = (file, cacheFile) => {
     try {
       mkdirSync(dirname(cacheFile), { recursive: true })
       accessSync(dirname(cacheFile), constants.W_OK)
-      const fresh = Buffer.concat([Buffer.of(stages), script.createCachedData()])
+      const fresh = Buffer.concat([Buffer.alloc(stageBytes, stages), script.createCachedData()])
       // Several nodes may start at once, so the file is replaced atomically.
       writeFileSync(`${cacheFile}.${process.pid}`, Buffer.concat([hashOf(fresh), fresh]))
       renameSync(`${cacheFile}.${process.pid}`, cacheFile)

@@ -25,3 +25,5 @@ if (!["serve", "gateway"].includes(process.argv[2] ?? "")) setFlagsFromString("-
 setFlagsFromString("--no-parallel-scavenge")
 // The failover code is compiled in advance and rarely runs, so V8 must not discard its bytecode.
 setFlagsFromString("--no-flush-bytecode")
+// A cached bundle's top level runs once, but is long enough for V8 to compile it to 3 MB of machine code afterwards.
+setFlagsFromString("--sparkplug-filter=-bundleBody")

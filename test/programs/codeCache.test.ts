@@ -46,3 +46,22 @@ test("a damaged or unwritable cache does not stop the bundle", async () => {
   assert.notDeepEqual(readFileSync(cache), damaged)
   assert.equal(await start(join(bundle, "code.bin")), "one")
 })
+
+test("a bundle's top level, which runs once, is not compiled to machine code", async () => {
+  const { bundle, cache } = project()
+  writeFileSync(bundle, "for (let i = 0; i < 20; i++) exports.n = Math.abs(i)\n".repeat(5_000))
+  const script = `import ${JSON.stringify(new URL("v8.js", codeCache).href)}
+    import { runCached } from ${JSON.stringify(codeCache)}
+    import { getHeapSpaceStatistics } from "node:v8"
+    runCached(...process.argv.slice(1))
+    console.log(String(getHeapSpaceStatistics().find((one) => one.space_name === "code_large_object_space").space_used_size))`
+  const { stderr, stdout } = await promisify(execFile)(process.execPath, [
+    "--input-type=module",
+    "-e",
+    script,
+    bundle,
+    cache
+  ])
+  assert.equal(stderr, "")
+  assert.ok(Number.parseInt(stdout) < 500_000, `${stdout.trim()} bytes of machine code`)
+})

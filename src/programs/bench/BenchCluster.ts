@@ -55,7 +55,7 @@ export interface ClusterOptions {
   readonly more?: (index: number, directory: string) => ReadonlyArray<string>
   /** The script of the `hostless` command. The default is this program's. */
   readonly program?: string
-  /** How many replacements to start in advance. See `Spares`. */
+  /** How many replacements to start in advance (see `Spares`). If set, the first nodes finish warming up too. */
   readonly spares?: number
 }
 
@@ -94,7 +94,8 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
   const nextSpare = yield* Spares.make(options.spares ?? 0, (i, flags) => start(count + i, flags))
   let nodes: ReadonlyArray<NodeProcess.NodeProcess> = yield* Effect.forEach(
     Array.from({ length: count }, (_, i) => i),
-    (index) => start(index),
+    // On a busy machine, a warm-up can outlast `startedMs`.
+    (index) => options.spares === undefined ? start(index) : Spares.warmedUp((flags) => start(index, flags)),
     { concurrency: startsAtOnce }
   )
 

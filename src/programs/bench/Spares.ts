@@ -18,11 +18,10 @@ const warmUpMsMax = 15_000
  * Preloaded, so that it works with any version of hostless. On resuming, it drops the announcements that piled up, most
  * of them from nodes that have since been killed, and sends its own.
  */
-const preload = `
+const muting = `
 import { Socket } from "node:dgram"
-import { constants } from "node:perf_hooks"
 const { emit, send } = Socket.prototype
-let [isMuted, newest, forced] = [true, () => {}, 0]
+let [isMuted, newest] = [true, () => {}]
 Socket.prototype.send = function(...args) {
   if (isMuted) newest = () => send.apply(this, args)
   else send.apply(this, args)
@@ -33,7 +32,11 @@ Socket.prototype.emit = function(name, ...args) {
 process.once("SIGCONT", () => setTimeout(() => {
   isMuted = false
   newest()
-}, 20))
+}, 20))`
+
+const reportingWarmUp = `
+import { constants } from "node:perf_hooks"
+let forced = 0
 new PerformanceObserver((list, observer) => {
   forced += list.getEntries().filter(({ detail }) => detail.flags & constants.NODE_PERFORMANCE_GC_FLAGS_FORCED).length
   if (forced < 2) return
@@ -46,18 +49,26 @@ const warm = ({ child }: NodeProcess): Effect.Effect<unknown> =>
     child.stdout!.on("data", (chunk: Buffer) => /^warm$/m.test(chunk.toString()) && resume(Effect.void))
   }).pipe(Effect.timeoutOption(warmUpMsMax))
 
-/**
- * Starts `count` spares, and returns a function that resumes the next one, if any is left. `start` must pass the flags
- * on to Node.
- */
+const preloading = (
+  script: string
+): ReadonlyArray<string> => ["--import", `data:text/javascript,${encodeURIComponent(script)}`]
+
+/** Starts a node, and waits until it has warmed up. `start` must pass the flags on to Node. */
+export const warmedUp = <E, R>(
+  start: (flags: ReadonlyArray<string>) => Effect.Effect<NodeProcess, E, R>
+): Effect.Effect<NodeProcess, E, R> => Effect.tap(start(preloading(reportingWarmUp)), warm)
+
+/** Starts `count` spares, and returns a function that resumes the next one, if any is left. */
 export const make = Effect.fnUntraced(function*<E, R>(
   count: number,
   start: (index: number, flags: ReadonlyArray<string>) => Effect.Effect<NodeProcess, E, R>
 ) {
-  const flags = ["--import", `data:text/javascript,${encodeURIComponent(preload)}`]
   const spares = yield* Effect.forEach(
     Array(count).keys(),
-    (index) => start(index, flags).pipe(Effect.tap(warm), Effect.tap(({ child }) => child.kill("SIGSTOP"))),
+    (index) =>
+      warmedUp((flags) => start(index, [...flags, ...preloading(muting)])).pipe(
+        Effect.tap(({ child }) => child.kill("SIGSTOP"))
+      ),
     { concurrency: warmingAtOnce }
   )
   return (): NodeProcess | undefined => {

@@ -26,11 +26,12 @@ export interface JournalService {
     readonly isWhole: boolean
     readonly before?: ReadonlyArray<RoomState>
     readonly unmigrated?: ReadonlyArray<Unmigrated>
-    /** Set if a node with peers has returned to the log from before an update, and has not played since. */
+    /** Set if a node with peers has returned to the log from before an update, and has not played since. @internal */
     readonly isUndo?: true
+    /** @internal */
     readonly peers?: ReadonlyArray<RecentPeer>
   }
-  /** Sets the peers that the journal stores when it closes, and that the next start finds. */
+  /** Sets the peers that the journal stores when it closes, and that the next start finds. @internal */
   readonly keepPeers?: (peers: ReadonlyArray<RecentPeer>) => void
   /**
    * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the

@@ -15,7 +15,7 @@ export class OtherProtocols {
   private readonly heard = new Map<string, { readonly node: OtherProtocol; readonly atMs: number }>()
   private readonly warned = new Set<string>()
 
-  /** The nodes that have another version of the game. */
+  /** The nodes that have another version of the game. @internal */
   readonly update: Update
 
   constructor(readonly nowMs: () => number) {

@@ -119,7 +119,7 @@ export interface Context {
   readonly head: (room: RoomId) => Head | undefined
   /** Set if this node restarted from its journal. */
   readonly restart?: ColdStart.Restart | null
-  /** After an update, the peers that may have the newest log. They are awaited even if they are silent or gone. */
+  /** After an update, the peers that may have the newest log. They are awaited even if they are slow, silent or gone. */
   readonly required?: ReadonlyArray<PeerId>
 }
 
@@ -187,12 +187,14 @@ const over = (state: State): Step => ({
   outputs: [{ _tag: "begin" }]
 })
 
-/** Replaces a peer's reported head of one room with its actual head. */
+/** Replaces a peer's reported head of one room with its actual head. Sending a room does not resume a peer's play. */
 const corrected = (state: State, peer: PeerId, head: Head): State => {
   const heads = state.answers.get(peer)
   if (heads === undefined) return state
   const others = heads.filter(({ room }) => room !== head.room)
-  return { ...state, answers: new Map(state.answers).set(peer, [...others, head]) }
+  const { restored } = heads.find(({ room }) => room === head.room) ?? {}
+  const actual = { ...head, ...(restored && { restored }) }
+  return { ...state, answers: new Map(state.answers).set(peer, [...others, actual]) }
 }
 
 /** Discards a peer's answer. */
@@ -242,7 +244,7 @@ const settle = (state: State, context: Context): Step => {
     if ("end" in next) return { state: now, outputs: [{ _tag: "conclude", ...next }] }
     const { peer, room } = next
     const before = fetching?.peer === peer && fetching.room === room ? fetching.sinceMs : context.nowMs
-    if (isLate(before)) mute.add(peer)
+    if (isLate(before) && !context.required?.includes(peer)) mute.add(peer)
     else if (context.health.get(peer)?.state === "up") {
       return { state: { ...now, fetching: { ...next, sinceMs: before } }, outputs: [{ _tag: "fetch", ...next }] }
     } else now = without(now, peer)
@@ -291,6 +293,9 @@ const hasIntactMajority = ({ answers, forgetful, quorum, self }: State): boolean
   const remembering = heard.filter((id) => !forgetful.has(id))
   return remembering.length >= majority(quorum.members.length)
 }
+
+/** Whether the sync has taken the peer's logs into account. */
+export const hasRead = ({ answers, mute }: State, peer: PeerId): boolean => answers.has(peer) && !mute.has(peer)
 
 /** A sync that has a majority, but too few intact logs to rule out that a missing member holds a later event. */
 export interface Blocked {

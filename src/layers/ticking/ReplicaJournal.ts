@@ -118,7 +118,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
         && now?.recoveries === acceptedBefore?.recoveries
       const replaced = restored.replace(snapshot, quorum && isSameLine)
       if (replaced !== null) undone.stored(replaced, snapshot, reign)
-      isAsFound = false
+      // A room that the first sync after an update has fetched does not mean that play has resumed.
+      isAsFound &&= update.unsynced !== null && reign.host === peerId
       owed.delete(snapshot.room)
       journal.append(snapshot, null)
       return true

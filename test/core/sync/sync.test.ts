@@ -17,6 +17,7 @@ const head = (epoch: number, seq: number, room = main): Head =>
 class Host {
   state: Sync.State
   nowMs = 0
+  required: ReadonlyArray<PeerId> = []
   readonly health = new Map<PeerId, { readonly state: "up" | "suspect"; readonly silentMs?: number }>()
   readonly heads = new Map<RoomId, Head>()
 
@@ -41,8 +42,13 @@ class Host {
   }
 
   step(input: Sync.Input): ReadonlyArray<Sync.Output> {
-    const { nowMs, health, heads } = this
-    const { outputs, state } = Sync.step(this.state, input, { nowMs, health, head: (room) => heads.get(room) })
+    const { nowMs, health, heads, required } = this
+    const { outputs, state } = Sync.step(this.state, input, {
+      nowMs,
+      health,
+      required,
+      head: (room) => heads.get(room)
+    })
     this.state = state
     assert.deepStrictEqual(Sync.invariants(state), [])
     return outputs
@@ -194,6 +200,32 @@ describe("the adopted log", () => {
     assert.deepStrictEqual(host.step({ _tag: "unusable", from: b }), nothing)
     assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b))
     assert.deepStrictEqual(host.answered(b, [head(6, 1)]), begin)
+  })
+})
+
+describe("a peer that an update requires", () => {
+  const stored = (seq: number, room = main): Head => ({ ...head(6, seq, room), restored: true })
+  const fetching = () => {
+    const host = new Host([b], [stored(1), stored(1, side)])
+    host.required = [b]
+    host.accepted()
+    assert.deepStrictEqual(host.answered(b, [stored(9), stored(9, side)]), fetch(b))
+    return host
+  }
+
+  it("may take longer than the timeout to send its room, until it is no longer required", () => {
+    const host = fetching()
+    host.nowMs = 2 * Sync.patienceMs
+    assert.deepStrictEqual(host.step({ _tag: "ask" }), fetch(b))
+    host.required = []
+    assert.deepStrictEqual(host.step({ _tag: "ask" }), begin)
+    assert.isFalse(Sync.hasRead(host.state, b))
+  })
+
+  it("is awaited if it goes after sending only one of its rooms", () => {
+    const host = fetching()
+    assert.deepStrictEqual(host.taken(head(6, 9)), fetch(b, side))
+    assert.deepStrictEqual(host.gone(b, "down"), nothing)
   })
 })
 

@@ -1,5 +1,5 @@
 /** Three machines with journals, for tests of updates. */
-import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
+import { Context, Effect, Exit, FiberRef, HashSet, Layer, Logger, LogLevel, Scope, Stream } from "effect"
 import { assert, it } from "vitest"
 import * as Room from "../../src/core/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
@@ -8,7 +8,7 @@ import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.
 import * as JournalMemory from "../../src/layers/journal/JournalMemory.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
-import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
+import { mainRoom, type RoomId, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import { Election } from "../../src/services/Election.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
@@ -30,7 +30,15 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
   let running: { readonly scope: Scope.CloseableScope; readonly context: Context.Context<VirtualNode.TickServices> }
   let isRunning = false
   const losses: Array<unknown> = []
-  const state = Effect.suspend(() => Context.get(running.context, Replica).state(mainRoom))
+  const warnings: Array<string> = []
+  const logger = Logger.make(({ message }) => warnings.push(String(message)))
+  const stateOf = (room: RoomId) => Effect.suspend(() => Context.get(running.context, Replica).state(room))
+  const state = stateOf(mainRoom)
+  const play = Effect.fnUntraced(function*(room: RoomId) {
+    const player = { token: `${n}`.repeat(32) as SeatToken, profile: { name: `player ${n}`, color: `#${n}00000` } }
+    const seated = Context.get(running.context, GameClient).take(room, player)
+    yield* Effect.forkIn(Scope.extend(seated, yield* Scope.make()), running.scope)
+  })
   const end = Effect.fnUntraced(function*(isClean: boolean) {
     if (!isRunning) return null
     isRunning = false
@@ -52,15 +60,14 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
       incarnation: saves ? ++incarnation : 0
     })
     const journal = saves ? JournalMemory.layer({ disk }) : undefined
-    const [scope, seating] = [yield* Scope.make(), yield* Scope.make()]
+    const scope = yield* Scope.make()
     const context = yield* Layer.buildWithScope(
       VirtualNode.layerOf(lan, { ...modes[mode], game, groups, identity, journal }),
       scope
-    )
+    ).pipe(Logger.withMinimumLogLevel(LogLevel.Warning), Effect.locally(FiberRef.currentLoggers, HashSet.make(logger)))
     ;[running, isRunning] = [{ scope, context }, true]
     const client = Context.get(context, GameClient)
-    const player = { token: `${n}`.repeat(32) as SeatToken, profile: { name: `player ${n}`, color: `#${n}00000` } }
-    if (plays) yield* Effect.forkIn(Scope.extend(client.take(mainRoom, player), seating), scope)
+    if (plays) yield* play(mainRoom)
     yield* Effect.forkIn(
       Stream.runForEach(client.notices, (one) => Effect.sync(() => "lost" in one && losses.push(one))),
       scope
@@ -68,9 +75,12 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
   })
   return {
     losses,
+    warnings,
     peerId,
+    play,
     start,
     state,
+    stateOf,
     status: Effect.suspend(() => Context.get(running.context, NodeStatus).status),
     stop: end(true),
     kill: end(false)

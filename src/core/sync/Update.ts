@@ -22,6 +22,9 @@ interface Refused extends Introduced {
   readonly atMs: number
 }
 
+/** A node's name, and the time by which it must have linked. */
+type Expected = readonly [name: string, untilMs: number]
+
 /** What a node must restart with: this version, a corrected migration, or the old version in order to stop it cleanly. */
 export type Need = "version" | "correction" | "old version"
 
@@ -127,6 +130,16 @@ export class Update {
       )
   }
 
+  /** The names of the nodes that may have a newer log than the one from which the first sync continues. */
+  unread(hasRead: (peerId: PeerId) => boolean): ReadonlyArray<string> {
+    const { refusals, unsynced: wait } = this
+    if (wait === null || wait.restartMs === 0) return []
+    return [...this.expected(wait)].filter(([node, [name]]) => {
+      const { address, saves = true } = refusals.get(node) ?? {}
+      return saves && name !== address && !hasRead(node as PeerId)
+    }).map(([, [name]]) => name).sort()
+  }
+
   /** A node without peers has the only log, so its other rooms can continue. */
   private uncorrected({ failed, holds, restartMs }: Wait, nowMs: number): ReadonlyArray<string> {
     const names = [...this.failedPeers]
@@ -138,8 +151,9 @@ export class Update {
     return names.sort()
   }
 
-  private outdated({ company, migratesFrom, restartMs, silentMs }: Wait, nowMs: number): ReadonlyArray<string> | null {
-    const nodes = new Map<string, readonly [name: string, untilMs: number]>()
+  /** The nodes that may have played on with the old version. */
+  private expected({ company, migratesFrom, restartMs, silentMs }: Wait): ReadonlyMap<string, Expected> {
+    const nodes = new Map<string, Expected>()
     for (const [id, name] of company ?? []) nodes.set(id, [name, this.startedAtMs + restartMs])
     for (const [node, { address, atMs, name, saves, version }] of this.refusals) {
       if (migratesFrom(version)) {
@@ -147,7 +161,11 @@ export class Update {
         nodes.set(node, [known ?? name, atMs + Math.max(silentMs, saves ? restartMs : 0)])
       }
     }
-    const pending = [...nodes]
+    return nodes
+  }
+
+  private outdated(wait: Wait, nowMs: number): ReadonlyArray<string> | null {
+    const pending = [...this.expected(wait)]
       .filter(([node, [, untilMs]]) => nowMs < Math.min(untilMs, (this.linkedAtMs.get(node) ?? Infinity) + settleMs))
     // A node that this one dials by address, and that also dials this one, has two entries.
     const named = new Set(pending.map(([node, [name]]) => node === name ? undefined : this.refusals.get(node)?.machine))
@@ -155,6 +173,6 @@ export class Update {
       node !== name || !named.has(this.refusals.get(node)?.machine ?? "")
     )
       .map(([, [name]]) => name).sort()
-    return names.length > 0 || (company !== null && nowMs < this.startedAtMs + listenMs) ? names : null
+    return names.length > 0 || (wait.company !== null && nowMs < this.startedAtMs + listenMs) ? names : null
   }
 }

@@ -10,6 +10,7 @@ import { Medium } from "../../services/Medium.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as Updating from "../health/Updating.ts"
 import { inline } from "../queues/Subscribers.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 
 /** How many node names are remembered, including those of nodes that have left. */
 const namesMax = 256
@@ -20,6 +21,8 @@ export interface NoHostReason {
   readonly missing: ReadonlyArray<string>
   /** The nodes that must restart to complete an update of the game. */
   readonly updating: AwaitedNodes | null
+  /** The names of the updated nodes that went silent or stopped before the host had read their logs. */
+  readonly unread: ReadonlyArray<string>
 }
 
 export const make = Effect.gen(function*() {
@@ -45,9 +48,13 @@ export const make = Effect.gen(function*() {
     return voters.length - away.length >= majority(voters.length) ? [] : away.map(nameOf)
   })
   const updating = yield* Updating.awaited
-  const now = Effect.map(
+  const { nowMs, update } = yield* OtherProtocols.ofNode
+  const now = Effect.zipWith(missing, detector.health, (missing, health): NoHostReason => ({
+    broker: medium.away(),
     missing,
-    (missing): NoHostReason => ({ broker: medium.away(), missing, updating: updating() })
-  )
+    updating: updating(),
+    unread: update.required(Infinity, nowMs()).filter(({ peerId }) => health.get(peerId)?.state !== "up")
+      .map(({ name }) => name)
+  }))
   return { nameOf, now }
 })

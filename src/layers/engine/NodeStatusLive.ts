@@ -104,10 +104,12 @@ const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
   }
 })
 
-const describe = ({ broker, missing, updating }: NoHostReason.NoHostReason, isUnanswered: boolean): string | null => {
+const describe = (reason: NoHostReason.NoHostReason, isUnanswered: boolean): string | null => {
+  const { broker, missing, unread, updating } = reason
   if (broker !== null) return broker
   if (updating?.names.length) return Updating.describe(updating)
   if (missing.length > 0) return missing.join(", ")
+  if (unread.length > 0) return `the log of ${unread.join(", ")}`
   return isUnanswered ? "a node that runs the game with this invitation" : null
 }
 

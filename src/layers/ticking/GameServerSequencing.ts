@@ -134,9 +134,12 @@ export const layer = Layer.scoped(
     const onStanding = follow(context, syncing, stalls.lastEnd)
     const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 
-    yield* detector.tellHeld(() =>
-      election.now().role === "electing" ? 0 : held(store.ids().map((room) => store.get(room)!.state))
-    )
+    // A host sends no events before its sync is complete, so its followers must not expect any.
+    yield* detector.tellHeld(() => {
+      const { role } = election.now()
+      const isIdle = role === "electing" || (role === "host" && context.hosting?.hasBegun === false)
+      return isIdle ? 0 : held(store.ids().map((room) => store.get(room)!.state))
+    })
     yield* election.holders((reign) =>
       context.hosting !== null && equals(context.hosting.reign, reign) ? context.holders(context.hosting) : new Set()
     )

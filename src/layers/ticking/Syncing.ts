@@ -18,6 +18,7 @@ import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
 import { freshNonce, saltOf } from "./Seeds.ts"
 import * as StateAudit from "./StateAudit.ts"
+import { reportBlock, reportUnread } from "./SyncWarnings.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
@@ -67,21 +68,14 @@ const refusing = (context: HostContext) => {
   }
 }
 
-/** Warns once per reign if lost or unread logs have blocked the sync for a while. */
-const reportBlock = ({ nowMs, update }: HostContext, mine: Hosting): Effect.Effect<void> => {
-  const { answers, sinceMs } = mine.sync
-  if (mine.hasReportedBlock || nowMs() - sinceMs < Sync.patienceMs) return Effect.void
-  const unread = update.required(sinceMs, nowMs()).find(({ peerId }) => !answers.has(peerId))
-  const block = Sync.blocked(mine.sync)
-  if (block === null && unread === undefined) return Effect.void
-  mine.hasReportedBlock = true
-  return Effect.logWarning(
-    block === null ?
-      `The game is waiting up to a minute for ${unread!.name}, because the match may have continued there.` :
-      `The game is waiting for ${block.missing.join(", ")}, because too many other members have lost their logs. `
-      + `To continue anyway, stop ${block.toStop} of the other nodes, run "hostless recover" here, `
-      + "and start them again."
-  )
+/** Records that the sync is complete, and schedules the first tick. */
+const complete = (context: HostContext, mine: Hosting): Effect.Effect<void> => {
+  const { nowMs, periodMs, rooms } = context
+  context.synced = mine.reign
+  mine.cause = ColdStart.causeOf(mine.cause, rooms.restart, mine.sync.answers)
+  const lastTickAt = rooms.lastTickAt()
+  mine.nextTickAt = lastTickAt === null ? nowMs() : Math.max(nowMs(), lastTickAt + periodMs)
+  return reportUnread(context, mine)
 }
 
 /** Runs `each` only if this node is the host. */
@@ -92,7 +86,7 @@ const whileHostingIn =
 export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch, isSure: IsSure) => {
   const { open, order } = ordering
   const drop = dropping(context, ordering, isSure)
-  const { detector, game, links, nowMs, periodMs, rooms, store } = context
+  const { detector, game, links, nowMs, rooms, store } = context
   const refusal = refusing(context)
   const { activate, askAgain, counters, differs, missing } = CatchingUp.make(context, ordering)
   const { held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
@@ -133,10 +127,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
   }
 
   const begin = Effect.fnUntraced(function*(mine: Hosting) {
-    context.synced = mine.reign
-    mine.cause = ColdStart.causeOf(mine.cause, rooms.restart, mine.sync.answers)
-    const lastTickAt = rooms.lastTickAt()
-    mine.nextTickAt = lastTickAt === null ? nowMs() : Math.max(nowMs(), lastTickAt + periodMs)
+    yield* complete(context, mine)
     for (const room of store.ids()) {
       if (isWornOut(store.get(room)!.state)) yield* order(mine, room, [{ _tag: "ended", why: "numbers" }])
     }

@@ -1,4 +1,4 @@
-// @duration 35 s
+// @duration 40 s
 /** The node with the newest log fails while the first host after an update is reading the logs. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
@@ -46,6 +46,19 @@ describe("the first sync after an update", () => {
       yield* continues([...all, host], main)
     }
   )
+
+  test("waits for a node that only its first host has met", "bully", function*(all) {
+    const [last, late, host] = all
+    yield* Effect.all([late.stop, advance(3_000), rollOut([host], v2)])
+    const newest = yield* last.stop
+    yield* Effect.all([late.start(v2), advance(2_000), late.kill, last.start(v2), advance(100), last.kill])
+    yield* Effect.all([late.start(v2), advance(3_000)])
+    assert.equal((yield* late.status).host, host.peerId)
+    yield* Effect.all([host.stop, advance(3_000), host.start(v2), advance(8_000)])
+    for (const { status } of [late, host]) assert.match((yield* status).waitsFor ?? "", /\bnode 1\b/)
+    yield* Effect.all([last.start(v2), advance(8_000)])
+    yield* continues(all, newest)
+  })
 
   test("names the node that it waits for, and warns when it gives up", "bully", function*([last, ...others], _, lan) {
     yield* rollOut(others, v2)

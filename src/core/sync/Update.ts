@@ -118,26 +118,33 @@ export class Update {
 
   /**
    * The peers that a sync which began at `sinceMs` must hear. A link ends the wait for a node, but it may still stall or
-   * stop before the new host has read its log.
+   * stop before the new host has read its log. Following a host also ends that wait, but the host may never resume play.
    */
-  required(sinceMs: number, nowMs: number): ReadonlyArray<RecentPeer> {
-    const { peers, refusals, unsynced: wait } = this
-    return wait === null ?
-      [] :
-      peers.list(nowMs).filter(({ peerId }) =>
-        (wait.company?.has(peerId) || wait.migratesFrom(refusals.get(peerId)?.version ?? Infinity))
-        && nowMs < Math.min(sinceMs, peers.goneAtMs(peerId)) + wait.restartMs
-      )
+  required(sinceMs: number, nowMs: number): ReadonlyArray<Pick<RecentPeer, "name" | "peerId">> {
+    const { linkedAtMs, peers, refusals, unsynced: wait } = this
+    if (wait === null || nowMs >= sinceMs + wait.restartMs) return []
+    const met = peers.list(nowMs).filter(({ peerId }) =>
+      (wait.company?.has(peerId) || wait.migratesFrom(refusals.get(peerId)?.version ?? Infinity))
+      && nowMs < peers.goneAtMs(peerId) + wait.restartMs
+    )
+    const unmet = this.withLogs(wait).filter(({ peerId, untilMs }) =>
+      nowMs < untilMs && !linkedAtMs.has(peerId) && !met.some((peer) => peer.peerId === peerId)
+    )
+    return [...met, ...unmet]
   }
 
   /** The names of the nodes that may have a newer log than the one from which the first sync continues. */
   unread(hasRead: (peerId: PeerId) => boolean): ReadonlyArray<string> {
-    const { refusals, unsynced: wait } = this
-    if (wait === null || wait.restartMs === 0) return []
-    return [...this.expected(wait)].filter(([node, [name]]) => {
-      const { address, saves = true } = refusals.get(node) ?? {}
-      return saves && name !== address && !hasRead(node as PeerId)
-    }).map(([, [name]]) => name).sort()
+    const nodes = this.unsynced === null ? [] : this.withLogs(this.unsynced)
+    return nodes.filter(({ peerId }) => !hasRead(peerId)).map(({ name }) => name).sort()
+  }
+
+  /** The expected nodes that return with their ids and journals. A tab waits for none. */
+  private withLogs(wait: Wait): ReadonlyArray<{ peerId: PeerId; name: string; untilMs: number }> {
+    return wait.restartMs === 0 ? [] : [...this.expected(wait)].flatMap(([node, [name, untilMs]]) => {
+      const { address, saves = true } = this.refusals.get(node) ?? {}
+      return saves && name !== address ? [{ peerId: node as PeerId, name, untilMs }] : []
+    })
   }
 
   /** A node without peers has the only log, so its other rooms can continue. */

@@ -1,10 +1,14 @@
 /** Replaces the numbers in a peer's messages with impossible ones. The messages still parse. */
 import { stepMax } from "../../core/EpochLimits.ts"
+import { compareHeads } from "../../core/Room.ts"
 import type { VirtualNetwork } from "../../layers/virtual/VirtualNetwork.ts"
 import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
 import { countMax, type PeerId } from "../../protocol/Ids.ts"
 import { decodeLinkBody } from "../../protocol/LinkBody.ts"
+import type { SyncAnswer } from "../../protocol/Replication.ts"
 import type { Chance } from "../time/Chance.ts"
+
+type Answer = typeof SyncAnswer.Type
 
 /**
  * Messages whose numbers can be wrong without anyone losing game state. A host's events, votes and acknowledgements are
@@ -47,8 +51,16 @@ const lieIn = (frame: Uint8Array, chance: () => number): Uint8Array => {
   const said = decodeLinkBody(frame.subarray(lengthBytes)) as readonly [string, { readonly _tag?: string }]
   const [conversation, message] = said
   if (harmless[conversation]?.includes(message._tag ?? conversation) !== true) return frame
-  return encodeFrame([conversation, lie(message, chance)], "msgpack")
+  const told = lie(message, chance)
+  const isAnswer = message._tag === "sync-answer"
+  return encodeFrame([conversation, isAnswer ? notUnderstated(told as Answer, message as Answer) : told], "msgpack")
 }
+
+/** A host cannot know that a log is longer than its holder says, so that lie would lose events. */
+const notUnderstated = (told: Answer, truth: Answer): Answer => ({
+  ...told,
+  heads: told.heads.map((head, at) => compareHeads(head, truth.heads[at]!) < 0 ? truth.heads[at]! : head)
+})
 
 /**
  * Values near the true number and near the limits that nodes enforce. A host takes a `seq` within its own log as an

@@ -126,11 +126,12 @@ export class ProcessFactory {
   }
 
   player(machine: Machine): SimulatedPlayer {
-    const { nodes, settings } = this.options
+    const { nodes, settings, upgrade } = this.options
     const name = `P${machine.index - nodes + 1}.${machine.starts}`
     const cluster = settings.cluster ?? ClusterConfig.defaults.cluster
     const { invitation } = settings
-    return new SimulatedPlayer({ ...this.shell(machine, name, this.freshId(machine)), cluster, invitation })
+    const isOld = upgrade !== undefined && machine.game.version < upgrade.version
+    return new SimulatedPlayer({ ...this.shell(machine, name, this.freshId(machine)), cluster, invitation, isOld })
   }
 
   private shell({ clock, game, index }: Machine, name: string, peerId: PeerId) {

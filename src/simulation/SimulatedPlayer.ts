@@ -17,6 +17,8 @@ export interface PlayerObserver extends ProcessObserver {
 export interface Options extends ProcessOptions {
   readonly observer: PlayerObserver
   readonly game: AnyGame
+  /** Whether its machine has yet to be upgraded. */
+  readonly isOld: boolean
   readonly cluster: string
   /** The invitation of a private cluster. The client is given only its player key. */
   readonly invitation?: Invitation.Invitation | undefined
@@ -48,9 +50,9 @@ export class SimulatedPlayer extends SimulatedProcess {
   }
 
   private connect() {
-    const { cluster, game, invitation, lan, peerId } = this.options
+    const { cluster, game, invitation, isOld, lan, peerId } = this.options
     const playerKey = invitation && Invitation.playerKeyOf(invitation)
-    return Effect.orDie(
+    return Effect.catchAll(
       Layer.build(
         VirtualClients.layer(lan, {
           machine: peerId,
@@ -59,7 +61,9 @@ export class SimulatedPlayer extends SimulatedProcess {
           foresees: this.foresees,
           games: { [game.name]: game }
         })
-      )
+      ),
+      // An upgraded server refuses it, and its player then waits for the new version.
+      (error) => isOld ? Effect.never : Effect.die(error)
     )
   }
 

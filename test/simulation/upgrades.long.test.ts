@@ -22,6 +22,14 @@ for (const [name, setup] of Object.entries(setups)) {
   })
 }
 
+it("a client that starts with the old version beside upgraded servers waits for its own upgrade", () => {
+  const restarts = [1_000, 1_500, 2_000, 7_000].map((atMs) => ({ atMs, isKilled: false }))
+  const script = { faults: [], disks: "ack", startsMs: [0, 0, 0, 5_000], restarts } as const
+  const { hasMigrated, violation } = Simulation.run(settings({ ...setups["thin clients"], players: 1, script }))
+  assert.isNull(violation, violation?.message)
+  assert.isTrue(hasMigrated)
+})
+
 it.each(["tick", "committed"] as const)("a migration that fails is reported with its field (%s)", (ordering) => {
   const upgrade = { ...tallyAt(2, (state) => ({ ...state, upgrades: "one" })), ordering }
   const { violation } = Simulation.run(settings({ ...tallies(ordering), upgrade, kinds: [], durationMs: 5_000 }))

@@ -41,6 +41,21 @@ describe("a shown state", () => {
   })
 })
 
+describe("an event after an offer", () => {
+  it("may be the room's end, if the node follows another host by then", () => {
+    const applies = (role: "host" | "peer", ended: boolean) => {
+      const offeredAt = stateAfter()
+      const standing = standingIn(role, role === "host" ? first : second)
+      const known = knownOf(1, { standing, state: offeredAt }, { offeredAt })
+      const { broken, world } = worldOf([known])
+      new LogOracle(world).folded(known, { ...stateAfter(...ticks(1)), ended })
+      return broken
+    }
+    assert.isEmpty(applies("peer", true))
+    assert.deepStrictEqual([applies("peer", false), applies("host", true)], [["offers"], ["offers"]])
+  })
+})
+
 describe("a loss", () => {
   it("is allowed in a committed room if the node then joins another Raft group", () => {
     const rollsBack = (root: typeof first) => {

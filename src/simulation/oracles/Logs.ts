@@ -51,7 +51,8 @@ export class LogOracle {
     if (accepted !== null && node.isUp && node.process.isRunning && compare(state.reign, accepted) > 0) {
       this.world.fail("4", `${node.name} applied ${headOf(state)} but has only accepted epoch ${accepted.epoch}`)
     }
-    const { offeredAt } = node
+    // The next host closes the log of a follower that has missed the room's end, with one more event in the old reign.
+    const offeredAt = state.ended && standing?.role === "peer" ? null : node.offeredAt
     if (offeredAt?.reign.host === node.peerId && equals(state.reign, offeredAt.reign) && state.seq > offeredAt.seq) {
       this.world.fail("offers", `${node.name} ordered ${headOf(state)} after offering that epoch at ${offeredAt.seq}`)
     }

@@ -7,6 +7,9 @@ import { pipeline } from "node:stream/promises"
 import { constants, createGzip } from "node:zlib"
 import type { File } from "./PublicFiles.ts"
 
+/** A lower `memLevel` makes shorter blocks, whose codes fit each part of a bundle better. */
+const smallest = { level: constants.Z_BEST_COMPRESSION, memLevel: 6 }
+
 /** A response holds about two chunks at a time. */
 const chunkBytes = 32 * 1024
 /** The total size of the files whose compressed copies one server keeps. Further files are sent as they are. */
@@ -45,7 +48,7 @@ export const compressor = (): (file: File) => Promise<Uint8Array | null> => {
     if (file.size > compressedBytesMax) return null
     if (!fits(file)) { for (const path of copies.keys()) if (!existsSync(path)) copies.delete(path) }
     if (!fits(file)) return null
-    const packed = pipeline(stream(file), createGzip({ level: constants.Z_BEST_COMPRESSION }), buffer).catch(() => null)
+    const packed = pipeline(stream(file), createGzip(smallest), buffer).catch(() => null)
     copies.set(file.path, { file, packed })
     return packed
   }

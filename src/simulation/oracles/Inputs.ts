@@ -52,6 +52,8 @@ class Account {
     if (this.room !== null && this.room !== room && ended.has(this.room)) {
       this.acknowledged = 0
       this.acknowledgedIn = null
+      this.highest = 0
+      this.hashes.set(0, new Set([0]))
       this.room = null
     }
     this.room ??= room

@@ -85,7 +85,8 @@ export const awaited: Effect.Effect<() => AwaitedNodes | null, never, NodeIdenti
 const wording: Record<Need, { readonly what: string; readonly why: string }> = {
   "version": {
     what: "this version",
-    why: "the match may have continued there. This node waits up to a minute for one that has stopped."
+    why:
+      "the match may have continued there. Without a quorum, this node waits up to a minute for one that has stopped."
   },
   "correction": {
     what: "a corrected migration",

@@ -42,36 +42,42 @@ describe("a player is waiting for an acknowledgement", () => {
   })
 })
 
-describe("a player who gets the same seat number in the next room", () => {
-  /** Plays 400 inputs in room 1, which then ends without the player's process being told. */
-  const afterALongRoom = () => {
-    const endedRooms = new Set<number>()
-    const { broken, world } = worldOf([], { endedRooms })
-    const oracle = new InputOracle(world)
-    const play = (seed: number, count: number, appliedAs = (input: number) => input): void => {
-      let inputHash = 0
-      oracle.played(client, null, 0, { _tag: "seated", seat })
-      for (let number = 1; number <= count; number++) {
-        oracle.played(client, null, 0, { _tag: "input", seat, number, input: seed })
-        inputHash = chainInput(inputHash, number, appliedAs(seed))
-        const seats = [{ seat, profile: { name: "P1.1-0" }, lastInput: number, inputHash }]
-        oracle.folded(knownOf(1, {}), { seed, seats } as unknown as RoomState)
-      }
+/** A player who has had 400 inputs applied in the room with seed 1. */
+const afterLongPlay = () => {
+  const endedRooms = new Set<number>()
+  const { broken, world } = worldOf([], { endedRooms })
+  const oracle = new InputOracle(world)
+  const hashes = [0]
+  /** Sends the same input under each of these numbers, and has a node apply `applied` for it. */
+  const play = (seed: number, [first, last]: [number, number], input: string, applied = input): void => {
+    oracle.played(client, null, 0, { _tag: "seated", seat })
+    for (let number = first; number <= last; number++) {
+      oracle.played(client, null, 0, { _tag: "input", seat, number, input })
+      hashes[number] = chainInput(hashes[number - 1]!, number, applied)
+      const seats = [{ seat, profile: { name: "P1.1-0" }, lastInput: number, inputHash: hashes[number] }]
+      oracle.folded(knownOf(1, {}), { seed, seats } as unknown as RoomState)
     }
-    play(1, 400)
-    endedRooms.add(1)
-    return { broken, play }
+  }
+  play(1, [1, 400], "left")
+  return { broken, endedRooms, play }
+}
+
+describe.each([
+  { after: "the same seat is given again in the next room", seed: 2, first: 1 },
+  { after: "a long rollback", seed: 1, first: 20 }
+])("after $after", ({ first, seed }) => {
+  const playAgain = (last: number, applied: string): ReadonlyArray<string> => {
+    const { broken, endedRooms, play } = afterLongPlay()
+    if (seed !== 1) endedRooms.add(1)
+    play(seed, [first, last], "right", applied)
+    return broken
   }
 
-  it("is not blamed for its own inputs", () => {
-    const { broken, play } = afterALongRoom()
-    play(2, 400)
-    assert.isEmpty(broken)
+  it("the inputs that the player sends are accepted", () => {
+    assert.isEmpty(playAgain(400, "right"))
   })
 
-  it("has its inputs checked from the first", () => {
-    const { broken, play } = afterALongRoom()
-    play(2, 1, () => 3)
-    assert.deepEqual(broken, ["3"])
+  it("the first input that the player did not send is reported", () => {
+    assert.deepEqual(playAgain(first, "up"), ["3"])
   })
 })

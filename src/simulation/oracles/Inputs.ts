@@ -10,23 +10,22 @@ import { headOf } from "./Logs.ts"
 import { lineOf } from "./ThinScreens.ts"
 import { isLossless, type World } from "./World.ts"
 
-/** Inputs older than this are no longer buffered anywhere. */
-const rememberedNumbers = 256
+/** A state is at most this many inputs ahead of one that was checked before. */
+const uncheckedMax = 256
 /**
  * After this many attempts a state is accepted as explained. Healed partitions can leave too many combinations to
  * search.
  */
 const triesMax = 50_000
 
-/** The inputs that one player sent from one seat. */
+/** The inputs that one player sent from one seat. All are kept, because a rollback can go back to any of them. */
 class Account {
   /** The unacknowledged inputs and when they were sent, oldest first. */
   private pending: ReadonlyArray<{ readonly number: number; readonly atMs: number }> = []
-  /** The inputs sent under each number. There can be several only after a partition. */
+  /** The inputs sent under each number. There can be several after a rollback, or in the next room. */
   private readonly sent = new Map<number, Array<unknown>>()
   /** The verified running hashes at each number, one per lineage. */
-  private readonly hashes = new Map<number, Set<number>>([[0, new Set([0])]])
-  private highest = 0
+  private readonly hashes = new Map<number, ReadonlyArray<number>>([[0, [0]]])
   acknowledged = 0
   acknowledgedAtMs = -Infinity
   /** The reign that ordered the acknowledged input, and that reign's root. */
@@ -52,8 +51,6 @@ class Account {
     if (this.room !== null && this.room !== room && ended.has(this.room)) {
       this.acknowledged = 0
       this.acknowledgedIn = null
-      this.highest = 0
-      this.hashes.set(0, new Set([0]))
       this.room = null
     }
     this.room ??= room
@@ -73,21 +70,14 @@ class Account {
   send(number: number, input: unknown, atMs: number): void {
     this.pending = [...this.pending.filter((earlier) => earlier.number < number), { number, atMs }]
     this.sent.set(number, [...this.sent.get(number) ?? [], input])
-    this.highest = Math.max(this.highest, number)
-    this.sent.delete(number - rememberedNumbers)
-    this.hashes.delete(number - rememberedNumbers)
   }
 
-  /**
-   * Whether the hash results from applying sent inputs once each and in order. Also true if the inputs are too old to
-   * check.
-   */
+  /** Whether the hash results from applying sent inputs once each and in order. */
   explains({ inputHash, lastInput }: SeatRecord): boolean {
-    if (lastInput <= this.highest - rememberedNumbers) return true
-    const known = this.hashes.get(lastInput) ?? new Set()
-    if (known.has(inputHash)) return true
+    const known = this.hashes.get(lastInput) ?? []
+    if (known.includes(inputHash)) return true
     if (!this.leadsTo(lastInput, inputHash)) return false
-    this.hashes.set(lastInput, known.add(inputHash))
+    this.hashes.set(lastInput, [...known, inputHash])
     return true
   }
 
@@ -100,7 +90,7 @@ class Account {
         --tries < 0 || reaches(at + 1, chainInput(from, at + 1, input))
       )
     }
-    for (let at = number - 1; at >= 0 && number - at <= rememberedNumbers && this.sent.has(at + 1); at--) {
+    for (let at = number - 1; at >= 0 && number - at <= uncheckedMax && this.sent.has(at + 1); at--) {
       for (const from of this.hashes.get(at) ?? []) if (reaches(at, from)) return true
     }
     return false

@@ -73,7 +73,8 @@ export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "waiting for the nodes that still play the old version",
     edits: [edit("core/sync/Update.ts", "if (this.isOver) return null", "return null")],
-    scenario: ticking(1_000, 1_000, 4_000),
+    // The old node plays on for longer than the minute for which a sync waits for its log.
+    scenario: ticking(1_000, 1_000, 70_000),
     caughtBy: /^3: .*was acknowledged but/
   },
   {

@@ -5,6 +5,7 @@ import LongestFirst from "./.ci/longestFirst.js"
 /** Tests that use real processes, sockets or browsers. */
 const real = "test/{process,broker,lan,maelstrom}/**"
 const screens = "test/browser/**"
+const otherSuites = "**/*.{journey,long,soak}.test.ts"
 /** These start many processes and depend on real timeouts, so side by side they starve each other. */
 const alone = ["test/process/failover.test.ts", "test/process/servers.test.ts"]
 
@@ -13,7 +14,7 @@ const processors = availableParallelism()
 /**
  * The projects run in order. `unit` has the tests that run in memory or in virtual time. Tests with real processes
  * come next, each file on its own addresses. Browser tests come last, because they would starve nodes running next to
- * them. Slow tests are in vitest.long.config.ts.
+ * them. CONTRIBUTING.md describes the other suites.
  */
 export default defineConfig({
   test: {
@@ -33,7 +34,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["test/**/*.test.{ts,tsx}"],
-          exclude: [real, screens, "test/compat/**", "**/*.long.test.ts"],
+          exclude: [real, screens, "test/compat/**", otherSuites],
           globalSetup: ["test/setup/scratch.ts"],
           setupFiles: ["test/setup/breathe.ts"],
           pool: "forks",
@@ -47,7 +48,7 @@ export default defineConfig({
         test: {
           name: "real",
           include: [`${real}/*.test.ts`],
-          exclude: ["**/*.long.test.ts", ...alone],
+          exclude: [otherSuites, ...alone],
           globalSetup: ["test/process/setup.ts"],
           pool: "forks",
           testTimeout: 600_000,
@@ -73,7 +74,7 @@ export default defineConfig({
         test: {
           name: "browser",
           include: [`${screens}/*.test.ts`],
-          exclude: ["**/*.long.test.ts"],
+          exclude: [otherSuites],
           globalSetup: ["test/process/setup.ts", "test/browser/setup.ts"],
           pool: "forks",
           testTimeout: 600_000,

@@ -7,9 +7,9 @@ import { execFileSync } from "node:child_process"
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, rmSync } from "node:fs"
 import { join } from "node:path"
-import { longFiles, oftener } from "./longFiles.js"
 import { resume, tableOf } from "./longPass.js"
 import { root, vitest } from "./longRun.js"
+import { longFiles } from "./suites.js"
 
 const progress = join(root, ".cache", "long", "progress.json")
 const counts = join(root, ".cache", "long", "counts")
@@ -45,7 +45,7 @@ if (args.some((arg) => arg !== "--restart")) {
   if (args.length > 0) rmSync(progress, { force: true })
   // Ctrl-C ends the running file, and this process stays to print the table.
   process.on("SIGINT", () => {})
-  const tests = [...longFiles(root), ...oftener(root)].sort()
+  const tests = longFiles()
   const results = resume({ tests, code: codeOf(), file: progress, run })
   console.log(`\n${tableOf(tests, results)}`)
   if (!tests.every((test) => results[test]?.isOk)) {

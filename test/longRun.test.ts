@@ -1,49 +1,9 @@
-/** How the long tests are chosen for a commit, and how a full pass resumes. */
+/** How a pass of the long tests resumes. */
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
-import { longSecondsOf } from "../.ci/durations.js"
-import { longFiles, oftener } from "../.ci/longFiles.js"
 import { resume, tableOf } from "../.ci/longPass.js"
-import { budgetSeconds, select } from "../.ci/longSelection.js"
-
-describe("the long tests of a commit", () => {
-  const sources: Record<string, string> = {
-    "test/a/seats.long.test.ts": `import { start } from "./harness.ts"`,
-    "test/a/harness.ts": `import { step } from "../../src/core/Room.ts"`
-  }
-  const names = ["test/a/seats.long.test.ts", "test/process/meetLimits.long.test.ts", "test/b/other.long.test.ts"]
-  const commits = Array.from({ length: 40 }, (_, index) => `${index}`)
-  const choices = (changed: Array<string>, cost = budgetSeconds) => {
-    const seconds = new Map(names.map((name) => [name, cost]))
-    return commits.map((commit) => select({ commit, changed, seconds, read: (path) => sources[path] ?? "" }))
-  }
-
-  it.each([
-    ["test/b/other.long.test.ts", names[2]],
-    ["src/core/Room.ts", names[0]],
-    ["src/layers/meet/Relay.ts", names[1]]
-  ])("start with the one that covers %s", (path, test) => {
-    assert.sameMembers([...new Set(choices([path]).flat())], [test])
-  })
-
-  it("can be any of them when none covers the change", () => {
-    assert.sameMembers([...new Set(choices(["README.md"]).flat())], names)
-  })
-
-  it("each fit the budget, so that every one can be chosen", () => {
-    assert.deepEqual(
-      [...longFiles("."), ...oftener(".")].filter((file) => longSecondsOf(".", file) > budgetSeconds),
-      []
-    )
-  })
-
-  it("fill the rest of the budget at random, and never exceed it", () => {
-    const chosen = choices(["src/core/Room.ts"], budgetSeconds / 2)
-    assert.sameMembers([...new Set(chosen.map(String))], [`${names[0]},${names[1]}`, `${names[0]},${names[2]}`])
-  })
-})
 
 describe("a full pass of the long tests", () => {
   it("continues after an interruption, repeats failures, and starts again on other code", () => {

@@ -1,4 +1,3 @@
-// @duration 25 s
 import { assert, it } from "vitest"
 import { play } from "./bursts.ts"
 

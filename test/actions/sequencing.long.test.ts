@@ -1,4 +1,3 @@
-// @duration 15 s
 /** One suite for the sequencer's three drivers: a host, a committed log and a runner. */
 import { Effect, Fiber, Logger, LogLevel, type Scope } from "effect"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 25 s
 /** Bots that send actions, under the simulator's random faults and all its oracles. */
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"

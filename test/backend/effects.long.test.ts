@@ -1,4 +1,3 @@
-// @duration 30 s
 /** Effects and results, from the public client to the server file and back. */
 import { assert, describe, it } from "vitest"
 import { refuse } from "../../src/server/index.ts"

@@ -1,4 +1,3 @@
-// @longDuration 10 s
 /** A signed-in player's list of rooms. */
 import { assert, it, onTestFinished, vi } from "vitest"
 import { listOwnRooms } from "../../src/client/index.ts"

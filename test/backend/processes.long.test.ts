@@ -1,4 +1,3 @@
-// @duration 80 s
 /** Accounts, quick match and `--server` with real processes. */
 import { once } from "node:events"
 import { readdirSync, readFileSync } from "node:fs"

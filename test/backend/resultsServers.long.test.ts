@@ -1,4 +1,3 @@
-// @duration 100 s
 /** Results reach PostgreSQL once. TEST_KILLS=20 plays 200 matches. */
 import { assert, test } from "vitest"
 import { hasPostgres } from "../process/postgres.ts"

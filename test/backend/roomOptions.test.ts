@@ -1,4 +1,3 @@
-// @longDuration 8 s
 /** A room opens with the options of the player who asks for it, whichever of the player's requests the host gets first. */
 import { assert, it } from "vitest"
 import { Pong } from "../../src/games/index.ts"

@@ -1,4 +1,3 @@
-// @duration 50 s
 /** Quick match, codes and the lobby, through the public client. */
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"

@@ -1,4 +1,3 @@
-// @duration 80 s
 /** Effects under random faults. With TEST_MINUTES, each setup runs for that many simulated minutes, from TEST_FIRST_SEED. */
 import { assert, test } from "vitest"
 import * as Runs from "../../src/simulation/sharded/Runs.ts"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /**
  * The link and discovery suites through real brokers. `peerLinks.long.test.ts` has the tests with hundreds of
  * connections.

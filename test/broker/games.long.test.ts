@@ -1,4 +1,3 @@
-// @duration 120 s
 /** The combinations of game and broker that `games.test.ts` leaves out. */
 import { byRaft, gather, pong, through } from "./gamesPlayed.ts"
 

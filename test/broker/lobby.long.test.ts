@@ -1,4 +1,3 @@
-// @duration 20 s
 /** A lobby through real brokers, started after its members and then restarted. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

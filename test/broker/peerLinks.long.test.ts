@@ -1,4 +1,3 @@
-// @duration 45 s
 /** The link tests with hundreds of connections, through real brokers. */
 import { isLarge, links } from "./links.ts"
 

@@ -1,4 +1,3 @@
-// @duration 25 s
 /** A broker's refusals give clear errors that never include the password. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect, Exit, Scope } from "effect"

@@ -1,4 +1,3 @@
-// @duration 15 s
 /** Brokers that use tokens or TLS. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect, Exit, Random, Scope } from "effect"

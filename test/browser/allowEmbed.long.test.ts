@@ -1,4 +1,3 @@
-// @duration 8 s
 /** Chromium shows a node's page in a frame of the sites that `--allow-embed` names, and of no other. */
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

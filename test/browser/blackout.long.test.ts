@@ -1,4 +1,3 @@
-// @duration 50 s
 /** Three real nodes with data directories are killed and restarted while a page stays open. */
 import { assert, describe, it } from "vitest"
 import { agreed, Lan, type RealNode, run, temporaryDirectory, untilAll } from "../process/nodes.ts"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** The pages that the README and the client's manual show, in a real browser. */
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"

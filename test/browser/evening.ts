@@ -3,7 +3,6 @@ import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { eventually, sleep } from "../process/nodes.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { findChromium } from "./chromium.ts"
 import { card, entered, picture, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
 
@@ -60,7 +59,7 @@ export const evening = (name: string, frontEnd: FrontEnd): void =>
 
     test("loses nothing in any order of returning", async () => {
       const { leave, open, pages } = await friends(frontEnd)
-      for (const order of sliceOf(orders, 6)) {
+      for (const order of orders) {
         const checks = await leave()
         for (const [at, who] of order.entries()) {
           const page = await open(who)

@@ -1,4 +1,3 @@
-// @duration 90 s
 import { join } from "node:path"
 import { complete } from "../process/commands.ts"
 import { node, program } from "../process/nodes.ts"

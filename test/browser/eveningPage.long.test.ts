@@ -1,4 +1,3 @@
-// @duration 110 s
 import { continues } from "../../src/core/screen/Views.ts"
 import { join, known, until } from "./browsing.ts"
 import { evening } from "./evening.ts"

@@ -1,4 +1,3 @@
-// @duration 45 s
 /** Two pages on two real nodes, while the host's process is killed. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 45 s
 /** `hostless demo failover` with real processes and a real browser. */
 import { request } from "node:http"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** What a guest downloads, counted from the requests that a real browser and its Worker make to `hostless meet`. */
 import { strict as assert } from "node:assert"
 import { createServer, request as forward } from "node:http"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** Makes the pictures in the docs. `npm run illustrations` writes them in place, and other runs write to `test-results`. */
 import { writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"

@@ -1,4 +1,3 @@
-// @duration 20 s
 /** The player who started the game moderates it from their own machine, whichever node is the host. */
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"

@@ -1,10 +1,8 @@
-// @duration 90 s
 /** The lab in two browsers, offline and at all sizes; and the diagram of real nodes. Pictures are kept in `test-results/lab`. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { Lan, Run, run, settled, sleep, untilAll } from "../process/nodes.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { barriers } from "./axe.ts"
 import { browsing, comes, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -104,7 +102,7 @@ describe.skipIf(findChromium() === null)("the lab", () => {
     assert.isEmpty(errors)
   })
 
-  it.each(sliceOf([[1366, 768], [1920, 1080], [390, 844]], 3))(
+  it.each([[1366, 768], [1920, 1080], [390, 844]])(
     "fits into %i px, and axe finds nothing serious",
     async (width, height) => {
       const address = await startLab()

@@ -1,4 +1,3 @@
-// @duration 10 s
 /** The choice of Pong's lag compensation in the lobby. */
 import { assert, describe, it } from "vitest"
 import { Lan } from "../process/nodes.ts"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** Pong matches in the pages of two real servers: from an empty room to a winner and a rematch, with an absence. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 15 s
 /** The deterministic functions give identical bits in Node, Chromium and Firefox, also after minification. */
 import { buildSync } from "esbuild"
 import { fileURLToPath } from "node:url"

@@ -1,4 +1,3 @@
-// @duration 25 s
 /** The page of a private cluster and of an open one. With PICTURES set to a directory, it saves screenshots there. */
 import { Redacted } from "effect"
 import { join as joinPath } from "node:path"

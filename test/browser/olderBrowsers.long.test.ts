@@ -1,4 +1,3 @@
-// @duration 35 s
 /** The page in browsers without WebGL or newer APIs, and with scenes that fail. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"

@@ -1,4 +1,3 @@
-// @duration 90 s
 /** A React app on the built package: under the Vite plugin, and served by nodes. */
 import { type ChildProcess, spawn } from "node:child_process"
 import { once } from "node:events"

@@ -1,4 +1,3 @@
-// @longDuration 90 s
 /** The page in a real browser, on a real gateway, over a game in memory. */
 import { fileURLToPath } from "node:url"
 import type { BrowserContextOptions, Page, Route } from "playwright-core"

@@ -1,4 +1,3 @@
-// @duration 100 s
 /**
  * `npm run pictures`: screenshots of every page state, on desktops and phones, light and dark, in
  * `test-results/pictures`. It fails on clipped or overlapping text, and on serious accessibility violations.
@@ -13,7 +12,6 @@ import type { GatherState } from "../../src/games/gather/Schemas.ts"
 import { Pong, Raftian } from "../../src/games/index.ts"
 import type { PongState } from "../../src/games/pong/Schemas.ts"
 import { english } from "../../src/web/app/words/English.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { barriers } from "./axe.ts"
 import { browsing, isDrawn, join, tokenOf, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -300,7 +298,7 @@ describe.skipIf(findChromium() === null)("pictures", () => {
   }
 
   for (
-    const [state, { context: own, later = {}, plays = false, reach, ...options }] of sliceOf(Object.entries(states), 10)
+    const [state, { context: own, later = {}, plays = false, reach, ...options }] of Object.entries(states)
   ) {
     it.each(Object.entries(machines))(`${state}, on a %s`, async (machine, context) => {
       const fixture = await start({ game: Gather, ...options })

@@ -1,4 +1,3 @@
-// @duration 40 s
 /** An unbundled scene gets the `View` and `ahead` of its rules, and keeps working when the page cannot load them. */
 import { strict as assert } from "node:assert"
 import { appendFileSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 20 s
 /** Pong in a real browser, on a real gateway, over a game in memory. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

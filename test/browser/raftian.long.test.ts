@@ -1,4 +1,3 @@
-// @duration 45 s
 /** Raftian in a real browser, on a real gateway, over an in-memory game that commits every input at once. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

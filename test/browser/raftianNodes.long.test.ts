@@ -1,4 +1,3 @@
-// @duration 100 s
 /** Raftian in the pages of real nodes, with three nodes and with its full number. */
 import { raftianOn } from "./raftianNodes.ts"
 

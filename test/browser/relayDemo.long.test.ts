@@ -1,4 +1,3 @@
-// @duration 20 s
 /** The relay demo in a real browser, with a real relay. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 15 s
 /** A replay in the page of a real node. */
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

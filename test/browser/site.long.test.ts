@@ -1,4 +1,3 @@
-// @duration 75 s
 /** The documentation site, built and then read in a browser. Its pictures are kept in `test-results/site`. */
 import { execFile } from "node:child_process"
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 80 s
 /** WebRTC runs on the page's thread, so a long task there cuts off a node whose Worker keeps running. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** The hosting tab is closed or reloaded. */
 import { describe, test } from "vitest"
 import { findChromium } from "./chromium.ts"

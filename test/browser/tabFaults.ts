@@ -1,7 +1,7 @@
 /** Gathers tabs, and removes the hosting one in every way that a tab can go. `TAB_TRIALS` sets the trials of each kind. */
 import { strict as assert } from "node:assert"
 import { figure } from "../process/nodes.ts"
-import { shortened } from "../setup/slice.ts"
+import { soaked } from "../setup/soak.ts"
 import {
   buildLedger,
   checkHistory,
@@ -15,7 +15,7 @@ import {
 } from "./ledger.ts"
 import { configure, serveStatic, startRelay } from "./tabs.ts"
 
-const trials = Number(process.env["TAB_TRIALS"] ?? shortened(2, 20))
+const trials = Number(process.env["TAB_TRIALS"] ?? soaked(2, 20))
 
 /** Starts a game in one tab, and joins it with `count - 1` more. */
 export const gather = async (

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** The built-in games as static sites, in three tabs and without any Node process. */
 import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"

@@ -1,4 +1,3 @@
-// @duration 80 s
 /** The hosting tab is hidden on a phone, or its process is killed. */
 import { describe, test } from "vitest"
 import { findChromium } from "./chromium.ts"

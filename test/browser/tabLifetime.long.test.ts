@@ -1,4 +1,3 @@
-// @duration 90 s
 /** Many tabs, lone tabs, hidden tabs, and tabs that return. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

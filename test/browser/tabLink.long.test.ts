@@ -1,4 +1,3 @@
-// @duration 120 s
 /** From sending the link to playing: an absent founder, a mangled link, a code, a portal's frame, and no WebRTC. */
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 40 s
 /** Two matches on one link. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** Tabs of separate browsers, which can find each other only at a relay. */
 import { strict as assert } from "node:assert"
 import { describe, onTestFinished, test } from "vitest"

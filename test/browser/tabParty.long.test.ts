@@ -1,4 +1,3 @@
-// @duration 110 s
 /** One link is one party: everybody gets a turn. */
 import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"

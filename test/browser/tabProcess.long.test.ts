@@ -1,15 +1,14 @@
-// @duration 110 s
 /** Two tabs and a Node process in one game. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { eventually, Lan, sleep, temporaryDirectory } from "../process/nodes.ts"
-import { shortened, sliceOf } from "../setup/slice.ts"
+import { soaked } from "../setup/soak.ts"
 import { findChromium } from "./chromium.ts"
 import { buildLedger, checkHistory, hostOf, latest, ledgerFile, type Player, playing, startPlayers } from "./ledger.ts"
 import { serveStatic, startRelay } from "./tabs.ts"
 
 /** Longer than a LAN node keeps a seat, and than any link lingers. */
-const awayMs = shortened(15_000, 60_000)
+const awayMs = soaked(15_000, 60_000)
 
 describe.skipIf(findChromium() === null)("tabs and a Node process (skipped without Chromium)", () => {
   test("each can host and die, and the process keeps the game while all tabs are closed", async () => {
@@ -68,7 +67,7 @@ describe.skipIf(findChromium() === null)("tabs and a Node process (skipped witho
       assert.ok(!latest(last).hosts && latest(last).tick > tick + 60, "the process has not kept the game running")
     }
 
-    for (const phase of sliceOf([takeTurns, closeAll], 2)) await phase()
+    for (const phase of [takeTurns, closeAll]) await phase()
     checkHistory(tabs)
   })
 })

@@ -1,4 +1,3 @@
-// @duration 45 s
 /** A site where it is published: after an update, under a strict policy, and opened as a file. */
 import { strict as assert } from "node:assert"
 import { cpSync, readFileSync, writeFileSync } from "node:fs"

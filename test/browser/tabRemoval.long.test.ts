@@ -1,4 +1,3 @@
-// @duration 80 s
 /** The founder removes a player, who still knows the link. */
 import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"

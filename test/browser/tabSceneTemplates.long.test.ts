@@ -1,4 +1,3 @@
-// @duration 100 s
 /** The templates that use the built-in page, each played in three tabs. */
 import { strict as assert } from "node:assert"
 import { join as path } from "node:path"

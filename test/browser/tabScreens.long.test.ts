@@ -1,4 +1,3 @@
-// @duration 70 s
 /** The screens of a static site, on a computer and a phone. The pictures are kept in `test-results/tabs`. */
 import { Redacted } from "effect"
 import { build } from "esbuild"

@@ -1,4 +1,3 @@
-// @duration 30 s
 /** A friend with a slow phone follows the link. */
 import { describe, test } from "vitest"
 import { join, until } from "./browsing.ts"

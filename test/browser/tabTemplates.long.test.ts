@@ -1,4 +1,3 @@
-// @duration 100 s
 /** The templates that bring their own app, each played in three tabs. */
 import { strict as assert } from "node:assert"
 import { join as path } from "node:path"

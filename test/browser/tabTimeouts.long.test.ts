@@ -1,4 +1,3 @@
-// @duration 35 s
 /** Tabs with the default timeouts. It needs a machine that is not overloaded. */
 import { describe, test } from "vitest"
 import { findChromium } from "./chromium.ts"

@@ -1,4 +1,3 @@
-// @duration 75 s
 /** A new version of the `cards` template is published while three tabs play. */
 import { strict as assert } from "node:assert"
 import { cpSync, readFileSync, writeFileSync } from "node:fs"

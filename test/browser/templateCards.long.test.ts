@@ -1,4 +1,3 @@
-// @duration 100 s
 /** The `cards` template, in development and on three nodes. */
 import { strict as assert } from "node:assert"
 import { join } from "node:path"

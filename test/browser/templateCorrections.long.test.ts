@@ -1,4 +1,3 @@
-// @duration 110 s
 /** The templates' pages while two servers get a faulty migration, and then its correction. */
 import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** The `party` template's own checks, and its server file under the Vite plugin. */
 import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"

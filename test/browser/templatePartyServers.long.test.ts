@@ -1,4 +1,3 @@
-// @duration 120 s
 /** The `party` template on three servers with its server file, as in docs/ship-a-game.md. */
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"

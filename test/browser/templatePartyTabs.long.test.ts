@@ -1,4 +1,3 @@
-// @duration 120 s
 /** The `party` template as a static site. The TV's tab is the host, and is killed. */
 import { strict as assert } from "node:assert"
 import { join } from "node:path"

@@ -1,4 +1,3 @@
-// @duration 115 s
 /** The templates' pages while their server is restarted with version 2 of the game. */
 import { strict as assert } from "node:assert"
 import { cpSync, readFileSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 6 s
 import { fileURLToPath } from "node:url"
 import { build, type Rollup } from "vite"
 import { assert, it, vi } from "vitest"

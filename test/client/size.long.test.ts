@@ -1,4 +1,3 @@
-// @duration 10 s
 import { fileURLToPath } from "node:url"
 import { gzipSync } from "node:zlib"
 import { build, type Rollup } from "vite"

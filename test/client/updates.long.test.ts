@@ -1,4 +1,3 @@
-// @duration 90 s
 /** What the public client sees when servers with journals are updated, well or badly. */
 import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"

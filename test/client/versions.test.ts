@@ -1,4 +1,3 @@
-// @longDuration 10 s
 /** Clients and gateways with different versions of a game. */
 import { Context, Effect, Stream } from "effect"
 import { assert, expect, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 5 s
 /** What a replay says about the change of host after a restart. */
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"

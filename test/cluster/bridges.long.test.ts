@@ -1,7 +1,5 @@
-// @duration 70 s
 /** Networks where some nodes reach others only through a relay. Everyone can play, whatever the order of the ids. */
 import { describe } from "vitest"
-import { sliceOf } from "../setup/slice.ts"
 import { inTime } from "./checks.ts"
 import { cutDuringPlay, oneAfterAnother, orders, type Shape, shapes, startsOn } from "./shapes.ts"
 
@@ -12,7 +10,7 @@ const elections = {
 } as const
 
 describe("two sides joined by a single node from the start", () => {
-  for (const order of sliceOf(orders, 4)) inTime(order.join(""), () => startsOn("bridge", order))
+  for (const order of orders) inTime(order.join(""), () => startsOn("bridge", order))
 })
 
 describe("a network that is cut during play into", () => {
@@ -21,7 +19,7 @@ describe("a network that is cut during play into", () => {
   )
   for (const [i, { by, options, shape }] of cases.entries()) {
     // A different three each time, so that none of the 120 orders is in two lists.
-    for (const order of sliceOf([i, i + 40, i + 80], 3).map((at) => orders[at]!)) {
+    for (const order of [i, i + 40, i + 80].map((at) => orders[at]!)) {
       inTime(`a ${shape} of ${order.join("")}, by ${by}`, () => cutDuringPlay(shape, order, options))
     }
   }
@@ -29,7 +27,7 @@ describe("a network that is cut during play into", () => {
 
 describe("a bridge that is replaced by another", () => {
   const pairs = Array.from({ length: 40 }, (_, i) => [orders[3 * i]!, orders[(21 * i + 31) % orders.length]!] as const)
-  for (const [first, second] of sliceOf(pairs, 4)) {
+  for (const [first, second] of pairs) {
     for (const wholeForMs of [150, 400]) {
       inTime(
         `${first.join("")}, ${wholeForMs} ms later ${second.join("")}`,

@@ -1,4 +1,3 @@
-// @duration 5 s
 /** By default, timers on Windows fire only at multiples of 15.625 ms. */
 import { Context, Effect } from "effect"
 import { assert, describe, it } from "vitest"

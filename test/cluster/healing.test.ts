@@ -1,4 +1,3 @@
-// @longDuration 100 s
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { RoomId } from "../../src/protocol/Ids.ts"

@@ -1,4 +1,3 @@
-// @duration 15 s
 import { Context, Effect, Fiber } from "effect"
 import { assert } from "vitest"
 import { InputNumber, RoomId, type SeatToken } from "../../src/protocol/Ids.ts"

@@ -1,4 +1,3 @@
-// @duration 40 s
 /** The node with the newest log fails while the first host after an update is reading the logs. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** Nodes stall, stop or die while an update or its undo waits for the newest log. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"

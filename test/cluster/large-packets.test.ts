@@ -1,4 +1,3 @@
-// @longDuration 50 s
 /** Networks that drop large packets, so heartbeats arrive but events do not. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"

@@ -1,4 +1,3 @@
-// @longDuration 15 s
 /** With a majority, acknowledged play survives changes of members, late handovers and the loss of the Raft logs. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** Matches among whole nodes, whose bots are always ready. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"

@@ -1,4 +1,3 @@
-// @longDuration 25 s
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import { slow } from "../setup/often.ts"

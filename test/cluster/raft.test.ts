@@ -1,4 +1,3 @@
-// @longDuration 80 s
 /** Whole nodes whose host is the leader of their Raft group. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"

@@ -1,4 +1,3 @@
-// @longDuration 15 s
 /**
  * Nodes restart with their identities and journals but without a Raft log, which is all that a `--quorum` node stored
  * before 0.4.0. `test/process/quorumUpgrade.long.test.ts` does the same with that release.

@@ -1,4 +1,3 @@
-// @longDuration 45 s
 /** Replication from a host to a follower, with one side real and the other controlled by the test. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 import { Context, Effect, Exit, Fiber, Option, Scope, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { RoomId, type SeatToken } from "../../src/protocol/Ids.ts"

@@ -1,4 +1,3 @@
-// @duration 20 s
 /** A stored match against one that has only just begun, and how its loss is reported. */
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"

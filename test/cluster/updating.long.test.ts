@@ -1,4 +1,3 @@
-// @duration 120 s
 /** Nodes with journals restart one by one with a newer version of their game. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"

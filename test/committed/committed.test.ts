@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** The guarantees of a committed game, with real nodes on a virtual LAN in virtual time. */
 import { Context, Effect, Fiber, Option } from "effect"
 import { assert, describe } from "vitest"

@@ -1,4 +1,3 @@
-// @longDuration 40 s
 /** A committed match is migrated from a data directory and from a tab's storage. */
 import { Context, Effect, Layer, Logger, Schedule } from "effect"
 import * as Fs from "node:fs"

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** A committed match continues in a new version of its game, on several nodes. */
 import { Context, Deferred, Effect } from "effect"
 import { assert } from "vitest"

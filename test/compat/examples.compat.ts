@@ -5,7 +5,6 @@ import { join } from "node:path"
 import { describe, test } from "vitest"
 import { complete, sharedDirectory } from "../process/commands.ts"
 import { Lan, node, Run, temporaryDirectory } from "../process/nodes.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { filesIn, install } from "./project.ts"
 import { frozen, head, printed, releases } from "./releases.ts"
 
@@ -81,7 +80,7 @@ for (const { release, script } of distinct.filter(({ file }) => file.endsWith(".
   describe(`the example test of ${release}`, async () => void await import(script))
 }
 
-for (const { file, release, script } of sliceOf(distinct.filter(({ file }) => file in checks), 6)) {
+for (const { file, release, script } of distinct.filter(({ file }) => file in checks)) {
   test(`${file} of ${release} runs`, async () => {
     await checks[file]!((args = [], env = {}) =>
       new Run(args, { GAME_IP: new Lan().nextAddress(), ...env }, [node, script])

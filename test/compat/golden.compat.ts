@@ -8,7 +8,6 @@ import { describe, test } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { run } from "../process/nodes.ts"
 import { hasPostgres, postgres } from "../process/postgres.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { open, programsFor, scenarios, unzip } from "./golden.ts"
 import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
 
@@ -52,7 +51,7 @@ const refusesNewer = async (url: string): Promise<void> => {
 /** CI opens every kind of store for each commit, and the releases that have that kind take turns. */
 const hasTurn = (release: string, file: string): boolean => {
   const owners = releases().filter((one) => frozenIn(one, "data").includes(file))
-  return sliceOf(owners, owners.length).includes(release)
+  return owners.includes(release)
 }
 
 const storesOf = (release: string): ReadonlyArray<string> =>

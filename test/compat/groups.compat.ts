@@ -1,7 +1,6 @@
 /** The data directories of a release's clusters open together in the built package. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
-import { sliceOf } from "../setup/slice.ts"
 import { unzip } from "./golden.ts"
 import { groups } from "./groups.ts"
 import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
@@ -18,7 +17,7 @@ const inOneGroup = (expected: unknown, found: unknown) => {
 
 for (const release of releases()) {
   const files = frozenIn(release, "groups").filter((name) => name.endsWith(".zip"))
-  for (const file of sliceOf(files, files.length)) {
+  for (const file of files) {
     const title = file.replace(".zip", "")
     test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
       const found = await groups[title]!.open(head, unzip(frozen(release, "groups", file)))

@@ -5,7 +5,6 @@ import { join } from "node:path"
 import { describe, test } from "vitest"
 import { complete, sharedDirectory } from "../process/commands.ts"
 import { node } from "../process/nodes.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { filesIn, install } from "./project.ts"
 import { commandOf, frozen, frozenIn, head, releases } from "./releases.ts"
 
@@ -23,7 +22,7 @@ describe.each(releases().filter((release) => frozenIn(release, "templates").leng
       assert.ok(Number(/^# pass (\d+)/m.exec(report)?.[1]) >= files.length, report)
     })
 
-    test.each(sliceOf(frozenIn(release, "templates"), 5))("%s builds as a web page", async (template) => {
+    test.each(frozenIn(release, "templates"))("%s builds as a web page", async (template) => {
       await complete(join(directory, template), ...commandOf(head), "build", "./game.js")
       assert.ok(existsSync(join(directory, template, "dist-web", "index.html")))
     })

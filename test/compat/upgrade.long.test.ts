@@ -1,4 +1,3 @@
-// @duration 120 s
 /** A cluster of the previous release is upgraded one process at a time, as docs/run-a-cluster.md describes. */
 import { assert, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
@@ -7,7 +6,6 @@ import { Gather } from "../../src/games/Gather.ts"
 import { relaxed } from "../process/machine.ts"
 import { eventually, Lan, type Launcher, RealNode, temporaryDirectory, untilAll } from "../process/nodes.ts"
 import { hasPostgres, postgres } from "../process/postgres.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { previousCommand, previousVersion, whyNoPrevious } from "./previous.ts"
 import { commandOf, head, up } from "./releases.ts"
 
@@ -31,7 +29,7 @@ const seatPlayers = (url: () => string) =>
     })
   ))
 
-test.for(sliceOf(["Raft", "PostgreSQL"], 2))(
+test.for(["Raft", "PostgreSQL"])(
   `with %s, players keep their seats and inputs while a cluster is upgraded from ${previousVersion}`,
   async (kind, { skip }) => {
     const reason = kind === "PostgreSQL" && !hasPostgres ? "PostgreSQL is not installed" : whyNoPrevious()

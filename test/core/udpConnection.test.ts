@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** Both ends of a UDP connection over very bad channels, in seeded virtual time. */
 import { assert, describe, it } from "vitest"
 import { ChunkWriter, parse as parseChunks } from "../../src/core/udp/Chunks.ts"

@@ -1,4 +1,3 @@
-// @duration 110 s
 import { assert, it } from "vitest"
 import { planOf, play } from "./Evening.ts"
 import { play as playStory, type Scenario, stories } from "./stories.ts"

@@ -1,4 +1,3 @@
-// @duration 15 s
 /** `room.onEvent`, in virtual time. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe, it, vi } from "vitest"

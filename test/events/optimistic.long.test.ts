@@ -1,4 +1,3 @@
-// @duration 10 s
 /** `predictAction`, in virtual time. */
 import { Schema } from "effect"
 import { assert, describe, it, vi } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /**
  * Thin clients get each event exactly once under random faults. Each run simulates 20 s. `SIM_RUNS=180` makes an hour, and
  * `SIM_FIRST` is the first seed.

@@ -1,4 +1,3 @@
-// @longDuration 50 s
 /** Every input in the fuzzing corpus is accepted or rejected without throwing. `npm run fuzz` looks for more. */
 import { afterAll, assert, describe, it } from "vitest"
 import { slow } from "../setup/often.ts"

@@ -1,4 +1,3 @@
-// @duration 80 s
 /** A minute of fuzzing with a fresh seed. */
 import { execFile } from "node:child_process"
 import { fileURLToPath } from "node:url"

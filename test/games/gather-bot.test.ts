@@ -1,4 +1,3 @@
-// @longDuration 30 s
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Gather, type GatherInput, type GatherState } from "../../src/games/index.ts"

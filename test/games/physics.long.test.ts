@@ -1,4 +1,3 @@
-// @duration 8 s
 /** The Rapier recipe of docs/rules.md. */
 import { assert, beforeAll, it } from "vitest"
 import { Balls } from "../../docs/fragments/physics.ts"

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** Play over long, lossy paths, in virtual time. */
 import { Effect } from "effect"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 20 s
 /** Whatever a guided step or its answer quotes as code must be on the screen at that step. */
 import { assert, test } from "vitest"
 import { cardsAt } from "../../src/lab/Cards.ts"

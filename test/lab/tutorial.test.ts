@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** Checks the tutorial's claims. The lab's mutants show that each probe can fail. */
 import { assert, test } from "vitest"
 import { often } from "../setup/often.ts"

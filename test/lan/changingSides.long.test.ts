@@ -1,4 +1,3 @@
-// @duration 45 s
 /** Seven real nodes with a quorum, in network namespaces. The cluster grows during a split, and a node changes sides. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"

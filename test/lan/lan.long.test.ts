@@ -1,4 +1,3 @@
-// @duration 75 s
 /** Five real nodes on a LAN of network namespaces, with repeated host and cable faults. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 85 s
 /** Five real nodes on a LAN of network namespaces, which splits and changes its addresses. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

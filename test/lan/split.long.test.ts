@@ -1,4 +1,3 @@
-// @duration 35 s
 /**
  * Five real nodes on a LAN of network namespaces, with one killed host and one cut cable. Only guarantees that hold at
  * any speed are asserted; times are just reported.

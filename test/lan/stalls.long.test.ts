@@ -1,4 +1,3 @@
-// @duration 70 s
 /** Five real nodes on a LAN of network namespaces, with packet loss and stalls. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** Tests the checker against truly atomic objects, and against brute force. */
 import { assert, describe, it } from "vitest"
 import { fc } from "../setup/chance.ts"

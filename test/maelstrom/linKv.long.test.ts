@@ -1,4 +1,3 @@
-// @duration 12 s
 /** Real processes stay linearizable under network faults and leader loss, and serve again after recovery. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 15 s
 /** A node's replies to the workbench, and how it exits. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"

@@ -1,4 +1,3 @@
-// @duration 50 s
 /** What the commands and the library say when a feature cannot work. */
 import { Effect, Layer } from "effect"
 import { readFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** Features that meet in one game, on each of the three engines. */
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"

@@ -1,4 +1,3 @@
-// @duration 40 s
 import { describe } from "vitest"
 import { testColumn } from "./page.ts"
 

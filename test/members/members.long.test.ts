@@ -1,4 +1,3 @@
-// @duration 15 s
 import { it } from "vitest"
 import { quick, run, type Scenario, scenarios } from "./scenarios.ts"
 

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** The large instances of the majority protocol's model. */
 import { assert, test } from "vitest"
 import { large, longer } from "./instances.ts"

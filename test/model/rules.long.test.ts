@@ -1,4 +1,3 @@
-// @duration 40 s
 /** Every safety rule of the model is needed. */
 import { assert, test } from "vitest"
 import { rules } from "./instances.ts"

@@ -1,4 +1,3 @@
-// @duration 100 s
 /** What terminals show when players cannot connect. */
 import { assert, describe, test } from "vitest"
 import { eventually } from "../process/nodes.ts"

@@ -1,4 +1,3 @@
-// @duration 45 s
 /** What pages show when players cannot connect. The pictures are kept in `test-results/diagnosis`. */
 import { join } from "node:path"
 import type { Page } from "playwright-core"

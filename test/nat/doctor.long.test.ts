@@ -1,4 +1,3 @@
-// @duration 60 s
 /** `hostless doctor` against real coturn, behind each kind of NAT. */
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

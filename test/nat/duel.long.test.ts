@@ -1,4 +1,3 @@
-// @duration 80 s
 import { join } from "node:path"
 import { describe, test } from "vitest"
 import { complete } from "../process/commands.ts"

@@ -1,4 +1,3 @@
-// @duration 100 s
 /**
  * Five players on long, lossy lines, with the default timeouts. It needs a machine that is not overloaded.
  * `NAT_MINUTES` sets how long they play, `NAT_ROUNDS` how often the host is closed and killed, and `NAT_TABS` how many
@@ -9,14 +8,14 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { checkHistory, hostOf, latest, longestGapMs, playing, until } from "../browser/ledger.ts"
 import { figure, sleep } from "../process/nodes.ts"
-import { shortened } from "../setup/slice.ts"
+import { soaked } from "../setup/soak.ts"
 import { gather, missing, publish } from "./game.ts"
 import { type Nat, startInternet } from "./internet.ts"
 import { type Resident, residentOf, routesOf } from "./players.ts"
 
 const setting = (name: string, usual: number): number => Number(process.env[name] ?? usual)
-const minutes = setting("NAT_MINUTES", shortened(0.5, 15))
-const rounds = setting("NAT_ROUNDS", shortened(1, 10))
+const minutes = setting("NAT_MINUTES", soaked(0.5, 15))
+const rounds = setting("NAT_ROUNDS", soaked(1, 10))
 const tabs = setting("NAT_TABS", 0)
 
 /**

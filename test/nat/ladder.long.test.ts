@@ -1,16 +1,14 @@
-// @duration 45 s
 /** Players move up and down the ladder of routes while they play. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { checkHistory, latest, playing } from "../browser/ledger.ts"
 import { timeouts } from "../browser/tabs.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { gather, missing, publish } from "./game.ts"
 import { startInternet } from "./internet.ts"
 import { kinds, residentOf, untilRoutes } from "./players.ts"
 
 describe.skipIf(missing !== null)(`the ladder of routes (needs ${missing ?? "nothing more"})`, () => {
-  test.each(sliceOf(kinds, 2))("a %s prefers another player to a server, and outlives that player", async (kind) => {
+  test.each(kinds)("a %s prefers another player to a server, and outlives that player", async (kind) => {
     const internet = await startInternet()
     const site = await publish(internet, ["stun", "meet"], { timeouts })
     const [ada, bo, cy] = [
@@ -33,7 +31,7 @@ describe.skipIf(missing !== null)(`the ladder of routes (needs ${missing ?? "not
     checkHistory([ada, bo, cy])
   })
 
-  test.each(sliceOf(kinds, 2))("in relay-only mode, a %s sends nothing to the other home", async (kind) => {
+  test.each(kinds)("in relay-only mode, a %s sends nothing to the other home", async (kind) => {
     const internet = await startInternet()
     internet.core.sh(
       "nft 'table ip watch { chain forward { type filter hook forward priority 0; counter; }; }'"

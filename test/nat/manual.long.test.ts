@@ -1,4 +1,3 @@
-// @duration 85 s
 /** Follows docs/internet.md with the page's own configurations and commands, and measures the traffic of a relayed player. */
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Page } from "playwright-core"

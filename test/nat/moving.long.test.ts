@@ -1,10 +1,8 @@
-// @duration 40 s
 /** A player's network changes during a game. */
 import { describe, test } from "vitest"
 import { checkHistory, hostOf, longestGapMs, playing } from "../browser/ledger.ts"
 import { stopwatch } from "../process/machine.ts"
 import { figure, sleep } from "../process/nodes.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { gather, missing, publish, type Service } from "./game.ts"
 import { type Home, startInternet } from "./internet.ts"
 import { kinds, residentOf, untilRoutes } from "./players.ts"
@@ -18,7 +16,7 @@ const changes: Readonly<Record<string, (home: Home) => void>> = {
 }
 
 describe.skipIf(missing !== null)(`a changed network (needs ${missing ?? "nothing more"})`, () => {
-  test.each(sliceOf(cases, cases.length))("a %s keeps its seat, with %s", async (kind, name, services) => {
+  test.each(cases)("a %s keeps its seat, with %s", async (kind, name, services) => {
     const internet = await startInternet()
     const site = await publish(internet, services)
     const resident = async () => residentOf(kind, await internet.addHome("port-restricted", { delayMs: 15 }))

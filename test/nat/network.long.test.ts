@@ -1,4 +1,3 @@
-// @duration 12 s
 /** Checks the test network itself, so that the tests which use it cannot pass because a NAT is missing. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,11 +1,9 @@
-// @duration 60 s
 /** Two players behind every pair of NATs. Each pair has a game of its own, so no third player can relay for it. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { checkHistory, playing } from "../browser/ledger.ts"
 import { stopwatch } from "../process/machine.ts"
 import { eventually, figure, now } from "../process/nodes.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { missing, publish, type Service } from "./game.ts"
 import { type Nat, nats, startInternet } from "./internet.ts"
 import { type Kind, type Resident, residentOf, untilRoutes } from "./players.ts"
@@ -38,7 +36,7 @@ const diagnosisOf = ({ report }: Resident): Promise<string> =>
   eventually("a diagnosis", async () => (await report()).diagnoses?.[0]?.code ?? null, { timeoutMs: 20_000 })
 
 describe.skipIf(missing !== null)(`every pair of NATs (needs ${missing ?? "nothing more"})`, () => {
-  test.each(sliceOf(cases, cases.length))("connects or says why: $name", async ({ kinds, name, services }) => {
+  test.each(cases)("connects or says why: $name", async ({ kinds, name, services }) => {
     const internet = await startInternet()
     const site = await publish(internet, services)
     const residents = new Map<string, Resident>()
@@ -49,7 +47,7 @@ describe.skipIf(missing !== null)(`every pair of NATs (needs ${missing ?? "nothi
       return residents.get(key)!
     }
 
-    for (const pair of sliceOf(pairs, 4)) {
+    for (const pair of pairs) {
       const players = [await at(0, pair[0]), await at(1, pair[1])] as const
       const expected = diagnoses[pair.join(" ")]
       await players[1].join(await players[0].start(site))

@@ -1,4 +1,3 @@
-// @duration 30 s
 import { Schema } from "effect"
 import { assert, describe, it, vi } from "vitest"
 import { type AnyGame, prepare } from "../../src/games/index.ts"

@@ -1,4 +1,3 @@
-// @duration 20 s
 import { assert, describe, it } from "vitest"
 import { failureOf } from "../backend/clusters.ts"
 import { atRink, frameMs, settleMs, type Skater } from "./rinks.ts"

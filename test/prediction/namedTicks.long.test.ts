@@ -1,4 +1,3 @@
-// @duration 8 s
 /** Inputs count at the tick that they name, and a client that names the wrong ones gains nothing and harms nobody. */
 import { Context, Effect, Layer } from "effect"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 12 s
 /** The inputs of the public client count at the tick at which its frames showed them, whatever lies on their way. */
 import { assert, it } from "vitest"
 import { connectIn } from "../../src/client/connect.ts"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** Private clusters of real processes, on each transport. */
 import { Redacted } from "effect"
 import { readFileSync, writeFileSync } from "node:fs"

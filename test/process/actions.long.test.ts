@@ -1,4 +1,3 @@
-// @duration 100 s
 /** Actions through real nodes, sockets and SIGKILL. */
 import { Effect } from "effect"
 import { transformSync } from "esbuild"
@@ -8,7 +7,6 @@ import { WebSocket } from "ws"
 import { sendBursts } from "../actions/bursts.ts"
 import type { Dial } from "../actions/shapes.ts"
 import { sessionOf } from "../layers/screens/screenClient.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { gameFile } from "./gameFile.ts"
 import { relaxed } from "./machine.ts"
 import { agreed, Lan, RealNode, split, temporaryDirectory, untilAll } from "./nodes.ts"
@@ -97,7 +95,7 @@ const shapes: Record<string, (file: string) => Promise<Cluster>> = {
   runners
 }
 
-test.each(sliceOf(Object.keys(shapes), 3))(
+test.each(Object.keys(shapes))(
   "%s: 1,000 actions per client are applied exactly once and in order through stalls, reconnects and ten failovers",
   async (shape) => {
     const cluster = await shapes[shape]!(notebookFile())

@@ -1,4 +1,3 @@
-// @duration 15 s
 /** For every kind of disk failure, the node exits with a message and the others keep playing. */
 import { describe, test } from "vitest"
 import { disks, mayMount } from "./broken.ts"

@@ -1,4 +1,3 @@
-// @duration 25 s
 /** `hostless build` on the command line. `test/browser/tab*.test.ts` play what it writes. */
 import { strict as assert } from "node:assert"
 import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 12 s
 /** `doctor` and `play` name what is wrong with a server's certificate. */
 import { execSync, spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @longDuration 110 s
 /** The command line as users see it: its output and exit codes. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"

@@ -1,4 +1,3 @@
-// @longDuration 8 s
 /** What `play` and `serve` print for the person at the terminal. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 40 s
 /** Three processes of a committed game restart with a new version, one after the other. */
 import { join } from "node:path"
 import { assert, test } from "vitest"

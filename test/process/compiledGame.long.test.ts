@@ -1,4 +1,3 @@
-// @duration 45 s
 /** Rules that need Vite, in the commands. */
 import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 80 s
 /** Runs the commands of docs/containers.md verbatim with Podman, on two network namespaces. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
@@ -6,7 +5,6 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterEach, beforeAll, describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { complete, isRootWith, root, sharedDirectory } from "./commands.ts"
 import { linesOf, machines } from "./documented.ts"
 import { agreed, eventually, Run } from "./nodes.ts"
@@ -69,7 +67,7 @@ describe.skipIf(!isRootWith("umoci", "podman", "runc", "nats-server"))(
       }
     })
 
-    test.each(sliceOf(["On one bridge", "With host networking", "Behind NAT", "Through a broker"], 4))(
+    test.each(["On one bridge", "With host networking", "Behind NAT", "Through a broker"])(
       "%s",
       async (heading) => {
         const containers = await follow(heading)

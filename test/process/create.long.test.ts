@@ -1,4 +1,3 @@
-// @duration 50 s
 /** `npm create hostless`, from packed packages in an empty directory: each template is installed, tested and played in a browser. */
 import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
@@ -6,7 +5,6 @@ import { join } from "node:path"
 import { beforeAll, describe, onTestFinished, test } from "vitest"
 import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { complete, pack, quietly, root, sharedDirectory } from "./commands.ts"
 import { figure, Lan, now } from "./nodes.ts"
 
@@ -24,7 +22,7 @@ describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)"
     await complete(directory, "npm", ...quietly, "--prefix=.", ...packed)
   })
 
-  test.each(sliceOf(templates, 3))("$template", async ({ changed, key, rule, template }) => {
+  test.each(templates)("$template", async ({ changed, key, rule, template }) => {
     const [began, game] = [now(), join(directory, template)]
     await complete(directory, "npm", "create", "--offline", "hostless", template, "--", "--template", template)
     assert.ok(existsSync(join(game, ".gitignore")))

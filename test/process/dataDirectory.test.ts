@@ -1,4 +1,3 @@
-// @longDuration 50 s
 /** With --data-dir, a restarted node keeps its identity. An unusable directory is refused with advice. */
 import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"

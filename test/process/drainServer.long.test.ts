@@ -1,4 +1,3 @@
-// @duration 15 s
 /** `hostless drain` on `serve --storage`, which is a runner and a gateway in one process. */
 import { assert, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"

@@ -1,4 +1,3 @@
-// @duration 30 s
 /**
  * With --election raft, the Raft leader hosts. When it is killed, two of three real nodes continue with the same score,
  * but a single one waits.

@@ -1,4 +1,3 @@
-// @longDuration 45 s
 /** `hostless relay` as a real process, with the docs' example clients run verbatim. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"

@@ -1,4 +1,3 @@
-// @duration 115 s
 /** The single executable plays games on a bare Debian. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

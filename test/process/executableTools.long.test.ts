@@ -1,4 +1,3 @@
-// @duration 115 s
 /** The single executable's other commands and its cache, on a bare Debian. */
 import { strict as assert } from "node:assert"
 import { chmodSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"

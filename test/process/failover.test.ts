@@ -1,4 +1,3 @@
-// @longDuration 50 s
 /** The host's process is killed, paused or shut down, and the others keep playing. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

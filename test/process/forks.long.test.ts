@@ -1,4 +1,3 @@
-// @duration 50 s
 /**
  * A newcomer joins three real voters, and the leader and another voter are killed at an arbitrary moment. No node
  * continues from a state older than the remaining voter's. `test/cluster/forks.test.ts` runs thousands of these in

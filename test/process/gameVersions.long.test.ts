@@ -1,4 +1,3 @@
-// @duration 45 s
 /** `hostless replay` and `hostless simulate` with two versions of a game. */
 import { join } from "node:path"
 import { assert, test } from "vitest"

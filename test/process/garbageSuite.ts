@@ -11,7 +11,6 @@ import { strangerBodyBytesMax } from "../../src/protocol/Frame.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { keyOf, sessionOf } from "../layers/screens/screenClient.ts"
 import { often } from "../setup/often.ts"
-import { sliceOf } from "../setup/slice.ts"
 import * as Garbage from "./garbage.ts"
 import { stopwatch } from "./machine.ts"
 import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, split, untilAll } from "./nodes.ts"
@@ -387,7 +386,7 @@ const succession = "a peer that is heard, but neither reads nor answers, does no
 /** Sends `count` of each kind, each to fresh nodes. */
 export const garbage = (count: number): void => {
   describe("garbage", { timeout: 1_800_000 }, () => {
-    for (const [kind, act] of sliceOf(Object.entries(kinds(count)), 2)) {
+    for (const [kind, act] of Object.entries(kinds(count))) {
       test(kind, async () => {
         const scene = await play()
         await act(scene)

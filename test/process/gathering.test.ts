@@ -1,4 +1,3 @@
-// @longDuration 45 s
 /**
  * Real nodes find each other, agree on a host and admit others. Times are only reported here; `hostless bench` measures
  * them.

@@ -1,4 +1,3 @@
-// @duration 90 s
 /** Every way to get hostless without a registry, tried as a new user would: in empty directories, outside the checkout. */
 import { strict as assert } from "node:assert"
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
@@ -7,7 +6,6 @@ import { pathToFileURL } from "node:url"
 import { describe, onTestFinished, test } from "vitest"
 import { browsing, join as takeSeat } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { commitAll, complete, copyCheckout, pack, quietly, root } from "./commands.ts"
 import { eventually, Lan, type Launcher, Run, temporaryDirectory, untilAll } from "./nodes.ts"
 
@@ -140,5 +138,5 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
     ]),
     { name: "creates a game from a fresh clone", run: clones }
   ]
-  for (const { name, run } of sliceOf(ways, ways.length)) test(name, run)
+  for (const { name, run } of ways) test(name, run)
 })

@@ -1,4 +1,3 @@
-// @duration 40 s
 /** Journals and replays of real processes. */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

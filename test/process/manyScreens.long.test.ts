@@ -1,4 +1,3 @@
-// @duration 30 s
 /** A thousand local clients are unaffected by the quotas for remote addresses. */
 import assert from "node:assert/strict"
 import { onTestFinished, test } from "vitest"

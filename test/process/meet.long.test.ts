@@ -1,4 +1,3 @@
-// @duration 25 s
 /** A real `hostless meet` serves one room within 256 MB while other addresses press against all of its limits at once. */
 import { strict as assert } from "node:assert"
 import { randomBytes } from "node:crypto"

@@ -1,4 +1,3 @@
-// @duration 15 s
 /** The flags of `meet` for STUN and TURN, and `--allow-embed` on every command that serves a page. */
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

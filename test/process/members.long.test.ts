@@ -1,4 +1,3 @@
-// @duration 50 s
 /** Removing nodes from a private cluster, and its thin clients: real processes, as users start them. */
 import { Redacted } from "effect"
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 40 s
 /** Nodes of the previous release and of the working copy play one match, and take turns as its host. */
 import { assert, test } from "vitest"
 import { previousCommand, previousVersion, whyNoPrevious } from "../compat/previous.ts"

@@ -1,4 +1,3 @@
-// @duration 30 s
 /** Tests the output of `hostless new`, using this clone's library and Effect instead of installed ones. */
 import { strict as assert } from "node:assert"
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"

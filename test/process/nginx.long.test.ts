@@ -1,4 +1,3 @@
-// @duration 10 s
 /** A class plays behind a real nginx, configured as in docs/operations.md. Skipped if nginx is not installed. */
 import assert from "node:assert/strict"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** The commands that take the user's own game file. */
 import { strict as assert } from "node:assert"
 import { mkdirSync, writeFileSync } from "node:fs"

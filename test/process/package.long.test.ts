@@ -1,4 +1,3 @@
-// @duration 75 s
 /** The package as users get it: packed, installed into a project, then type-checked and run with the docs' examples. */
 import { strict as assert } from "node:assert"
 import {

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** The PostgreSQL storage against real servers: fencing, faults, failover, TLS and PgBouncer. */
 import { Context, Effect, Exit, Layer, Logger, Scope } from "effect"
 import { spawnSync } from "node:child_process"

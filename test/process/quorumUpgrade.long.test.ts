@@ -1,4 +1,3 @@
-// @duration 115 s
 /** A `--quorum` cluster of the previous release is killed, and continues as the working copy with nothing lost. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 25 s
 /** `npm run bench -- raft` measures real nodes and reports the results. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"

@@ -1,4 +1,3 @@
-// @duration 20 s
 /** A shortened run of the raft-frames study produces every figure and the chart. */
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 30 s
 /** `npm run release`, in a scratch repository with a copy of this one's files. */
 import { strict as assert } from "node:assert"
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 90 s
 /** Real runners whose machines are replaced or move, while players play. */
 import { Effect, Exit, Scope } from "effect"
 import { cpSync, readdirSync } from "node:fs"

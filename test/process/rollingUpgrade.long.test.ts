@@ -1,4 +1,3 @@
-// @duration 115 s
 /** The nodes of a `--quorum` cluster are upgraded from the previous release one by one. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 25 s
 /** A room whose name is not ASCII, from the command line to the disk and back. */
 import { strict as assert } from "node:assert"
 import { existsSync } from "node:fs"

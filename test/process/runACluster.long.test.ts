@@ -1,4 +1,3 @@
-// @duration 50 s
 /** Runs the commands of docs/run-a-cluster.md verbatim, on four network namespaces. */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

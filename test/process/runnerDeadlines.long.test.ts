@@ -1,4 +1,3 @@
-// @duration 45 s
 import { assert, test } from "vitest"
 import type { RoomState } from "../../src/core/Room.ts"
 import { decodeBody } from "../../src/protocol/Frame.ts"

@@ -1,4 +1,3 @@
-// @duration 105 s
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
 import { figure, now, type RealNode, sleep } from "./nodes.ts"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** A deploy with another `State`, on real runners, seen through the public client. */
 import { assert, onTestFailed, test } from "vitest"
 import type { ClientError } from "../../src/client/index.ts"

@@ -1,4 +1,3 @@
-// @duration 25 s
 /** Hidden cards on real servers. `test/secrets/hidden.test.ts` compares the exact bytes in virtual time. */
 import { strict as assert } from "node:assert"
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 110 s
 /** Runners and gateways as real processes, over their own Raft. */
 import { once } from "node:events"
 import { mkdirSync, symlinkSync } from "node:fs"
@@ -8,7 +7,6 @@ import { assert, describe, onTestFinished, test } from "vitest"
 import type { Report } from "../../src/programs/bench/Cluster.ts"
 import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { complete, has, root } from "./commands.ts"
 import { agreed, figure, Lan, program, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
@@ -24,7 +22,7 @@ const ready = (runners: ReadonlyArray<RealNode>) =>
 
 const places = (lan: Lan) => [1, 2, 3].map(() => lan.nextAddress())
 
-test.each(sliceOf(["kill", "silent", "drain"], 3))(
+test.each(["kill", "silent", "drain"])(
   "30 rooms of 4 lose nothing when each runner goes in turn: %s",
   async (mode) => {
     const args = `bench cluster --rooms 30 --players 4 --seconds 2 --kill 3 --json --mode ${mode}`.split(" ")
@@ -75,7 +73,7 @@ describe.skipIf(findChromium() === null || !has("nats-server"))(
   () => {
     const { open } = browsing()
 
-    test.each(sliceOf(["tick", "committed"], 2))(
+    test.each(["tick", "committed"])(
       "%s: is played on a LAN, through a broker, and on a cluster whose runner dies",
       async (template) => {
         const project = join(temporaryDirectory(), "mine")

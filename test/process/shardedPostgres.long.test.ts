@@ -1,4 +1,3 @@
-// @duration 95 s
 /** Runners and gateways on a real PostgreSQL that is paused and restarted. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect } from "effect"

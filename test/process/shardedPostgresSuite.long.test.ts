@@ -1,4 +1,3 @@
-// @duration 40 s
 /** The storage contract and a refused password, on a real PostgreSQL. */
 import { Effect } from "effect"
 import { assert, describe, test } from "vitest"

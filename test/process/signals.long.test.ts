@@ -1,4 +1,3 @@
-// @duration 80 s
 /**
  * Every fault of a real cluster shows in a log line or `/ready`, and so does its end. The delays are printed, not
  * asserted. Each test has its own network namespace.

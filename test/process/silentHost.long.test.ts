@@ -1,4 +1,3 @@
-// @duration 50 s
 /** The `duel` template on three servers, whose host is stopped while the players on the other two keep moving. */
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** `hostless simulate` as users see it: determinism across processes, the report, and exit codes. */
 import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"

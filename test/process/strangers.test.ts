@@ -1,4 +1,3 @@
-// @longDuration 15 s
 /** Remote clients hold as many connections as they can on each port, and others still get in. */
 import assert from "node:assert/strict"
 import { spawnSync } from "node:child_process"

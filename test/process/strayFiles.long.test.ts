@@ -1,4 +1,3 @@
-// @duration 10 s
 /** Files that hostless did not write: in a data directory, and where a command is asked to write. */
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,4 +1,3 @@
-// @duration 30 s
 /** The help of the studies in bench/, and how the hostless command reaches them. */
 import { strict as assert } from "node:assert"
 import { existsSync, readFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 12 s
 /** A player at a real terminal (tmux), against a bot. */
 import { spawnSync } from "node:child_process"
 import { assert, describe, it, onTestFinished } from "vitest"

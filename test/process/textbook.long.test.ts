@@ -1,4 +1,3 @@
-// @duration 15 s
 /** `--textbook` on real nodes. */
 import { assert, test } from "vitest"
 import { relaxed } from "./machine.ts"

@@ -1,4 +1,3 @@
-// @duration 30 s
 /** Real nodes that start from copies of one data directory, on each transport. */
 import { strict as assert } from "node:assert"
 import { copyFileSync } from "node:fs"

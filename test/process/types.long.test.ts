@@ -1,4 +1,3 @@
-// @duration 5 s
 /** What strict TypeScript says about a user's game, with the built declarations. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** Real servers with data directories are restarted with a newer version of their game. */
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,4 +1,3 @@
-// @duration 60 s
 /** Real processes that find each other at a relay and link over WebRTC, all on loopback. */
 import { Redacted } from "effect"
 import { writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @duration 75 s
 /** Our MessagePack decoder against the library's: the same values for the same bytes, and refusals only where intended. */
 import { Decoder } from "@msgpack/msgpack"
 import { isDeepStrictEqual } from "node:util"

@@ -1,4 +1,3 @@
-// @duration 15 s
 import { it } from "vitest"
 import { compareGames } from "./hidden.ts"
 

@@ -1,4 +1,3 @@
-// @duration 20 s
 /** The simulator's oracles, including the one for private views, accept a card game under random faults. */
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"

@@ -1,4 +1,4 @@
-/** Iteration counts: lower in `npm test`, higher in `npm run test:long`. */
+/** Scripted cases of a quick file that only `npm run test:long` runs. For repetitions, see soak.ts. */
 const isLong = process.env["TEST_LONG"] === "true"
 
 export const often = <A>(short: A, long: A): A => isLong ? long : short

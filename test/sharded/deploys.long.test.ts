@@ -1,4 +1,3 @@
-// @duration 60 s
 /** Deploys and sleeping rooms under random faults. `npm run bench -- shards --deploys` runs more seeds. */
 import { assert, test } from "vitest"
 import * as Runs from "../../src/simulation/sharded/Runs.ts"

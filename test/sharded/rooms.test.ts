@@ -1,4 +1,3 @@
-// @longDuration 25 s
 /** The life cycle of rooms on runners and gateways, in virtual time. */
 import { Context, Effect, Fiber, Logger, LogLevel, type Scope, Stream } from "effect"
 import { assert, it } from "vitest"

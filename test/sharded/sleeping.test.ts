@@ -1,4 +1,3 @@
-// @longDuration 30 s
 import { Clock, Context, Effect } from "effect"
 import { assert, it } from "vitest"
 import { OwnRooms } from "../../src/services/OwnRooms.ts"

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 import { Context, Effect } from "effect"
 import { assert, it } from "vitest"
 import { KnownRegistry } from "../../src/layers/cluster/KnownRegistry.ts"

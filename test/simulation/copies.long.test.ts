@@ -1,4 +1,3 @@
-// @duration 50 s
 /** A node and a copy of its directory each give one side of a split a majority. Afterwards the cluster must be one again. */
 import { assert, describe, it } from "vitest"
 import { Gather, Raftian } from "../../src/games/index.ts"

@@ -1,4 +1,3 @@
-// @duration 70 s
 /** Scripted runs that strain the majority protocol, with both of the options that select it. */
 import { assert, describe, it, onTestFinished, vi } from "vitest"
 import { Gather } from "../../src/games/index.ts"

@@ -1,10 +1,8 @@
-// @duration 100 s
 /** Runs the seeds with which the simulator found bugs. `findings.test.ts` guards their scripted tests. */
 import { assert, describe, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
 import { faultKinds } from "../../src/simulation/faults/Fault.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { findings, later, latest } from "./findings.ts"
 
 const servers = { nodes: 3, players: 4, transport: "udp" } as const
@@ -28,10 +26,7 @@ describe("regression", () => {
       seconds,
       seed,
       what
-    } of sliceOf(
-      findings,
-      3
-    )
+    } of findings
   ) {
     it(`${what} (seed ${seed})`, () => {
       const { violation } = Simulation.run({

@@ -1,9 +1,7 @@
-// @duration 100 s
 /** Every way to run a cluster keeps its promises under random faults. `.ci/simulate.js` does this with fresh seeds. */
 import { assert, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
-import { sliceOf } from "../setup/slice.ts"
 import { settings } from "./settings.ts"
 
 type Setup = readonly [name: string, change: Partial<Simulation.Settings>, seeds: ReadonlyArray<bigint>]
@@ -33,7 +31,7 @@ const setups: ReadonlyArray<Setup> = [
 
 const runs = setups.flatMap(([name, change, seeds]) => seeds.map((seed) => ({ name, change, seed })))
 
-for (const { change, name, seed } of sliceOf(runs, 5)) {
+for (const { change, name, seed } of runs) {
   it(`${name} keep all promises (seed ${seed})`, () => {
     assert.isNull(Simulation.run(settings({ ...change, preempt: seed !== 32n, seed })).violation)
   })

@@ -1,4 +1,3 @@
-// @longDuration 70 s
 /** Simulations of whole clusters: determinism, the choice of faults, and the shrinking of findings. */
 import { assert, describe, it } from "vitest"
 import type { FaultKind } from "../../src/simulation/faults/Fault.ts"

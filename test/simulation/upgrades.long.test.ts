@@ -1,4 +1,3 @@
-// @duration 40 s
 /** Every kind of cluster is upgraded in the middle of random faults. */
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"

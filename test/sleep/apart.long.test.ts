@@ -1,4 +1,3 @@
-// @duration 3 s
 /** A match between players who are never there together, as docs/long-matches.md describes it. */
 import { Schema } from "effect"
 import { assert, it } from "vitest"

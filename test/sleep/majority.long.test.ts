@@ -1,4 +1,3 @@
-// @duration 70 s
 import { describe } from "vitest"
 import { each } from "./each.ts"
 import { together, withQuorum } from "./stories.ts"

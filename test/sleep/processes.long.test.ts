@@ -1,4 +1,3 @@
-// @duration 70 s
 /** Sleeping rooms with real servers, a real disk and the public client. */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"

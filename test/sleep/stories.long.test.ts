@@ -1,4 +1,3 @@
-// @duration 50 s
 import { describe } from "vitest"
 import { each } from "./each.ts"
 import { alone, together, withoutQuorum } from "./stories.ts"

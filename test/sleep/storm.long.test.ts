@@ -1,4 +1,3 @@
-// @duration 60 s
 /** With TEST_SEEDS, each mode runs that many seeds, from TEST_FIRST_SEED. */
 import { assert, test } from "vitest"
 import { storm } from "./storm.ts"

@@ -1,4 +1,3 @@
-// @duration 40 s
 /** Arbitrary values from clients, sent to every template through servers. */
 import { it } from "vitest"
 import { echo, play, template, templates } from "./sessions.ts"

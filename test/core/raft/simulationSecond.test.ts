@@ -1,4 +1,3 @@
-// @longDuration 90 s
 /** Half of the random schedules: see `simulation/halves.ts`. */
 import { playHalf } from "./simulation/halves.ts"
 

@@ -1,4 +1,3 @@
-// @longDuration 30 s
 /** A committed game's stored log is only ever applied with the rules and the format that it was written with. */
 import { Context, Effect, Either, Layer, Logger, Schedule, Schema } from "effect"
 import * as Fs from "node:fs"

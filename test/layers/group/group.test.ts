@@ -1,4 +1,3 @@
-// @longDuration 20 s
 /** How unconfigured nodes become, and remain, the voters of one Raft log. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"

@@ -1,4 +1,3 @@
-// @longDuration 20 s
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, Either, ExecutionStrategy, Exit, Layer, Schema, Scope } from "effect"
 import { spawn } from "node:child_process"

@@ -1,4 +1,3 @@
-// @longDuration 120 s
 /** Garbage on every port is rejected and counted, does not affect an established link, and leaks no memory. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, Layer, Logger, LogLevel, type Scope, Stream } from "effect"

@@ -1,4 +1,3 @@
-// @duration 10 s
 /** Over UDP, each connection gets a port of its own, which must not make one node look like many. */
 import { Context, Effect, Layer, Logger } from "effect"
 import { assert, test } from "vitest"

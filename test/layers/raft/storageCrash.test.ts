@@ -1,4 +1,3 @@
-// @longDuration 100 s
 /**
  * After a crash, a Raft storage has every acknowledged write plus a prefix of the rest, each write complete. So no node
  * votes twice in a term.

@@ -1,4 +1,3 @@
-// @longDuration 50 s
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import sqlite from "node-sqlite3-wasm"

@@ -1,4 +1,3 @@
-// @longDuration 20 s
 /** A tab's node on a virtual LAN, with its browser's storage in memory. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
 import { assert, describe, it } from "vitest"

@@ -1,4 +1,3 @@
-// @duration 65 s
 /** The conformance suites over WebRTC: in memory, and over real connections with a real meeting server on loopback. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Layer, Logger, LogLevel } from "effect"

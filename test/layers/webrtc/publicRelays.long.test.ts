@@ -1,4 +1,3 @@
-// @duration 90 s
 /**
  * A room of tabs plays at relays with the default limits of strfry, nostream and nostr-rs-relay, in virtual time. To save
  * CPU time, the players take turns, and heartbeats and the other timers between peers are slower than usual. Every

@@ -1,4 +1,3 @@
-// @duration 30 s
 /** An idle cluster slows down, and nobody notices. */
 import { assert, it } from "vitest"
 import { play, type Scenario, scenarios } from "./play.ts"

@@ -1,4 +1,3 @@
-// @duration 15 s
 import { assert, it } from "vitest"
 import { play, type Scenario, scenarios } from "./play.ts"
 

@@ -1,4 +1,3 @@
-// @duration 20 s
 import { assert, test } from "vitest"
 import { between } from "../../../src/simulation/sharded/Partition.ts"
 import type { Script } from "../../../src/simulation/sharded/Script.ts"

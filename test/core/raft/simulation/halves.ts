@@ -5,11 +5,11 @@
  */
 import { assert, describe, it } from "vitest"
 import { often } from "../../../setup/often.ts"
-import { shortened } from "../../../setup/slice.ts"
+import { soaked } from "../../../setup/soak.ts"
 import type { Counts } from "./Machine.ts"
 import { run } from "./run.ts"
 
-const schedules = Number(process.env["RAFT_SCHEDULES"] ?? often(600, shortened(10_000, 20_000)))
+const schedules = Number(process.env["RAFT_SCHEDULES"] ?? often(600, soaked(10_000, 20_000)))
 const first = Number(process.env["RAFT_FIRST"] ?? 1)
 const halves = 2
 /** Each batch is a separate test, so that the worker can respond to Vitest in between. */

@@ -1,6 +1,6 @@
 /**
  * A Vitest reporter. It prints how long each test folder took, and writes the run's counts to test-results/counts (or
- * COUNTS) as shell assignments, with the names of skipped tests and each file's duration next to them.
+ * COUNTS) as shell assignments, with the names of all tests, the skipped ones and each file's duration next to them.
  *
  * A test that passes only on a retry counts as a failure.
  */
@@ -72,6 +72,7 @@ export default class Counts {
         inState("failed").length + broken.length + again.length
       }\nskipped=${skipped.length}\n`
     )
+    writeFileSync(join(dirname(file), `names.${basename(file)}`), tests.map((test) => `${nameOf(test)}\n`).join(""))
     const slowestFirst = modules.toSorted((a, b) => secondsOf(b) - secondsOf(a))
     const durations = slowestFirst.map((module) => `${column(secondsOf(module))} ${relative(".", module.moduleId)}\n`)
     writeFileSync(join(dirname(file), `seconds.${basename(file)}`), durations.join(""))

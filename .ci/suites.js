@@ -1,6 +1,6 @@
 /** Which test files belong to which suite. CONTRIBUTING.md describes the suites. */
-import { readdirSync, readFileSync } from "node:fs"
-import { join, resolve, sep } from "node:path"
+import { existsSync, readdirSync, readFileSync } from "node:fs"
+import { join, posix, resolve, sep } from "node:path"
 
 export const root = resolve(import.meta.dirname, "..")
 
@@ -14,15 +14,38 @@ const testFiles = () =>
 /** @param {string} path */
 const suiteOf = (path) => /\.(journey|long|soak)\.test\./.exec(path)?.[1] ?? "quick"
 
-/** @param {string} path @param {RegExp} pattern */
-const mentions = (path, pattern) => pattern.test(readFileSync(join(root, path), "utf8"))
+/** @param {string} path */
+const read = (path) => readFileSync(join(root, path), "utf8")
+
+/**
+ * Whether a test file, or a module outside src/ that it imports directly or indirectly, matches the pattern.
+ * @param {string} path @param {RegExp} pattern
+ */
+const reaches = (path, pattern) => {
+  const modules = new Set([path])
+  for (const module of modules) {
+    const text = read(module)
+    if (pattern.test(text)) return true
+    for (const [, target = ""] of text.matchAll(/^(?:import (?!type ).*|\}) from "(\..*\.tsx?)"$/gm)) {
+      const imported = posix.join(module, "..", target)
+      // Some tests contain the source text of a project, with its own imports.
+      if (!imported.startsWith("src/") && existsSync(join(root, imported))) modules.add(imported)
+    }
+  }
+  return false
+}
+
+/** Whether a file starts processes or browsers, which other tests beside it could starve. @param {string} path */
+export const startsProcesses = (path) => reaches(path, /"(?:node:child_process|playwright-core|puppeteer-core)"/)
 
 /** `*.long.test.ts`, and the quick files that have further cases. */
 export const longFiles = () =>
   testFiles().filter((path) =>
-    suiteOf(path) === "long" || (suiteOf(path) === "quick" && mentions(path, /setup\/often/))
+    suiteOf(path) === "long" || (suiteOf(path) === "quick" && read(path).includes("setup/often"))
   )
 
 /** `*.soak.test.ts`, and the files that take a seed or a number of repetitions. */
 export const soakFiles = () =>
-  testFiles().filter((path) => suiteOf(path) === "soak" || mentions(path, /setup\/(chance|soak)/))
+  testFiles().filter((path) =>
+    suiteOf(path) === "soak" || read(path).includes("setup/chance") || reaches(path, /setup\/soak/)
+  )

@@ -8,13 +8,13 @@ import { mainRoom } from "../../src/protocol/Ids.ts"
 import { Replica } from "../../src/services/Replica.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { often } from "../setup/often.ts"
+import { testSeed } from "../setup/chance.ts"
+import { soaked } from "../setup/soak.ts"
 import { advance, agreedHost, lostOf, makeCluster, setbacks, stateOf, statusOf, unlawfulReigns } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
 
-const schedules = Number(process.env["SCHEDULES"] ?? often(8, 60))
-/** `SEED=…` sets the first seed. */
-const first = Number(process.env["SEED"] ?? 1)
+const schedules = Number(process.env["SCHEDULES"] ?? soaked(8, 60))
+const first = testSeed
 
 const game = tallyOf({ tickRate: 5 })
 

@@ -15,6 +15,7 @@ import { game as committedTally, goesOn } from "../committed/playing.ts"
 import { about, valuesOf } from "../fuzz/messages.ts"
 import { chanceOf } from "../setup/chance.ts"
 import { often } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { inTime, settledOn } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 import * as Puppet from "./puppet.ts"
@@ -27,7 +28,7 @@ const perTurn = 12
 /** Link-level messages are tested with the links. */
 const said = (Object.keys(conversations) as ReadonlyArray<Conversation>).filter((name) => name !== "handshake")
 const messages = said.flatMap((name) =>
-  valuesOf(conversations[name].schema, often(16, 300)).map((message) =>
+  valuesOf(conversations[name].schema, soaked(16, 300)).map((message) =>
     [name, about([liar, ...others].map(idOf), message)] as const
   )
 )
@@ -91,7 +92,7 @@ const takenBy = ({ Input, State }: AnyGame) => ({ inputs: valuesOf(Input, 40), s
 /** Sends all messages. Returns the components that failed, and the cluster after the sender has gone. */
 const afterAll = (
   state: string,
-  { dying = [], game = tally, options = {}, times = often(1, 8) }: Scene,
+  { dying = [], game = tally, options = {}, times = soaked(1, 8) }: Scene,
   taken: Pick<Around, "inputs" | "states"> = takenBy(game)
 ) =>
   Effect.gen(function*() {

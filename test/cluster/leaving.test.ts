@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import * as Random from "../../src/core/Random.ts"
-import { often } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { inTime } from "./checks.ts"
 import { advance, type Cluster, makeCluster, statusOf } from "./cluster.ts"
 
@@ -35,7 +35,7 @@ describe("a clean shutdown lets the other nodes continue", () => {
         assert.isAbove(cluster.node(2).views.at(-1)!.view.clock, clock)
       }))
 
-    for (const seed of often([3, 6], Array.from({ length: 100 }, (_, i) => i))) {
+    for (const seed of soaked([3, 6], Array.from({ length: 100 }, (_, i) => i))) {
       inTime(`${name}: one after another while others are paused, seed ${seed}`, () =>
         Effect.gen(function*() {
           const random = Random.source(seed)

@@ -5,7 +5,7 @@ import { countMax } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import { lie } from "../../src/simulation/faults/Lies.ts"
 import { chanceOf, fc } from "../setup/chance.ts"
-import { often } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import type { Message } from "./bully/Network.ts"
 import { scenario } from "./bully/scenarios.ts"
 import { coordinator, refOf, refused, reignOf, Script } from "./bully/Script.ts"
@@ -104,7 +104,7 @@ describe("a lying node", () => {
           }
           for (const { state } of simulation.living) assert.isBelow(state.accepted!.epoch, countMax * 0.6)
         }),
-        { numRuns: often(150, 2_000) }
+        { numRuns: soaked(150, 2_000) }
       )
     }, 600_000)
   }

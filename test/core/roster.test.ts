@@ -1,10 +1,10 @@
 /** Merging the decisions of a private cluster's moderators. */
-import { FastCheck } from "effect"
 import { assert, describe, it } from "vitest"
 import { KnownMembers, presentForMs } from "../../src/core/members/KnownMembers.ts"
 import * as Rosters from "../../src/core/members/Roster.ts"
 import { PeerId } from "../../src/protocol/Ids.ts"
 import { knownMax, type Roster } from "../../src/protocol/Members.ts"
+import { FastCheck } from "../setup/chance.ts"
 
 const keyOf = (n: number): string => n.toString(16).padStart(64, "0")
 const everyone = [1, 2, 3, 4].map(keyOf)

@@ -8,10 +8,11 @@ import { parse } from "../../src/core/udp/Packet.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
 import { fc } from "../setup/chance.ts"
 import { often } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { type Conditions, type End, id, Pair, quantile, whole } from "./udp/Pair.ts"
 
 const tickMs = 1_000 / 60
-const runs = Number(process.env["UDP_RUNS"] ?? often(20, 60))
+const runs = Number(process.env["UDP_RUNS"] ?? soaked(20, 60))
 
 const bytesOf = (length: number, seed: number): Uint8Array => {
   const chance = new Chance(BigInt(seed))

@@ -1,7 +1,8 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Gather, type GatherInput, type GatherState } from "../../src/games/index.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { botsPlay } from "./bots.ts"
 import { input, type Inputs, joined, scene, seatOf } from "./gatherScenes.ts"
 
@@ -19,7 +20,7 @@ describe("GatherBot", () => {
   slow(it)("1 or 16 bots finish a round within two minutes, even with stale views", () => {
     for (const seats of [1, 2, 4, 16]) {
       for (const lag of [0, 3, 8]) {
-        for (let seed = 0; seed < often(1, 3); seed++) {
+        for (let seed = 0; seed < soaked(1, 3); seed++) {
           const start = joined(seed, ...Array.from({ length: seats }, (_, index) => index + 1))
           const end = playBots(start, 7200, lag)
           assert.isAtLeast(end.round, 2, `${seats} bots, lag ${lag}, seed ${seed}`)

@@ -6,7 +6,7 @@ import * as Random from "../../src/core/Random.ts"
 import * as StateHash from "../../src/core/StateHash.ts"
 import { Gather, gatherRules, type GatherState } from "../../src/games/index.ts"
 import { fc } from "../setup/chance.ts"
-import { often } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { beforeWin, input, joined, line, overlap, play, scene, scoresOf, scripts, seatOf } from "./gatherScenes.ts"
 
 describe("Gather", () => {
@@ -96,7 +96,7 @@ describe("Gather", () => {
           assert.isTrue(state.round === before.round || state.round === before.round + 1)
         })
       }),
-      { numRuns: often(50, 200) }
+      { numRuns: soaked(50, 200) }
     )
   })
 

@@ -1,7 +1,8 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Pong, type PongInput, type PongState } from "../../src/games/index.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { begun, input, playBots, scene, seatOf, type Seats } from "./pongScenes.ts"
 
 /** The inputs of a seat's bot, tick by tick, for an unchanging view. */
@@ -17,7 +18,7 @@ const asks = (state: PongState, seat: number, ticks: number, random: () => numbe
 describe("PongBot", () => {
   slow(it)("bots always finish a five-point match within five minutes, even with stale views", () => {
     const winners = new Map<number, number>()
-    for (let seed = 0; seed < often(50, 200); seed++) {
+    for (let seed = 0; seed < soaked(50, 200); seed++) {
       const seats = [2, 3, 4][seed % 3] as Seats
       const { state, ticks } = playBots(begun(seed, seats), 5 * 60 * 60, [1, 3, 8][seed % 7 % 3]!, seed + 1)
       assert.strictEqual(state.phase, "over", `${seats} bots, seed ${seed}`)
@@ -25,7 +26,7 @@ describe("PongBot", () => {
       if (seats === 2) winners.set(state.winner!, (winners.get(state.winner!) ?? 0) + 1)
     }
     // Neither side has an advantage.
-    for (const won of winners.values()) assert.isAtLeast(won, often(5, 15))
+    for (const won of winners.values()) assert.isAtLeast(won, soaked(5, 15))
   })
 
   it("returns most balls, but not all", () => {

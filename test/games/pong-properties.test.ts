@@ -16,7 +16,8 @@ import {
   velocityFrom
 } from "../../src/games/pong/Board.ts"
 import { fc } from "../setup/chance.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import {
   begun,
   guardedSides,
@@ -110,7 +111,7 @@ describe("Pong", () => {
           }
         })
       }),
-      { numRuns: often(15, 100) }
+      { numRuns: soaked(15, 100) }
     )
   })
 

@@ -1,7 +1,7 @@
 /** Tests the checker against truly atomic objects, and against brute force. */
 import { assert, describe, it } from "vitest"
 import { fc } from "../setup/chance.ts"
-import { often } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { isLinearizable } from "./bruteForce.ts"
 import { check, describeVerdict } from "./check.ts"
 import { any, atomic, keyValue, register, type Subject, withOutput } from "./histories.ts"
@@ -105,7 +105,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
           found[verdict._tag]++
           assert.strictEqual(verdict._tag === "linearizable", isLinearizable(subject.make, operations))
         }),
-        { numRuns: often(500, 2000) }
+        { numRuns: soaked(500, 2000) }
       )
       assert.isAbove(found["not-linearizable"], 100)
       assert.isAbove(found.linearizable, 100)

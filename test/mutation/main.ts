@@ -5,19 +5,16 @@ import { rmSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import { changesIn } from "../../.ci/changes.js"
 import { all } from "./all.ts"
-import { shareOf } from "./share.ts"
 import { sourceDirectory, switchedSources } from "./switches.ts"
 import type { Verdict } from "./verdict.ts"
 import type { Task } from "./worker.ts"
 
-const usage = `Usage: npm run mutants -- [TEXT...] [--share] [--survey N] [--trace PREFIX] [--jobs N]
+const usage = `Usage: npm run mutants -- [TEXT...] [--survey N] [--trace PREFIX] [--jobs N]
 
-Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite: "cluster:",
-"privacy:", "runners:", "voters:", "signals:", "lab:", "raft:", "actions:" or "evenings:".
+Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite:
+${[...new Set(all.map(({ suite }) => suite))].join(", ")}.
 
-  --share         runs only this commit's share, as CI does: the mutants of its changed files, and a twelfth of the rest
   --survey N      runs N variations of each scenario and marks each: x caught, ? another finding, . no finding
   --trace PREFIX  writes the last runs to PREFIX.mutated.txt and PREFIX.unmutated.txt
   --jobs N        the number of worker processes (default: one for each core)`
@@ -28,17 +25,13 @@ const timeoutMs = 600_000
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
-    share: { type: "boolean" },
     survey: { type: "string" },
     trace: { type: "string" },
     jobs: { type: "string", default: String(availableParallelism()) },
     help: { type: "boolean" }
   }
 })
-const offered = values.share ? shareOf(all, changesIn(join(sourceDirectory, ".."))) : all
-const selected = offered.filter(({ name }) =>
-  positionals.length === 0 || positionals.some((text) => name.includes(text))
-)
+const selected = all.filter(({ name }) => positionals.length === 0 || positionals.some((text) => name.includes(text)))
 const counts = [values.jobs, values.survey ?? "1"]
 if (values.help || selected.length === 0 || !counts.every((count) => /^[1-9]\d*$/.test(count))) {
   console.log(selected.length === 0 ? `No mutant matches ${positionals.join(" or ")}.\n\n${usage}` : usage)
@@ -82,7 +75,7 @@ const ask = (worker: ChildProcess, task: Task): Promise<Verdict> =>
   new Promise((resolve) => {
     const before = usageOf(worker).cpuMs
     const timer = setInterval(() => {
-      // CI runs the mutants only while a core is idle, and a worker that is waiting for one is not stuck.
+      // A worker that is waiting for a core on a busy machine is not stuck.
       const { cpuMs, isRunnable } = usageOf(worker)
       if (!isRunnable || cpuMs - before > timeoutMs / 2) worker.kill("SIGKILL")
     }, timeoutMs)

@@ -1,6 +1,6 @@
 /**
- * Seeded randomness for tests. `npm test` always uses the same seed, so it never blocks a change for an old bug. The
- * long tests print a new seed for each run, and `TEST_SEED=… npx vitest run FILE` reproduces it.
+ * Seeded randomness for tests. The suites always use the same seed, so they never block a change for an old bug.
+ * `npm run soak` sets TEST_SEED to fresh ones.
  */
 import * as FastCheck from "effect/FastCheck"
 import * as fc from "fast-check"

@@ -37,7 +37,7 @@ const titlesIn = async (source: string): Promise<ReadonlyArray<string>> => {
   return visit(parseAst(code))
 }
 
-const isInNpmTest = (file: string): boolean => file.endsWith(".test.ts") && !/\.long\.|^compat\//.test(file)
+const runsInCi = (file: string): boolean => file.endsWith(".test.ts") && !/\.(?:long|soak)\.|^compat\//.test(file)
 
 it("tests that are long-only, skipped or commented out do not count", async () => {
   const source = `
@@ -50,7 +50,7 @@ it("tests that are long-only, skipped or commented out do not count", async () =
     it.skip("skipped", () => {})
     // it("commented out", () => {})`
   assert.deepStrictEqual(await titlesIn(source), ["plain", "with … nodes"])
-  assert.deepStrictEqual(["a.test.ts", "a.long.test.ts", "a.ts"].filter(isInNpmTest), ["a.test.ts"])
+  assert.deepStrictEqual(["a.test.ts", "a.long.test.ts", "a.ts"].filter(runsInCi), ["a.test.ts"])
 })
 
 it("the tests that the findings name exist, and run in npm test", async () => {
@@ -58,7 +58,7 @@ it("the tests that the findings name exist, and run in npm test", async () => {
   const titles = new Map<string, ReadonlyArray<string>>()
   for (const file of new Set(named.map(([one]) => one))) {
     const url = new URL(`../${file}`, import.meta.url)
-    if (isInNpmTest(file) && existsSync(url)) titles.set(file, await titlesIn(readFileSync(url, "utf8")))
+    if (runsInCi(file) && existsSync(url)) titles.set(file, await titlesIn(readFileSync(url, "utf8")))
   }
   const missing = named.filter(([file, title]) => titles.get(file)?.includes(title) !== true)
   assert.deepStrictEqual(missing, [], "keep these tests in npm test, or name others in test/simulation/findings.ts")

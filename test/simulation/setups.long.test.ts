@@ -1,10 +1,10 @@
-/** Every way to run a cluster keeps its promises under random faults. `.ci/simulate.js` does this with fresh seeds. */
+/** Every way to run a cluster keeps its promises under random faults. `npm run soak` does this with fresh seeds. */
 import { assert, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import { settings } from "./settings.ts"
 
-type Setup = readonly [name: string, change: Partial<Simulation.Settings>, seeds: ReadonlyArray<bigint>]
+type Setup = readonly [name: string, change: Partial<Simulation.Settings>]
 
 /** Three servers and four thin clients. */
 const cluster = { players: 4, transport: "udp" } as const
@@ -12,28 +12,26 @@ const cluster = { players: 4, transport: "udp" } as const
 const setups: ReadonlyArray<Setup> = [
   ...(["safety", "liveness"] as const).flatMap((mode): ReadonlyArray<Setup> => [
     ...[2, 3, 5, 9].flatMap((nodes): ReadonlyArray<Setup> => [
-      [`${nodes} nodes in ${mode} mode`, { nodes, mode }, [31n, 32n]],
-      [`${nodes} nodes with a quorum in ${mode} mode`, { nodes, mode, quorum: true }, [31n, 32n]]
+      [`${nodes} nodes in ${mode} mode`, { nodes, mode }],
+      [`${nodes} nodes with a quorum in ${mode} mode`, { nodes, mode, quorum: true }]
     ]),
     ...[2, 3, 5].map((nodes): Setup => [
       `${nodes} nodes with Raft in ${mode} mode`,
-      { nodes, mode, election: "raft" },
-      [31n, 32n]
+      { nodes, mode, election: "raft" }
     ]),
-    [`rooms that Raft commits in ${mode} mode`, { game: Raftian, mode }, [3n, 4n, 5n, 6n]]
+    [`rooms that Raft commits in ${mode} mode`, { game: Raftian, mode }]
   ]),
   ...[Gather, Pong].flatMap((game): ReadonlyArray<Setup> => [
-    [`thin clients that play ${game.name}`, { ...cluster, game }, [31n, 32n, 33n]],
-    [`thin clients that play ${game.name} with a quorum`, { ...cluster, game, quorum: true }, [31n, 32n, 33n]]
+    [`thin clients that play ${game.name}`, { ...cluster, game }],
+    [`thin clients that play ${game.name} with a quorum`, { ...cluster, game, quorum: true }]
   ]),
-  ["nodes that use UDP", { transport: "udp" }, [31n, 32n, 33n]]
+  ["nodes that use UDP", { transport: "udp" }]
 ]
 
-const runs = setups.flatMap(([name, change, seeds]) => seeds.map((seed) => ({ name, change, seed })))
-
-for (const { change, name, seed } of runs) {
-  it(`${name} keep all promises (seed ${seed})`, () => {
-    assert.isNull(Simulation.run(settings({ ...change, preempt: seed !== 32n, seed })).violation)
+for (const [index, [name, change]] of setups.entries()) {
+  const preempt = index % 3 !== 0
+  it(`${name} keep all promises${preempt ? "" : " without preemption"}`, () => {
+    assert.isNull(Simulation.run(settings({ ...change, preempt, seed: preempt ? 31n : 32n })).violation)
   })
 }
 

@@ -4,11 +4,12 @@ import type { FaultKind } from "../../src/simulation/faults/Fault.ts"
 import * as Shrinker from "../../src/simulation/Shrinker.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import * as TimeSpaceDiagram from "../../src/simulation/TimeSpaceDiagram.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import { divergent } from "./divergent.ts"
 import { settings } from "./settings.ts"
 
-const durationMs = often(3_000, 10_000)
+const durationMs = soaked(3_000, 10_000)
 
 const linesOf = (given: Simulation.Settings): ReadonlyArray<string> => {
   const lines: Array<string> = []

@@ -5,7 +5,7 @@ import { assert, describe, it } from "vitest"
 import { type BitReader, BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
 import { type Codec, compile } from "../../../src/core/codec/Codec.ts"
 import { FastCheck as fc } from "../../setup/chance.ts"
-import { often } from "../../setup/often.ts"
+import { soaked } from "../../setup/soak.ts"
 import { anySchema, isOrdinary, normal } from "./schemas.ts"
 
 const out = new BitWriter()
@@ -47,7 +47,7 @@ describe("a codec of any schema", () => {
           assert.deepStrictEqual(normal(held), normal(value))
         }
       }),
-      { numRuns: often(150, 1_500) }
+      { numRuns: soaked(150, 1_500) }
     )
   })
 
@@ -99,7 +99,7 @@ describe("a codec of any schema", () => {
           if (!(made instanceof Unreadable || is(made))) assert.fail(inspect(made))
         }
       }),
-      { numRuns: often(150, 1_500) }
+      { numRuns: soaked(150, 1_500) }
     )
   })
 })

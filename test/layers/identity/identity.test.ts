@@ -14,7 +14,8 @@ import type { Reign } from "../../../src/protocol/Reign.ts"
 import { type Identity, type IdentityError, NodeIdentity } from "../../../src/services/NodeIdentity.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 import { children } from "../../setup/children.ts"
-import { often, slow } from "../../setup/often.ts"
+import { slow } from "../../setup/often.ts"
+import { soaked } from "../../setup/soak.ts"
 
 const directory: Effect.Effect<string, never, Scope.Scope> = Effect.acquireRelease(
   Effect.sync(() => Fs.mkdtempSync(join(tmpdir(), "hostless-test-"))),
@@ -280,7 +281,7 @@ describe("a directory's lock", () => {
   it.scopedLive("goes to one of many simultaneous contenders, and is free afterwards", () =>
     Effect.gen(function*() {
       const path = yield* directory
-      for (let round = 0; round < often(2, 20); round++) assert.strictEqual(yield* contest(path, 4), 1)
+      for (let round = 0; round < soaked(2, 20); round++) assert.strictEqual(yield* contest(path, 4), 1)
       assert.deepStrictEqual(Fs.readdirSync(path), [])
     }))
 

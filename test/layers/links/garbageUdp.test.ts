@@ -11,14 +11,14 @@ import type { Datagrams, SocketEvents } from "../../../src/layers/udp/Datagrams.
 import { connectionsMax, greetedMax, UdpEndpoint } from "../../../src/layers/udp/UdpEndpoint.ts"
 import type { Place } from "../../../src/services/Discovery.ts"
 import { idOf, linkedTo, receive, type TestNode, World } from "../../../src/testing/LinkNodes.ts"
-import { often } from "../../setup/often.ts"
+import { soaked } from "../../setup/soak.ts"
 import { heapBytes, random, randomBytes } from "./garbageBytes.ts"
 import { wiringOf } from "./linkNodes.ts"
 import { turn } from "./realLinks.ts"
 
 /** How many of each kind. */
 /** How many of each kind. Only the larger number reveals a small leak. */
-const count = often(400, 4_000)
+const count = soaked(400, 4_000)
 /** Batches must be small enough for a socket's buffer. */
 const batch = 40
 /** The measurement tolerance. */

@@ -10,7 +10,7 @@ import {
   type StoredWrite
 } from "../../../src/services/RaftStorage.ts"
 import { fc } from "../../setup/chance.ts"
-import { often } from "../../setup/often.ts"
+import { soaked } from "../../setup/soak.ts"
 import { bytesOf, historyOf, idOf, statesOf } from "./storageModel.ts"
 
 /** A disk that lasts until the scope closes. Each build of its layer is a new run on it. */
@@ -145,7 +145,7 @@ export const conformance = (name: string, disk: Disk): void => {
               })))
             }
           ),
-          { numRuns: often(2, 5) }
+          { numRuns: soaked(2, 5) }
         )
       ))
   })

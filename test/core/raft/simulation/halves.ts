@@ -4,13 +4,13 @@
  * changes the first one.
  */
 import { assert, describe, it } from "vitest"
-import { often } from "../../../setup/often.ts"
+import { testSeed } from "../../../setup/chance.ts"
 import { soaked } from "../../../setup/soak.ts"
 import type { Counts } from "./Machine.ts"
 import { run } from "./run.ts"
 
-const schedules = Number(process.env["RAFT_SCHEDULES"] ?? often(600, soaked(10_000, 20_000)))
-const first = Number(process.env["RAFT_FIRST"] ?? 1)
+const schedules = Number(process.env["RAFT_SCHEDULES"] ?? soaked(600, 10_000))
+const first = Number(process.env["RAFT_FIRST"] ?? testSeed)
 const halves = 2
 /** Each batch is a separate test, so that the worker can respond to Vitest in between. */
 const parts = 10

@@ -48,13 +48,17 @@ describe("the packages", () => {
 
   it("declare Effect and optional integrations as peer dependencies", () => {
     assert.deepStrictEqual(Object.keys(library.dependencies), [
+      "@msgpack/msgpack",
       "@noble/ciphers",
       "@noble/curves",
       "@noble/hashes",
       "fflate",
+      "ipaddr.js",
       "msgpackr",
+      "negotiator",
       "node-sqlite3-wasm",
       "nostr-tools",
+      "parse5",
       "ws"
     ])
     for (const [name, range] of Object.entries(library.peerDependencies)) {

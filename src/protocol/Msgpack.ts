@@ -1,7 +1,8 @@
 /**
  * MessagePack for plain data. A library's decoder would need a separate scan first, to limit nesting and
- * allocation and to refuse extension types, and every page would download both.
+ * allocation and to refuse extension types and invalid UTF-8.
  */
+import { decodeText } from "./MsgpackText.ts"
 import { MsgpackWriter } from "./MsgpackWriter.ts"
 import { depthMax, FrameError, refuseProto } from "./PlainData.ts"
 
@@ -12,24 +13,7 @@ const refuse = (problem: string): never => {
   throw new FrameError(problem)
 }
 
-const utf8 = new TextDecoder()
 const floats = new DataView(new ArrayBuffer(8))
-
-/** The writer leaves a lone surrogate in a short string as it is, and `TextDecoder` would replace it. */
-const shortBytesMax = 200
-
-const shortText = (bytes: Uint8Array, from: number, end: number): string => {
-  const units: Array<number> = []
-  for (let at = from; at < end;) {
-    let point = bytes[at++]!
-    const following = point < 0xc0 || point >= 0xf8 ? 0 : Math.clz32(~point << 24) - 1
-    if (following > 0) point &= 0x3f >> following
-    for (let i = 0; i < following; i++) point = point << 6 | bytes[at++]! & 0x3f
-    if (point > 0xffff) units.push(0xd800 | (point - 0x10000) >> 10 & 0x3ff, 0xdc00 | point & 0x3ff)
-    else units.push(point)
-  }
-  return String.fromCharCode(...units)
-}
 
 /** Recent keys by their hash. Using a new string as a property name costs more than decoding it. */
 const keys: Array<string> = Array.from({ length: 1_024 }, () => "")
@@ -83,9 +67,7 @@ class Reader {
 
   private text(length: number): string {
     const from = this.skip(length)
-    return length > shortBytesMax
-      ? utf8.decode(this.bytes.subarray(from, this.at))
-      : shortText(this.bytes, from, this.at)
+    return decodeText(this.bytes, from, this.at)
   }
 
   private key(): string {
@@ -100,7 +82,7 @@ class Reader {
     const known = keys[hash]!
     let same = 0
     while (same < length && bytes[from + same]! < 0x80 && known.charCodeAt(same) === bytes[from + same]) same++
-    return same === length && known.length === length ? known : keys[hash] = shortText(bytes, from, this.at)
+    return same === length && known.length === length ? known : keys[hash] = decodeText(bytes, from, this.at)
   }
 
   /** Containers grow as their values are read, so a false count allocates nothing. */

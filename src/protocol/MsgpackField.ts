@@ -1,4 +1,7 @@
-/** Reads one field of MessagePack that `unpack` refuses as a whole, for example because it is nested too deeply. */
+/**
+ * Reads one field of MessagePack that `unpack` refuses as a whole, for example because it is nested too deeply. Unlike a
+ * library's decoder, it allocates nothing for the values that it skips, whatever lengths they claim.
+ */
 import { unpack } from "./Msgpack.ts"
 
 /** Where the next value begins, and how many values the one at `at` contains. A record's keys count as values. */

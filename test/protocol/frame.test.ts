@@ -256,7 +256,8 @@ it("writes the same bytes as released versions, because input hashes cover them"
 it("reads the same values as released versions, also from altered bytes", () => {
   // Its cache of keys would make the result for broken UTF-8 depend on earlier messages.
   const decode = (bytes: Uint8Array) => new Decoder({ keyDecoder: null }).decode(bytes)
-  const text = FastCheck.string16bits({ maxLength: 300, size: "max" })
+  // The library drops a long string's byte order mark, which we keep.
+  const text = FastCheck.string16bits({ maxLength: 300, size: "max" }).filter((one) => !one.startsWith("\ufeff"))
   const keyed = FastCheck.dictionary(FastCheck.string16bits({ maxLength: 2 }), FastCheck.integer(), { maxKeys: 20 })
   const edits = FastCheck.array(FastCheck.tuple(FastCheck.nat(), FastCheck.nat(255)), { maxLength: 2 })
   const values = FastCheck.tuple(plain, text, keyed, FastCheck.maxSafeInteger(), FastCheck.double())

@@ -1,5 +1,6 @@
 /** Our MessagePack decoder against the library's: the same values for the same bytes, and refusals only where intended. */
-import { Decoder } from "@msgpack/msgpack"
+import { Decoder, encode } from "@msgpack/msgpack"
+import { isUtf8 } from "node:buffer"
 import { isDeepStrictEqual } from "node:util"
 import { assert, it } from "vitest"
 import { unpack } from "../../src/protocol/Msgpack.ts"
@@ -27,17 +28,17 @@ const header = (count: number, [fixed, fixedMax]: Bytes, sized: ReadonlyArray<By
   return count <= fixedMax! && chance() < 0.7 ? [fixed! + count] : [type!, ...bigEndian(count, width!)]
 }
 
-/** One to four bytes of UTF-8, a byte order mark, a lone surrogate, an overlong form and a cut sequence. */
-const pieces = [..."ab_é€😀\ufeff"].map((one) => [...Buffer.from(one)]).concat([[0xed, 0xa0, 0x80], [0xc0, 0x80], [
-  0xf0,
-  0x9f
-]])
+/** One to four bytes of UTF-8, and a byte order mark. */
+const valid = [..."ab_é€😀\ufeff"].map((one) => [...Buffer.from(one)])
+/** Both halves of a surrogate pair, an overlong form and a cut sequence. */
+const invalid = [[0xed, 0xa0, 0x80], [0xed, 0xb0, 0x80], [0xc0, 0x80], [0xf0, 0x9f]]
 
 const text = (): Bytes => {
   const length = pick([below(4), below(4), below(20), 70 + below(40)])
+  const pieces = chance() < 0.9 ? valid : [...valid, pick(invalid), pick([...invalid, times(1 + below(4), anyByte)])]
   const content = chance() < 0.01
     ? [...Buffer.from(pick(["__proto__", "constructor", "toString"]))]
-    : times(length, () => chance() < 0.5 ? [0x61 + below(26)] : chance() < 0.9 ? pick(pieces) : [anyByte()]).flat()
+    : times(length, () => chance() < 0.5 ? [0x61 + below(26)] : pick(pieces)).flat()
   return [...header(content.length, [0xa0, 31], [[0xd9, 1], [0xda, 2], [0xdb, 4]]), ...content]
 }
 
@@ -88,14 +89,29 @@ const depthOf = (item: unknown): number =>
     ? 0
     : 1 + Math.max(0, ...Object.values(item).map(depthOf))
 
+/** The library decodes any bytes as text. We require UTF-8, or a short string that its encoder would write that way. */
+const withStrictText = (decoder: Decoder, bytes: Uint8Array): Decoder => {
+  const inner = decoder as unknown as { pos: number; decodeUtf8String: (length: number, offset: number) => string }
+  const lenient = inner.decodeUtf8String.bind(inner)
+  inner.decodeUtf8String = (length, offset) => {
+    const text = lenient(length, offset)
+    const content = Buffer.from(bytes.subarray(inner.pos - length, inner.pos))
+    if (isUtf8(content)) return content.toString()
+    const written = Buffer.concat([...text].map((one) => encode(one, { initialBufferSize: 16 }).subarray(1)))
+    return length <= 189 && written.equals(content) ? text : intended()
+  }
+  return decoder
+}
+
 const theirs = (bytes: Uint8Array): unknown => {
-  const decoded = new Decoder({
+  const decoder = new Decoder({
     // Its cache of keys would make the result for broken UTF-8 depend on earlier messages.
     keyDecoder: null,
     maxArrayLength: bytes.length,
     mapKeyConverter: (key) => typeof key === "string" ? key : intended(),
     extensionCodec: { tryToEncode: () => null, decode: intended }
-  }).decode(bytes)
+  })
+  const decoded = withStrictText(decoder, bytes).decode(bytes)
   // A repeated key replaces the earlier value, but that value's depth counts too.
   let keys = 0
   const whole = bytes.length < depthMax ? decoded : new Decoder({ mapKeyConverter: () => keys++ }).decode(bytes)

@@ -1,14 +1,14 @@
-import { Encoder } from "@msgpack/msgpack"
 import { FastCheck } from "effect"
 import { assert, it } from "vitest"
 import { FrameError } from "../../src/protocol/Frame.ts"
 import { pack, unpack } from "../../src/protocol/Msgpack.ts"
 import { MsgpackWriter } from "../../src/protocol/MsgpackWriter.ts"
 import "../setup/chance.ts"
+import { ReleasedWriter } from "./ReleasedWriter.ts"
 
-const released = new Encoder({ useBigInt64: true, maxDepth: 1_000 })
+const released = new ReleasedWriter()
 const writer = new MsgpackWriter()
-const agrees = (value: unknown) => assert.isTrue(Buffer.from(released.encode(value)).equals(writer.write(value)))
+const agrees = (value: unknown) => assert.isTrue(Buffer.from(released.write(value)).equals(writer.write(value)))
 
 it("writes the bytes of released versions at the edge of every width", () => {
   for (const edge of [0, 4, 5, 7, 8, 15, 16, 31, 32, 53, 63].map((bits) => 2 ** bits)) {
@@ -33,7 +33,7 @@ it("writes the bytes of released versions for any value, wherever its buffer has
   const any = FastCheck.anything({ key: text, withBigInt: true, withTypedArray: true, withUnicodeString: true })
   FastCheck.assert(FastCheck.property(FastCheck.nat(150), text, any, (padding, ...values) => {
     const value = [new Uint8Array(1_900 + padding), ...values]
-    assert.deepStrictEqual(pack(value), released.encode(value))
+    assert.deepStrictEqual(pack(value), released.write(value))
   }))
 })
 
@@ -41,6 +41,7 @@ it("lets no function, cycle or date through", () => {
   const cycle: Array<unknown> = []
   cycle.push(cycle)
   assert.throws(() => writer.write({ f: () => {} }), "Cannot encode a function.")
+  assert.throws(() => writer.write([Symbol()]), "Cannot encode a symbol.")
   assert.throws(() => writer.write(cycle), "contains itself")
   assert.throws(() => unpack(pack({ at: new Date(0) })), FrameError)
 })

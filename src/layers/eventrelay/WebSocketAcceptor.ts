@@ -6,6 +6,7 @@ import type { IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import { type RawData, type WebSocket, WebSocketServer } from "ws"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
+import { isLoopback } from "../../core/IpAddress.ts"
 import { lineBytesMax, parse } from "../../protocol/EventRelay.ts"
 import { refuseUpgrade } from "../http/RequestChecks.ts"
 import * as Guarded from "../sockets/Guarded.ts"
@@ -28,7 +29,7 @@ export interface Acceptor {
   readonly close: () => void
 }
 
-const isLoopback = (host: string): boolean => host === "localhost" || host.startsWith("127.") || host === "[::1]"
+const isThisMachine = (host: string): boolean => host === "localhost" || isLoopback(host) || host === "[::1]"
 
 const mayConnect = ({ headers }: IncomingMessage, origins: ReadonlyArray<string>): boolean => {
   const { host, origin } = headers
@@ -36,7 +37,7 @@ const mayConnect = ({ headers }: IncomingMessage, origins: ReadonlyArray<string>
   try {
     const page = new URL(origin).hostname
     const here = new URL(`http://${host ?? ""}`).hostname
-    return page === here || (isLoopback(page) && isLoopback(here))
+    return page === here || (isThisMachine(page) && isThisMachine(here))
   } catch {
     return false
   }

@@ -1,8 +1,11 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
 import { Effect, Either, type Scope } from "effect"
+import { broadcastOf, isIPv6, isLoopback } from "../../core/IpAddress.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { organ } from "../../services/Organs.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
+
+export { broadcastOf, isLoopback, plain } from "../../core/IpAddress.ts"
 
 /** How often a watcher checks the cached interfaces, in milliseconds. */
 const lookEveryMs = 100
@@ -12,12 +15,6 @@ export const everywhere = "0.0.0.0"
 
 /** A tab's node also runs this, and `URL.canParse` is missing before Safari 17. */
 export const isUrl = (text: string): boolean => Either.isRight(Either.try(() => new URL(text)))
-
-/** Ignores a zone such as `%eth0`, which URLs cannot have. */
-const isIPv6 = (address: string): boolean =>
-  /^[\da-f.]*:[\da-f.:]*(?:%.+)?$/i.test(address) && isUrl(`http://[${address.replace(/%.*/, "")}]`)
-
-export const isLoopback = (address: string): boolean => address.startsWith("127.") || address === "::1"
 
 /** All of this machine's addresses except IPv6 link-local ones, which need an interface name. */
 export const ownAddresses = (): ReadonlyArray<string> => allOf(interfaceCache.current()).map((info) => info.address)
@@ -29,9 +26,6 @@ export const own = (): (address: string) => boolean => {
   const all = ownAddresses()
   return (address) => isLoopback(address) || address.startsWith("fe80:") || all.includes(address)
 }
-
-/** Converts an IPv4-mapped address from a dual-stack socket, such as `::ffff:10.0.0.1`, to plain IPv4. */
-export const plain = (address: string): string => address.startsWith("::ffff:") ? address.slice(7) : address
 
 /** Formats an address for a URL or `--peer`: IPv6 goes in brackets. */
 export const inUrl = (address: string): string => isIPv6(address) ? `[${address}]` : address
@@ -84,12 +78,6 @@ export const addressesOf = (
   const four = outside.filter(({ family }) => family === "IPv4")
   const [first, ...rest] = (four.length > 0 ? four : outside).map((info) => info.address)
   return [first ?? "127.0.0.1", ...rest]
-}
-
-/** A network's broadcast address, such as 192.168.1.255 for 192.168.1.9 with netmask 255.255.255.0. */
-export const broadcastOf = ({ address, netmask }: Network): string => {
-  const mask = netmask.split(".").map(Number)
-  return address.split(".").map((part, i) => (Number(part) | (~mask[i]! & 0xff)) & 0xff).join(".")
 }
 
 /** The best local address to give to `other`: the one on the same network, or else the first. */

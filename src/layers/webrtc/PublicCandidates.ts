@@ -3,15 +3,13 @@
  * this node's own TURN route. So a browser built on libwebrtc gets this node's public addresses only once it has shown
  * that it can use UDP. Otherwise the library would settle on a route from its own socket, on which no check succeeds.
  */
+import { isPrivate } from "../../core/IpAddress.ts"
 import { udpCandidateOf } from "../../webrtc/Candidate.ts"
 import type { RtcDriver } from "../../webrtc/Driver.ts"
 
-/** Private, loopback and link-local IPv4 addresses, and unique local IPv6 addresses. */
-const local = /^(?:10\.|127\.|169\.254\.|172\.(?:1[6-9]|2\d|3[01])\.|192\.168\.|f[cd][\da-f]{2}:)/i
-
 const isPublic = (line: string): boolean => {
   const { address = "", type = "relay" } = udpCandidateOf(line) ?? {}
-  return type !== "relay" && !local.test(address)
+  return type !== "relay" && !isPrivate(address)
 }
 
 /** libwebrtc leaves the user name of a description's origin empty. */

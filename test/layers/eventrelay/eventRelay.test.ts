@@ -430,7 +430,7 @@ describe("WebSocket clients", () => {
     for (const origin of ["https://game.example", "capacitor://app", "https://xn--80afo7a.example"]) {
       await connect(port, origin)
     }
-    for (const origin of ["http://game.example", "null"]) {
+    for (const origin of ["http://game.example", "http://127.game.example", "null"]) {
       assert.match(await connect(port, origin).then(() => "connected", String), /403/)
     }
   })

@@ -63,7 +63,7 @@ export const rememberMuted = (muted: boolean): void => write(local, "muted", mut
 /** Resolves a path relative to the page, which may be served under a prefix behind a proxy. */
 export const beside = (path: string): URL => new URL(path, location.origin + location.pathname)
 
-export const isLoopback = (hostname: string): boolean => /^(localhost|127\..*|\[::1\])$/.test(hostname)
+export const isLoopback = (hostname: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)
 
 /** Whether `hostless build` has written this page, so that its node runs in the tab. */
 export const isInSite = globalThis.document?.querySelector("meta[name=hostless-site]") != null

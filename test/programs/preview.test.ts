@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, it } from "vitest"
 import { Gather } from "../../src/games/Gather.ts"
+import * as Html from "../../src/layers/assets/Html.ts"
 import * as Preview from "../../src/programs/site/Preview.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 
@@ -41,6 +42,28 @@ describe("a site's preview", () => {
     }
     for (const tag of [/<title>/g, /name="?description/g, /rel="manifest"/g]) assert.lengthOf(kept.match(tag)!, 1)
     assert.notMatch(replaced, /Mouse|Run!/)
+  })
+
+  it.each([
+    ["<title>Caf&eacute; &ndash; it&#x27;s on &#128512;</title>", "Café – it's on 😀"],
+    ["<title>&amp;lt; &copy 2 &constructor;</title>", "&lt; © 2 &constructor;"],
+    ["<!-- <title>Old</title> --><TITLE lang='a>b'>\n New\n game </TITLE >", "New game"],
+    [`<script>"<title>Code</title><body>"</script><title>Real</title>`, "Real"],
+    ["<title></title>", "Coin rush"],
+    ["<svg><title>A coin</title></svg>", "Coin rush"]
+  ])("reads the title of %j as a browser does", (html, title) => {
+    const read = built(html)
+    assert.strictEqual(JSON.parse(read("manifest.webmanifest")).name, title)
+    assert.deepEqual(Html.elementsOf(read()).filter(({ tagName }) => tagName === "title").map(Html.textOf), [title])
+    assert.notMatch(read(), /[^\n -~]/, "the page declares no charset")
+  })
+
+  it.each([
+    [`<meta content="1 > 0 &hellip;" name = "Description">`, "1 > 0 …"],
+    [`<meta data-content="no" name=description content=Run!>`, "Run!"],
+    [`<!-- <meta name="description" content="Old"><link rel="manifest" href="m"> -->`, undefined]
+  ])("reads the description of %j as a browser does", (html, description) => {
+    assert.strictEqual(JSON.parse(built(html)("manifest.webmanifest")).description, description)
   })
 
   it("replaces an app's own picture only for --picture", () => {

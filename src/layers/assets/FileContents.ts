@@ -1,21 +1,19 @@
 /** Reads files for HTTP responses, in memory that does not grow with their size or with a reader's slowness. */
-import { existsSync } from "node:fs"
 import { open } from "node:fs/promises"
 import { Readable } from "node:stream"
 import { buffer } from "node:stream/consumers"
-import { pipeline } from "node:stream/promises"
-import { constants, createGzip } from "node:zlib"
 import type { File } from "./PublicFiles.ts"
 
-/** A lower `memLevel` makes shorter blocks, whose codes fit each part of a bundle better. */
-const smallest = { level: constants.Z_BEST_COMPRESSION, memLevel: 6 }
+/** A file as it is sent. */
+export interface Contents extends File {
+  /** ASCII text to insert at a byte offset within the file's first chunk. */
+  readonly insertion?: { readonly at: number; readonly text: string }
+}
 
 /** A response holds about two chunks at a time. */
 const chunkBytes = 32 * 1024
-/** The total size of the files whose compressed copies one server keeps. Further files are sent as they are. */
-const compressedBytesMax = 48 * 2 ** 20
 
-async function* chunksOf({ path, size }: File, editStart: (start: Buffer) => Buffer): AsyncGenerator<Buffer> {
+async function* chunksOf({ insertion, path, size }: Contents): AsyncGenerator<Buffer> {
   const handle = await open(path)
   try {
     let at = 0
@@ -23,7 +21,9 @@ async function* chunksOf({ path, size }: File, editStart: (start: Buffer) => Buf
       const chunk = Buffer.allocUnsafe(Math.min(chunkBytes, size - at))
       const { bytesRead } = await handle.read(chunk, 0, chunk.length, at)
       if (bytesRead < chunk.length) throw new Error(`${path} changed while it was being sent.`)
-      yield at === 0 ? editStart(chunk) : chunk
+      yield at === 0 && insertion !== undefined
+        ? Buffer.concat([chunk.subarray(0, insertion.at), Buffer.from(insertion.text), chunk.subarray(insertion.at)])
+        : chunk
       at += chunk.length
     } while (at < size)
   } finally {
@@ -32,24 +32,10 @@ async function* chunksOf({ path, size }: File, editStart: (start: Buffer) => Buf
   }
 }
 
-/** Opens the file on the first read, so an unread stream needs no cleanup. `editStart` replaces the first chunk. */
-export const stream = (file: File, editStart: (start: Buffer) => Buffer = (start) => start): Readable =>
-  Readable.from(chunksOf(file, editStart), { objectMode: false })
+/** Opens the file on the first read, so an unread stream needs no cleanup. */
+export const stream = (contents: Contents): Readable => Readable.from(chunksOf(contents), { objectMode: false })
 
-/** Compresses each version of a file once, for all responses. The result is null if the file must be sent as it is. */
-export const compressor = (): (file: File) => Promise<Uint8Array | null> => {
-  const copies = new Map<string, { readonly file: File; readonly packed: Promise<Uint8Array | null> }>()
-  const fits = ({ size }: File): boolean =>
-    Array.from(copies.values()).reduce((sum, { file }) => sum + file.size, size) <= compressedBytesMax
-  return async (file) => {
-    const known = copies.get(file.path)
-    if (known?.file.version === file.version) return known.packed
-    copies.delete(file.path)
-    if (file.size > compressedBytesMax) return null
-    if (!fits(file)) { for (const path of copies.keys()) if (!existsSync(path)) copies.delete(path) }
-    if (!fits(file)) return null
-    const packed = pipeline(stream(file), createGzip(smallest), buffer).catch(() => null)
-    copies.set(file.path, { file, packed })
-    return packed
-  }
-}
+export const lengthOf = ({ insertion, size }: Contents): number => size + (insertion?.text.length ?? 0)
+
+export const firstChunk = (file: File): Promise<Buffer> =>
+  buffer(chunksOf({ ...file, size: Math.min(file.size, chunkBytes) }))

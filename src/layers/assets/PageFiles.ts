@@ -2,13 +2,14 @@
  * Serves the page's static files: the built browser client, and a game's own scene module with its asset directory
  * (`coins/` next to `coins.js`).
  */
+import type { Headers } from "@effect/platform/Headers"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import { realpath } from "node:fs/promises"
 import { basename, extname, join, parse, posix, sep } from "node:path"
 import { fileURLToPath } from "node:url"
-import * as FileContents from "./FileContents.ts"
+import * as FileResponses from "./FileResponses.ts"
 import * as PublicFiles from "./PublicFiles.ts"
 
 const types: { readonly [extension: string]: string } = {
@@ -97,11 +98,11 @@ export const decodedPath = (path: string): string | null => {
 
 export interface PageFiles {
   /** A file of the browser client. */
-  readonly client: (path: string, gzip: boolean) => Effect.Effect<HttpServerResponse.HttpServerResponse>
+  readonly client: (path: string, request: Headers) => Effect.Effect<HttpServerResponse.HttpServerResponse>
   /** `/scene.js`, which re-exports the scene module from under `/scene/`, so that its relative imports resolve. */
   readonly scene: Effect.Effect<HttpServerResponse.HttpServerResponse>
   /** The scene module or one of its assets. */
-  readonly besideScene: (path: string) => Effect.Effect<HttpServerResponse.HttpServerResponse>
+  readonly besideScene: (path: string, request: Headers) => Effect.Effect<HttpServerResponse.HttpServerResponse>
 }
 
 const missingClient = HttpServerResponse.text(
@@ -119,26 +120,22 @@ export const built = (page: string): string | null =>
 
 /** `isImmutable` is given the requested path. Browsers ask for all other files again on every use. */
 export const make = (webRoot: string | null, scene: string | null, isImmutable = isHashed): PageFiles => {
-  const compressed = FileContents.compressor()
+  const send = FileResponses.make()
 
-  const respond = (path: string, find: () => Promise<PublicFiles.File | null>, gzip: boolean) =>
+  const respond = (path: string, find: () => Promise<PublicFiles.File | null>, request: Headers) =>
     Effect.promise(async () => {
       const contentType = types[extname(path)]
       const file = contentType === undefined ? null : await find()
-      if (file === null) return notFound
-      const headers = {
-        "cache-control": isImmutable(posix.join(".", path)) ? "public, max-age=31536000, immutable" : "no-cache",
-        vary: "accept-encoding"
-      }
-      const packed = gzip && compressible.has(extname(path)) ? await compressed(file) : null
-      return packed === null
-        ? HttpServerResponse.raw(FileContents.stream(file), { contentType, contentLength: file.size, headers })
-        : HttpServerResponse.uint8Array(packed, { contentType, headers: { ...headers, "content-encoding": "gzip" } })
+      return contentType === undefined || file === null ? notFound : send(file, request, {
+        contentType,
+        isCompressible: compressible.has(extname(path)),
+        isImmutable: isImmutable(posix.join(".", path))
+      })
     })
 
   return {
-    client: (path, gzip) =>
-      webRoot === null ? Effect.succeed(missingClient) : respond(path, () => PublicFiles.find(webRoot, path), gzip),
+    client: (path, request) =>
+      webRoot === null ? Effect.succeed(missingClient) : respond(path, () => PublicFiles.find(webRoot, path), request),
     scene: Effect.promise(async () => {
       const file = scene === null ? null : await realpath(scene).catch(() => null)
       if (file === null) return notFound
@@ -147,9 +144,9 @@ export const make = (webRoot: string | null, scene: string | null, isImmutable =
         headers: { "cache-control": "no-cache" }
       })
     }),
-    besideScene: (path) =>
+    besideScene: (path, request) =>
       scene === null || !sceneExtensions.has(extname(path))
         ? Effect.succeed(notFound)
-        : respond(path, () => ofScene(scene, path), false)
+        : respond(path, () => ofScene(scene, path), request)
   }
 }

@@ -63,11 +63,11 @@ export const make = (webRoot: string | null, game: AnyGame | null): RulesFiles =
   const prebuilt = PageFiles.make(join(webRoot, "../tab/node"), null)
   return {
     offer: Effect.map(rules, (found) => "problem" in found ? found : { path: `rules/${found.entry}` }),
-    module: (name, gzip) =>
+    module: (name, request) =>
       Effect.flatMap(rules, (found) => {
         const text = "problem" in found ? undefined : found.sources.get(name)
         if (text !== undefined) return Effect.succeed(script(text))
-        return isLibrary(name) ? prebuilt.client(name, gzip) : Effect.succeed(PageFiles.notFound)
+        return isLibrary(name) ? prebuilt.client(name, request) : Effect.succeed(PageFiles.notFound)
       })
   }
 }

@@ -23,8 +23,7 @@ export const serve = (
     const files = PageFiles.make(directory, null)
     const answer = Effect.flatMap(HttpServerRequest.HttpServerRequest, ({ headers, url }) => {
       const path = urlOf({ url }).pathname
-      const isPacked = (headers["accept-encoding"] ?? "").includes("gzip")
-      return files.client(path.endsWith("/") ? index : path.slice(1), isPacked)
+      return files.client(path.endsWith("/") ? index : path.slice(1), headers)
     })
     const handler = yield* NodeHttpServer.makeHandler(answer)
     const { makeGate, server } = LimitedServer.make(handler, { name: "the page", warn: yield* Warnings.make })

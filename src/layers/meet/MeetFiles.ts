@@ -91,7 +91,7 @@ export const answer = (
     if (path === null) return PageFiles.notFound
     const site = path === "hostless.json" ? yield* Effect.promise(() => siteOf(directory, options)) : null
     return site === null
-      ? yield* files.client(path, (headers["accept-encoding"] ?? "").includes("gzip"))
+      ? yield* files.client(path, headers)
       : HttpServerResponse.unsafeJson(site, { headers: { "cache-control": "no-cache" } })
   }).pipe(Effect.map(HttpServerResponse.setHeaders(policy)))
 }

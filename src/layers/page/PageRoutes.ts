@@ -51,9 +51,6 @@ const secured =
       ...(!isApp && { "permissions-policy": "camera=(), microphone=(), geolocation=()" })
     })
 
-const takesGzip = (request: HttpServerRequest.HttpServerRequest): boolean =>
-  /\bgzip\b/.test(request.headers["accept-encoding"] ?? "")
-
 /** Reports why a WebSocket would be refused (see `NodeLink.Door`), because browsers hide the reason from the page. */
 const socketProbe = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
   Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
@@ -151,11 +148,11 @@ export const make = (
   const below = (from: string, file: PageFiles.PageFiles["client"]) =>
     Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => {
       const path = PageFiles.decodedPath(urlOf(request).pathname.slice(from.length))
-      return path === null ? Effect.succeed(PageFiles.notFound) : file(path, takesGzip(request))
+      return path === null ? Effect.succeed(PageFiles.notFound) : file(path, request.headers)
     })
   const index = Effect.flatMap(
     HttpServerRequest.HttpServerRequest,
-    (request) => files.client("index.html", takesGzip(request))
+    (request) => files.client("index.html", request.headers)
   )
 
   return others.pipe(

@@ -1,7 +1,7 @@
 /** Marks a site's pages as part of it, and lets them load in parallel the modules that they will need. */
 import * as Fs from "node:fs"
 import { join, posix, sep } from "node:path"
-import { withHeadTags } from "../../layers/assets/AppFiles.ts"
+import * as Html from "../../layers/assets/Html.ts"
 import type { NodeFolder } from "./NodeFolder.ts"
 
 /** These modules and all that they import statically. The Worker's entry also needs its dynamic import, the rules. */
@@ -17,9 +17,10 @@ const closureOf = async (site: string, entries: ReadonlyArray<string>): Promise<
   return paths
 }
 
-/** At the start of the head, tags would push the charset out of the part in which browsers look for it. */
-export const withHeadEnd = (html: string, tags: string): string =>
-  html.replace(/<\/head>|<body[\s>]|$/i, (end) => tags + end)
+/** The URLs of a page's scripts and `link` elements. */
+const resourcesOf = (html: string): ReadonlyArray<string> =>
+  Html.elementsOf(html).filter(({ tagName }) => tagName === "script" || tagName === "link")
+    .flatMap((element) => Html.attributeOf(element, element.tagName === "script" ? "src" : "href")?.trim() ?? [])
 
 /** `later` has the modules that the page itself loads on demand, but always needs. Returns warnings. */
 export const markPages = async (
@@ -32,19 +33,22 @@ export const markPages = async (
     (path) => {
       const html = Fs.readFileSync(join(site, path), "utf8")
       const top = "../".repeat(path.split(sep).length - 1) || "./"
+      const resources = resourcesOf(html)
       // Any other page may never start a node.
-      const preloads = (path === "index.html" ? needed : needed.slice(0, 1)).filter((one) => !html.includes(one))
-        .map((one) => `<link rel="modulepreload" fetchpriority="low" href="${top}${one}">`)
+      const preloads = (path === "index.html" ? needed : needed.slice(0, 1))
+        .filter((one) => !resources.some((url) => `/${url}`.endsWith(`/${one}`)))
+        .map((one) => `<link rel="modulepreload" fetchpriority="low" href="${Html.escaped(top + one)}">`)
       const rules = fingerprint === null ? "" : `<meta name="hostless-rules" content="${fingerprint}">`
-      const loading = withHeadEnd(
+      const loading = Html.withHeadTags(
         html,
+        "end",
         `${rules}<script async src="${top}${folder}/loading.js"></script>${preloads.join("")}`
       )
       Fs.writeFileSync(
         join(site, path),
-        withHeadTags(loading, `<meta name="hostless-site" content="${top}${folder}/">`)
+        Html.withHeadTags(loading, "start", `<meta name="hostless-site" content="${top}${folder}/">`)
       )
-      return /<(?:script|link)[^>]*\s(?:src|href)=["']\/(?!\/)/i.test(html)
+      return resources.some((url) => /^\/(?!\/)/.test(url))
         ? [`${path} has absolute URLs, so the site works only at a fixed path. With Vite, build the app with --base ./`]
         : []
     }

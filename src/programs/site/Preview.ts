@@ -2,7 +2,7 @@
 import * as Fs from "node:fs"
 import { extname, join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
-import { withHeadEnd } from "./Marking.ts"
+import * as Html from "../../layers/assets/Html.ts"
 
 /** The options of `hostless build`. */
 export interface Given {
@@ -75,34 +75,42 @@ export const of = (game: AnyGame, given: Given, project: string | null, pictures
   }
 }
 
-const escaped = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
+const isTitle: Html.Selector = ({ tagName }) => tagName === "title"
 
-const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: "\"", apos: "'" }
-const unescaped = (text: string): string =>
-  text.replace(/&(?:#(\d{1,5})|(\w+));/g, (all, code, name) => code ? String.fromCharCode(code) : entities[name] ?? all)
+/** Selects `meta` elements. `pattern` is a regular expression for the attribute's whole value. */
+const metaWith = (attribute: string, pattern: string): Html.Selector => (element) =>
+  element.tagName === "meta" && new RegExp(`^${pattern}$`, "i").test(Html.attributeOf(element, attribute)?.trim() ?? "")
 
-const tagOf = (attribute: string, value: string): RegExp =>
-  new RegExp(`[ \\t]*<(?:meta|link)\\s(?:[^>]*\\s)?${attribute}=["']?(?:${value})["'\\s/>](?:(?<=>)|[^>]*>)\\n?`, "gi")
-
-const descriptionOf = (html: string): string | undefined => {
-  const content = /content=(["'])(.*?)\1/s.exec(tagOf("name", "description").exec(html)?.[0] ?? "")?.[2]
-  return content && unescaped(content)
-}
+const linkTo = (relation: string): Html.Selector => (element) =>
+  element.tagName === "link" && (Html.attributeOf(element, "rel") ?? "").toLowerCase().split(/\s+/).includes(relation)
 
 /** Removes what the built-in page says about hostless itself. */
 export const blank = (html: string): string =>
-  html.replace(/<title>.*?<\/title>/s, "").replace(tagOf("name", "description"), "").replace(
-    tagOf("rel", "manifest"),
-    ""
-  )
+  Html.without(html, isTitle, metaWith("name", "description"), linkTo("manifest"))
+
+/** The app's own tags that the preview replaces. */
+const replacedBy = ({ description, icon, isPictureGiven, title }: Preview): ReadonlyArray<Html.Selector> => [
+  isTitle,
+  ...icon === undefined ? [] : ["icon", "apple-touch-icon"].map(linkTo),
+  ...title === undefined ? [] : [metaWith("property", "og:title")],
+  ...description === undefined
+    ? []
+    : ["name", "property"].map((attribute) => metaWith(attribute, "(?:og:)?description")),
+  ...isPictureGiven ? [metaWith("property", "og:image(?::\\w+)?")] : []
+]
 
 /** Describes the game in `index.html`, and adds the files that this names. An app keeps its own tags, unless an option is given. */
 export const write = (site: string, preview: Preview): void => {
   const page = join(site, "index.html")
-  let html = Fs.readFileSync(page, "utf8")
-  const own = /<title[^>]*>\s*(.+?)\s*<\/title>/is.exec(html.split(/<body/i)[0]!)
-  const title = preview.title ?? (own === null ? preview.defaultTitle : unescaped(own[1]!))
-  const description = preview.description ?? descriptionOf(html)
+  const original = Fs.readFileSync(page, "utf8")
+  const html = Html.without(original, ...replacedBy(preview))
+  const kept = Html.elementsOf(html)
+  const [ownTitle, ownDescription] = [
+    Html.elementsOf(original).find(isTitle),
+    kept.find(metaWith("name", "description"))
+  ]
+  const title = preview.title ?? ((ownTitle && Html.textOf(ownTitle)) || preview.defaultTitle)
+  const description = preview.description ?? (ownDescription && Html.attributeOf(ownDescription, "content"))
   const [icon, picture] = (["icon", "picture"] as const).map((name) => {
     const source = preview[name]
     const copy = source && `game-${name}${extname(source).toLowerCase()}`
@@ -110,13 +118,7 @@ export const write = (site: string, preview: Preview): void => {
     return copy
   })
   const folder = preview.url && new URL(preview.url.replace(/(?:\/index\.html|\/)?$/, "/")).href
-  if (own !== null) html = html.replace(own[0], "")
-  if (icon !== undefined) html = html.replace(tagOf("rel", "icon|shortcut icon|apple-touch-icon"), "")
-  if (preview.title !== undefined) html = html.replace(tagOf("property", "og:title"), "")
-  if (preview.description !== undefined) html = html.replace(tagOf("(?:name|property)", "(?:og:)?description"), "")
-
-  if (preview.isPictureGiven) html = html.replace(tagOf("property", "og:image(?::\\w+)?"), "")
-  const hasManifest = tagOf("rel", "manifest").test(html)
+  const hasManifest = kept.some(linkTo("manifest"))
   const shownIcon = icon ?? ["icon.png"].find((name) => Fs.existsSync(join(site, name)))
   if (!hasManifest) {
     const icons = shownIcon === undefined
@@ -126,12 +128,12 @@ export const write = (site: string, preview: Preview): void => {
     Fs.writeFileSync(join(site, "manifest.webmanifest"), JSON.stringify(manifest))
   }
   const meta = (attribute: string, name: string, content: string | undefined): string =>
-    content === undefined || tagOf(attribute, name).test(html)
+    content === undefined || kept.some(metaWith(attribute, name))
       ? ""
-      : `<meta ${attribute}="${name}" content="${escaped(content)}">`
+      : `<meta ${attribute}="${name}" content="${Html.escaped(content)}">`
   const image = picture ?? shownIcon
   const tags = [
-    `<title>${escaped(title)}</title>`,
+    `<title>${Html.escaped(title)}</title>`,
     meta("name", "description", description),
     meta("property", "og:type", "website"),
     meta("property", "og:title", title),
@@ -144,5 +146,5 @@ export const write = (site: string, preview: Preview): void => {
     icon === undefined ? "" : `<link rel="icon" href="./${icon}"><link rel="apple-touch-icon" href="./${icon}">`,
     hasManifest ? "" : "<link rel=\"manifest\" href=\"./manifest.webmanifest\">"
   ]
-  Fs.writeFileSync(page, withHeadEnd(html, tags.join("")))
+  Fs.writeFileSync(page, Html.withHeadTags(html, "end", tags.join("")))
 }

@@ -9,6 +9,7 @@ import { connect } from "node:net"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { buffer } from "node:stream/consumers"
+import { brotliDecompressSync, gunzipSync } from "node:zlib"
 import * as PublicFiles from "../../../src/layers/assets/PublicFiles.ts"
 import * as StaticPage from "../../../src/layers/assets/StaticPage.ts"
 import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
@@ -50,6 +51,23 @@ const servers: Record<string, (directory: string) => Effect.Effect<number, unkno
   "a static page": (directory) =>
     Effect.map(StaticPage.serve(directory, "index.html", address, 0), (url) => Number(new URL(url).port))
 }
+
+/** Unlike `fetch`, this adds no headers and does not decode the body. */
+const request = async (url: URL, headers: Record<string, string> = {}) => {
+  const [response] = await once(get(url, { headers }), "response")
+  return { status: response.statusCode, headers: response.headers, body: await buffer(response) }
+}
+
+const encodings = [
+  ["gzip, deflate, br, zstd", "br"],
+  ["*", "br"],
+  ["GZIP", "gzip"],
+  ["br;q=0.5, gzip", "gzip"],
+  ["br;q=0, *", "gzip"],
+  ["gzip;q=0", undefined],
+  ["identity, br;q=0.1", undefined],
+  ["zebra, ;;=\"", undefined]
+] as const
 
 describe.each(Object.entries(servers))("%s", (name, serve) => {
   const serving = (test: (url: URL, directory: string) => Promise<void>) => () =>
@@ -99,6 +117,38 @@ describe.each(Object.entries(servers))("%s", (name, serve) => {
   )
 
   it.scopedLive(
+    "sends pages and scripts in the best encoding that the client accepts",
+    serving(async (url) => {
+      for (const file of [url, new URL("deep/a.js", url)]) {
+        const plain = await request(file)
+        for (const [accepted, encoding] of encodings) {
+          const { body, headers } = await request(file, { "accept-encoding": accepted })
+          assert.deepEqual([headers["content-encoding"], headers.vary], [encoding, "accept-encoding"], accepted)
+          assert.deepEqual(encoding ? { br: brotliDecompressSync, gzip: gunzipSync }[encoding](body) : body, plain.body)
+        }
+      }
+    })
+  )
+
+  it.scopedLive(
+    "answers 304 only while the client has the same version in the same encoding",
+    serving(async (url, directory) => {
+      for (const path of ["index.html", "deep/a.js"]) {
+        const ask = (tags: string, encoding = "br") =>
+          request(new URL(path, url), { "accept-encoding": encoding, "if-none-match": tags })
+        const { etag } = (await ask(`"other"`)).headers
+        for (const tags of [etag, `"other", W/${etag}`, "*"]) {
+          const { headers, status } = await ask(tags)
+          assert.deepEqual([status, headers.etag, headers.vary], [304, etag, "accept-encoding"])
+        }
+        for (const encoding of ["gzip", "identity"]) assert.strictEqual((await ask(etag, encoding)).status, 200)
+        Fs.writeFileSync(join(directory, path), "changed")
+        assert.match(String(brotliDecompressSync((await ask(etag)).body)), /changed$/)
+      }
+    })
+  )
+
+  it.scopedLive(
     "closes a connection that pipelines requests",
     serving(async (url) => {
       const socket = connect(Number(url.port), address).on("error", () => {})
@@ -125,10 +175,15 @@ describe.each(Object.entries(servers))("%s", (name, serve) => {
 it.scopedLive("a node marks an app's page of any size without changing its text", () =>
   Effect.gen(function*() {
     const [app, body] = [site(), "€".repeat(50_000)]
-    Fs.writeFileSync(join(app, "index.html"), `<head></head>${body}`)
+    Fs.writeFileSync(join(app, "index.html"), `<!-- € <head> --><head></head>${body}`)
     const { port } = yield* house({}, { app })
-    const html = yield* Effect.promise(async () => (await fetch(`http://${address}:${port}/`)).text())
-    assert.strictEqual(html, `<head><meta name="hostless-node" content="./"></head>${body}`)
+    for (const depth of [0, 1, 9, 0]) {
+      const html = yield* Effect.promise(async () =>
+        (await fetch(`http://${address}:${port}/${"a/".repeat(depth)}`)).text()
+      )
+      const tag = `<meta name="hostless-node" content="${"../".repeat(depth) || "./"}">`
+      assert.strictEqual(html, `<!-- € <head> --><head>${tag}</head>${body}`)
+    }
   }))
 
 it("a copy holds the public files, and no link", () => {

@@ -166,8 +166,7 @@ type BackendOf<Given, Effect, Value, Data> = [Given & keyof Backend] extends [ne
 export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)
 
 /**
- * Defines a game, inferring its types and validating it. Vite's production build of a page leaves the validation out,
- * because the node that runs the game repeats it.
+ * Defines a game, inferring its types and validating it.
  * @example
  * ```ts
  * import { Schema } from "effect"
@@ -237,7 +236,6 @@ export const define = <
   >,
   Given
 > => {
-  // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the checks.
-  if (!import.meta.env?.PROD || import.meta.env?.SSR) check(definition as unknown as AnyGame)
+  check(definition as unknown as AnyGame)
   return definition as never
 }

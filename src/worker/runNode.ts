@@ -4,7 +4,7 @@ import { check } from "../games/GameChecks.ts"
 import * as TabEngines from "../layers/tab/TabEngines.ts"
 import { runWith } from "./runWith.ts"
 
-/** In a production build, `define` has not validated the game. */
+/** The game may not have come from `define`, which would have validated it. */
 const checked = async (loading: AnyGame | Promise<AnyGame>): Promise<AnyGame> => {
   const game = await loading
   check(game)

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** Writes the library's declarations with tsc, and keeps those that the package's entry points refer to. */
 import { spawnSync } from "node:child_process"
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { createRequire } from "node:module"
 import { dirname, join, resolve } from "node:path"
 
@@ -30,11 +30,6 @@ for (const file of needed) {
     const imported = declarationOf(resolve(dirname(file), path))
     if (existsSync(imported)) needed.add(imported)
   }
-}
-
-// Schemas nest deeply, so spaces would be a tenth of the files.
-for (const file of needed) {
-  writeFileSync(file, readFileSync(file, "utf8").replace(/^(?: {4})+/gm, (indent) => "\t".repeat(indent.length / 4)))
 }
 
 // The other build steps write to the same directory meanwhile, but only ever add to it.

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-/** Compiles the library's modules to JavaScript. Comments are left out, because the declarations have them, and local names are shortened. */
+/** Compiles the library's modules to JavaScript. Names and comments stay, for stack traces and debuggers. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve, sep } from "node:path"
-import { minifySync, transformSync } from "rolldown/utils"
+import { transformSync } from "rolldown/utils"
 
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
@@ -18,31 +18,14 @@ const modules = readdirSync(join(root, "src"), { recursive: true, encoding: "utf
   .map((path) => path.replaceAll(sep, "/"))
   .filter((path) => /(?<!\.d)\.tsx?$/.test(path) && !exclude.some((one) => `src/${path}/`.startsWith(`${one}/`)))
 
-/** @param {string} path @param {{ code: string, errors: ReadonlyArray<{ message: string }> }} result */
-const codeOf = (path, { code, errors }) => {
-  if (errors.length > 0) throw new Error(`src/${path}: ${errors.map(({ message }) => message).join("\n")}`)
-  return code
-}
-
 for (const path of modules) {
-  const compiled = transformSync(path, readFileSync(join(root, "src", path), "utf8"), {
+  const { code, errors } = transformSync(path, readFileSync(join(root, "src", path), "utf8"), {
     target: "es2022",
     tsconfig: false,
     typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: "rewrite" }
   })
+  if (errors.length > 0) throw new Error(`src/${path}: ${errors.map(({ message }) => message).join("\n")}`)
   const file = join(given, path.replace(/\.tsx?$/, ".js"))
-  const printed = minifySync(file, codeOf(path, compiled), {
-    module: true,
-    compress: false,
-    // Stack traces keep their lines and the names of functions and classes.
-    mangle: { toplevel: false, keepNames: true },
-    // Annotations such as `@vite-ignore` are for users' bundlers.
-    codegen: {
-      removeWhitespace: false,
-      comments: { jsdoc: false, annotation: true },
-      legalComments: "inline"
-    }
-  })
   mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, codeOf(path, printed))
+  writeFileSync(file, code)
 }

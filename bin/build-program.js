@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /**
  * Bundles the `hostless` command into a few chunks. They load in a third of the time of its hundreds of modules, and a
- * smaller process exits sooner when killed, which shortens failover. Functions and classes keep their names, and `node
- * --enable-source-maps` shows where an error came from.
+ * smaller process exits sooner when killed, which shortens failover. The code is not minified, so stack traces show
+ * real names and readable lines. In a checkout, `node --enable-source-maps` also shows the source files.
  */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
@@ -49,12 +49,12 @@ const bundle = (dir, input, output = {}) =>
       sourcemap: true,
       sourcemapExcludeSources: true,
       comments: false,
-      minifyInternalExports: true,
+      minifyInternalExports: false,
       minify: {
-        compress: { keepNames: { function: true, class: true } },
-        mangle: { toplevel: true, keepNames: true },
+        compress: false,
+        mangle: false,
         // A single non-ASCII character makes V8 store the whole file with two bytes per character.
-        codegen: { asciiOnly: true }
+        codegen: { asciiOnly: true, removeWhitespace: false }
       },
       ...output
     }

@@ -1,4 +1,4 @@
-/** The examples in the documents, which `process/package.long.test.ts` runs where the package is installed. */
+/** The examples in the documents, which `process/package.journey.test.ts` compiles where the package is installed. */
 import { strict as assert } from "node:assert"
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,4 +1,4 @@
-/** The packages' manifests. `process/package.long.test.ts` installs the packages. */
+/** The packages' manifests. `process/package.journey.test.ts` installs the packages. */
 import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"

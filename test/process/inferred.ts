@@ -1,5 +1,5 @@
 /**
- * Values that a library built on hostless might export with inferred types. `package.long.test.ts` compiles this with
+ * Values that a library built on hostless might export with inferred types. `package.journey.test.ts` compiles this with
  * declarations against the installed package, where a type without a public path is an error.
  */
 import { Effect } from "effect"

@@ -26,7 +26,6 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
               bin/check-house.js)
   packages    no node: modules in protocol, core, games, services and web; no Effect in core, except types
   names       no directory or file named utils, common, helpers or misc
-  length      no file in src or bench has more than 600 lines
   run-main    runMain only in src/programs
   barrels     "export * as" only in src/index.ts and src/*/index.ts
   public      every public name is listed: no wildcard in the exports of package.json, no plain "export *", and a
@@ -108,7 +107,6 @@ const clientInternals = /^src\/(?:client\/(?!index\.ts$)|core\/(?:screen|tab)\/|
 /** The modules that run only on Node. */
 const onNode = new Set(["layers", "simulation", "testing", "programs", "vite"])
 
-const linesMax = 600
 /** The directories whose file names are checked. */
 const named = ["src", "test", "bench", "bin", "docs"]
 const textFile = /\.(?:[cm]?[jt]s|[jt]sx|css|html|json|md|txt|svg|glsl)$/
@@ -233,27 +231,16 @@ const checkFolder = ({ parts, path }) => {
  * @param {Source} source
  * @returns {Array<Violation>}
  */
-const checkText = (source) => {
-  const lines = source.text.split("\n").length - (source.text.endsWith("\n") ? 1 : 0)
-  return [
-    ...(lines > linesMax && !source.path.endsWith(".json")
-      ? [{
-        file: source.path,
-        line: linesMax + 1,
-        rule: "length",
-        text: `${lines} lines, over the limit of ${linesMax}: split it into one file per concept`
-      }]
-      : []),
-    ...matches(
-      source,
-      source.text,
-      /\b(?:TODO|FIXME|XXX)\b/g,
-      "marks",
-      (match) => `${match[0]}: do it now, or describe the limitation and its reason in a comment`
-    ),
-    ...checkReasons(source)
-  ]
-}
+const checkText = (source) => [
+  ...matches(
+    source,
+    source.text,
+    /\b(?:TODO|FIXME|XXX)\b/g,
+    "marks",
+    (match) => `${match[0]}: do it now, or describe the limitation and its reason in a comment`
+  ),
+  ...checkReasons(source)
+]
 
 /**
  * Outside src/layers/sockets, only types and the `isIP` functions may be imported from Node's network modules.

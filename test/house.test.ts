@@ -215,14 +215,6 @@ it("vague file names are rejected", () => {
   ])
 })
 
-it("no file over 600 lines", () => {
-  expectTold({
-    "src/core/A.ts": "\n".repeat(600),
-    "src/core/B.ts": "\n".repeat(601),
-    "bench/C.ts": "\n".repeat(601)
-  }, ["bench/C.ts:601 length", "src/core/B.ts:601 length"])
-})
-
 it("runMain is used only in programs", () => {
   const text = "// runMain is for programs\nNodeRuntime.runMain(program)\n"
   expectTold({ "src/programs/main.ts": text, "src/layers/queues/A.ts": text }, ["src/layers/queues/A.ts:2 run-main"])

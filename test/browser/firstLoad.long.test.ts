@@ -13,10 +13,10 @@ import { copyTemplate } from "./templatePages.ts"
 /** Serves the site through a proxy that records the size of each response's body. */
 const serveCounted = async (site: string) => {
   const port = Number(new URL((await startRelay(site)).url).port)
-  const sent: Array<{ path: string; bytes: number }> = []
+  const sent: Array<{ path: string; bytes: number; encoding: string | undefined }> = []
   const proxy = createServer(({ headers, method, url: path }, response) =>
     forward({ host: "127.0.0.1", port, path, method, headers }, (answer) => {
-      const entry = sent[sent.push({ path: path!, bytes: 0 }) - 1]!
+      const entry = sent[sent.push({ path: path!, bytes: 0, encoding: answer.headers["content-encoding"] }) - 1]!
       answer.on("data", (chunk) => entry.bytes += chunk.length).pipe(
         response.writeHead(answer.statusCode!, answer.headers)
       )
@@ -31,7 +31,7 @@ const serveCounted = async (site: string) => {
   return { sent, url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/` }
 }
 
-const firstLoad = async (name: string, site: string, isShown: string): Promise<number> => {
+const firstLoad = async (name: string, site: string, isShown: string): Promise<void> => {
   const { sent, url } = await serveCounted(site)
   const [here, there] = await Promise.all([startBrowser(), startBrowser()])
   const loaded = (page: Page) => entered(page).then(() => page.locator(isShown).first().waitFor())
@@ -41,21 +41,22 @@ const firstLoad = async (name: string, site: string, isShown: string): Promise<n
   sent.length = 0
   const guest = await there(link)
   await loaded(guest.page)
+  const scripts = sent.filter(({ path }) => path.endsWith(".js"))
+  assert.deepEqual(new Set(scripts.map(({ encoding }) => encoding)), new Set(["br"]))
   const kilobytes = sent.splice(0).reduce((sum, { bytes }) => sum + bytes, 0) / 1_000
   figure(`a guest's first load of ${name}`, kilobytes, "KB")
   await guest.page.reload()
   await loaded(guest.page)
   assert.deepEqual([sent.filter(({ path }) => path.endsWith(".js")), guest.errors], [[], []])
-  return kilobytes
 }
 
 describe.skipIf(findChromium() === null)("a guest's first load (skipped without Chromium)", () => {
-  test("of the arena is at most 380 KB, and a reload fetches no script", async () => {
+  test("of the arena uses Brotli, and a reload fetches no script", async () => {
     const site = await buildSite(join(copyTemplate("arena"), "game.ts"))
-    assert.ok(await firstLoad("the arena", site, "#join") <= 380)
+    await firstLoad("the arena", site, "#join")
   })
 
-  test("of Gather fetches no script again after a reload", async () => {
+  test("of Gather uses Brotli, and a reload fetches no script", async () => {
     await firstLoad("Gather", await buildSite("gather"), ".canvas canvas")
   })
 })

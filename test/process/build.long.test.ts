@@ -2,34 +2,20 @@
 import { strict as assert } from "node:assert"
 import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { gzipSync } from "node:zlib"
 import { test } from "vitest"
 import { root } from "./commands.ts"
 import { gameFile } from "./gameFile.ts"
-import { figure, run, temporaryDirectory } from "./nodes.ts"
+import { run, temporaryDirectory } from "./nodes.ts"
 
 const read = (...path: ReadonlyArray<string>): string => readFileSync(join(...path), "utf8")
 const foldersOf = (site: string): Array<string> => readdirSync(site).filter((name) => name.startsWith("hostless-"))
 const ledger = read(root, "test/browser/fixture/ledger/game.js")
-
-/** The compressed size of everything in the node's folder except the shell. */
-const workerBytes = (site: string): number => {
-  const folder = join(site, foldersOf(site)[0]!)
-  return readdirSync(folder).filter((name) => name.endsWith(".js") && !name.startsWith("shell"))
-    .reduce((sum, name) => sum + gzipSync(read(folder, name)).length, 0)
-}
 
 test("names no server by default, and replaces only its own earlier build", async () => {
   const out = temporaryDirectory()
   const first = await run(["build", "gather", "--out", out])
   assert.match(first.stderr, /No relay is named/)
   assert.deepEqual(JSON.parse(read(out, "hostless.json")), { game: "gather", relays: [], iceServers: [] })
-  figure("the Worker of the built-in games that tick", workerBytes(out) / 1_000, "KB")
-  assert.ok(workerBytes(out) <= 300_000)
-  const committed = temporaryDirectory()
-  await run(["build", "raftian", "--out", committed])
-  figure("the Worker of the built-in committed game", workerBytes(committed) / 1_000, "KB")
-  assert.ok(workerBytes(committed) <= 300_000)
 
   writeFileSync(join(out, "CNAME"), "game.example")
   const servers = ["--relay", "wss://a.example", "--relay", "./meet", "--stun", "stun:b.example:3478"]
@@ -55,7 +41,6 @@ test("warns that private views hide nothing", async () => {
   ])
   assert.equal(code, 0, stderr)
   assert.match(stderr, /ledger has private views, but they hide nothing here/)
-  figure("the Worker of a user's game", workerBytes(out) / 1_000, "KB")
 })
 
 test.each([

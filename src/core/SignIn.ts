@@ -14,10 +14,6 @@ export interface Verified {
 /** A shorter token is no secret. During development it is often just the player's name. */
 const secretLengthMin = 24
 
-/** Removes the token from a text that is about to be logged. */
-export const withoutToken = (text: string, token: string | null): string =>
-  token === null || token.length < 8 ? text : text.replaceAll(token, "[token]")
-
 /** The account in normal form, or a sentence that says what is wrong with the result. */
 export const verified = (
   result: unknown,

@@ -1,6 +1,6 @@
 /** Steps shared by the commands that run a node: checking options, showing the page and shutting down cleanly. */
 import * as FileSystem from "@effect/platform/FileSystem"
-import { Cause, Console, Effect, FiberSet, Option } from "effect"
+import { Cause, Console, Effect, Option } from "effect"
 import { spawn } from "node:child_process"
 import { existsSync } from "node:fs"
 import { isIPv6 } from "node:net"
@@ -18,6 +18,7 @@ import { WebGateway } from "../services/WebGateway.ts"
 import type { Given } from "./NodeOptions.ts"
 import * as OwnAddress from "./OwnAddress.ts"
 import * as RunningNodes from "./RunningNodes.ts"
+import * as Uncaught from "./Uncaught.ts"
 
 /** The command cannot start as requested. `detail` says why, and what to do. */
 export class StartError extends Told<StartError>()("StartError", {}) {}
@@ -125,25 +126,15 @@ const announceHandover = Effect.gen(function*() {
   }
 })
 
-/** Treats an uncaught error like a failed supervised fiber, so that the node hands over before it stops. */
-const uncaught = Effect.gen(function*() {
-  const organs = yield* Organs
-  const run = yield* FiberSet.makeRuntime<never>()
-  const end = (error: unknown): void => void run(organs.ended("the program", Cause.die(error)))
-  yield* Effect.acquireRelease(
-    Effect.sync(() => process.on("uncaughtException", end).on("unhandledRejection", end)),
-    () => Effect.sync(() => process.off("uncaughtException", end).off("unhandledRejection", end))
-  )
-})
-
 /**
  * Runs `begin`, then waits until it is interrupted, a supervised fiber of the node ends (OrganError) or the node is shut
  * out of its cluster (MembersError).
  */
 export const untilInterrupted = <E, R>(begin: Effect.Effect<void, E, R>) =>
   Effect.gen(function*() {
-    const { failure } = yield* Organs
-    yield* uncaught
+    const { ended, failure } = yield* Organs
+    // An uncaught error counts as a failed supervised fiber, so that the node hands over before it stops.
+    yield* Uncaught.handle((thrown) => ended("the program", Cause.die(thrown)))
     const excluded = Option.getOrNull(yield* Effect.serviceOption(ClusterMembers))?.excluded ?? Effect.never
     yield* Effect.raceFirst(Effect.zipRight(begin, Effect.never), Effect.raceFirst(failure, excluded))
   }).pipe(

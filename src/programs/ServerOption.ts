@@ -5,8 +5,10 @@ import { existsSync } from "node:fs"
 import type { AnyGame } from "../games/Game.ts"
 import * as ServerFile from "../layers/backend/ServerFile.ts"
 import { defineServer, type ServerHooks } from "../server/ServerHooks.ts"
+import * as HookOrigins from "./HookOrigins.ts"
 import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import * as Uncaught from "./Uncaught.ts"
 
 export const server = OptionChecks.optional(
   Options.text("server"),
@@ -17,9 +19,12 @@ export const server = OptionChecks.optional(
 const read = async (file: string): Promise<ServerHooks> => {
   if (!existsSync(file)) throw new Error(`There is no file ${file}. Check the path given with --server.`)
   // `play` runs from cached code, which cannot import a user's module itself.
-  const exported = await (await import("./OwnGame.ts")).importOwn(file)
-  if (exported["default"] !== undefined) return defineServer(exported["default"] as ServerHooks)
-  throw new Error(`${file} has no default export. Add "export default defineServer({ … })" to it.`)
+  const { importOwn } = await import("./OwnGame.ts")
+  return HookOrigins.track(async () => {
+    const exported = await importOwn(file)
+    if (exported["default"] !== undefined) return defineServer(exported["default"] as ServerHooks)
+    throw new Error(`${file} has no default export. Add "export default defineServer({ … })" to it.`)
+  })
 }
 
 const problemOf = ({ Effect, match, name }: AnyGame, { onEffect, onMatchEnd }: ServerHooks): string | null => {
@@ -45,6 +50,7 @@ export const layerOf = Effect.fnUntraced(
         "A game with a server file or with effects cannot link to browser tabs, because any tab can host it."
       return yield* new StartError({ detail })
     }
+    if (Option.isSome(file)) yield* Uncaught.handle(Uncaught.crash)
     const hooks = Option.isNone(file) ? null : yield* Effect.tryPromise({
       try: () => read(file.value),
       catch: (error) => new StartError({ detail: (error as Error).message })

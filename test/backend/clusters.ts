@@ -22,7 +22,7 @@ import { Thread, World } from "../evenings/World.ts"
 
 export type Shape = "servers" | "runners"
 
-const start = async (world: World, shape: Shape, game: AnyGame, hooks: ServerHooks | null) => {
+const start = async (world: World, shape: Shape, game: AnyGame, backend: Layer.Layer<never>) => {
   const promise = <A>(effect: Effect.Effect<A, unknown, Scope.Scope>, thread?: Thread) =>
     new Promise<A>((resolve, reject) => {
       const kept = Effect.flatMap(Scope.make(), (scope) => Scope.extend(effect, scope))
@@ -34,7 +34,7 @@ const start = async (world: World, shape: Shape, game: AnyGame, hooks: ServerHoo
     Layer.provideMerge(ScreensServed.layer, Layer.provideMerge(layer, Rejections.layer)) as Layer.Layer<never, unknown>
   const machine = async (rank: number, layer: Layer.Layer<never, unknown>) => {
     const [peerId, thread] = [VirtualNode.peerIdOf(rank), new Thread(world)]
-    const built = Layer.build(hooks === null ? layer : Layer.provide(layer, ServerFile.layer(hooks)))
+    const built = Layer.build(Layer.provide(layer, backend))
     // Inside a span, as in a program that is traced, Effect wraps each error in a proxy.
     const services = await promise(Effect.withSpan(built, "main"), thread)
     const kill = () => {
@@ -149,13 +149,14 @@ export type Cluster = Awaited<ReturnType<typeof start>>
 export const story = (
   shape: Shape,
   game: AnyGame,
-  hooks: ((world: World) => ServerHooks) | null,
+  hooks: ((world: World) => ServerHooks | Layer.Layer<never>) | null,
   tell: (cluster: Cluster, world: World, logs: ReadonlyArray<string>) => Promise<void>
 ) => {
   const logs: Array<string> = []
   const world = new World(1, (line) => logs.push(line))
   return world.run(async () => {
-    const cluster = await start(world, shape, game, hooks?.(world) ?? null)
+    const given = hooks?.(world) ?? Layer.empty
+    const cluster = await start(world, shape, game, Layer.LayerTypeId in given ? given : ServerFile.layer(given))
     const late = world.sleep(200_000).then(() => Promise.reject(new Error(`timed out\n${logs.slice(-20).join("\n")}`)))
     await Promise.race([tell(cluster, world, logs), late])
   })

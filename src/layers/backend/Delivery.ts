@@ -2,10 +2,11 @@
  * Hands the effects of hosted rooms to the `EffectHandler`, and logs each answer in its room. Until that event, the effect
  * stays in the room's outbox, so a node that takes over repeats it with the same key.
  */
-import { Cause, Duration, Effect, Metric, MetricLabel, Schedule, type Scope } from "effect"
+import { Duration, Effect, Metric, MetricLabel, Schedule, type Scope } from "effect"
 import { check } from "../../core/ClientValues.ts"
 import * as Outbox from "../../core/Outbox.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { loggable } from "../../core/text/Thrown.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { readable, type RoomId } from "../../protocol/Ids.ts"
 import { failureLengthMax, type Pending, type Settlement } from "../../protocol/Outbox.ts"
@@ -14,6 +15,8 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Attempt, EffectError, EffectHandler, type EffectHandlerService } from "../../services/EffectHandler.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { organ, runner } from "../../services/Organs.ts"
+import * as HookErrors from "./HookErrors.ts"
+import * as Slots from "./Slots.ts"
 
 /** The rooms of one kind of host. */
 export interface Source {
@@ -28,7 +31,6 @@ export interface Source {
 }
 
 const lookEveryMs = 20
-const attemptsAtOnceMax = 64
 const attemptWithinMs = 30_000
 const settleAgainMs = 200
 /** After a handover, the previous host may be about to report its own attempt. */
@@ -65,28 +67,37 @@ const attemptOf =
         return typeof checked === "string" ? failed(checked) : Effect.succeed(checked.value)
       })
     }).pipe(
-      Effect.catchAllDefect((defect) => failed(Cause.pretty(Cause.die(defect)))),
+      HookErrors.contained(failed),
       Effect.timeoutFail({
         duration: attemptWithinMs,
         onTimeout: () => failed("the handler did not finish within 30 s")
       })
     )
 
+/** JSON leaves some of a terminal's control characters as they are. */
+const escapedJson = (value: unknown): string =>
+  JSON.stringify(value).replace(
+    /[\x7f-\x9f\u2028-\u202e\u2066-\u2069]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`
+  )
+
 const described = (room: RoomId, pending: Pending) => ({
   room,
   key: pending.key,
-  [pending._tag]: JSON.stringify(contentOf(pending))
+  [pending._tag]: escapedJson(contentOf(pending))
 })
 
 /** Returns a function that runs the handler until it ends the effect, or until the effect `isDue` no longer. */
 const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDue: (key: string) => boolean) {
   const attempt = attemptOf(yield* CurrentGame, handler)
-  const inTurn = (yield* Effect.makeSemaphore(attemptsAtOnceMax)).withPermits(1)
+  const inTurn = Slots.make()
+  const report = yield* HookErrors.reporter("failed", Effect.logWarning("effect failed, retrying"))
   const labels = yield* NodeLabels.ofMetrics
   const count = (outcome: string) =>
     Effect.sync(() => metrics.attempts.unsafeUpdate(1, [...labels, MetricLabel.make("outcome", outcome)]))
   return (room: RoomId, pending: Pending): Effect.Effect<Settlement["answer"] | null> => {
     const { key } = pending
+    const hook = pending._tag === "result" ? "onMatchEnd" : "onEffect"
     let number = 0
     const once = Effect.suspend(() =>
       !isDue(key) ? Effect.succeed(null) : attempt(pending, { key, room, attempt: ++number }).pipe(
@@ -96,17 +107,12 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
     )
     const log = ({ detail, reason }: EffectError) =>
       reason === "failed"
-        ? Effect.annotateLogs(Effect.logWarning("effect failed, retrying"), {
-          room,
-          key,
-          attempt: number,
-          reason: detail
-        })
+        ? Effect.annotateLogs(report(hook, detail), { room, key, attempt: number })
         : Effect.annotateLogs(Effect.logWarning("effect failed for good"), {
           ...described(room, pending),
-          reason: detail
+          reason: loggable(detail)
         })
-    return inTurn(once).pipe(
+    return inTurn(room, once).pipe(
       Effect.tapError(log),
       Effect.retry({ schedule: backoff, while: ({ reason }) => reason === "failed" }),
       Effect.catchAll(({ detail }) =>

@@ -1,19 +1,12 @@
 /** Provides `Accounts` and `EffectHandler` from the hooks of a server file (see `hostless/server`). */
 import { Context, Effect, Layer } from "effect"
 import { reasonOf } from "../../core/Rules.ts"
+import { describe } from "../../core/text/Thrown.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { defineServer, type EffectContext, type ServerHooks } from "../../server/ServerHooks.ts"
 import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
 import { type Attempt, EffectError, EffectHandler } from "../../services/EffectHandler.ts"
-
-type Failure = { readonly reason: "refused" | "failed"; readonly detail: string }
-
-/** Errors such as those of `fetch` have the true cause inside. */
-const describe = (thrown: unknown, depthLeft = 3): string => {
-  if (!(thrown instanceof Error)) return String(thrown)
-  const inner = thrown.cause ?? (thrown instanceof AggregateError ? thrown.errors[0] : undefined)
-  return inner === undefined || depthLeft === 0 ? String(thrown) : `${thrown} (${describe(inner, depthLeft - 1)})`
-}
+import type { Failure } from "./HookErrors.ts"
 
 const call = <E>(hook: (signal: AbortSignal) => unknown, errorOf: (failure: Failure) => E): Effect.Effect<unknown, E> =>
   Effect.flatMap(
@@ -33,7 +26,8 @@ const handlerOf = <A>(hook: ((given: A, context: EffectContext) => unknown) | un
     call((signal) => hook(given, { ...attempt, signal }), (failure) => new EffectError(failure)))
 
 /**
- * Provide it to a node, a runner or a gateway.
+ * Provide it to a node, a runner or a gateway. It installs no process handlers, so an error that escapes from a hook's
+ * promise is your program's to handle.
  *
  * @example
  * ```ts

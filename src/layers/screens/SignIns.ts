@@ -1,11 +1,12 @@
 /** Checks clients' tokens with `Accounts`, and takes their access away when a token expires. */
-import { Cause, Clock, Effect } from "effect"
-import { renewInMs, verified, withoutToken } from "../../core/SignIn.ts"
+import { Clock, Effect } from "effect"
+import { renewInMs, verified } from "../../core/SignIn.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { type AccountsService, AuthError } from "../../services/Accounts.ts"
 import { paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { organ } from "../../services/Organs.ts"
+import * as HookErrors from "../backend/HookErrors.ts"
 import type { GateContext } from "./Gate.ts"
 import { encode, type Screen } from "./Screen.ts"
 
@@ -21,6 +22,7 @@ const expired = "Your sign-in has expired."
 
 export const make = Effect.fnUntraced(function*({ authenticate }: AccountsService, { admit, expel }: GateContext) {
   const { AccountData } = yield* CurrentGame
+  const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
   const expiries = new Map<Screen, number>()
 
   const signOut = (screen: Screen): void => {
@@ -31,9 +33,9 @@ export const make = Effect.fnUntraced(function*({ authenticate }: AccountsServic
 
   const check = ({ room, token }: SignIn) =>
     Effect.suspend(() => authenticate({ token, room })).pipe(
-      Effect.catchAllDefect((defect) => failed(Cause.pretty(Cause.die(defect)))),
-      Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") }),
       Effect.map((result) => verified(result, token, AccountData)),
+      HookErrors.contained(failed),
+      Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") }),
       Effect.filterOrFail((found) => typeof found !== "string", (problem) => failed(problem as string))
     )
 
@@ -60,9 +62,7 @@ export const make = Effect.fnUntraced(function*({ authenticate }: AccountsServic
       ? detail.slice(0, reasonLengthMax)
       : "The server could not check your sign-in. Try again."
     screen.send(encode({ _tag: "signed-out", reason, detail: told }))
-    return reason === "refused"
-      ? Effect.void
-      : Effect.annotateLogs(Effect.logError("onAuth failed"), { reason: withoutToken(detail, token) })
+    return reason === "refused" ? Effect.void : report("onAuth", detail, [token ?? ""])
   }
 
   const expire = (nowMs: number): void => {

@@ -3,7 +3,7 @@ import { HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Config, Effect, Schema } from "effect"
 import { plainSpelling, tidy } from "../core/text/Typed.ts"
 import * as StaticPlaces from "../layers/discovery/StaticPlaces.ts"
-import { Name, Profile } from "../protocol/Ids.ts"
+import { isReadable, Name, Profile } from "../protocol/Ids.ts"
 import { roomIdOf } from "../protocol/RoomName.ts"
 
 /** Parses an option's value. If `parse` returns null, the value is rejected with the message from `problem`. */
@@ -22,7 +22,7 @@ export const parsedOption = <A, B>(
 const printable = (isName: (value: string) => boolean, most: number) => (option: string): Options.Options<string> =>
   parsedOption(
     Options.text(option),
-    (value) => isName(value.normalize("NFC")) ? value.normalize("NFC") : null,
+    (value) => isReadable(value) && isName(value.normalize("NFC")) ? value.normalize("NFC") : null,
     (value) =>
       `--${option} takes 1 to ${most} printable characters, not ${
         value.length > 60 ? `${value.length} characters` : JSON.stringify(value)

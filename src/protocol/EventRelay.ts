@@ -9,7 +9,7 @@
  * sender and time of each event.
  */
 import { Either, Schema } from "effect"
-import { Count, Name } from "./Ids.ts"
+import { Count, isReadable, Name, printableText } from "./Ids.ts"
 import { usualPorts } from "./Ports.ts"
 import { decoder } from "./Validation.ts"
 
@@ -39,7 +39,7 @@ export const ClientId = Schema.String.pipe(
 export type ClientId = typeof ClientId.Type
 
 /** An event's kind: 1 to 32 printable characters. A newer event supersedes older ones of the same kind. */
-export const Kind = Schema.String.pipe(Schema.pattern(/^[^\p{C}]{1,32}$/u))
+export const Kind = printableText(32)
 
 /** The relay's clock, in milliseconds since 1970. It never goes back while the relay runs. */
 const At = Schema.Finite
@@ -74,7 +74,7 @@ export const Ping = Schema.Struct({ ping: Schema.Finite })
 export const Pong = Schema.Struct({ pong: Schema.Finite, at: Schema.optional(At) })
 
 const fromMember = {
-  send: decoder(Send),
+  send: decoder(Send.pipe(Schema.filter(({ kind = "" }) => isReadable(kind)))),
   history: decoder(AskHistory),
   bye: decoder(ClientBye),
   ping: decoder(Ping),
@@ -185,7 +185,7 @@ export const isHello = (value: unknown): boolean =>
   typeof value === "object" && value !== null && !Array.isArray(value) && "hello" in value
   && typeof value.hello === "object" && value.hello !== null
 
-const helloOf = decoder(Hello)
+const helloOf = decoder(Hello.pipe(Schema.filter(({ hello: { channel = "", name } }) => isReadable(name + channel))))
 
 /** Decodes a hello, or returns null if it is invalid. */
 export const decodeHello = (value: unknown): typeof Hello.Type | null => Either.getOrNull(helloOf(value))

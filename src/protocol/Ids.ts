@@ -16,10 +16,19 @@ export type PeerId = typeof PeerId.Type
 const notInRoomId = "\\0-\\x20\\x7f-\\xa0A-Z\"*/:<>?\\\\|\\u061c\\u1680\\u2000-\\u200b\\u200e\\u200f\\u2028-\\u202f"
   + "\\u205f-\\u206f\\u3000\\ud800-\\udfff\\ufeff\\ufff9-\\uffff"
 
-/** Text of the characters of a room id, in Unicode normalisation form C. */
+/** Latin and Cyrillic letters and their accents. These ranges have no gaps, so every engine normalises them alike. */
+const settledRuns = /[ -\u036f\u0400-\u052f\u1e00-\u1eff]+/g
+
+/** Whether the text is in normalisation form C. The answer depends on the engine, so ask only where text enters. */
+export const isNormalised = (text: string): boolean => text === text.normalize("NFC")
+
+const mayBeNormalised = (text: string): boolean =>
+  isNormalised(text) || (text.match(settledRuns) ?? []).every(isNormalised)
+
+/** Text of the characters of a room id. It accepts whatever any version of Unicode takes for normalisation form C. */
 export const roomText = (lengthMax: number): Schema.Schema<string> => {
   const pattern = new RegExp(`^[^${notInRoomId}]{1,${lengthMax}}$`, "u")
-  return Schema.String.pipe(Schema.filter((text) => pattern.test(text) && text === text.normalize("NFC"), {
+  return Schema.String.pipe(Schema.filter((text) => pattern.test(text) && mayBeNormalised(text), {
     description: `1 to ${lengthMax} characters without spaces, capitals or any of "*/:<>?\\|`,
     jsonSchema: { pattern: pattern.source },
     arbitrary: () => (fc) => fc.stringMatching(new RegExp(`^[a-z0-9а-я-]{1,${lengthMax}}$`))
@@ -93,15 +102,37 @@ const joiner = "[\\u200c\\u200d]"
 const outOfPlace = new RegExp(`^${joiner}+|${joiner}+(?=${joiner}|$)`, "gu")
 const unprintable = new RegExp(`(?!${joiner})\\p{C}`, "gu")
 
+/**
+ * A pattern for any character but controls, format characters, surrogates and private use. Unlike `\P{C}`, it accepts
+ * characters that this engine does not know yet. Stored names depend on it, so it must never exclude more.
+ */
+const printableCharacter = "[^\\0-\\x1f\\x7f-\\x9f\\xad\\u0600-\\u0605\\u061c\\u06dd\\u070f\\u0890\\u0891\\u08e2"
+  + "\\u180e\\u200b-\\u200f\\u202a-\\u202e\\u2060-\\u206f\\ud800-\\uf8ff\\ufdd0-\\ufdef\\ufeff\\ufff0-\\ufffb\\ufffe\\uffff"
+  + "\\u{110bd}\\u{110cd}\\u{13430}-\\u{1343f}\\u{1bca0}-\\u{1bca3}\\u{1d173}-\\u{1d17a}\\u{e0000}-\\u{e007f}"
+  + "\\u{f0000}-\\u{10ffff}]"
+
+/** 1 to `most` printable characters, with the pattern `between` before each but the first. */
+export const printableText = (most: number, between = ""): Schema.filter<typeof Schema.String> => {
+  const pattern = new RegExp(`^${printableCharacter}(?:${between}${printableCharacter}){0,${most - 1}}$`, "u")
+  // `Schema.pattern` would generate examples from the pattern without its `u` flag.
+  return Schema.String.pipe(Schema.filter((text) => pattern.test(text), {
+    description: `1 to ${most} printable characters`,
+    jsonSchema: { pattern: pattern.source },
+    arbitrary: () => (fc) => fc.stringMatching(new RegExp(`^[ -~À-ž]{1,${most}}$`))
+  }))
+}
+
 /** 1 to `most` printable characters, joiners included. */
 const printable = (most: number) =>
-  Schema.String.pipe(
-    Schema.pattern(new RegExp(`^[^\\p{C}](?:${joiner}?[^\\p{C}]){0,${most - 1}}$`, "u")),
+  printableText(most, `${joiner}?`).pipe(
     Schema.filter((text) => text.length <= most || Array.from(text).length <= most)
   )
 
 /** Replaces unprintable characters with `?`, so that remote text cannot inject terminal control sequences. */
 export const readable = (text: string): string => text.replace(unprintable, "?")
+
+/** Whether this engine knows all the characters as printable. Engines differ, so ask only where text enters. */
+export const isReadable = (text: string): boolean => readable(text) === text
 
 /** Turns text into a valid name of at most `most` characters. The result is empty if no valid characters remain. */
 export const nameOf = (text: string, most: number): string =>

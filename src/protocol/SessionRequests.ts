@@ -1,13 +1,16 @@
 /** The messages from a client to its node (see `Session.ts`). Only nodes need these schemas. */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
-import { Count, Epoch, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
+import { Count, Epoch, isNormalised, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
 import { NumberedInput, SeatInputs } from "./Input.ts"
 import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
 import { Renewal } from "./SeatTokens.ts"
 import { Subscription } from "./Subscription.ts"
+
+/** A client must not open a second room under another spelling of a name. */
+const NamedRoom: typeof RoomId = RoomId.from.pipe(Schema.filter(isNormalised), Schema.brand("hostless/RoomId"))
 
 /**
  * The hash of the client's view codec. If it is missing or the node lacks that codec, views are sent as MessagePack.
@@ -18,7 +21,7 @@ const views = optional(Schema.Int)
 export const Join = Schema.TaggedStruct("join", {
   version: Schema.Int,
   subscription: Subscription,
-  room: RoomId,
+  room: NamedRoom,
   seat: Schema.NullOr(
     Schema.Struct({ token: SeatToken, profile: Profile, renewal: optional(Renewal) })
   ),
@@ -74,7 +77,7 @@ export const SendActions = Schema.TaggedStruct("actions", {
 export type SendActions = typeof SendActions.Type
 
 /** Opens a room with the given game options unless it exists. The client must still `join` it. */
-export const Open = Schema.TaggedStruct("open", { room: RoomId, options: RoomOptions })
+export const Open = Schema.TaggedStruct("open", { room: NamedRoom, options: RoomOptions })
 
 /** A bot's difficulty, from beatable by a beginner to the full strength of the game's bot. */
 export const BotLevel = Schema.Literal("easy", "medium", "hard")

@@ -1,6 +1,8 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { Name, nameOf, Profile } from "../../src/protocol/Ids.ts"
+import { Kind } from "../../src/protocol/EventRelay.ts"
+import { Name, nameOf, Profile, RoomId } from "../../src/protocol/Ids.ts"
+import { guard } from "../../src/protocol/Validation.ts"
 
 const isName = Schema.is(Name)
 const isPlayer = (name: string): boolean => Schema.is(Profile)({ name, color: "#abcdef" })
@@ -34,6 +36,29 @@ describe("a name", () => {
       const made = nameOf(name, 24)
       assert.isTrue(made === "" || isPlayer(made), JSON.stringify(made))
     }
+  })
+
+  it("is valid with characters that only a later Unicode assigns, but is not made with them", () => {
+    for (const name of ["Ada\u{1faff}", "Ada\u{50000}", "Ada\u200d\u{50000}"]) {
+      assert.isTrue(isName(name) && isPlayer(name), name)
+    }
+    assert.isTrue(Schema.is(Kind)("\u{50000}"))
+    assert.strictEqual(nameOf("Ada\u200d\u{50000}", 24), "Ada")
+  })
+
+  it("accepts every character that a release did, and no control, format or private character", () => {
+    const isValid = guard(Name)
+    const wrong: Array<string> = []
+    for (let code = 0; code <= 0x10ffff; code += code < 0x20000 || code >> 12 === 0xe0 ? 1 : 127) {
+      const sign = String.fromCodePoint(code)
+      if (!/\p{Cn}/u.test(sign) && isValid(sign) === /\p{C}/u.test(sign)) wrong.push(code.toString(16))
+    }
+    assert.deepEqual(wrong, [])
+  })
+
+  it("of a room stays valid when a later Unicode would normalise it", () => {
+    // Unicode 15 reorders the first pair of marks, and Unicode 16 composes the second pair.
+    for (const id of ["x\u0301\u{10efd}", "\u{105d2}\u0307"]) assert.isTrue(Schema.is(RoomId)(id))
   })
 
   it("has its length counted in characters, not UTF-16 code units", () => {

@@ -5,7 +5,7 @@
  */
 import type { Schema } from "effect"
 import type { Event, EventOf } from "../../protocol/Event.ts"
-import { type InputNumber, nameOf, Profile, type SeatId, type Seq } from "../../protocol/Ids.ts"
+import { type InputNumber, isReadable, nameOf, Profile, type SeatId, type Seq } from "../../protocol/Ids.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
 import { check, type Checked, fitsExactly, stripped } from "../ClientValues.ts"
 import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
@@ -65,9 +65,12 @@ export const actions = (given: ReadonlyArray<unknown>, bytesMax?: number): Check
   return { value }
 }
 
-/** Games use names as keys, and a state with the key `__proto__` cannot be sent or stored. */
-const playerName = (name: string): string => {
-  const valid = fitsExactly(Profile.fields.name, name) ? name : nameOf(String(name), 24) || "Player"
+/**
+ * A valid name without characters that this engine does not know, which nodes of earlier releases would reject. Games
+ * use names as keys, and a state with the key `__proto__` cannot be sent or stored.
+ */
+export const playerName = (name: string): string => {
+  const valid = fitsExactly(Profile.fields.name, name) && isReadable(name) ? name : nameOf(String(name), 24) || "Player"
   return valid === "__proto__" ? "_proto_" : valid
 }
 

@@ -1,6 +1,7 @@
 /** Sends a moderator's actions to the host, repeating each until the room's state shows it. */
 import { Duration, Effect } from "effect"
 import * as Moderation from "../../core/Moderation.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { TokenHash } from "../../protocol/Ids.ts"
 import { type Client, ModerationError } from "../../services/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
@@ -17,7 +18,8 @@ export const make = (
   repeatMs: number
 ): Client["moderate"] =>
   Effect.fnUntraced(
-    function*(room, measure) {
+    function*(room, given) {
+      const measure = given._tag === "rename" ? { ...given, name: Boundary.playerName(given.name) } : given
       let state = yield* replica.state(room)
       if (state === null) return yield* new ModerationError({ detail: "This room no longer exists." })
       if (moderator === null || state.moderation?.moderator !== moderator) {

@@ -32,7 +32,7 @@ export class ScreenActions implements Watcher {
     const batch = typeof checked === "string" ? sent : { ...sent, actions: checked.value }
     const { client, game, screen } = this
     const { room } = batch
-    const spectator = batch.spectator && (screen.access?.name ?? batch.spectator)
+    const spectator = batch.spectator && Boundary.playerName(screen.access?.name ?? batch.spectator)
     if (room !== screen.room) return true
     this.batch = batch
     this.isAnswered = false

@@ -5,6 +5,7 @@
 import { Effect, Fiber, Stream } from "effect"
 import type { Player } from "../../core/screen/State.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
@@ -22,14 +23,16 @@ export type SeatJoin = Omit<Join, "seat"> & { readonly seat: Player }
 const ofWholeRoom: ReadonlySet<SeatError["reason"]> = new Set(["ended", "closed", "expired", "outdated", "migration"])
 
 /** The player that a client's request stands for. Only the named fields are copied, so a client cannot add an account. */
-export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNullable<Join["seat"]>): Player =>
-  access === null ? { token, profile, ...(renewal && { renewal }) } : {
+export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNullable<Join["seat"]>): Player => {
+  const name = Boundary.playerName(access?.name ?? profile.name)
+  return access === null ? { token, profile: { ...profile, name }, ...(renewal && { renewal }) } : {
     token: tokenOfAccount(access.account),
-    profile: { name: access.name ?? profile.name, color: profile.color },
+    profile: { name, color: profile.color },
     // The client's own token tells its connection from the account's others.
     renewal: renewal ?? { next: token, earlier: [] },
     account: access.account
   }
+}
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const client = yield* GameClient

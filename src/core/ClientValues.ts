@@ -105,6 +105,9 @@ const describe = (thrown: unknown): string => {
   return `${field || "it"} ${problem}`
 }
 
+/** How the problem begins if a filter of the schema has thrown. */
+export const uncheckable = (kind: keyof typeof kinds): string => `The ${kind} could not be checked`
+
 /** Checks a value against the limits and, if there is one, exactly against the schema. Never throws. */
 export const check = (
   kind: keyof typeof kinds,
@@ -125,6 +128,6 @@ export const check = (
   } catch (thrown) {
     return thrown instanceof Unsendable
       ? `The ${kind} is not plain data: ${describe(thrown)}.`
-      : `The ${kind} could not be checked: ${describe(thrown)}`
+      : `${uncheckable(kind)}: ${describe(thrown)}`
   }
 }

@@ -4,6 +4,7 @@ import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Metric, Option, Schema } from "effect"
 import { setTimeout } from "node:timers/promises"
+import type { Trouble } from "../../protocol/Condition.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Status } from "../../protocol/Status.ts"
@@ -95,6 +96,17 @@ const noTrace = HttpServerResponse.text("The trace names unlisted rooms, so only
 
 type Answer<E, R> = Effect.Effect<HttpServerResponse.HttpServerResponse, E, R>
 
+const plainTroubles: Readonly<Record<Trouble["what"], string>> = {
+  slow: "The journal's disk is slow.",
+  stopped: "The journal has stopped. Play continues but is not saved.",
+  differed: "A room differed from its host's."
+}
+
+/** The operator's message can quote an error, or keys of a hidden state. */
+const withPlainTrouble = ({ trouble, ...rest }: Status): Status => (
+  { ...rest, ...(trouble && { trouble: { ...trouble, detail: plainTroubles[trouble.what] } }) }
+)
+
 const encodeStatus = Schema.encode(Status)
 const namedRoom = Effect.orElseFail(
   HttpRouter.schemaPathParams(Schema.Struct({ room: RoomId })),
@@ -136,15 +148,18 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const access = PageAccess.make(socket)
   const toInspect = (yield* Accounts) === null ? access.toInspect : access.toOperate
   /** Players may inspect a node, but must not learn the names of unlisted rooms. */
-  const byCaller = <E, R>(answer: (isShown: (one: { readonly room: string }) => boolean) => Answer<E, R>) => {
-    const [forOperators, forPlayers] = [answer(() => true), answer(({ room }) => !isUnlisted(room))]
+  const byCaller = <E, R>(
+    answer: (isShown: (one: { readonly room: string }) => boolean, isOperator: boolean) => Answer<E, R>
+  ) => {
+    const [forOperators, forPlayers] = [answer(() => true, true), answer(({ room }) => !isUnlisted(room), false)]
     return toInspect(Effect.flatMap(
       HttpServerRequest.HttpServerRequest,
       (request) => PageAccess.mayDecide(socket, request) ? forOperators : forPlayers
     ))
   }
-  const statusFor = byCaller((isShown) =>
+  const statusFor = byCaller((isShown, isOperator) =>
     shared(status.pipe(
+      Effect.map((all) => isOperator ? all : withPlainTrouble(all)),
       Effect.flatMap((all) =>
         encodeStatus({ ...all, rooms: all.rooms.filter(isShown), players: all.players.filter(isShown) })
       ),

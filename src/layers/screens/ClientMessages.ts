@@ -1,6 +1,8 @@
 /** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
 import { Effect } from "effect"
+import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
+import { loggable } from "../../core/text/Thrown.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -77,7 +79,13 @@ export const make = Effect.fnUntraced(function*(
     rejections.add()
     metrics.rejected(1)
   }
-  const forInputs = { game, submit, countRejection }
+  const limiter = new LogLimiter()
+  const logFault = (problem: string): void => {
+    const admitted = limiter.admit(problem, now())
+    if (admitted === null) return
+    run(Effect.annotateLogs(Effect.logError("the Input schema threw"), { reason: loggable(problem), ...admitted }))
+  }
+  const forInputs = { game, submit, countRejection, logFault }
 
   const reject = (screen: Screen): void => {
     countRejection()

@@ -1,8 +1,10 @@
 /** Validates a client's inputs and forwards them to its seat. */
-import type { Effect, Schema } from "effect"
+import type { Effect } from "effect"
+import { uncheckable } from "../../core/ClientValues.ts"
 import { fingerprintOf } from "../../core/InputLedger.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { notBeforeSeen, type Timed } from "../../core/sequencer/Inputs.ts"
+import { withoutCause } from "../../core/text/Disclosure.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Inputs } from "../../protocol/Session.ts"
@@ -14,12 +16,15 @@ const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
   inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)
 
 /** The inputs before the first invalid one, in normal form, and the message that refuses that one. */
-const validateInputs = (Input: Schema.Schema.AnyNoContext, inputs: ReadonlyArray<NumberedInput>) => {
+const validateInputs = ({ game, logFault }: Dependencies, inputs: ReadonlyArray<NumberedInput>) => {
   const valid: Array<NumberedInput> = []
   for (const [number, input] of inputs) {
-    const checked = Boundary.unchangedInput(Input, input)
+    const checked = Boundary.unchangedInput(game.Input, input)
     if (typeof checked === "string") {
-      const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail: checked })
+      const isFault = checked.startsWith(uncheckable("input"))
+      if (isFault) logFault(checked)
+      const detail = isFault ? withoutCause(checked) : checked
+      const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail })
       return { valid, refusal }
     }
     valid.push([number, checked.value])
@@ -35,21 +40,24 @@ interface Dependencies {
   readonly game: AnyGame
   readonly submit: Effect.Effect.Success<ReturnType<typeof queued>>
   readonly countRejection: () => void
+  /** Receives what a filter of the `Input` schema has thrown. */
+  readonly logFault: (problem: string) => void
 }
 
 /** Returns false if the message breaks the protocol. */
 export const forward = (
-  { countRejection, game, submit }: Dependencies,
+  deps: Dependencies,
   screen: Screen,
   { epoch, inputs, ticks }: typeof Inputs.Type
 ): boolean => {
+  const { countRejection, game, submit } = deps
   const { feed, seating } = screen
   if (seating === null) return true
   // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
   // the new epoch.
   if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return true
   if (!areConsecutive(inputs) || (ticks ?? inputs).length !== inputs.length) return false
-  const { refusal, valid } = validateInputs(game.Input, inputs)
+  const { refusal, valid } = validateInputs(deps, inputs)
   // A mistake in the game's own client causes this, so the client learns the field and stays connected.
   if (refusal !== null) {
     countRejection()

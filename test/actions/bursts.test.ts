@@ -1,7 +1,7 @@
-/** A short run of `bursts.long.test.ts`. */
+/** test/matrix sends such bursts in every mode, but has no thin client. */
 import { assert, it } from "vitest"
 import { play } from "./bursts.ts"
 
 it("the actions of tabs and of a thin client survive a stall, a reconnect and two failovers", () => {
-  assert.isNull(play({ shape: "servers", ordering: "tick", failovers: 2, burst: 100 }, 0))
+  assert.isNull(play(2, 100))
 })

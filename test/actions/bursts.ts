@@ -7,18 +7,9 @@ import { mainRoom } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import type { Play } from "../mutation/Mutant.ts"
 import { notebook, refusalOf } from "./notebook.ts"
-import { eventually, type Shape, type ShapeName, start } from "./shapes.ts"
+import { eventually, type Shape, start } from "./shapes.ts"
 import { openTab, playerOf, type Tab } from "./tab.ts"
-
-export interface Scenario {
-  readonly shape: ShapeName
-  readonly ordering: "tick" | "committed"
-  readonly failovers: number
-  /** How many actions each client sends around each failover. */
-  readonly burst: number
-}
 
 interface Sender {
   /** The key of its notes in the game. */
@@ -114,15 +105,15 @@ export const sendBursts = Effect.fnUntraced(function*(
   return epochs >= failovers ? null : `scenario: only ${epochs} changes of host`
 })
 
-const run = Effect.fnUntraced(function*({ burst, failovers, ordering, shape: name }: Scenario) {
-  const game = notebook(ordering)
-  const shape = yield* start(name, game)
-  const hasThinClient = name === "servers" && ordering === "tick"
-  return yield* sendBursts(shape, failovers, burst, hasThinClient ? thinClient(shape, game) : undefined)
-})
-
-export const play: Play<Scenario> = (scenario, variation) =>
-  VirtualTime.runSync(
-    run(scenario).pipe(Effect.withRandom(Random.make(variation)), Logger.withMinimumLogLevel(LogLevel.None)),
+/** Sends the bursts of two tabs and a thin client to three servers, in virtual time. */
+export const play = (failovers: number, burst: number): string | null => {
+  const game = notebook("tick")
+  const run = Effect.flatMap(
+    start("servers", game),
+    (shape) => sendBursts(shape, failovers, burst, thinClient(shape, game))
+  )
+  return VirtualTime.runSync(
+    run.pipe(Effect.withRandom(Random.make(0)), Logger.withMinimumLogLevel(LogLevel.None)),
     { timeLimit: "1 hours" }
   )
+}

@@ -1,15 +1,12 @@
-/** `room.onEvent`, in virtual time. */
+/** `room.onEvent`, in virtual time. test/matrix follows events through a failover on every engine. */
 import { Context, Effect, Stream } from "effect"
-import { assert, describe, it, vi } from "vitest"
+import { assert, it, vi } from "vitest"
 import type { Room } from "../../src/client/index.ts"
-import { type AnyGame, Gather } from "../../src/games/index.ts"
+import { Gather } from "../../src/games/index.ts"
 import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
-import * as Clusters from "../backend/clusters.ts"
 import { promise } from "../client/clients.ts"
-import { Browser } from "../evenings/Browser.ts"
-import { internetIn, Tab } from "../evenings/Tab.ts"
 import { World } from "../evenings/World.ts"
 import { Bells, SecretBells } from "./bells.ts"
 import { tableOf, textOf } from "./table.ts"
@@ -31,40 +28,6 @@ const listen = (room: Room<typeof Bells>) => {
 
 const ring = (room: Room<typeof Bells>, text: string, to?: number) =>
   room.send({ text, times: 1, ...(to !== undefined && { to }) })
-
-describe.each<[string, AnyGame]>([
-  ["an open game", Bells],
-  ["a game with secrets", SecretBells],
-  ["a committed game", { ...Bells, ordering: "committed" }]
-])("in %s", (_name, given) => {
-  const game = given as typeof Bells
-
-  story("each client gets its events once and in order, through a failover, and no backlog", async (world) => {
-    const table = await tableOf(world, game)
-    const players = []
-    for (const node of [0, 1, 2]) {
-      const { room } = await table.join(node, { room: "hall" })
-      players.push({ room, heard: listen(room) })
-    }
-    const { room } = players[0]!
-    const sent = []
-    for (let n = 0; n < 40; n++) {
-      sent.push(ring(room, `${n}`, n % 4 === 3 ? undefined : players[n % 4]!.room.seat!))
-      if (n === 20) table.killHost()
-      await world.sleep(n % 3 * 40)
-    }
-    await Promise.all(sent)
-    const late = listen(room)
-    const watcher = listen((await table.join(0, { room: "hall", spectate: true })).room)
-    await ring(room, "last")
-    await world.sleep(5_000)
-    players.forEach(({ heard }, at) => {
-      const due = Array.from({ length: 40 }, (_, n) => n).filter((n) => n % 4 === 3 || n % 4 === at)
-      assert.deepEqual(heard, ["welcome", ...due.map(String), "last"])
-    })
-    assert.deepEqual([late, watcher], [["last"], ["last"]])
-  })
-})
 
 story("a client catches up after a short absence, and reports a gap after a long one", async (world) => {
   const table = await tableOf(world, Bells)
@@ -157,40 +120,6 @@ story("an Effect program on a node gets its seat's events", async (world) => {
     { type: "ring", number: 2, text: "b" },
     { type: "ring", number: 3, text: "c" }
   ])
-})
-
-it("on runners, events outlive the room's owner", () =>
-  Clusters.story("runners", SecretBells, null, async (cluster, world) => {
-    const [one, other] = await Promise.all([1, 2].map(async () => {
-      const room = await cluster.join({ room: "hall" }) as Room<typeof Bells>
-      return { room, heard: listen(room) }
-    }))
-    await ring(one!.room, "a")
-    const owner = await cluster.hostOf("hall")
-    const sent = [ring(one!.room, "b", other!.room.seat!), ring(one!.room, "c")]
-    owner.kill()
-    await Promise.all(sent)
-    await world.sleep(1_000)
-    assert.deepEqual([one!.heard, other!.heard], [["welcome", "a", "c"], ["welcome", "a", "b", "c"]])
-  }))
-
-story("between tabs, events outlive the host's tab", async (world) => {
-  const internet = await internetIn(world)
-  const players: Array<{ tab: Tab; room: Room<typeof Bells>; heard: Array<string> }> = []
-  for (const name of ["Ada", "Bo", "Cleo"]) {
-    const tab = new Tab(world, internet, new Browser(""), name, players[0]?.tab.url)
-    const room = await tab.host({ game: Bells, name })
-    players.push({ tab, room, heard: listen(room) })
-  }
-  await world.sleep(1_000)
-  const host = players.find(({ room }) => room.connection.host === room.connection.node)!
-  const [one, other] = players.filter((player) => player !== host)
-  await ring(one!.room, "a")
-  const sent = [ring(one!.room, "b", other!.room.seat!), ring(one!.room, "c")]
-  host.tab.close("crash")
-  await Promise.all(sent)
-  await world.sleep(2_000)
-  assert.deepEqual([one!.heard, other!.heard], [["welcome", "a", "c"], ["welcome", "a", "b", "c"]])
 })
 
 story(

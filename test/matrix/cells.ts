@@ -7,7 +7,9 @@ import { Journal, Replays } from "../../src/services/index.ts"
 import { promise } from "../client/clients.ts"
 import type { World } from "../evenings/World.ts"
 import { type Feature, gameWith, type View } from "./game.ts"
-import { roomName, type Running, story, type Way } from "./ways.ts"
+import { roomName, type Running } from "./harness/Running.ts"
+import type { Way } from "./modes.ts"
+import { story } from "./ways.ts"
 
 export const viewOf = (room: Room) => room.view as View
 export const ownOf = (room: Room, view: unknown = room.view) => (view as View).players[room.seat!]!
@@ -32,7 +34,11 @@ export const draw = async (world: World, forMs: number, ...rooms: ReadonlyArray<
 }
 
 /** The rooms of two players. Between tabs neither may resolve before the other has come. */
-export const both = ({ join }: Running) => Promise.all([join("Ada"), join("Bo")])
+export const both = async (running: Running) => {
+  const rooms = await Promise.all([running.join("Ada"), running.join("Bo")])
+  await running.settle()
+  return rooms
+}
 
 export const startMatch = async (world: World, ...rooms: ReadonlyArray<Room>) => {
   for (const room of rooms) room.setReady()
@@ -41,22 +47,23 @@ export const startMatch = async (world: World, ...rooms: ReadonlyArray<Room>) =>
 
 /** Returns once every page has been closed for `forMs`. No process may hold the room by then. */
 export const sleep = async (way: Way, running: Running, world: World, forMs: number) => {
-  for (const name of way === "tabs" ? ["Ada", "Bo", "Founder"] : ["Ada", "Bo"]) running.close(name)
+  running.close(...running.players)
   await world.sleep(forMs)
   assert.isFalse(await running.isAwake())
-  if (way === "tabs") void running.join("Founder", { spectate: true })
+  if (way === "tabs") await running.start("Founder")
 }
 
 /** Verifies the room's replay, and returns a client that watches it from the start. */
 export const watchReplay = async (running: Running, world: World, game = gameWith([])) => {
   // A recording is listed from its first checkpoint.
   await world.sleep(10_000)
-  const journal = running.service(Journal as never) as Journal["Type"]
+  const through = running.nodes[0]!
+  const journal = running.service(through, Journal as never) as Journal["Type"]
   const { id } = (await promise(world, journal.recordings)).find(({ id }) => id.includes(roomName))!
   const segments = await promise(world, journal.read(id))
   assert.isNull(verifyReplay(game, Replay.seal(game, segments)))
-  const { room } = await promise(world, running.service(Replays).open({ segments }))
-  return running.join("Viewer", { room, spectate: true })
+  const { room } = await promise(world, running.service(through, Replays).open({ segments }))
+  return running.join("Viewer", { room, through, spectate: true })
 }
 
 export const signIn: ServerHooks = { onAuth: ({ token }) => token === "wrong" ? refuse("Sign in.") : { id: token! } }
@@ -146,14 +153,23 @@ export const cells = {
 
   events: (way, base) =>
     story(way, gameWith([...base, "events"]), null, async (running, world) => {
-      const [ada, bo] = await both(running)
-      const heard = [ada, bo, await running.join("Cy", { spectate: true })].map((room) => listen(room))
-      await ada.send({ note: 1 })
-      await running.killHost()
-      await ada.send({ note: 2, to: bo.seat })
-      await ada.send({ note: 3 })
-      await world.sleep(3_000)
-      assert.deepEqual(heard, [["note 1", "note 3"], ["note 1", "note 2", "note 3"], ["note 1", "note 3"]])
+      const rooms = [...await both(running), await running.join("Cy", { spectate: true })]
+      await running.settle()
+      const heard = rooms.map((room) => listen(room))
+      const notes = Array.from({ length: 24 }, (_, note) => note)
+      const sent = []
+      // The notes go to Ada, to Bo and to everybody in turn, and some are on their way when the host dies.
+      for (const note of notes) {
+        sent.push(rooms[0]!.send({ note, to: rooms[note % 3]!.seat ?? undefined }))
+        if (note === 12) await running.killHost()
+        await world.sleep(note % 4 * 30)
+      }
+      await Promise.all(sent)
+      const late = [listen(rooms[0]!), listen(await running.join("Di", { spectate: true }))]
+      await rooms[0]!.send("win")
+      await world.sleep(2_000)
+      const dueTo = (at: number) => notes.filter((note) => [at, 2].includes(note % 3)).map((note) => `note ${note}`)
+      assert.deepEqual([heard, late], [rooms.map((_, at) => [...dueTo(at), "won"]), [["won"], ["won"]]])
     }),
 
   migrations: (way, base) =>

@@ -1,4 +1,4 @@
-/** Ties each cell of docs/features.md to the story or the message that shows it. The long tests run the rest. */
+/** Ties each cell of docs/features.md to the story or the message that shows it. Other files run the rest. */
 import { assert, it } from "vitest"
 import { cells } from "./cells.ts"
 import { ofCommands, ofDefine } from "./messages.ts"

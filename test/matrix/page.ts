@@ -1,8 +1,6 @@
 /** Reads docs/features.md. Its table supplies the cases of the tests in this folder. */
 import { readFileSync } from "node:fs"
-import { assert, it } from "vitest"
-import { cells } from "./cells.ts"
-import type { Way } from "./ways.ts"
+import { assert } from "vitest"
 
 const page = readFileSync(new URL("../../docs/features.md", import.meta.url), "utf8")
 
@@ -24,17 +22,3 @@ export const nameOf = ({ feature, way }: { readonly feature: string; readonly wa
 export const quotes = new Map(tableOf("Case").slice(1).map(([name, , quote]) => [name!.toLowerCase(), quote!]))
 
 export const assertQuoted = (cell: string, message: string) => assert.include(message, quotes.get(cell)!)
-
-/** Defines a test for each feature that works in this way, and again for a committed game if it works there too. */
-export const testColumn = (way: Way): void => {
-  const worksIn = (column: string) =>
-    table.filter((cell) => cell.way.toLowerCase() === column.toLowerCase() && cell.answer !== "no")
-      .map(({ feature }) => feature as keyof typeof cells)
-  for (const feature of worksIn(way)) {
-    it(feature, () => cells[feature](way, []))
-    // A committed game always uses Raft, so its servers are the same as its LAN.
-    if (way !== "servers" && worksIn("committed").includes(feature)) {
-      it(`${feature} in a committed game`, () => cells[feature](way, ["committed"]))
-    }
-  }
-}

@@ -1,11 +1,11 @@
 /** The mutants of all suites. This imports none of the code under test. */
-import { mutants as actions } from "../actions/mutants.ts"
 import { mutants as effects } from "../backend/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
+import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as members } from "../members/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
 import { mutants as idle } from "../sharded/idle/mutants.ts"
@@ -27,9 +27,9 @@ const suites = {
   idle,
   lab,
   raft,
-  actions,
   effects,
   sleep,
+  ledger,
   webrtc,
   evenings
 }

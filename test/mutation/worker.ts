@@ -1,11 +1,11 @@
 /** The entry point of the bundle that contains all mutants. It judges one mutant for each message from `main.ts`. */
 import { writeFileSync } from "node:fs"
-import { play as actions } from "../actions/bursts.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
+import { play as ledger } from "../matrix/stories.ts"
 import { play as members } from "../members/scenarios.ts"
 import { play as privacy } from "../private/scenarios.ts"
 import { play as idle } from "../sharded/idle/play.ts"
@@ -37,9 +37,9 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   idle,
   lab,
   raft,
-  actions,
   effects: cluster,
   sleep,
+  ledger,
   webrtc,
   evenings
 }

@@ -66,16 +66,6 @@ export const alone = {
     check("deadlines", servers.fired, [1])
   }),
 
-  "a spectator wakes a room and keeps it awake": told({}, async (servers, world) => {
-    await servers.start(1)
-    await moved(servers, "a", 1)
-    const spectator = await servers.join("cy", { room: "a", spectate: true })
-    await world.sleep(12_000)
-    check("spectators", [spectator.view.moves, servers.isAwake("a")], [[1], true])
-    spectator.close()
-    await servers.asleep("a")
-  }),
-
   "a code stays valid, and its room is listed for its players": told({ signsIn: true }, async (servers) => {
     await servers.start(1)
     const ann = await servers.join("ann", { unlisted: true })

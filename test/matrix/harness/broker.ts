@@ -1,30 +1,33 @@
 /** A broker in memory and in virtual time. The drivers for NATS and RabbitMQ have their own tests, in test/broker. */
 import { Effect, Layer } from "effect"
-import * as DiscoveryBroker from "../../src/layers/broker/DiscoveryBroker.ts"
-import * as PeerLinksBroker from "../../src/layers/broker/PeerLinksBroker.ts"
-import * as BeatChannelNone from "../../src/layers/health/BeatChannelNone.ts"
-import type { VirtualLan } from "../../src/layers/virtual/VirtualLan.ts"
-import { Broker, type SubjectTaker } from "../../src/services/Broker.ts"
-import type { Thread, World } from "../evenings/World.ts"
+import * as DiscoveryBroker from "../../../src/layers/broker/DiscoveryBroker.ts"
+import * as PeerLinksBroker from "../../../src/layers/broker/PeerLinksBroker.ts"
+import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
+import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
+import { Broker, type SubjectTaker } from "../../../src/services/Broker.ts"
+import type { Thread, World } from "../../evenings/World.ts"
+import type { Cuts } from "./Cuts.ts"
 
 /** Returns a function that gives a process the transport of `--transport nats://…`, in place of the LAN's. */
-export const brokerIn = (world: World) => {
-  const subscriptions = new Set<{ subject: string; taker: SubjectTaker; thread: Thread }>()
+export const brokerIn = (world: World, cuts: Cuts) => {
+  const subscriptions = new Set<{ subject: string; taker: SubjectTaker; node: string; thread: Thread }>()
   const of = (name: string) => [...subscriptions].filter((one) => one.subject === name && one.thread.process.isRunning)
-  return (lan: VirtualLan, thread: Thread, address: string): VirtualLan => {
+  return (lan: VirtualLan, node: string, thread: Thread, address: string): VirtualLan => {
     const broker = Layer.succeed(Broker, {
       name: "memory",
       publish: (to, datagram, from) => {
         if (!thread.process.isRunning) return
         const copy = datagram.slice()
         world.after(2, () => {
-          for (const one of of(to)) one.thread.post(() => one.taker.receive(copy, from))
+          for (const one of of(to)) {
+            if (!cuts.separate(node, one.node)) one.thread.post(() => one.taker.receive(copy, from))
+          }
           if (of(to).length === 0) { for (const one of of(from)) thread.post(() => one.taker.undelivered(to)) }
         })
       },
       subscribe: (subject, taker) =>
         Effect.sync(() => {
-          const subscription = { subject, taker, thread }
+          const subscription = { subject, taker, node, thread }
           subscriptions.add(subscription)
           return () => void subscriptions.delete(subscription)
         }),

@@ -3,7 +3,7 @@ import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../evenings/World.ts"
-import { both, draw, listen, ownOf, signIn, sleep, startMatch, until, viewOf, watchReplay } from "./cells.ts"
+import { both, cells, draw, listen, ownOf, signIn, sleep, startMatch, until, viewOf, watchReplay } from "./cells.ts"
 import { type Feature, gameWith, type View } from "./game.ts"
 import { story } from "./ways.ts"
 
@@ -26,7 +26,7 @@ const playPredicted = async (world: World, note: number, player: Room, ...others
   assert.deepEqual(heard, heard.map(() => [`note ${note}`]))
 }
 
-describe.each(["LAN", "runners", "tabs"] as const)("%s", (way) => {
+describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
   it("prediction and events follow a match into its rematch, also for a spectator", () =>
     story(way, gameWith(["matches", "prediction", "events"]), null, async (running, world) => {
       const [ada, bo] = await both(running)
@@ -42,6 +42,8 @@ describe.each(["LAN", "runners", "tabs"] as const)("%s", (way) => {
         for (const room of [ada, bo, cy]) assert.deepEqual([room.match!.stage, drawn(room)], ["over", viewOf(ada)])
       }
     }))
+
+  it("events reach only their seats in a game with secrets", () => cells.events(way, ["private views"]))
 
   const fancy: ReadonlyArray<Feature> = ["prediction", "events", "sleeping"]
   it.each([["gains", [], fancy], ["keeps", fancy, fancy], ["loses", fancy, []]] as const)(
@@ -96,7 +98,22 @@ describe.each(["LAN", "runners", "tabs"] as const)("%s", (way) => {
   })
 })
 
-describe.each(["LAN", "runners"] as const)("%s, with a server file", (way) => {
+describe.each(["servers", "runners"] as const)("%s, with a server file", (way) => {
+  it("one player starts a match, and a spectator and another player come once it has slept", () => {
+    const base = gameWith(["matches", "sleeping"])
+    const game = { ...base, match: { ...base.match!, players: () => ({ min: 1, max: 2 }), lateJoin: true } }
+    return story(way, game, signIn, async (running, world) => {
+      await startMatch(world, await running.join("Ada"))
+      await sleep(way, running, world, 15_000)
+      const cy = await running.join("Cy", { spectate: true })
+      await world.sleep(12_000)
+      assert.deepEqual([Object.keys(viewOf(cy).players), await running.isAwake()], [["1"], true])
+      await sleep(way, running, world, 15_000)
+      const bo = await running.join("Bo")
+      assert.deepEqual([bo.match!.stage, bo.match!.players, ownOf(bo).account], ["playing", [1, 2], "Bo"])
+    })
+  })
+
   it("an effect is handled once, however often its action is predicted", () => {
     const keys: Array<string> = []
     const onEffect: ServerHooks["onEffect"] = ({ coins }, { key }) => keys.push(key) && coins
@@ -128,13 +145,13 @@ describe.each(["LAN", "runners"] as const)("%s, with a server file", (way) => {
 it("a replay of a predicted match with a sleep in it plays its events, and calls no handler", () => {
   const game = gameWith(["matches", "prediction", "events", "effects", "sleeping"])
   let calls = 0
-  return story("LAN", game, { ...signIn, onEffect: () => ++calls }, async (running, world) => {
+  return story("servers", game, { ...signIn, onEffect: () => ++calls }, async (running, world) => {
     const before = await both(running)
     await startMatch(world, ...before)
     await playPredicted(world, 1, ...before)
     await before[0].send({ buy: 1 })
     await before[0].send({ afterMs: 30_000 })
-    await sleep("LAN", running, world, 45_000)
+    await sleep("servers", running, world, 45_000)
     const [ada] = await both(running)
     await ada.send("win")
     const viewer = await watchReplay(running, world, game)

@@ -1,0 +1,29 @@
+/** Runs a story for each cell of docs/features.md that promises a feature. */
+import { describe, it } from "vitest"
+import { cells } from "./cells.ts"
+import type { Way } from "./modes.ts"
+import { table } from "./page.ts"
+
+/** Some features need `--data-dir`, with which `play` runs the same engine as `serve`. */
+const columns: Record<string, Way> = {
+  LAN: "servers",
+  Servers: "Raft",
+  Broker: "broker",
+  Runners: "runners",
+  Tabs: "tabs"
+}
+
+const featuresOf = (column: string) =>
+  table.filter(({ answer, way }) => way === column && answer !== "no").map(({ feature }) =>
+    feature as keyof typeof cells
+  )
+
+describe.each(Object.entries(columns))("%s", (column, way) => {
+  for (const feature of featuresOf(column)) {
+    it(feature, () => cells[feature](way, []))
+    // A committed game always uses Raft, so its servers are the same as its LAN.
+    if (column !== "Servers" && featuresOf("Committed").includes(feature)) {
+      it(`${feature} in a committed game`, () => cells[feature](way, ["committed"]))
+    }
+  }
+})

@@ -1,0 +1,117 @@
+/** Processes on a virtual LAN, and the clients that connect to them. Nodes and runners share this. */
+import { Context, Effect, Exit, Layer, Scope } from "effect"
+import { connectIn } from "../../../src/client/connect.ts"
+import type { Endpoint } from "../../../src/client/index.ts"
+import * as ServerFile from "../../../src/layers/backend/ServerFile.ts"
+import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
+import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
+import type { PeerId } from "../../../src/protocol/Ids.ts"
+import type { Status } from "../../../src/protocol/Status.ts"
+import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+import { Rejections } from "../../../src/services/Rejections.ts"
+import { Screens } from "../../../src/services/Screens.ts"
+import { promise } from "../../client/clients.ts"
+import { WebStorage } from "../../evenings/Browser.ts"
+import { Thread, type World } from "../../evenings/World.ts"
+import type { Cuts } from "./Cuts.ts"
+import type { Driver, Release } from "./Driver.ts"
+import { endpointOf } from "./endpoint.ts"
+
+/** Heartbeats are most of a story's cost, so they are slower than by default. */
+export const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600 }
+
+interface Program extends Pick<Release, "hooks"> {
+  readonly peerId: PeerId
+  readonly servesClients: boolean
+  readonly layerOf: (thread: Thread) => Layer.Layer<never, unknown, unknown>
+}
+
+interface Process extends Program {
+  readonly thread: Thread
+  readonly scope: Scope.CloseableScope
+  /** Null until the process has started. */
+  services: Context.Context<never> | null
+  readonly onExit: Set<() => void>
+}
+
+export class Processes {
+  private readonly running = new Map<string, Process>()
+  /** The node of every id that has been used. */
+  private readonly names = new Map<PeerId, string>()
+  private readonly servers = new Set<string>()
+  private readonly storages = new Map<string, WebStorage>()
+
+  constructor(readonly world: World, readonly lan: VirtualLan, readonly cuts: Cuts) {
+    cuts.listeners.add(() => this.applyCuts())
+  }
+
+  readonly isUp: Driver["isUp"] = (node) => this.running.has(node)
+
+  readonly service: Driver["service"] = (node, tag) => Context.unsafeGet(this.running.get(node)!.services!, tag)
+
+  readonly join: Driver["join"] = (player, { through, ...options }) => {
+    const storage = this.storages.get(player) ?? this.storages.set(player, new WebStorage()).get(player)!
+    const first = through ?? [...this.servers][[...this.storages.keys()].indexOf(player) % this.servers.size]!
+    const endpoints = async () => [...new Set([first, ...this.servers])].map((node) => this.endpoint(player, node))
+    const given = { token: player, storage, transport: { endpoints }, ...options }
+    return connectIn(given, null, new Thread(this.world).clock)
+  }
+
+  async start(node: string, program: Program): Promise<void> {
+    const { hooks, layerOf, peerId, servesClients } = program
+    const [thread, scope] = [new Thread(this.world), Effect.runSync(Scope.make())]
+    const process: Process = { ...program, thread, scope, services: null, onExit: new Set() }
+    this.running.set(node, process)
+    this.names.set(peerId, node)
+    if (servesClients) this.servers.add(node)
+    this.applyCuts()
+    const engine = layerOf(thread)
+    const whole = servesClients
+      ? Layer.provideMerge(ScreensServed.layer, Layer.provideMerge(engine, Rejections.layer))
+      : engine
+    const layer = Layer.provide(whole, hooks === null ? Layer.empty : ServerFile.layer(hooks)) as Layer.Layer<never>
+    process.services = await this.run(node, Layer.buildWithScope(layer, scope))
+  }
+
+  /** Runs the process's finalisers, as on SIGTERM. Call `kill` afterwards. */
+  async shutDown(node: string): Promise<void> {
+    await this.run(node, Scope.close(this.running.get(node)!.scope, Exit.void))
+  }
+
+  kill(node: string): void {
+    const { onExit, peerId, thread } = this.running.get(node)!
+    this.running.delete(node)
+    thread.process.crash()
+    this.lan.network.crash(peerId)
+    for (const listener of onExit) listener()
+  }
+
+  /** A status's `name` is its node's. */
+  statuses(): Promise<ReadonlyArray<Status>> {
+    const started = [...this.running].filter(([, { services }]) => services !== null)
+    return Promise.all(started.map(([node]) => promise(this.world, this.service(node, NodeStatus).status)))
+  }
+
+  /** Resolves to null if the process is killed first. */
+  private run<A>(node: string, effect: Effect.Effect<A>): Promise<A | null> {
+    const { onExit, thread } = this.running.get(node)!
+    return new Promise((onSuccess, reject) => {
+      onExit.add(() => onSuccess(null))
+      const onFailure = (cause: unknown) => reject(new Error(`crash: ${node}: ${cause}`))
+      this.world.fork(Effect.matchCause(effect, { onSuccess, onFailure }), node, thread)
+    })
+  }
+
+  private endpoint(player: string, node: string): Endpoint {
+    return endpointOf(this.world, node, () => this.cuts.keepFrom(player, node), () => {
+      const process = this.running.get(node)
+      return process?.services == null ? null : { screens: this.service(node, Screens), onExit: process.onExit }
+    })
+  }
+
+  private applyCuts(): void {
+    for (const [from, one] of this.names) {
+      for (const [to, other] of this.names) this.lan.network[this.cuts.separate(one, other) ? "cut" : "heal"](from, to)
+    }
+  }
+}

@@ -1,0 +1,223 @@
+/** A running game: everything that a story can do to its nodes, its network and its players' pages. */
+import type { Context } from "effect"
+import type { ClientError, Room } from "../../../src/client/index.ts"
+import type { AnyGame } from "../../../src/games/index.ts"
+import type { World } from "../../evenings/World.ts"
+import type { Operation } from "../ledger/History.ts"
+import type { Cuts } from "./Cuts.ts"
+import { type Driver, type Ending, isGateway, type JoinOptions, type Release } from "./Driver.ts"
+
+export const roomName = "table"
+
+/** Longer than any documented wait for a missing node. */
+export const patienceMs = 150_000
+const pollMs = 250
+
+export interface Observer {
+  readonly operated: (operation: Operation) => void
+  readonly opened: (player: string, room: Room) => void
+  readonly closed: (player: string) => void
+}
+
+interface Page {
+  readonly options: JoinOptions
+  readonly joined: Promise<Room>
+  room: Room | null
+  isOpen: boolean
+}
+
+export class Running {
+  private readonly known = new Set<string>()
+  private readonly pages = new Map<string, Page>()
+
+  constructor(
+    private readonly world: World,
+    private readonly driver: Driver,
+    private readonly cuts: Cuts,
+    /** Nodes and pages run this from their next start. */
+    public release: Release,
+    private readonly observer?: Observer
+  ) {}
+
+  /** The nodes that are running, gateways included. */
+  get nodes(): ReadonlyArray<string> {
+    return [...this.known].filter(this.driver.isUp)
+  }
+
+  /** The players whose pages are open or loading. */
+  get players(): ReadonlyArray<string> {
+    return [...this.pages].filter(([, { isOpen }]) => isOpen).map(([player]) => player)
+  }
+
+  /** Opens the player's page, or reloads it. It has the same browser as before, and by default the same options. */
+  readonly join = (player: string, options = this.pages.get(player)?.options ?? {}): Promise<Room> => {
+    this.close(player)
+    if (this.driver.start === null) this.record("start", player)
+    const joining = this.driver.join(player, { game: this.release.game, name: player, room: roomName, ...options })
+    const joined = joining.then((room) => {
+      if (page.isOpen) this.observer?.opened(player, room)
+      else room.close()
+      return page.room = room
+    }, (error: unknown) => {
+      if (page.isOpen) this.close(player)
+      throw error
+    })
+    const page: Page = { options, joined, room: null, isOpen: true }
+    this.pages.set(player, page)
+    return joined
+  }
+
+  /** The room of the player's latest page, once it has loaded. */
+  roomOf(player: string): Promise<Room> {
+    return this.pages.get(player)!.joined
+  }
+
+  /** Closes these players' pages. */
+  close(...players: ReadonlyArray<string>): void {
+    for (const player of players.filter((one) => this.pages.get(one)?.isOpen)) {
+      if (this.driver.start === null) void this.stop(player)
+      else this.dropPage(player).room?.close()
+    }
+  }
+
+  /** Starts nodes with the disks that they had. A new name adds a node; between tabs, that is a spectator. */
+  async start(...nodes: ReadonlyArray<string>): Promise<void> {
+    await Promise.all(nodes.map(async (node) => {
+      if (this.driver.isUp(node)) throw new Error(`story: ${node} is already running`)
+      if (this.driver.start === null) return this.openTab(node)
+      this.record("start", node)
+      await this.driver.start(node, this.release)
+    }))
+  }
+
+  /** Like SIGTERM, or closing a tab. */
+  async stop(...nodes: ReadonlyArray<string>): Promise<void> {
+    await Promise.all(nodes.map((node) => this.end(node, "stop")))
+  }
+
+  /** Like `kill -9`, or the crash of a tab. */
+  kill(...nodes: ReadonlyArray<string>): void {
+    for (const node of nodes) void this.end(node, "kill")
+  }
+
+  /** Kills nodes, whose disks lose the writes that were not synced. A browser's storage loses nothing. */
+  cutPower(...nodes: ReadonlyArray<string>): void {
+    for (const node of nodes) void this.end(node, "power cut")
+  }
+
+  /** Kills nodes if they are running, and empties their disks. */
+  wipe(...nodes: ReadonlyArray<string>): void {
+    for (const node of nodes) {
+      if (this.driver.isUp(node) || !this.known.has(node)) this.kill(node)
+      this.record("wipe", node)
+      this.driver.wipe(node)
+    }
+  }
+
+  /** Stops those of the nodes that are running, and then starts them all. */
+  async restart(...nodes: ReadonlyArray<string>): Promise<void> {
+    await this.stop(...nodes.filter(this.driver.isUp))
+    await this.start(...nodes)
+  }
+
+  /** Restarts nodes with another release, one at a time and a second apart. */
+  async redeploy(release: Partial<Release>, nodes = this.nodes): Promise<void> {
+    this.release = { ...this.release, ...release }
+    for (const node of nodes) {
+      await this.restart(node)
+      await this.world.sleep(1_000)
+    }
+  }
+
+  /** Redeploys every node, and closes the pages that still have the old version. */
+  async update(game: AnyGame, hooks = this.release.hooks): Promise<void> {
+    await this.redeploy({ game, hooks })
+    // Tabs have just reloaded, and may be waiting for players who are away.
+    if (this.driver.start === null) return
+    await this.settle()
+    this.close(...this.players)
+  }
+
+  /** Separates these nodes and players from all others. The runners' database has the name `database`. */
+  cut(...side: ReadonlyArray<string>): void {
+    const unknown = side.find((name) => !this.known.has(name) && !this.pages.has(name) && name !== "database")
+    if (unknown !== undefined) throw new Error(`story: there is no node or player named ${unknown}`)
+    this.world.log(`story: cut ${side.join(", ")}`)
+    this.observer?.operated({ type: "cut", side })
+    this.cuts.add(side)
+  }
+
+  /** Ends every cut. */
+  heal(): void {
+    this.world.log("story: heal")
+    this.observer?.operated({ type: "heal" })
+    this.cuts.clear()
+  }
+
+  /** Waits until the running nodes have been one cluster for half a second, with all of them ready. */
+  async settle(): Promise<void> {
+    let polls = 0
+    await this.poll("the nodes form one cluster", async () => {
+      polls = await this.driver.isSettled() ? polls + 1 : 0
+      return polls > 2 || undefined
+    })
+    this.observer?.operated({ type: "settled" })
+  }
+
+  /** Waits until exactly one node hosts the room, and returns it. */
+  host(room = roomName): Promise<string> {
+    return this.poll(`one node hosts ${room}`, async () => {
+      const hosts = (await this.driver.holders(room)).filter(({ isHost }) => isHost)
+      return hosts.length === 1 ? hosts[0]!.node : undefined
+    })
+  }
+
+  /** Returns the node that it has killed. */
+  async killHost(room = roomName): Promise<string> {
+    const host = await this.host(room)
+    this.kill(host)
+    return host
+  }
+
+  /** Whether any node holds the room in memory. */
+  async isAwake(room = roomName): Promise<boolean> {
+    return (await this.driver.holders(room)).length > 0
+  }
+
+  service<I, S>(node: string, tag: Context.Tag<I, S>): S {
+    return this.driver.service(node, tag)
+  }
+
+  /** A tab may wait for others before it shows its room, and the story may close it meanwhile. */
+  private openTab(node: string): void {
+    this.join(node, this.pages.get(node)?.options ?? { spectate: true }).catch((error: ClientError) => {
+      if (error.reason !== "cancelled") throw error
+    })
+  }
+
+  private end(node: string, how: Ending): Promise<void> {
+    if (!this.driver.isUp(node)) throw new Error(`story: ${node} is not running`)
+    this.record(how, node)
+    if (this.driver.start === null) this.dropPage(node)
+    return this.driver.end(node, how)
+  }
+
+  private dropPage(player: string): Page {
+    this.observer?.closed(player)
+    return Object.assign(this.pages.get(player)!, { isOpen: false })
+  }
+
+  private record(type: "start" | "wipe" | Ending, node: string): void {
+    this.known.add(node)
+    this.world.log(`story: ${type} ${node}`)
+    if (!isGateway(node)) this.observer?.operated({ type, node })
+  }
+
+  private async poll<A>(what: string, find: () => Promise<A | undefined>): Promise<A> {
+    for (const endMs = this.world.nowMs + patienceMs; this.world.nowMs < endMs; await this.world.sleep(pollMs)) {
+      const found = await find()
+      if (found !== undefined) return found
+    }
+    throw new Error(`stuck: timed out waiting until ${what}`)
+  }
+}

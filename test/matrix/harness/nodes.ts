@@ -1,0 +1,86 @@
+/** The nodes of `hostless play` and `hostless serve`. */
+import { Effect, Layer } from "effect"
+import type { AnyGame } from "../../../src/games/index.ts"
+import * as GameClientReplay from "../../../src/layers/clients/GameClientReplay.ts"
+import { forPlayers } from "../../../src/layers/engine/EngineCommitted.ts"
+import * as Shutdown from "../../../src/layers/engine/Shutdown.ts"
+import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
+import { SimulatedDisk } from "../../../src/simulation/SimulatedDisk.ts"
+import type { Thread } from "../../evenings/World.ts"
+import type { Mode } from "../modes.ts"
+import { brokerIn } from "./broker.ts"
+import type { Driver } from "./Driver.ts"
+import { type Processes, settings } from "./Processes.ts"
+
+interface DataDirectory {
+  readonly rank: number
+  readonly disk: SimulatedDisk
+  readonly sleeping: MemoryDisk
+}
+
+export const nodes = (processes: Processes, mode: Mode): Driver => {
+  const { cuts, isUp, join, lan, service, world } = processes
+  const throughBroker = brokerIn(world, cuts)
+  const directories = new Map<string, DataDirectory>()
+  let ranks = 0
+
+  /** An empty directory gives its node a new id. */
+  const emptyDirectory = (rank = ranks++): DataDirectory => ({
+    rank,
+    disk: new SimulatedDisk(VirtualNode.peerIdOf(rank), world.chance.stream(`disk ${rank}`), "100ms"),
+    sleeping: new MemoryDisk({ write: Effect.sleep(1), sync: Effect.sleep(3) })
+  })
+
+  const layerOf = (node: string, game: AnyGame) => (thread: Thread) => {
+    const { disk, rank, sleeping } = directories.get(node)!
+    const network = mode.transport === "broker" ? throughBroker(lan, node, thread, `10.0.0.${rank + 1}`) : lan
+    const common = { game, identity: disk.identity(node), groups: disk.groups() }
+    const engine: Layer.Layer<VirtualNode.Services> = game.ordering === "committed"
+      ? VirtualNode.committedLayerOf(network, {
+        ...common,
+        log: forPlayers,
+        settings: { ...settings, election: "raft", quorum: true, preempt: false }
+      })
+      : VirtualNode.layerOf(network, {
+        ...common,
+        ...mode.storage === "disks" && { journal: disk.journal(), sleeping },
+        election: mode.election,
+        settings: { ...settings, quorum: mode.hasMajority }
+      })
+    return Layer.provideMerge(Layer.merge(Shutdown.layer, GameClientReplay.layer), engine)
+  }
+
+  return {
+    founders: ["A", "B", "C"],
+    isUp,
+    join,
+    service,
+    start: (node, { game, hooks }) => {
+      if (mode.storage === "none" || !directories.has(node)) directories.set(node, emptyDirectory())
+      const { peerId } = directories.get(node)!.disk
+      return processes.start(node, { peerId, hooks, servesClients: true, layerOf: layerOf(node, game) })
+    },
+    end: async (node, how) => {
+      if (how === "stop") await processes.shutDown(node)
+      if (!isUp(node)) return
+      processes.kill(node)
+      const { disk, sleeping } = directories.get(node)!
+      disk.crash(how === "power cut")
+      if (how === "power cut") sleeping.cutPower()
+    },
+    wipe: (node) => void directories.delete(node),
+    holders: async (room) =>
+      (await processes.statuses()).filter(({ rooms }) => rooms.some((one) => one.room === room))
+        .map(({ name, role }) => ({ node: name, isHost: role === "host" })),
+    isSettled: async () => {
+      const all = await processes.statuses()
+      const leader = all.find(({ role }) => role === "host")
+      return leader !== undefined &&
+        all.every(({ epoch, host, peerId, waitsFor }) =>
+          host === leader.peerId && epoch === leader.epoch && waitsFor === null
+          && (leader.election.group === null || leader.election.voters.includes(peerId))
+        )
+    }
+  }
+}

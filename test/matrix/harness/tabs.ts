@@ -1,0 +1,49 @@
+/** Browser tabs. Each player's tab is a node with that player's name. */
+import type { Room } from "../../../src/client/index.ts"
+import { Browser } from "../../evenings/Browser.ts"
+import { internetIn, Tab } from "../../evenings/Tab.ts"
+import type { World } from "../../evenings/World.ts"
+import type { Cuts } from "./Cuts.ts"
+import type { Driver } from "./Driver.ts"
+
+interface Page {
+  readonly tab: Tab
+  room?: Room
+}
+
+export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
+  const internet = await internetIn(world)
+  const pages = new Map<string, Page>()
+  const opened: Array<Tab> = []
+  const ownerOf = (home: number): string => opened.find(({ homes }) => homes.includes(home))!.name
+  internet.reach = (one, other) => cuts.separate(ownerOf(one), ownerOf(other)) ? null : "direct"
+  const open = (): ReadonlyArray<Page> => [...pages.values()].filter(({ tab }) => tab.isOpen)
+  const isHost = ({ room }: Page): boolean =>
+    room?.connection.host != null && room.connection.host === room.connection.node
+
+  return {
+    founders: [],
+    isUp: (node) => pages.get(node)?.tab.isOpen === true,
+    start: null,
+    join: async (player, { through: _, ...options }) => {
+      const before = pages.get(player)?.tab
+      const url = (before ?? opened[0])?.url
+      const page: Page = {
+        tab: new Tab(world, internet, before?.browser ?? new Browser(player), player, url, before?.session)
+      }
+      pages.set(player, page)
+      opened.push(page.tab)
+      return page.room = await page.tab.host(options)
+    },
+    end: async (node, how) => pages.get(node)!.tab.close(how === "stop" ? "close" : "crash"),
+    wipe: (node) => void pages.delete(node),
+    holders: async () => open().map((page) => ({ node: page.tab.name, isHost: isHost(page) })),
+    isSettled: async () => {
+      const host = open().find(isHost)?.room!.connection.node
+      return open().every(({ room }) => room?.connection.status === "connected" && room.connection.host === host)
+    },
+    service: () => {
+      throw new Error("A tab's node is in a Worker.")
+    }
+  }
+}

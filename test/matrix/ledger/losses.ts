@@ -1,0 +1,100 @@
+/**
+ * The losses that docs/guarantees.md and the durability table of docs/journal.md allow. A fault covers only the play
+ * that it can reach, so it never excuses a move from another part of the story.
+ */
+import type { Mode } from "../modes.ts"
+import type { Entry, History } from "./History.ts"
+
+/** Play this recent may be on only two nodes, and not synced: 100 ms and one write. */
+const recentMs = 120
+/** After a heal, both sides play on until they have dialled each other again. */
+const redialMs = 10_000
+/** A restarted node waits this long for its previous peers. */
+const peerWaitMs = 2_000
+
+/** The cluster just after an entry. */
+interface Moment {
+  readonly entry: Entry
+  readonly up: ReadonlyArray<string>
+  /** How many nodes have ever started. */
+  readonly members: number
+  /** Whether a cut separates running nodes, or did so too recently for them to have met again. */
+  readonly isSplit: boolean
+}
+
+const momentsOf = (history: History): ReadonlyArray<Moment> => {
+  let up: ReadonlyArray<string> = []
+  let sides: ReadonlyArray<ReadonlyArray<string>> = []
+  const started = new Set<string>()
+  let splitUntilMs = -Infinity
+  const isCut = () => sides.some((side) => new Set(up.map((node) => side.includes(node))).size > 1)
+  return history.map((entry) => {
+    if (isCut()) splitUntilMs = entry.atMs + redialMs
+    if (entry.type === "start") up = [...up, entry.node]
+    else if ("node" in entry) up = up.filter((node) => node !== entry.node)
+    else if (entry.type === "cut") sides = [...sides, entry.side]
+    else if (entry.type === "heal") sides = []
+    else if (entry.type === "settled") splitUntilMs = -Infinity
+    for (const node of up) started.add(node)
+    return { entry, up, members: started.size, isSplit: isCut() || entry.atMs < splitUntilMs }
+  })
+}
+
+/**
+ * Without a majority: whether all nodes that held a move have lost it, or others have run without them, which is a split
+ * in time. The move spreads to all running nodes whenever the cluster settles.
+ */
+const hasLostHolders = ({ storage }: Mode, moments: ReadonlyArray<Moment>): boolean => {
+  const holders = new Set(moments[0]!.up)
+  let apartSinceMs = Infinity
+  for (const { entry, isSplit, up } of moments) {
+    if (entry.type === "settled" && up.some((node) => holders.has(node))) {
+      for (const node of up) holders.add(node)
+    } else if ("node" in entry && (entry.type === "wipe" || storage === "none")) {
+      holders.delete(entry.node)
+    }
+    if (holders.size === 0 || entry.atMs - apartSinceMs >= peerWaitMs) return true
+    const lacking = up.filter((node) => !holders.has(node)).length
+    apartSinceMs = lacking > 0 && (lacking === up.length || isSplit) ? Math.min(apartSinceMs, entry.atMs) : Infinity
+  }
+  return false
+}
+
+/** Whether most of the nodes were wiped before any of them had rejoined. A stopped node still counts as a member. */
+const hasLostMajority = (moments: ReadonlyArray<Moment>): boolean => {
+  const wiped = new Set<string>()
+  return moments.some(({ entry, members, up }) => {
+    if (entry.type === "wipe") wiped.add(entry.node)
+    if (entry.type === "settled") up.forEach((node) => wiped.delete(node))
+    return wiped.size > members / 2
+  })
+}
+
+/** Whether faults right after a move have reached all of its copies. */
+const wasTooRecent = (mode: Mode, recent: ReadonlyArray<Moment>): boolean => {
+  if (mode.ordering === "committed") return false
+  const { up } = recent[0]!
+  const struck = (...types: ReadonlyArray<Entry["type"]>): number =>
+    up.filter((node) =>
+      recent.some(({ entry }) => types.includes(entry.type) && "node" in entry && entry.node === node)
+    )
+      .length
+  const dead = struck("kill", "power cut")
+  if (mode.engine === "runners") return dead >= Math.min(2, up.length)
+  return struck("power cut") === up.length || (!mode.hasMajority && dead >= 2 && dead < up.length)
+}
+
+/**
+ * Whether the mode may undo play that was confirmed at one entry, an acknowledgement or an effect, and found missing at
+ * a later one.
+ */
+export const mayLose = (mode: Mode, history: History, confirmed: Entry, missed: Entry): boolean => {
+  const moments = momentsOf(history).slice(history.indexOf(confirmed), history.indexOf(missed) + 1)
+  const recent = moments.filter(({ entry }) => entry.atMs <= confirmed.atMs + recentMs)
+  // Runners deliver an effect only once their storage has it.
+  const isStored = mode.engine === "runners" && confirmed.type === "effect"
+  if (!isStored && wasTooRecent(mode, recent)) return true
+  return mode.hasMajority
+    ? mode.storage === "disks" && hasLostMajority(moments)
+    : moments[0]!.isSplit || hasLostHolders(mode, moments)
+}

@@ -1,0 +1,7 @@
+/** One story on each engine. `stories.journey.test.ts` runs all of them in every mode. */
+import { it } from "vitest"
+import { run } from "./stories.ts"
+
+const title = "the host is killed and restarted"
+
+it.each(["servers", "committed", "runners", "tabs"] as const)(`${title} (%s)`, (way) => run({ way, title }))

@@ -3,7 +3,7 @@ import { assert, onTestFinished } from "vitest"
 import type { Room } from "../../src/client/index.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import type { MatchResult } from "../../src/server/index.ts"
-import { figure, sleep } from "../process/nodes.ts"
+import { sleep } from "../process/nodes.ts"
 import { postgres, session } from "../process/postgres.ts"
 import { deploy } from "./project.ts"
 
@@ -65,6 +65,5 @@ export const play = async (shape: "servers" | "runners", kills: number) => {
     return `${room} ${result.round} ${id} ${score} ${result.players.length}`
   })
   assert.sameMembers(found, expected)
-  figure(`${shape}: calls for ${found.length} results and ${killed} kills`, await count("calls"), "calls")
   return { results: found.length, calls: await count("calls") }
 }

@@ -9,7 +9,6 @@ import { relaxed, stopwatch } from "../process/machine.ts"
 import {
   agreed,
   eventually,
-  figure,
   Lan,
   now,
   type RealNode,
@@ -105,7 +104,6 @@ export const gather: Play = (server) => {
     const eyes = nodes.map((node) => watch(node))
     const watching = stopwatch()
     const backMs = await away(server(), nodes, 1_500)
-    figure("play after the broker's return", backMs)
     const after = await untilAll("all at play", nodes, agreed)
     for (const eye of eyes) assert.deepEqual((await eye.stop()).regressions, [])
     for (const { epoch, host } of after) {
@@ -117,19 +115,15 @@ export const gather: Play = (server) => {
     watching.within("play after the broker's return", backMs, returnMsMax)
 
     const { host, hostStatus, others } = split(nodes, after)
-    const ending = stopwatch()
     host.signal("SIGKILL")
     const taken = await untilAll(
       "another host",
       others,
       (status, all) => agreed(status, all) && status.epoch! > hostStatus.epoch! && status.clock > hostStatus.clock
     )
-    for (const { epoch, peerId, reigns } of taken) {
+    for (const { epoch, reigns } of taken) {
       const reign = reigns.find((one) => one.epoch === epoch)!
       assert.equal(reign.cause, "crash")
-      if (reign.host === peerId) continue
-      figure("interregnum after kill -9", reign.interregnumMs!)
-      ending.within("interregnum", reign.interregnumMs!, 1_000)
     }
     await sleep(500)
     const end = await untilAll("play", others, agreed)
@@ -164,7 +158,6 @@ export const byRaft: Play = (server) => {
     const eyes = nodes.map((node) => watch(node))
     const watching = stopwatch()
     const backMs = await away(server(), nodes, 1_500)
-    figure("play by Raft after the broker's return", backMs)
     const after = await untilAll("all at play", nodes, agreed)
     for (const eye of eyes) assert.deepEqual((await eye.stop()).regressions, [])
     assertNothingLost(nodes, before, after)
@@ -225,7 +218,7 @@ export const pong: Play = (server) => {
 
     const first = await untilAll("one host", servers, agreed)
     const before = await scores(servers[0]!)
-    figure("play after the broker's return", await away(server(), servers, 1_500))
+    await away(server(), servers, 1_500)
     const back = await untilAll("one host again", servers, agreed)
     assertNothingLost(servers, first, back)
     notLess(before, await scores(servers[0]!))

@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process"
 import type { Finding } from "../../src/programs/bench/lan/Finding.ts"
 import * as LanNetwork from "../../src/programs/bench/lan/LanNetwork.ts"
 import type { Report } from "../../src/programs/bench/lan/Report.ts"
-import { eventually, figure, Run } from "../process/nodes.ts"
+import { eventually, Run } from "../process/nodes.ts"
 
 /** Why network namespaces are unavailable here, or null. */
 export const missing = await Effect.runPromise(LanNetwork.missing)
@@ -33,12 +33,6 @@ export const benchWith = async (
   })
   assert.notEqual(run.stdout, "", run.stderr)
   const { findings } = JSON.parse(run.stdout) as Report
-  for (const finding of findings) {
-    for (const [name, { max, p50 }] of Object.entries(finding.distributions)) {
-      figure(`${finding.scenario}, ${name}, median`, p50 ?? NaN)
-      figure(`${finding.scenario}, ${name}, longest`, max ?? NaN)
-    }
-  }
   assert.deepEqual(findings.flatMap(({ broken, scenario }) => broken.map((what) => `${scenario}: ${what}`)), [])
   assert.equal(code, 0, run.stderr)
   for (const { counts, inputs, scenario } of findings) {

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { test } from "vitest"
 import { check, describeVerdict } from "../linearizability/check.ts"
 import { ok } from "../linearizability/History.ts"
-import { eventually, figure, sleep } from "../process/nodes.ts"
+import { eventually, sleep } from "../process/nodes.ts"
 import { Clients } from "./Clients.ts"
 import { model } from "./LinKv.ts"
 import { fair, Workbench } from "./Workbench.ts"
@@ -56,7 +56,6 @@ test("five nodes on a bad network, whose leaders are cut off and killed", async 
     assert.ok((seen.get(answer) ?? 0) >= 3, `${answer} is rare: ${JSON.stringify([...seen])}`)
   }
   const operations = clients.history.operations()
-  figure("operations in the history", operations.length, "")
   const verdict = check(model, operations)
   assert.equal(verdict._tag, "linearizable", describeVerdict(model, verdict))
 

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { readdirSync } from "node:fs"
 import { disks } from "./broken.ts"
 import { stopwatch } from "./machine.ts"
-import { agreed, figure, Lan, now, settled, split, untilAll } from "./nodes.ts"
+import { agreed, Lan, now, settled, split, untilAll } from "./nodes.ts"
 
 export const outlivesDisk = async (code: keyof typeof disks): Promise<void> => {
   const lan = new Lan()
@@ -23,7 +23,6 @@ export const outlivesDisk = async (code: keyof typeof disks): Promise<void> => {
     everyMs: 60
   })
   const tookMs = now() - began
-  figure(`until somebody hosts, where the next one's disk says ${code}`, tookMs)
   watching.within("until somebody hosts", tookMs, 2_000)
   assert.equal((await next!.node.end(20_000)).code, 1)
   const told = `^hostless: Node stopped: the election failed: .*identity\\.json cannot be written \\(${code}`

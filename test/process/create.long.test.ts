@@ -6,7 +6,7 @@ import { beforeAll, describe, onTestFinished, test } from "vitest"
 import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
 import { complete, pack, quietly, root, sharedDirectory } from "./commands.ts"
-import { figure, Lan, now } from "./nodes.ts"
+import { Lan } from "./nodes.ts"
 
 const templates = [
   { template: "tick", key: "ArrowUp", rule: "hasIt ? 1", changed: "hasIt ? 3" },
@@ -23,7 +23,7 @@ describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)"
   })
 
   test.each(templates)("$template", async ({ changed, key, rule, template }) => {
-    const [began, game] = [now(), join(directory, template)]
+    const game = join(directory, template)
     await complete(directory, "npm", "create", "--offline", "hostless", template, "--", "--template", template)
     assert.ok(existsSync(join(game, ".gitignore")))
     await complete(game, "npm", ...quietly)
@@ -32,7 +32,6 @@ describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)"
     onTestFinished(() => void process.kill(-node.child.pid!, "SIGKILL"))
     const { errors, page } = await open((await node.up()).page)
     const seat = await take(page)
-    figure(`from npm create to a seat in ${template}`, (now() - began) / 1000, "s")
     if (template === "match") {
       await page.getByRole("button", { name: /ready/i }).click()
       await until(page, ({ view }) => view?.match?.stage === "playing")

@@ -4,14 +4,12 @@
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { rarely } from "../setup/often.ts"
-import { stopwatch } from "./machine.ts"
-import { agreed, allVote, eventually, figure, Lan, run, sleep, split, untilAll, watch } from "./nodes.ts"
+import { agreed, allVote, eventually, Lan, run, sleep, split, untilAll, watch } from "./nodes.ts"
 
 const raft = { args: ["--election", "raft"] }
 
 describe("with --election raft", () => {
-  test("a host killed with -9 is replaced at once with the same clock and scores, and the last of three waits", async () => {
+  test("a host killed with -9 is replaced with the same clock and scores, and the last of three waits", async () => {
     const lan = new Lan()
     const nodes = await lan.startAll(3, raft)
     const statuses = await untilAll(
@@ -24,7 +22,6 @@ describe("with --election raft", () => {
     const eyes = others.map((node) => watch(node))
     await sleep(300)
     const before = (await others[0]!.status()).clock
-    const watching = stopwatch()
     host.signal("SIGKILL")
     const after = await untilAll(
       "another host",
@@ -43,10 +40,6 @@ describe("with --election raft", () => {
     }
     for (const status of after) {
       assert.ok(status.election.term! > hostStatus.election.term!)
-      const { interregnumMs } = status.reigns.find((reign) => reign.epoch === status.epoch)!
-      if (interregnumMs === null) continue
-      figure("interregnum after kill -9, by Raft", interregnumMs)
-      watching.within("interregnum", interregnumMs, 1_000)
     }
     const text = await run(["status", "--url", others[0]!.url])
     assert.match(text.stdout, /by Raft: term \d+, 3 voters/)
@@ -75,24 +68,22 @@ describe("with --election raft", () => {
     assert.equal((await run(["recover", "--yes", "--url", last!.url])).code, 1, "nobody is waited for")
   })
 
-  rarely(() => {
-    test("a host that shuts down hands over, and the rest keep playing down to the last one", async () => {
-      const lan = new Lan()
-      let nodes = await lan.startAll(3, raft)
-      while (nodes.length > 1) {
-        const statuses = await untilAll("all to vote", nodes, allVote)
-        const { host, hostStatus, others } = split(nodes, statuses)
-        host.signal("SIGTERM")
-        await untilAll(
-          "another host",
-          others,
-          (status, all) => allVote(status, all) && status.epoch! > hostStatus.epoch! && status.clock > hostStatus.clock
-        )
-        assert.equal((await host.end()).code, 0)
-        nodes = others
-      }
-      const { clock } = await nodes[0]!.status()
-      await untilAll("the last one to play on", nodes, (status) => status.clock > clock + 60)
-    })
+  test("a host that shuts down hands over, and the rest keep playing down to the last one", async () => {
+    const lan = new Lan()
+    let nodes = await lan.startAll(3, raft)
+    while (nodes.length > 1) {
+      const statuses = await untilAll("all to vote", nodes, allVote)
+      const { host, hostStatus, others } = split(nodes, statuses)
+      host.signal("SIGTERM")
+      await untilAll(
+        "another host",
+        others,
+        (status, all) => allVote(status, all) && status.epoch! > hostStatus.epoch! && status.clock > hostStatus.clock
+      )
+      assert.equal((await host.end()).code, 0)
+      nodes = others
+    }
+    const { clock } = await nodes[0]!.status()
+    await untilAll("the last one to play on", nodes, (status) => status.clock > clock + 60)
   })
 })

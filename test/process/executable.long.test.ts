@@ -2,14 +2,13 @@
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { bareDebian, canInstallDebian } from "./bareDebian.ts"
-import { agreed, figure, Lan, settled, split, untilAll } from "./nodes.ts"
+import { agreed, Lan, settled, split, untilAll } from "./nodes.ts"
 
 describe.skipIf(!canInstallDebian)("the one file (skipped without root and debootstrap)", () => {
   const { hostless, launcher, play, played } = bareDebian()
 
   test.each(["gather", "pong", "raftian"])("plays %s, and serves its page", async (game) => {
     const node = await new Lan().start(play(game))
-    figure("from its start to its page", node.upAt - node.startedAt, "ms")
     const [, script] = /src="(.*?\.js)"/.exec(await (await fetch(node.page)).text())!
     assert.equal((await fetch(new URL(script!, node.page))).status, 200)
     await played([node])

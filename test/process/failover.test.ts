@@ -4,7 +4,7 @@ import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
 import { often, rarely, slow } from "../setup/often.ts"
 import { relaxed, stopwatch } from "./machine.ts"
-import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
+import { agreed, eventually, Lan, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
 /** Starts nodes with bots, and waits until the highest hosts and someone has scored. */
 const play = async (lan: Lan, count: number, env = relaxed()) => {
@@ -65,7 +65,6 @@ describe("a host", () => {
     for (const status of after) {
       const { host: successor, interregnumMs } = reignOf(status)!
       if (successor === status.peerId) continue
-      figure("interregnum after kill -9", interregnumMs!)
       watching.within("interregnum", interregnumMs!, 1_000)
     }
     assert.equal((await host.end()).signal, "SIGKILL")
@@ -82,7 +81,6 @@ describe("a host", () => {
     for (const status of after) {
       const reign = reignOf(status)!
       assert.equal(reign.cause, "silence")
-      if (reign.host !== status.peerId) figure("interregnum after SIGSTOP", reign.interregnumMs!)
     }
     await sleep(1_000)
     const eyeOfHost = watch(host, 20)
@@ -121,12 +119,9 @@ describe("a host", () => {
       await sleep(300)
       const before = (await others[0]!.status()).clock
       const logged = host.stderr
-      const began = now()
       host.signal(signal)
       assert.deepEqual(await host.end(), { code: 0, signal: null })
-      const endMs = now() - began
-      figure(`from ${signal} to the process's end`, endMs)
-      const after = await takenOver(others, hostStatus.epoch!, before)
+      await takenOver(others, hostStatus.epoch!, before)
       await sleep(500)
       for (const eye of eyes) {
         const { regressions, seen } = await eye.stop()
@@ -136,10 +131,6 @@ describe("a host", () => {
         const { cause } = status.reigns.find(({ epoch }) => epoch > hostStatus.epoch!)!
         assert.equal(cause, "handover")
         assertNothingLost(lan.nodes, [status])
-      }
-      for (const status of after) {
-        const { host: successor, interregnumMs } = reignOf(status)!
-        if (successor !== status.peerId) figure("interregnum of a handover", interregnumMs!)
       }
       assert.equal(host.stderr, logged)
     })
@@ -186,11 +177,9 @@ describe("a host", () => {
       host.signal("SIGINT")
       await sleep(100)
       assert.ok(host.running, "it waits for its successor")
-      const began = now()
       host.signal("SIGINT")
       const ended = await host.end()
       assert.deepEqual(ended, { code: null, signal: "SIGINT" })
-      figure("from the second SIGINT to the process's end", now() - began)
       others[0]!.signal("SIGCONT")
       const after = await eventually("the other to play on", async () => {
         const status = await others[0]!.tryStatus()
@@ -205,9 +194,7 @@ describe("a host", () => {
         const { host, others } = await play(lan, 2, {})
         others[0]!.signal("SIGSTOP")
         host.signal("SIGTERM")
-        const began = now()
         assert.deepEqual(await host.end(10_000), { code: 0, signal: null })
-        figure("end of a host whose successor is silent", now() - began)
         others[0]!.signal("SIGCONT")
         await untilAll("the other to play on", others, (status) => status.role === "host" && status.players.length > 0)
       })

@@ -10,15 +10,14 @@ import { WebSocket } from "ws"
 import { strangerBodyBytesMax } from "../../src/protocol/Frame.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { keyOf, sessionOf } from "../layers/screens/screenClient.ts"
-import { often } from "../setup/often.ts"
 import * as Garbage from "./garbage.ts"
 import { stopwatch } from "./machine.ts"
-import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, split, untilAll } from "./nodes.ts"
+import { agreed, eventually, Lan, now, type RealNode, settled, sleep, split, untilAll } from "./nodes.ts"
 
 const mebi = 1024 * 1024
 /** The allowed heap growth. The buffers of recent events fill up during the first minute of play. */
 const growthBytesMax = 12 * mebi
-const rateOverMs = often(1_000, 2_000)
+const rateOverMs = 2_000
 const heap = "hostless_heap_bytes"
 
 /** Two playing nodes, and the host's baseline before any garbage. */
@@ -62,8 +61,6 @@ const during = async ({ host, peer }: Scene, what: string, throwing: () => Promi
   // Long enough to see whether the game continues.
   await sleep(Math.max(0, began + rateOverMs - now()))
   const after = await host.status()
-  const rate = (after.clock - before.clock) / (now() - began) * 1000
-  figure(`ticks per second under ${what}`, rate, "Hz")
   const missedMs = now() - began - (after.clock - before.clock) / after.tickRate * 1000
   watching.within(`time without ticks under ${what}`, missedMs, (now() - began) / 2)
   assert.ok(host.running && peer.running, what)
@@ -93,7 +90,6 @@ const aftermath = async ({ host, logged, metrics, peer }: Scene, what: string): 
   )
   const after = await collected(host)
   const more = (name: string) => after.get(name)! - metrics.get(name)!
-  figure(`heap after ${what}, from ${Math.round(metrics.get(heap)! / mebi)} MiB`, more(heap) / mebi, "MiB more")
   assert.ok(more(heap) <= growthBytesMax, `the heap grew by ${more(heap)} bytes`)
   assert.ok(
     more("hostless_external_bytes") <= growthBytesMax,
@@ -231,13 +227,11 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
     const stranger = await Garbage.link(scene.target, `${scene.lan.net}.200`, false)
     const state = (status: Status) => status.peers.find((one) => one.name === "stranger")?.state ?? "down"
     await untilAll("the link", [host], (status) => state(status) !== "down")
-    const began = now()
     await during(
       scene,
       "a peer that reads nothing",
       () => untilAll("the disconnection", [host], (status) => state(status) === "down", { timeoutMs: 60_000 })
     )
-    figure("until a peer that reads nothing is disconnected", now() - began)
     stranger.socket.destroy()
     const { peers } = await peer.status()
     assert.deepEqual(peers.filter((one) => one.state === "up").map((one) => one.name), [host.name])
@@ -369,14 +363,12 @@ const deafPeer = async ({ host, lan, peer, target }: Scene): Promise<void> => {
     (status) => status.peers.some((one) => one.name === "stranger" && one.state === "up")
   )
   host.signal("SIGKILL")
-  const began = now()
   const [after] = await untilAll(
     "the successor to play on",
     [peer],
     (status) => status.role === "host" && status.clock > before!.clock + 30,
     { everyMs: 60 }
   )
-  figure("from the host's death to half a second of play, beside a peer that does not answer", now() - began)
   assert.ok(after!.epoch! > before!.epoch!)
   assert.equal(after!.counters.regressions, 0)
 }

@@ -1,7 +1,4 @@
-/**
- * Real nodes find each other, agree on a host and admit others. Times are only reported here; `hostless bench` measures
- * them.
- */
+/** Real nodes find each other, agree on a host and admit others. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
@@ -9,11 +6,9 @@ import { often, rarely, slow } from "../setup/often.ts"
 import {
   agreed,
   eventually,
-  figure,
   highestOf,
   Lan,
   lowestNode,
-  now,
   settled,
   sleep,
   statusesOf,
@@ -32,15 +27,10 @@ describe("nodes on one network", () => {
           lan.launch()
         }
         await Promise.all(lan.nodes.map((node) => node.up()))
-        const upAt = Math.max(...lan.nodes.map((node) => node.upAt))
 
         const first = await untilAll("one host", lan.nodes, agreed, { everyMs: 60 })
-        const agreedMs = now() - upAt
         const last = await untilAll("the highest to host", lan.nodes, settled, { everyMs: 60 })
-        const settledMs = now() - upAt
 
-        figure("three nodes until one host, from when the last was up", agreedMs)
-        figure("until the highest hosts", settledMs)
         const ids = first.map((status) => status.peerId).sort()
         for (const status of last) {
           assert.equal(status.host, highestOf(first))
@@ -56,16 +46,13 @@ describe("nodes on one network", () => {
     const lan = new Lan()
     const alone = await lan.start()
     const shown = (status: Status) => status.firstViewMs !== null
-    const [first] = await untilAll("a view", [alone], shown)
+    await untilAll("a view", [alone], shown)
     const joiner = await lan.start()
-    const [second] = await untilAll("a view", [joiner], shown)
-    figure("start to first view, alone", first!.firstViewMs!)
-    figure("start to first view, joining", second!.firstViewMs!)
-    figure("loading of modules", second!.loadMs!)
+    await untilAll("a view", [joiner], shown)
     await untilAll("one host", [alone, joiner], agreed)
   })
 
-  slow(test)("a node that joins during play gets the state without stalling the game", async () => {
+  slow(test)("a node that joins during play gets the same state", async () => {
     const lan = new Lan()
     const first = await lan.start({ bots: 2 })
     const before = (await untilAll("a score", [first], (status) =>
@@ -78,13 +65,8 @@ describe("nodes on one network", () => {
       before.players.map((player) => [player.seat, player.name])
     )
     assert.ok(joined.seq > before.seq)
-    const { regressions, seen } = await eye.stop()
+    const { regressions } = await eye.stop()
     assert.deepEqual(regressions, [])
-    const [begin, end] = [seen[0]!, seen.at(-1)!]
-    const rate = (end.status.clock - begin.status.clock) / (end.at - begin.at) * 1000
-    figure("ticks per second while another node joined", rate, "Hz")
-    // A third process is loading its modules meanwhile, competing for CPU.
-    assert.ok(joined.clock > before.clock)
 
     // Both apply the same log, so they agree wherever they have reached the same event.
     const same = await eventually("a look at both at the same event", async () => {

@@ -11,7 +11,7 @@ import { refusals } from "../../src/core/MeetRelay.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { readFromServer } from "../../src/protocol/MeetFrames.ts"
 import { framesSubscription } from "../../src/webrtc/Driver.ts"
-import { eventually, figure, Lan, Run, sleep, temporaryDirectory } from "./nodes.ts"
+import { eventually, Lan, Run, sleep, temporaryDirectory } from "./nodes.ts"
 
 const megabytesMax = 256
 const rounds = 40
@@ -151,7 +151,6 @@ test.skipIf(process.platform !== "linux")("serves a room and its newcomer in 256
   }
 
   enforceCap()
-  figure("the meeting server's peak memory", peak, "MB")
   assert.ok(meet.running && peak <= megabytesMax, `${peak} MB`)
   assert.deepEqual(players.flatMap(({ reasons }) => Array.from(reasons)), [])
   const given = new Set([...squatters, ...loud].flatMap(({ reasons }) => Array.from(reasons)))

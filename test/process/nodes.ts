@@ -180,8 +180,6 @@ export class RealNode extends Run {
   page = ""
   /** The page's address without path and key. */
   url = ""
-  /** When it printed that. */
-  upAt = 0
 
   constructor(
     readonly name: string,
@@ -195,7 +193,6 @@ export class RealNode extends Run {
 
   async up(): Promise<this> {
     this.page = await this.firstLine()
-    this.upAt = now()
     this.url = new URL(this.page).origin
     return this
   }

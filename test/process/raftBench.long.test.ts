@@ -3,7 +3,6 @@ import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { test } from "vitest"
 import type { Report } from "../../bench/Raft.ts"
-import { figure } from "./nodes.ts"
 import * as Studies from "./studies.ts"
 
 const small = ["--nodes", "3", "--proposers", "16", "--seconds", "1", "--json"]
@@ -18,7 +17,6 @@ for (const kind of ["memory", "durable"] as const) {
     const [{ commits, commitsPerSecond, latencyMs }] = rows as [Report["rows"][number]]
     assert.ok(commits > 16 && commitsPerSecond > 0 && latencyMs.samples === commits, stdout)
     assert.ok(latencyMs.p50! > 0 && latencyMs.p50! <= latencyMs.p99! && latencyMs.p99! <= latencyMs.max!, stdout)
-    figure(`commits a second, ${kind}`, commitsPerSecond, "")
   })
 }
 

@@ -1,7 +1,7 @@
 import { assert, test } from "vitest"
 import type { RoomState } from "../../src/core/Room.ts"
 import { decodeBody } from "../../src/protocol/Frame.ts"
-import { eventually, figure, now } from "./nodes.ts"
+import { eventually, now } from "./nodes.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"
 import { asleep, withOneRoom } from "./sleepers.ts"
 
@@ -16,12 +16,10 @@ test.skipIf(!hasPostgres)(
     await Promise.all([...runners.map((one) => one.kill()), gateway.kill(), database.crash()])
     assert.isBelow(effects().length, 1_000)
     await database.start()
-    const startedMs = now()
     const again = await Promise.all(runners.map(({ address }) => runner(1, address)))
     await ready(again)
     const roomsOf = () => new Set(effects().map(([room]) => room))
     await eventually("all deadlines", async () => roomsOf().size === 1_000 || null, { timeoutMs: 120_000 })
-    figure("from the restart to the last deadline", now() - startedMs)
     await asleep(again)
 
     // An attempt that the crash cut short is repeated with the same key.

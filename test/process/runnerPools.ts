@@ -87,5 +87,3 @@ export const project = async (storage: string, lifetime: boolean) => {
       : []
   return { cluster: lan.cluster, games, runner, ready, pool, effects, started }
 }
-
-export const median = (values: ReadonlyArray<number>) => [...values].sort((a, b) => a - b)[values.length >> 1]!

@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
-import { figure, now, type RealNode, sleep } from "./nodes.ts"
+import { now, type RealNode, sleep } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
-import { median } from "./runnerPools.ts"
 import { dayMs, withOneRoom } from "./sleepers.ts"
 
 const usageOf = ({ child: { pid } }: RealNode) => ({
@@ -28,18 +27,12 @@ test.skipIf(!hasPostgres)("100,000 sleeping rooms cost a runner nothing (skipped
   await sleep(15_000)
   const after = runners.map(usageOf)
   const [one, all] = after.map(({ cpuMs }, at) => cpuMs - before[at]!.cpuMs)
-  figure("memory added by 100,000 sleeping rooms", after[1]!.megabytes - after[0]!.megabytes, "MB")
-  figure("CPU time with 100,000 sleeping rooms, against one", all! / one!, "times")
   assert.isBelow(after[1]!.megabytes - after[0]!.megabytes, 50)
   assert.isBelow(all!, 2 * one!)
 
-  const waitsMs = []
   for (let at = 0; at < 21; at++) {
-    const askedMs = now()
     const room = await many.enter(`room-${at * 4_000}`, "Ada")
-    waitsMs.push(now() - askedMs)
     assert.deepEqual([room.seat, room.view.moves], [1, { 1: [5] }])
     room.close()
   }
-  figure("from connect to a seat in a sleeping room, p50", median(waitsMs))
 }, 300_000)

@@ -1,9 +1,9 @@
 /** A deploy with another `State`, on real runners, seen through the public client. */
 import { assert, onTestFailed, test } from "vitest"
 import type { ClientError } from "../../src/client/index.ts"
-import { eventually, figure, type RealNode, run, sleep } from "./nodes.ts"
+import { eventually, type RealNode, run, sleep } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
-import { median, project } from "./runnerPools.ts"
+import { project } from "./runnerPools.ts"
 
 const migrationsOn = (runners: ReadonlyArray<RealNode>) =>
   runners.flatMap(({ stderr }) => stderr.split("\n").filter((line) => line.includes("room migrated")))
@@ -65,10 +65,6 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
     await unlucky.send(7)
     assert.deepEqual(unlucky.view.moves, { 1: [666, 7] })
     unlucky.close()
-    figure(
-      "a room's upgrade, p50",
-      median(migrationsOn(next.runners).map((line) => Number(/took_ms=(\d+)/.exec(line)![1])))
-    )
   },
   240_000
 )

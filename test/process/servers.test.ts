@@ -6,7 +6,6 @@ import { stopwatch } from "./machine.ts"
 import {
   agreed,
   eventually,
-  figure,
   Lan,
   type RealNode,
   type Run,
@@ -76,7 +75,6 @@ describe("a cluster of servers", () => {
       const watching = stopwatch()
       const began = await until("the match", sitters, ({ round, stage }) => stage === "playing" && round === 1)
       const apartMs = Math.abs(began[0]!.atMs - began[1]!.atMs)
-      figure("between the starts of a match on two screens", apartMs)
       watching.within("between the starts of a match on two screens", apartMs, 100)
       // If the match waited for a player, it counts down again.
       await eventually("the room on the list", async () => {
@@ -130,7 +128,6 @@ describe("a cluster of servers", () => {
     const backMs = back!.atMs - performance.timeOrigin - again.startedAt
     // The minimum time that a seat is kept. An overloaded machine takes longer to start a program.
     if (backMs < 10_000) assert.strictEqual(back!.seat, began[0]!.seat)
-    figure("from a killed player's new start to the seat", backMs)
     await end([again, ...all])
   })
 

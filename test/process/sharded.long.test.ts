@@ -8,7 +8,7 @@ import type { Report } from "../../src/programs/bench/Cluster.ts"
 import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
 import { complete, has, root } from "./commands.ts"
-import { agreed, figure, Lan, program, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { agreed, Lan, program, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
 const start = (address: string, args: ReadonlyArray<string>, env = {}) =>
   new RealNode(address, address, [...args, "--ip", address, "--http-port", "0"], env).up()
@@ -27,7 +27,6 @@ test.each(["kill", "silent", "drain"])(
   async (mode) => {
     const args = `bench cluster --rooms 30 --players 4 --seconds 2 --kill 3 --json --mode ${mode}`.split(" ")
     const report: Report = JSON.parse(await complete(root, process.execPath, program, ...args))
-    figure("interregnum, p50", report.interregnumMs.p50!, "ms")
     assert.isAbove(report.acknowledged, 1_000)
     assert.isAbove(report.interregnumMs.samples, 0)
     assert.deepInclude(report, { undone: 0, disputed: 0, disconnected: 0 })

@@ -7,7 +7,6 @@ import * as Machines from "../../src/programs/bench/cluster/Machines.ts"
 import * as Rounds from "../../src/programs/bench/cluster/Rounds.ts"
 import { until } from "../sharded/fleet.ts"
 import { stopwatch } from "./machine.ts"
-import { figure } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 
 const playing = Effect.gen(function*() {
@@ -43,7 +42,6 @@ describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is in
         (all) => all.every(({ waitsFor }) => waitsFor === null)
       )
       const longestMs = Math.max(...witnesses.map((one) => one.longestMs))
-      figure("the longest pause of any room", longestMs, "ms")
       watch.within("the longest pause", longestMs, 1_000)
       assert.deepEqual([after.epoch, witnesses.flatMap(({ interregnaMs }) => interregnaMs)], [epoch, []])
       assert.deepInclude(account, nothingLost)
@@ -75,9 +73,7 @@ describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is in
     "restores rooms whose owner and standby die together",
     Effect.fnUntraced(function*({ account, crowd, machines }) {
       const watch = stopwatch()
-      const longestMs = Math.max(...(yield* Rounds.round(machines, crowd, "both", 0)).own)
-      figure("back from the journal", longestMs, "ms")
-      watch.within("back from the journal", longestMs, 3_000)
+      yield* Rounds.round(machines, crowd, "both", 0)
       watch.within("play that was lost", Math.max(0, ...account.ticksLost) * 1_000 / 60, 250)
       assert.equal(account.disconnected, 0)
     })

@@ -1,13 +1,13 @@
 /**
- * Every fault of a real cluster shows in a log line or `/ready`, and so does its end. The delays are printed, not
- * asserted. Each test has its own network namespace.
+ * Every fault of a real cluster shows in a log line or `/ready`, and so does its end. Each test has its own
+ * network namespace.
  */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, onTestFinished, test } from "vitest"
 import { complete, isRootWith, root } from "./commands.ts"
 import { machines } from "./documented.ts"
-import { eventually, figure, node, now, program, Run, temporaryDirectory } from "./nodes.ts"
+import { eventually, node, program, Run, temporaryDirectory } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 
 const token = "an-operator-token-for-tests"
@@ -53,11 +53,10 @@ const setUp = async () => {
   }
   /** Causes a fault or its end, and waits until each process has logged its line. */
   const shows = async (what: string, cause: () => unknown, ...lines: ReadonlyArray<readonly [Process, RegExp]>) => {
-    const [from, beganMs] = [lines.map(([{ run }]) => run.stderr.length), now()]
+    const from = lines.map(([{ run }]) => run.stderr.length)
     await cause()
     await Promise.all(lines.map(async ([{ run }, line], at) => {
       await eventually(`${line} after ${what}`, async () => line.test(run.stderr.slice(from[at])) || null, patiently)
-      figure(`${what}: ${line.source}`, now() - beganMs)
     }))
   }
   const cut = (one: Process, ...others: ReadonlyArray<Process>) => async () => {
@@ -106,15 +105,12 @@ describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
       await answers(gateway, "/metrics", /^hostless_voter_failures_tolerated\S+ 0$/m)
       const from = gateway.run.stderr.length
       r3 = runner(3)
-      // The delay counts from when the process is up, because its start-up depends on the machine's load.
       await answers(r3, "/alive", /204$/)
-      const upMs = now()
       await eventually(
         "voter back",
         async () => /voter back.* voter=r3/.test(gateway.run.stderr.slice(from)) || null,
         patiently
       )
-      figure("voter up: voter back", now() - upMs)
       await settled()
 
       const [relayed, restored] = [/link relayed|peer unreachable/, /direct link restored/]

@@ -9,7 +9,7 @@ import { connect, type Room } from "../../src/client/index.ts"
 import type { Game } from "../../src/games/Game.ts"
 import { copyTemplate } from "../browser/templatePages.ts"
 import { relaxed, stopwatch } from "./machine.ts"
-import { agreed, eventually, figure, Lan, now, sleep, split, untilAll } from "./nodes.ts"
+import { agreed, eventually, Lan, now, sleep, split, untilAll } from "./nodes.ts"
 
 /** The duel, with a list of each seat's applied moves in its state. */
 const recorded = `
@@ -106,8 +106,6 @@ test.each([
 
   for (const [at, { made, result }] of fighters.entries()) {
     const { acknowledged, faults, stillMs, unseen } = result()
-    figure("moves drawn while no views arrived", unseen, `of ${made.length}`)
-    figure("longest time that the fighter stood still", stillMs)
     assert.deepEqual(faults, [])
     assert.ok(unseen > 0, "no move was made during the silence")
     watch.within("the fighter stood still", stillMs, 35)

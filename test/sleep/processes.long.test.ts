@@ -7,7 +7,7 @@ import { WebSocket } from "ws"
 import { connect } from "../../src/client/index.ts"
 import { statusOf } from "../backend/project.ts"
 import { projectWith } from "../process/gameFile.ts"
-import { eventually, figure, Lan, now, RealNode, sleep, temporaryDirectory } from "../process/nodes.ts"
+import { eventually, Lan, now, RealNode, sleep, temporaryDirectory } from "../process/nodes.ts"
 
 const game = (version: number) =>
   `import { Schema } from "effect"
@@ -102,9 +102,7 @@ test("a match outlives kill -9 and an update, and its deadline fires once", asyn
   assert.deepEqual([notified(), files(0).filter((name) => name.includes(".v1.")).length], [["späť"], 2])
   for (const room of [back, later]) room.close()
   await asleep(third)
-  const began = now()
   const woken = await join(third, 2, "ann", "other")
-  figure("connecting to a sleeping room and taking its seat", now() - began)
   woken.close()
 })
 

@@ -24,21 +24,22 @@ export default define({
   }
 })`
 
-/** Half of the failures come after the write, so that only the key prevents a second row. */
+/** With FAILING, two calls in ten fail. One fails after the write, so that only the key prevents a second row. */
 const server = `import { defineServer, refuse } from "hostless/server"
 import pg from "pg"
 const pool = process.env.RESULTS && new pg.Pool({ connectionString: process.env.RESULTS, max: 4 }).on("error", () => {})
-const fails = () => Math.random() < Number(process.env.FAILING) / 2
+let calls = 0
 export default defineServer({
   onAuth: ({ token }) => {
     if (token?.startsWith("throw-")) throw new Error("cannot verify " + token)
     return token?.startsWith("secret-") ? { id: token.split("-")[1] } : refuse("Sign in first.")
   },
   onMatchEnd: async (result, { key, room }) => {
+    const turn = process.env.FAILING === "true" ? ++calls % 10 : null
     await pool.query("INSERT INTO calls VALUES ($1)", [key])
-    if (fails()) throw new Error("failed before the write")
+    if (turn === 4) throw new Error("failed before the write")
     await pool.query("INSERT INTO results VALUES ($1, $2, $3) ON CONFLICT DO NOTHING", [key, room, result])
-    if (fails()) throw new Error("failed after the write")
+    if (turn === 2) throw new Error("failed after the write")
   }
 })`
 

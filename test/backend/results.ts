@@ -13,12 +13,12 @@ const until = (room: Room, isDone: () => boolean) =>
     if (isDone()) resolve()
   })
 
-/** Each of the 20 rooms plays `kills / 2` matches, or ten without kills. Each kill falls at the end of some matches. */
-export const play = async (shape: "servers" | "runners", kills: number) => {
+/** Each of the 20 rooms plays `rounds` matches. With faults, a process is killed whenever half of the rooms finish one. */
+export const play = async (shape: "servers" | "runners", rounds: number, hasFaults: boolean) => {
   const { url } = await postgres()
   const sql = await session(url)
   await sql("CREATE TABLE calls (key text); CREATE TABLE results (key text PRIMARY KEY, room text, result jsonb)")
-  const cluster = await deploy(shape, { RESULTS: url, FAILING: kills === 0 ? "0" : "0.2" })
+  const cluster = await deploy(shape, { RESULTS: url, FAILING: `${hasFaults}` })
   const pairs = await Promise.all(
     Array.from(
       { length: 20 },
@@ -48,12 +48,12 @@ export const play = async (shape: "servers" | "runners", kills: number) => {
     await cluster.restart(at)
   }
 
-  for (let round = 1; round <= (kills / 2 || 10); round++) {
+  for (let round = 1; round <= rounds; round++) {
     await Promise.all(pairs.map((pair) => begin(pair, round)))
     for (const half of [0, 1]) {
       const statuses = await cluster.ready()
       const ending = pairs.map((pair, at) => at % 2 === half && finish(pair, at, round))
-      await Promise.all([...ending, kills > 0 && kill(statuses)])
+      await Promise.all([...ending, hasFaults && kill(statuses)])
     }
   }
   const count = async (table: string) => Number((await sql(`SELECT count(*) FROM ${table}`))[0]!["count"])

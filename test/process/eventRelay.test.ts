@@ -7,7 +7,8 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { describe, onTestFinished, test } from "vitest"
 import * as EventRelayClientTcp from "../../src/layers/eventrelay/EventRelayClientTcp.ts"
-import { often, rarely, slow } from "../setup/often.ts"
+import { rarely, slow } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 import * as Garbage from "./garbage.ts"
 import { eventually, Run, run } from "./nodes.ts"
 
@@ -90,7 +91,7 @@ describe("hostless relay", () => {
       () => `GET / HTTP/1.1\r\nOrigin: http://evil.example\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`,
       () => Garbage.randomBytes(1 + Garbage.random(600))
     ]
-    for (let i = 0; i < often(20, 500); i++) {
+    for (let i = 0; i < soaked(20, 500); i++) {
       const from = `127.41.8.${2 + i % 200}`
       await Promise.all(stages.map((stage) => Garbage.resetAt(target, from, stage())))
     }

@@ -1,5 +1,5 @@
-/** Garbage on every port of running nodes, in enough volume to reveal a memory leak. */
+/** Garbage on every port of running nodes. The soak sends enough of each kind to reveal a memory leak. */
 import { soaked } from "../setup/soak.ts"
-import { garbage } from "./garbageSuite.ts"
+import { garbage, garbageInTurn } from "./garbageSuite.ts"
 
-garbage(soaked(2_000, 20_000))
+soaked(() => garbageInTurn(50), () => garbage(20_000))()

@@ -6,10 +6,13 @@ import { hasPostgres, postgres, session } from "./postgres.ts"
 import { asleep, withOneRoom } from "./sleepers.ts"
 
 test.skipIf(!hasPostgres)(
-  "1,000 deadlines each fire once across a restart of everything (skipped without PostgreSQL)",
+  "a room wakes for its player, and 1,000 deadlines each fire once across a restart of everything (skipped without PostgreSQL)",
   async () => {
     const database = await postgres()
-    const { copy, effects, gateway, name, ready, runner, runners } = await withOneRoom(database.url, 2)
+    const { copy, effects, enter, gateway, name, ready, runner, runners } = await withOneRoom(database.url, 2)
+    const woken = await enter("first", "Ada")
+    assert.deepEqual([woken.seat, woken.view.moves], [1, { 1: [5] }])
+    woken.close()
     const firstMs = Date.now() + 3_000
     await copy(1_000, (at) => firstMs + at * 15)
     await eventually("some deadlines", async () => effects().length >= 150 || null, { everyMs: 10, timeoutMs: 60_000 })

@@ -7,6 +7,7 @@ import { assert, describe, onTestFinished, test } from "vitest"
 import type { Report } from "../../src/programs/bench/Cluster.ts"
 import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
+import { soaked } from "../setup/soak.ts"
 import { complete, has, root } from "./commands.ts"
 import { agreed, Lan, program, RealNode, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
@@ -22,12 +23,16 @@ const ready = (runners: ReadonlyArray<RealNode>) =>
 
 const places = (lan: Lan) => [1, 2, 3].map(() => lan.nextAddress())
 
+const [rooms, kills] = soaked([12, 1], [30, 3])
+
 test.each(["kill", "silent", "drain"])(
-  "30 rooms of 4 lose nothing when each runner goes in turn: %s",
+  "rooms of 4 lose nothing when a runner goes: %s",
   async (mode) => {
-    const args = `bench cluster --rooms 30 --players 4 --seconds 2 --kill 3 --json --mode ${mode}`.split(" ")
+    const args = `bench cluster --rooms ${rooms} --players 4 --seconds 2 --kill ${kills} --json --mode ${mode}`.split(
+      " "
+    )
     const report: Report = JSON.parse(await complete(root, process.execPath, program, ...args))
-    assert.isAbove(report.acknowledged, 1_000)
+    assert.isAbove(report.acknowledged, 12 * rooms * kills)
     assert.isAbove(report.interregnumMs.samples, 0)
     assert.deepInclude(report, { undone: 0, disputed: 0, disconnected: 0 })
   }

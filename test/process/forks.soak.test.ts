@@ -6,11 +6,8 @@
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { Chance } from "../../src/simulation/time/Chance.ts"
+import { testSeed } from "../setup/chance.ts"
 import { allVote, Lan, now, sleep, split, statusesOf, untilAll } from "./nodes.ts"
-
-const tries = Number(process.env["TRIES"] ?? 2)
-/** `SEED=…` sets the first seed. Real timing still differs between runs. */
-const first = Number(process.env["SEED"] ?? Date.now() % 1_000_000)
 
 const raft = { args: ["--election", "raft"] }
 
@@ -50,10 +47,8 @@ const once = async (chance: Chance): Promise<string> => {
 }
 
 describe("a newcomer to a group in which two of three voters are killed", () => {
-  // One test per seed, so that its nodes are cleaned up.
-  for (let seed = first; seed < first + tries; seed++) {
-    test(`never continues from an older state, SEED=${seed}`, { timeout: 120_000 }, async () => {
-      console.log(await once(new Chance(BigInt(seed))))
-    })
-  }
+  // One test per attempt, so that its nodes are cleaned up. Real timing differs between runs of one seed.
+  test.each([1, 2, 3, 4])("never continues from an older state, attempt %i", { timeout: 120_000 }, async (attempt) => {
+    console.log(await once(new Chance(BigInt(testSeed + attempt))))
+  })
 })

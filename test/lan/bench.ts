@@ -12,9 +12,6 @@ export const missing = await Effect.runPromise(LanNetwork.missing)
 
 const timeoutMs = 170_000
 
-/** Generous limits in milliseconds. On an idle machine, exceeding one means a bug. */
-export const killedMax = 200
-export const silentMax = 1_000
 /** This limit is a documented guarantee. */
 export const healedMax = 2_000
 export const playedMax = 3_000
@@ -45,13 +42,7 @@ export const benchWith = async (
 /** Runs the benchmark with the default timeouts, which need a machine that is not overloaded. */
 export const bench = (...args: ReadonlyArray<string>) => benchWith({}, ...args)
 
-/** A measure's median in milliseconds. Fails if nothing was measured. */
-export const median = (finding: Finding | undefined, name: string): number => {
-  const p50 = finding?.distributions[name]?.p50 ?? null
-  assert.ok(p50 !== null, `${name} was not measured`)
-  return p50
-}
-
+/** A measure's maximum in milliseconds. Fails if nothing was measured. */
 export const longest = (finding: Finding | undefined, name: string): number => {
   const max = finding?.distributions[name]?.max ?? null
   assert.ok(max !== null, `${name} was not measured`)

@@ -1,4 +1,4 @@
-/** The combinations of game and broker that `games.test.ts` leaves out. */
+/** With `games.test.ts`, each broker and each kind of cluster goes through an outage. */
 import { byRaft, gather, pong, through } from "./gamesPlayed.ts"
 
-through({ NATS: [byRaft, pong], RabbitMQ: [gather, byRaft, pong] })
+through({ NATS: [byRaft, pong], RabbitMQ: [gather] })

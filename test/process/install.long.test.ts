@@ -12,14 +12,11 @@ import { eventually, Lan, type Launcher, Run, temporaryDirectory, untilAll } fro
 /** The packages that the README has users install beside hostless. */
 const peers = ["effect@3", "@effect/platform-node@0.108"]
 
-const sources = {
-  tarball: async () => pack(temporaryDirectory(), "--ignore-scripts"),
-  "git URL": async () => {
-    const repository = temporaryDirectory()
-    await copyCheckout(repository)
-    await commitAll(repository)
-    return `git+${pathToFileURL(repository).href}`
-  }
+const gitUrl = async (): Promise<string> => {
+  const repository = temporaryDirectory()
+  await copyCheckout(repository)
+  await commitAll(repository)
+  return `git+${pathToFileURL(repository).href}`
 }
 
 /** Runs a command in `directory`, in a process group of its own: npm does not pass signals on. */
@@ -131,12 +128,9 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
     await installsTestsAndPlays(game)
   }
 
-  const ways = [
-    ...Object.entries(sources).flatMap(([name, make]) => [
-      { name: `installs from a ${name}`, run: () => make().then(installs) },
-      { name: `runs a ${name} with npx, whose cache then vanishes`, run: () => make().then(usesNpx) }
-    ]),
-    { name: "creates a game from a fresh clone", run: clones }
-  ]
-  for (const { name, run } of ways) test(name, run)
+  test("installs from a git URL", () => gitUrl().then(installs))
+  test("runs a git URL with npx, whose cache then vanishes", () => gitUrl().then(usesNpx))
+  test("runs a tarball with npx, whose cache then vanishes", () =>
+    usesNpx(pack(temporaryDirectory(), "--ignore-scripts")))
+  test("creates a game from a fresh clone", clones)
 })

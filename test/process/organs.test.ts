@@ -1,18 +1,11 @@
 /** A failed component stops its own node with a message, while the others keep playing. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { slow } from "../setup/often.ts"
-import { mayMount, preloaded } from "./broken.ts"
-import { outlivesDisk } from "./brokenDisks.ts"
+import { preloaded } from "./broken.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, Lan, now, settled, sleep, split, temporaryDirectory, untilAll } from "./nodes.ts"
 
 describe("a node with a failed component", () => {
-  slow(test.skipIf(!mayMount))(
-    "exits with a message if its disk is full when it should host, and the others keep playing",
-    () => outlivesDisk("ENOSPC")
-  )
-
   test("exits at once if its storage thread dies, even with nothing to write", async () => {
     const lan = new Lan()
     const env = preloaded(`

@@ -2,7 +2,6 @@
 import { strict as assert } from "node:assert"
 import { existsSync, readFileSync } from "node:fs"
 import { describe, test } from "vitest"
-import { often } from "../setup/often.ts"
 import { run } from "./nodes.ts"
 import * as Studies from "./studies.ts"
 
@@ -48,7 +47,7 @@ describe("npm run bench", () => {
     })
   }
 
-  for (const name of often(["maelstrom", "raft"], names)) {
+  for (const name of names) {
     test(`${name} --help`, async () => {
       const { code, stderr, stdout } = await Studies.study([name, "--help"])
       assert.deepEqual([code, stderr], [0, ""])
@@ -75,7 +74,7 @@ describe("the hostless command", () => {
     assert.deepEqual(listed(stdout, "hostless bench"), [...own, ...forwarded].sort())
   })
 
-  for (const line of often(["maelstrom", "bench raft"], ["maelstrom", ...forwarded.map((name) => `bench ${name}`)])) {
+  for (const line of ["maelstrom", ...forwarded.map((name) => `bench ${name}`)]) {
     test(`runs ${line} in a clone`, async () => {
       const { code, stdout } = await run(["--log-level", "error", ...line.split(" "), "--help"])
       assert.equal(code, 0)

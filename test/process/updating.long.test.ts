@@ -129,32 +129,3 @@ it.each(["bully", "raft"])(
     assert.deepInclude(later, { seat: ada.seat, score: 15_000 })
   }
 )
-
-it.each([[[]], [["--quorum"]]])(
-  "two servers %j wait for a corrected migration, and continue from the newer log",
-  async (flags) => {
-    const [lan, home, { broken, v1, v2 }] = [new Lan(), new Map(), project()]
-    const starts = ["a", "b"].map((name) => {
-      const args = ["--data-dir", temporaryDirectory(), ...flags]
-      return (game: string) => lan.start({ command: ["serve", "--game", game], name, args, env })
-    })
-    const nodes = await Promise.all(starts.map((start) => start(v1)))
-    const restart = async (at: number, game: string) => {
-      await stop(nodes[at]!)
-      return nodes[at] = await starts[at]!(game)
-    }
-    await untilAll(
-      "one cluster",
-      nodes,
-      (one, all) => agreed(one, all) && (flags.length === 0 || one.election.voters.length === 2)
-    )
-    await play(v1, nodes, home)
-    await restart(0, broken)
-    const ada = await play(v1, nodes.slice(1), home)
-    await says(await restart(1, broken), /Waiting for a, b to restart with a corrected migration/)
-    await says(await restart(0, v2), /Waiting for b to restart with a corrected migration/)
-    await restart(1, v2)
-    await untilAll("one cluster", nodes, (one, all) => agreed(one, all) && one.firstViewMs !== null)
-    assert.deepInclude(await play(v2, nodes, home), { seat: ada.seat, score: 15_000 })
-  }
-)

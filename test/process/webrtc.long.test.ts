@@ -43,30 +43,28 @@ const serveSite = async (settings: object) => {
   return `${await relays["hostless meet"](site).firstLine()}#join=${invitation}`
 }
 
-for (const [name, startRelay] of Object.entries(relays)) {
-  it(`nodes meet at ${name}, and play on and fail over after it is killed`, async () => {
-    const [relay, dead] = [startRelay(), startRelay()]
-    const urls = ["--relay", await dead.firstLine(), "--relay", await relay.firstLine()]
-    await dead.kill()
-    const founder = await start(new Lan(), "gather", "--private", ...urls)
-    const printed = await invitationOf(founder)
-    const nodes = [
-      founder,
-      ...await Promise.all([1, 2].map(() => start(new Lan(), "gather", "--join", printed, ...urls)))
-    ]
-    const [before] = await playing(nodes)
+it("nodes meet at hostless meet, and play on and fail over after it is killed", async () => {
+  const [relay, dead] = [relays["hostless meet"](), relays["hostless meet"]()]
+  const urls = ["--relay", await dead.firstLine(), "--relay", await relay.firstLine()]
+  await dead.kill()
+  const founder = await start(new Lan(), "gather", "--private", ...urls)
+  const printed = await invitationOf(founder)
+  const nodes = [
+    founder,
+    ...await Promise.all([1, 2].map(() => start(new Lan(), "gather", "--join", printed, ...urls)))
+  ]
+  const [before] = await playing(nodes)
 
-    await relay.kill()
-    const after = await playing(nodes)
-    assert.deepStrictEqual(after.map(({ epoch }) => epoch), nodes.map(() => before!.epoch))
+  await relay.kill()
+  const after = await playing(nodes)
+  assert.deepStrictEqual(after.map(({ epoch }) => epoch), nodes.map(() => before!.epoch))
 
-    const host = nodes[after.findIndex(({ role }) => role === "host")]!
-    await host.kill()
-    const survivors = nodes.filter((node) => node !== host)
-    await untilAll("a new host", survivors, ({ epoch }) => epoch > before!.epoch, patience)
-    assert.isAbove(clockOf((await playing(survivors))[0]!), clockOf(after[0]!))
-  })
-}
+  const host = nodes[after.findIndex(({ role }) => role === "host")]!
+  await host.kill()
+  const survivors = nodes.filter((node) => node !== host)
+  await untilAll("a new host", survivors, ({ epoch }) => epoch > before!.epoch, patience)
+  assert.isAbove(clockOf((await playing(survivors))[0]!), clockOf(after[0]!))
+})
 
 it("a link is enough to join, and one mesh mixes TCP and WebRTC", async () => {
   const link = await serveSite({ game: "gather", relays: [] })

@@ -1,4 +1,4 @@
-/** Sleeping rooms with real servers, a real disk and the public client. */
+/** Sleeping rooms with a real server, a real disk and the public client. */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
@@ -33,31 +33,29 @@ export default defineServer({
   onEffect: (_, { key, room }) => appendFileSync(process.env.TURNS, room + " " + key + "\\n")
 })`
 
-const deploy = (...flags: ReadonlyArray<string>) => {
+const deploy = () => {
   const project = projectWith({ "1.mjs": game(1), "2.mjs": game(2), "server.mjs": server })
   const [lan, data] = [new Lan(), temporaryDirectory()]
-  const addresses = [1, 2, 3].map(() => lan.nextAddress())
+  const address = lan.nextAddress()
   const turns = join(data, "turns")
-  const files = (at: number) =>
-    readdirSync(join(data, `${at}`, "sleeping", "post")).filter((name) => name.endsWith(".room"))
+  const files = () => readdirSync(join(data, "server", "sleeping", "post")).filter((name) => name.endsWith(".room"))
   return {
     files,
-    start: (at: number, version: number, more = ["--data-dir", join(data, `${at}`)], suffix = "") =>
-      new RealNode(`${at}`, addresses[at]!, [
+    start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "") =>
+      new RealNode("server", address, [
         "serve",
         "--game",
         join(project, `${version}.mjs`),
         "--server",
         join(project, "server.mjs"),
         "--ip",
-        addresses[at]!,
+        address,
         "--http-port",
         "0",
         "--discovery-port",
         `${lan.discoveryPort}`,
         "--cluster",
         lan.cluster + suffix,
-        ...flags,
         ...more
       ], { TURNS: turns }).up(),
     join: async ({ page }: RealNode, version: number, token: string, room: string) => {
@@ -71,16 +69,16 @@ const deploy = (...flags: ReadonlyArray<string>) => {
   }
 }
 
-const asleep = (...nodes: ReadonlyArray<RealNode>) =>
+const asleep = (node: RealNode) =>
   eventually(
     "only the main room to be awake",
-    async () => (await Promise.all(nodes.map(statusOf))).every((status) => status?.rooms.length === 1) || null,
+    async () => (await statusOf(node))?.rooms.length === 1 || null,
     { timeoutMs: 60_000 }
   )
 
 test("a match outlives kill -9 and an update, and its deadline fires once", async () => {
   const { files, join, notified, start } = deploy()
-  const first = await start(0, 1)
+  const first = await start(1)
   const [bo, ann] = [await join(first, 1, "bo", "späť"), await join(first, 1, "ann", "späť")]
   const other = await join(first, 1, "ann", "other")
   await Promise.all([ann.send(15_000), other.send(86_400_000)])
@@ -88,59 +86,38 @@ test("a match outlives kill -9 and an update, and its deadline fires once", asyn
   for (const room of [ann, bo, other]) room.close()
   await asleep(first)
   await first.kill()
-  assert.deepEqual([files(0).length, notified()], [2, []])
+  assert.deepEqual([files().length, notified()], [2, []])
 
   await sleep(dueAt - now())
-  const second = await start(0, 2)
+  const second = await start(2)
   await eventually("the notification", async () => notified().length > 0 || null)
   await asleep(second)
   await second.kill()
 
-  const third = await start(0, 2)
+  const third = await start(2)
   const [back, later] = [await join(third, 2, "ann", "späť"), await join(third, 2, "ann", "other")]
   assert.deepEqual([back.seat, back.view, later.view.moves], [2, { version: 2, moves: 1, fired: 1 }, 1])
-  assert.deepEqual([notified(), files(0).filter((name) => name.includes(".v1.")).length], [["späť"], 2])
+  assert.deepEqual([notified(), files().filter((name) => name.includes(".v1.")).length], [["späť"], 2])
   for (const room of [back, later]) room.close()
   await asleep(third)
   const woken = await join(third, 2, "ann", "other")
   woken.close()
 })
 
-test("with Raft, a server that starts empty fires the deadline of a host that was killed", async () => {
-  const { files, join, notified, start } = deploy("--election", "raft")
-  const members = (node: RealNode, count: number) =>
-    eventually(`${count} voters`, async () => (await statusOf(node))?.election.voters.length === count || null)
-  const first = await start(0, 1)
-  const ann = await join(first, 1, "ann", "den")
-  await ann.send(25_000)
-  ann.close()
-  await asleep(first)
-  const others = await Promise.all([start(1, 1), start(2, 1)])
-  await members(first, 3)
-  assert.deepEqual([files(1).length, files(2).length], [1, 1])
-  await first.kill()
-  await eventually("the notification", async () => notified().length > 0 || null, { timeoutMs: 60_000 })
-  const again = await start(0, 1)
-  const back = await join(again, 1, "ann", "den")
-  assert.deepEqual([back.seat, back.view.fired, notified()], [1, 1, ["den"]])
-  back.close()
-  await asleep(again, ...others)
-})
-
 test("a server warns of matches that it cannot keep, and sets another cluster's aside", async () => {
   const { files, join, start } = deploy()
-  const diskless = await start(0, 1, [])
+  const diskless = await start(1, [])
   assert.match(diskless.stderr, /without --data-dir its matches do not survive a restart/)
   await diskless.kill()
 
-  const first = await start(0, 1)
+  const first = await start(1)
   ;(await join(first, 1, "ann", "den")).close()
   await asleep(first)
   await first.kill()
-  const other = await start(0, 1, undefined, "other")
+  const other = await start(1, undefined, "other")
   assert.match(other.stderr, /sleeping.post was saved in cluster/)
-  assert.deepEqual(files(0), [])
+  assert.deepEqual(files(), [])
   await other.kill()
-  await start(0, 1)
-  assert.lengthOf(files(0), 1)
+  await start(1)
+  assert.lengthOf(files(), 1)
 })

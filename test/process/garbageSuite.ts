@@ -79,7 +79,7 @@ const rejects = async ({ host }: Scene, what: string, least: number, throwing: (
 }
 
 /** Asserts that the nodes are unharmed. */
-const aftermath = async ({ host, logged, metrics, peer }: Scene, what: string): Promise<void> => {
+const aftermath = async ({ host, logged, metrics, peer }: Scene): Promise<void> => {
   assert.deepEqual([host, peer].map(({ stderr }, at) => withoutRefusals(stderr.slice(logged[at]))), ["", ""])
   // Connections beyond the rate limit wait in a queue, so some outlive the flood by a few seconds.
   const handles = "hostless_handles"
@@ -382,7 +382,7 @@ export const garbage = (count: number): void => {
       test(kind, async () => {
         const scene = await play()
         await act(scene)
-        await aftermath(scene, kind)
+        await aftermath(scene)
       })
     }
     test(succession, async () => deafPeer(await play()))
@@ -398,7 +398,7 @@ export const garbageInTurn = (count: number): void => {
         throw new Error(kind, { cause })
       })
     }
-    await aftermath(scene, "garbage of all kinds")
+    await aftermath(scene)
   })
   test(succession, async () => deafPeer(await play()))
 }

@@ -1,7 +1,7 @@
 import { assert, test } from "vitest"
 import type { RoomState } from "../../src/core/Room.ts"
 import { decodeBody } from "../../src/protocol/Frame.ts"
-import { eventually, now } from "./nodes.ts"
+import { eventually } from "./nodes.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"
 import { asleep, withOneRoom } from "./sleepers.ts"
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
-import { now, type RealNode, sleep } from "./nodes.ts"
+import { type RealNode, sleep } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 import { dayMs, withOneRoom } from "./sleepers.ts"
 

@@ -19,7 +19,7 @@ export const program = fileURLToPath(new URL("../../bin/hostless.js", import.met
 export const node = process.env["TEST_NODE"] ?? process.execPath
 
 /** The time allowed for a node to print its page's address. Modules load slowly during parallel tests. */
-const startTimeoutMs = 30_000
+const startTimeoutMs = 120_000
 
 const alive = new Set<ChildProcess>()
 const killAll = (): void => {

@@ -4,8 +4,8 @@
  */
 import { mkdirSync, renameSync, writeFileSync } from "node:fs"
 import { basename, dirname, isAbsolute } from "node:path"
-import { pathToFileURL } from "node:url"
 import type * as Vite from "vite"
+import { commonJsInPlace, ownLocation } from "./OwnLocation.ts"
 
 /** The first line of a compiled module, which is never compiled again. */
 export const compiledMark = "// Game rules, compiled by hostless.\n"
@@ -16,13 +16,6 @@ const transformsOf = ({ plugins }: Vite.ResolvedConfig): Array<Vite.Plugin> =>
     .map(({ enforce, load, name, resolveId, transform }) =>
       ({ enforce, load, name, resolveId, transform }) as Vite.Plugin
     )
-
-/** A module that reads a file beside itself must still find it. */
-const ownUrls: Vite.Plugin = {
-  name: "hostless:own-urls",
-  resolveImportMeta: (property, { moduleId }) =>
-    property === "url" && isAbsolute(moduleId) ? JSON.stringify(pathToFileURL(moduleId).href) : null
-}
 
 const compile = async (
   vite: Pick<typeof Vite, "build">,
@@ -71,7 +64,7 @@ export const writeForNode = async (
   kind: "local" | "portable"
 ): Promise<ReadonlyArray<string>> => {
   const { code, map, moduleIds } = await compile(vite, config, {
-    plugins: kind === "local" ? [ownUrls] : [],
+    plugins: kind === "local" ? [ownLocation, commonJsInPlace] : [],
     build: {
       ssr: game,
       target: "node20",

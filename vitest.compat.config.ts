@@ -9,7 +9,7 @@ export default defineConfig({
     server: { deps: { external: [/\/dist\//, /\/examples\/.*\.js$/] } },
     pool: "forks",
     // One process for each file: most of them wait for the nodes that they start.
-    poolOptions: { forks: { minForks: 4, maxForks: 4 } },
+    poolOptions: { forks: { minForks: 1, maxForks: 4 } },
     testTimeout: 600_000,
     hookTimeout: 600_000,
     slowTestThreshold: 5_000

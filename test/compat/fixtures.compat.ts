@@ -35,13 +35,29 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
       "groups/quorum.zip",
       "groups/voters.zip"
     )
+  ],
+  "0.4.0": [
+    "tabs/pair.json",
+    ...["duel", "party"].flatMap((template) =>
+      ["game.ts", "game.test.ts"].map((file) => `templates/${template}/${file}`)
+    ),
+    ...withExpectation(
+      "data/migrated.hostless-replay",
+      "stories/committed-crashed.zip",
+      "stories/runner-partly-migrated.zip",
+      "stories/server-crashed.zip",
+      "stories/server-partly-migrated.zip"
+    )
   ]
 }
 
 const versions = [...new Set([...Object.keys(introduced), ...releases()])]
 
 test.each(versions)("no frozen file of %s is missing", (release) => {
-  const present = filesIn(frozen(release))
+  // Some templates have changed from JavaScript to TypeScript.
+  const present = new Set(
+    filesIn(frozen(release)).flatMap((path) => [path, path.replace(/^(templates\/.*)\.ts$/, "$1.js")])
+  )
   const required = versions.slice(0, versions.indexOf(release) + 1).flatMap((version) => introduced[version] ?? [])
-  expect(required.filter((path) => !present.includes(path))).toEqual([])
+  expect(required.filter((path) => !present.has(path))).toEqual([])
 })

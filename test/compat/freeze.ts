@@ -2,7 +2,7 @@
 import { unzipSync } from "fflate"
 import { strict as assert } from "node:assert"
 import { execFileSync } from "node:child_process"
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { homedir, hostname, tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { gunzipSync, gzipSync } from "node:zlib"
@@ -10,12 +10,15 @@ import { test } from "vitest"
 import { complete, succeed } from "../process/commands.ts"
 import { agreed, Lan, sleep, temporaryDirectory, untilAll } from "../process/nodes.ts"
 import { postgres } from "../process/postgres.ts"
-import { open, programsFor, scenarios, start, unzip, zip } from "./golden.ts"
+import { bothVersions, deploy } from "./deployment.ts"
+import { archive, open, programsFor, restore, scenarios, start } from "./golden.ts"
 import { groups } from "./groups.ts"
 import { filesIn, install } from "./project.ts"
+import { expectKept } from "./promised.ts"
 import { analyse, commandOf, frozen } from "./releases.ts"
+import { record, stories } from "./stories.ts"
 import { surfaceOf } from "./surface.ts"
-import { orderings, tabApp } from "./tabs.ts"
+import { checkpointMs, orderings, tabApp } from "./tabs.ts"
 
 const root = resolve(process.env["RELEASE"]!)
 const name = process.env["RELEASE_NAME"] ?? JSON.parse(readFileSync(join(root, "package.json"), "utf8")).version
@@ -27,12 +30,17 @@ const hostless = (...args: ReadonlyArray<string>): string =>
   execFileSync(executable, [program!, ...args], { encoding: "utf8", maxBuffer: 2 ** 26 })
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
 
+const emptyStorage = async ({ isPostgres }: { readonly isPostgres?: boolean }): Promise<string> =>
+  isPostgres ? (await postgres()).url : temporaryDirectory()
+
 /** Frozen files are published, so they must not describe the machine that wrote them. */
 const assertAnonymous = (what: string, contents: Uint8Array): void => {
   // A host name of a few letters occurs in any large file by chance.
   const names = hostname().length < 5 ? [] : [hostname()]
   for (const text of [root, `${tmpdir()}/`, `${homedir()}/`, ...names]) {
-    assert.ok(!Buffer.from(contents).includes(text), `${what} contains ${text}.`)
+    // A dump of a database has its bytes in hex.
+    const forms = [text, Buffer.from(text).toString("hex")]
+    assert.ok(!forms.some((form) => Buffer.from(contents).includes(form)), `${what} contains ${text}.`)
   }
 }
 
@@ -51,12 +59,14 @@ test("examples", () => {
   }
 })
 
-test.each(["arena", "cards", "committed", "match", "tick"])("template: %s", async (template) => {
+const templates = readdirSync(join(root, "program", "templates")).filter((folder) => folder !== "all")
+
+test.each(templates)("template: %s", async (template) => {
   const project = join(install(root, temporaryDirectory()), `my-${template}`)
   hostless("new", project, "--template", template)
   rmSync(join(project, "vendor"), { recursive: true })
   // A template's first test run records the replay that later runs verify.
-  await complete(project, executable, "--test")
+  if (existsSync(join(project, "replay.test.js"))) await complete(project, executable, "replay.test.js")
   cpSync(project, frozen(name, "templates", template), { recursive: true })
 })
 
@@ -69,8 +79,7 @@ test("data: trace", async () => {
 
 for (const [title, scenario] of Object.entries(scenarios)) {
   test(`data: ${title}`, async () => {
-    const database = scenario.isPostgres ? await postgres() : null
-    const storage = database?.url ?? temporaryDirectory()
+    const storage = await emptyStorage(scenario)
     const running = await start(root, scenario, storage, scenario.entries === undefined ? 2 : 4)
     const played = await running.until(
       "a match in progress",
@@ -84,12 +93,7 @@ for (const [title, scenario] of Object.entries(scenarios)) {
     await running.until("the journal to catch up", ({ uptimeMs }) => uptimeMs > played.uptimeMs + settleMs)
     await running.kill()
 
-    if (database === null) writeFileSync(join(data, `${title}.zip`), zip(storage))
-    else {
-      const dump = execFileSync("pg_dump", ["--inserts", "--no-owner", storage], { encoding: "utf8" })
-      // Lines that start with a backslash are psql commands, not SQL.
-      writeFileSync(join(data, `${title}.sql`), dump.replace(/^\\.*\n/gm, ""))
-    }
+    const file = archive(storage, join(data, title))
     if (title === "journal-bully") {
       const replay = join(data, "gather.hostless-replay")
       hostless("replay", "export", "--data-dir", storage, "--out", replay)
@@ -97,7 +101,7 @@ for (const [title, scenario] of Object.entries(scenarios)) {
     }
 
     // The expectation is what the release itself finds in the data.
-    const expected = await open(root, scenario, database?.url ?? unzip(join(data, `${title}.zip`)))
+    const expected = await open(root, scenario, await restore(file))
     assert.equal(expected.peerId, played.peerId)
     assert.deepEqual(expected.players.map(({ seat }) => seat), played.players.map(({ seat }) => seat))
     assert.ok(expected.players.some(({ gamesWon, score }) => score + gamesWon > 0))
@@ -109,10 +113,8 @@ for (const [title, group] of Object.entries(groups)) {
   test(`group: ${title}`, async () => {
     const directory = temporaryDirectory()
     const played = await group.record(root, directory)
-    const archive = frozen(name, "groups", `${title}.zip`)
-    mkdirSync(frozen(name, "groups"), { recursive: true })
-    writeFileSync(archive, zip(directory))
-    assert.deepEqual(await group.open(root, unzip(archive)), played)
+    const file = archive(directory, frozen(name, "groups", title))
+    assert.deepEqual(await group.open(root, await restore(file)), played)
     writeFileSync(frozen(name, "groups", `${title}.json`), json(played))
 
     if (title !== "quorum") return
@@ -122,14 +124,36 @@ for (const [title, group] of Object.entries(groups)) {
   })
 }
 
+for (const [title, story] of Object.entries(stories)) {
+  test(`story: ${title}`, async () => {
+    const storage = await emptyStorage(story)
+    const promised = await record(await deploy(root, story, storage, "record"), story)
+    const file = archive(storage, frozen(name, "stories", title))
+    writeFileSync(frozen(name, "stories", `${title}.json`), json(promised))
+    await expectKept(await deploy(root, story, await restore(file), "open"), story.version, promised)
+  })
+}
+
+test("replay of a migrated match", async () => {
+  const storage = await restore(frozen(name, "stories", "server-partly-migrated.zip"))
+  const [replay, games] = [join(data, "migrated.hostless-replay"), bothVersions(root)]
+  hostless("replay", "export", "--data-dir", join(storage, "one"), "--out", replay, "--force", ...games)
+  writeFileSync(join(data, "migrated.json"), json(JSON.parse(hostless("replay", "verify", replay, "--json", ...games))))
+})
+
 test.each(orderings)("tab: %s", async (ordering) => {
   const save = await (await tabApp(root)).play(ordering)
-  // The journal writes a checkpoint every 10 s.
-  await sleep(12_000)
+  await sleep(checkpointMs)
   const saved = await save()
-  assert.deepEqual((await (await tabApp(root)).open(saved)).found, saved.expected)
   mkdirSync(frozen(name, "tabs"), { recursive: true })
   writeFileSync(frozen(name, "tabs", `${ordering}.json`), json(saved))
+  await (await tabApp(root)).expectKept(saved, ordering)
+})
+
+test("tab: pair", async () => {
+  const saved = await (await tabApp(root)).playPair()
+  assert.deepEqual(await (await tabApp(root)).openPair(saved), saved.expected)
+  writeFileSync(frozen(name, "tabs", "pair.json"), json(saved))
 })
 
 test("nothing describes this machine", () => {

@@ -7,9 +7,10 @@ import pg from "pg"
 import { describe, test } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { run } from "../process/nodes.ts"
-import { hasPostgres, postgres } from "../process/postgres.ts"
-import { open, programsFor, scenarios, unzip } from "./golden.ts"
-import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
+import { hasPostgres } from "../process/postgres.ts"
+import { bothVersions } from "./deployment.ts"
+import { open, programsFor, restore, scenarios, storesIn } from "./golden.ts"
+import { frozen, frozenJson, head, releases } from "./releases.ts"
 
 const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> => {
   const client = new pg.Client(url)
@@ -48,35 +49,18 @@ const refusesNewer = async (url: string): Promise<void> => {
   }
 }
 
-/** CI opens every kind of store for each commit, and the releases that have that kind take turns. */
-const hasTurn = (release: string, file: string): boolean => {
-  const owners = releases().filter((one) => frozenIn(one, "data").includes(file))
-  return owners.includes(release)
-}
-
-const storesOf = (release: string): ReadonlyArray<string> =>
-  frozenIn(release, "data").filter((name) => /\.(?:zip|sql)$/.test(name) && hasTurn(release, name))
-
 /** The first release had neither replays nor traces. */
 const hasReplays = (release: string): boolean => existsSync(frozen(release, "data", "replay.json"))
 
-const checked = releases().filter((release) => storesOf(release).length > 0 || hasReplays(release))
-
-describe.each(checked)("data stored by %s", (release) => {
+describe.each(releases())("data stored by %s", (release) => {
   const data = (name: string): string => frozen(release, "data", name)
   const json = (name: string): unknown => frozenJson(release, "data", name)
 
-  for (const file of storesOf(release)) {
-    const title = file.replace(/\.\w+$/, "")
+  for (const { file, title } of storesIn(release, "data")) {
     const scenario = scenarios[title]!
     test(`${title} opens with the same ids, rooms, seats and scores`, async ({ skip }) => {
       if (scenario.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
-      const storage = scenario.isPostgres ? (await postgres()).url : unzip(data(file))
-      if (scenario.isPostgres) {
-        await query(storage, readFileSync(data(file), "utf8"))
-        // Otherwise the frozen rooms would expire 30 days after their release.
-        await query(storage, "UPDATE hostless_journal SET written = now()")
-      }
+      const storage = await restore(file)
       assert.deepEqual(await open(head, scenario, storage), json(`${title}.json`))
       if (scenario.isPostgres) await refusesNewer(storage)
     })
@@ -99,6 +83,12 @@ describe.each(checked)("data stored by %s", (release) => {
       const game = join(programsFor(head), "tally.js")
       await verifies("actions.json", data("actions.hostless-replay"), "--game", game)
     })
+  }
+
+  // Migrations came with 0.4.0.
+  if (existsSync(data("migrated.json"))) {
+    test("its replay of a migrated match verifies with the same result", () =>
+      verifies("migrated.json", data("migrated.hostless-replay"), ...bothVersions(head)))
   }
 
   test("its trace opens with every entry", () => {

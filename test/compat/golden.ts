@@ -3,9 +3,11 @@ import { unzipSync, zipSync } from "fflate"
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import type { Status } from "../../src/protocol/Status.ts"
+import { succeed } from "../process/commands.ts"
 import { Lan, node, Run, temporaryDirectory } from "../process/nodes.ts"
+import { postgres, session } from "../process/postgres.ts"
 import { filesIn, install } from "./project.ts"
-import { commandOf, printed, whileRunning } from "./releases.ts"
+import { commandOf, frozen, frozenIn, printed, whileRunning } from "./releases.ts"
 
 export interface Scenario {
   readonly game: "gather" | "raftian"
@@ -106,18 +108,45 @@ export const open = async (root: string, scenario: Scenario, storage: string) =>
   return essentials(status)
 }
 
-export const zip = (directory: string): Uint8Array =>
+const zip = (directory: string): Uint8Array =>
   zipSync(
     Object.fromEntries(filesIn(directory).map((path) => [path, readFileSync(join(directory, path))])),
     { level: 9 }
   )
 
 /** Unpacks an archive into a temporary directory. */
-export const unzip = (archive: string): string => {
+const unzip = (file: string): string => {
   const directory = temporaryDirectory()
-  for (const [path, bytes] of Object.entries(unzipSync(readFileSync(archive)))) {
+  for (const [path, bytes] of Object.entries(unzipSync(readFileSync(file)))) {
     mkdirSync(dirname(join(directory, path)), { recursive: true, mode: 0o700 })
     writeFileSync(join(directory, path), bytes, { mode: 0o600 })
   }
   return directory
 }
+
+/** Writes a data directory to `PATH.zip`, or a database to `PATH.sql`, and returns that file. */
+export const archive = (storage: string, path: string): string => {
+  mkdirSync(dirname(path), { recursive: true })
+  const isDatabase = storage.startsWith("postgres:")
+  const file = `${path}.${isDatabase ? "sql" : "zip"}`
+  // Lines that start with a backslash are psql commands, not SQL.
+  const dump = () => succeed(".", "pg_dump", ["--inserts", "--no-owner", storage]).replace(/^\\.*\n/gm, "")
+  writeFileSync(file, isDatabase ? dump() : zip(storage))
+  return file
+}
+
+/** Returns a new data directory, or the URL of a new database, with the contents of an archive. */
+export const restore = async (file: string): Promise<string> => {
+  if (file.endsWith(".zip")) return unzip(file)
+  const { url } = await postgres()
+  const query = await session(url)
+  await query(readFileSync(file, "utf8"))
+  // The database has its own clock, by which the frozen rooms would expire.
+  await query("UPDATE public.hostless_journal SET written = greatest(written, now())")
+  return url
+}
+
+/** The archives in a folder of a release. */
+export const storesIn = (release: string, folder: string): ReadonlyArray<{ title: string; file: string }> =>
+  frozenIn(release, folder).filter((name) => /\.(?:zip|sql)$/.test(name))
+    .map((name) => ({ title: name.replace(/\.\w+$/, ""), file: frozen(release, folder, name) }))

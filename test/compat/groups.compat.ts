@@ -1,9 +1,9 @@
 /** The data directories of a release's clusters open together in the built package. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
-import { unzip } from "./golden.ts"
+import { restore, storesIn } from "./golden.ts"
 import { groups } from "./groups.ts"
-import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
+import { frozenJson, head, releases } from "./releases.ts"
 
 /** Before 0.4.0, `--quorum` nodes had no Raft group. They must all have formed the same one. */
 const inOneGroup = (expected: unknown, found: unknown) => {
@@ -16,11 +16,9 @@ const inOneGroup = (expected: unknown, found: unknown) => {
 }
 
 for (const release of releases()) {
-  const files = frozenIn(release, "groups").filter((name) => name.endsWith(".zip"))
-  for (const file of files) {
-    const title = file.replace(".zip", "")
+  for (const { file, title } of storesIn(release, "groups")) {
     test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
-      const found = await groups[title]!.open(head, unzip(frozen(release, "groups", file)))
+      const found = await groups[title]!.open(head, await restore(file))
       const expected = frozenJson(release, "groups", `${title}.json`)
       assert.deepEqual(found, title === "quorum" ? inOneGroup(expected, found) : expected)
     })

@@ -9,19 +9,24 @@ import { commandOf, frozen, head, releases } from "./releases.ts"
 /** The version of the latest frozen release. */
 export const previousVersion: string = releases().at(-1)!
 
-const commit = readFileSync(frozen(previousVersion, "commit.txt"), "utf8").trim()
-const cached = join(head, ".cache", "previous", commit)
-const given = process.env["PREVIOUS_RELEASE"] || null
+const locate = (version: string) => {
+  const commit = readFileSync(frozen(version, "commit.txt"), "utf8").trim()
+  const given = version === previousVersion && process.env["PREVIOUS_RELEASE"] || null
+  return { commit, given, cached: join(head, ".cache", "previous", commit) }
+}
 
-const isInHistory = (): boolean => spawnSync("git", ["cat-file", "-e", commit], { cwd: head }).status === 0
+const isInHistory = (commit: string): boolean =>
+  spawnSync("git", ["cat-file", "-e", commit], { cwd: head }).status === 0
 
 /** The reason to skip a test that needs the previous release, or null if it is available. */
-export const whyNoPrevious = (): string | null =>
-  given !== null || existsSync(cached) || isInHistory()
+export const whyNoPrevious = (version: string = previousVersion): string | null => {
+  const { cached, commit, given } = locate(version)
+  return given !== null || existsSync(cached) || isInHistory(commit)
     ? null
-    : `this clone's history lacks ${previousVersion}. Run "git fetch --unshallow", or set PREVIOUS_RELEASE to a built checkout`
+    : `this clone's history lacks ${version}. Run "git fetch --unshallow"`
+}
 
-const build = async (): Promise<void> => {
+const build = async (commit: string, cached: string): Promise<void> => {
   // An interrupted build must not be taken for a finished one.
   const draft = `${cached}.${process.pid}`
   mkdirSync(draft, { recursive: true })
@@ -40,9 +45,11 @@ const build = async (): Promise<void> => {
 /**
  * The `hostless` command of the previous release, for the built-in games. It comes from the checkout that
  * PREVIOUS_RELEASE names, or is built once from the git history into `.cache/previous`, which takes about a minute.
+ * `version` selects an earlier release, which always comes from the history.
  */
-export const previousCommand = async (): Promise<Launcher> => {
-  if (given === null && !existsSync(cached)) await build()
+export const previousCommand = async (version: string = previousVersion): Promise<Launcher> => {
+  const { cached, commit, given } = locate(version)
+  if (given === null && !existsSync(cached)) await build(commit, cached)
   const root = resolve(given ?? cached)
   if (!existsSync(join(root, "dist", "program"))) throw new Error(`${root} is not a built checkout of hostless.`)
   return commandOf(root)

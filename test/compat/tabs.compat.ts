@@ -5,7 +5,7 @@ import { findChromium } from "../browser/chromium.ts"
 import { eventually } from "../process/nodes.ts"
 import { fieldsOf } from "./browserStorage.ts"
 import { frozenIn, frozenJson, head, releases } from "./releases.ts"
-import { orderings, type SavedTab, tabApp } from "./tabs.ts"
+import { orderings, type SavedPair, type SavedTab, tabApp } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("the storage of a tab (skipped without Chromium)", () => {
   test.each(orderings)("%s: opens with the same id, seat and score, and no field is gone", async (ordering) => {
@@ -13,9 +13,9 @@ describe.skipIf(findChromium() === null)("the storage of a tab (skipped without 
     const promised: Array<string> = []
     for (const release of releases().filter((one) => frozenIn(one, "tabs").length > 0)) {
       const saved = frozenJson<SavedTab>(release, "tabs", `${ordering}.json`)
-      const { seat, view } = saved.expected
-      const laterScore = view.scores[seat!] + 4_000
-      assert.deepEqual(await app.open(saved), { errors: [], found: saved.expected, laterScore }, `stored by ${release}`)
+      await app.expectKept(saved, `${ordering}&from=${release}`)
+      // Migrations came with 0.4.0.
+      if (release !== "0.3.0") await app.expectKept(saved, `${ordering}&updated&from=${release}`)
       promised.push(...fieldsOf(saved.storage))
     }
     assert.notDeepEqual(promised, [])
@@ -30,5 +30,11 @@ describe.skipIf(findChromium() === null)("the storage of a tab (skipped without 
     }).catch((cause) => {
       throw new Error(`A tab no longer stores these fields:\n${missing.join("\n")}`, { cause })
     })
+  })
+
+  const withPair = releases().filter((release) => frozenIn(release, "tabs").includes("pair.json"))
+  test.each(withPair)("two tabs of %s return to their own nodes and seats", async (release) => {
+    const saved = frozenJson<SavedPair>(release, "tabs", "pair.json")
+    assert.deepEqual(await (await tabApp(head)).openPair(saved), saved.expected)
   })
 })

@@ -3,13 +3,18 @@ import { build } from "esbuild"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
+import { expect } from "vitest"
 import type { TabRoom } from "../../src/client/host.ts"
 import { serveStatic, startBrowser } from "../browser/tabs.ts"
+import { sleep } from "../process/nodes.ts"
 import { type BrowserStorage, dump, restore } from "./browserStorage.ts"
 import { programsFor } from "./golden.ts"
 
 export const orderings = ["tick", "committed"] as const
 export type Ordering = typeof orderings[number]
+
+/** Long enough for a checkpoint, which the journal writes every 10 s. */
+export const checkpointMs = 12_000
 
 declare const joined: Promise<TabRoom>
 
@@ -27,14 +32,20 @@ export interface SavedTab {
   readonly storage: BrowserStorage
 }
 
-/** Adds to the player's score, and returns the score once the tab shows it. */
-const score = (page: Page, points: number): Promise<number> =>
+/** Two tabs of one game, each of which has stored that the other was present. */
+export interface SavedPair extends Omit<SavedTab, "expected"> {
+  readonly expected: ReadonlyArray<SavedTab["expected"]>
+}
+
+const essentialsBySeat = async (pages: ReadonlyArray<Page>) =>
+  (await Promise.all(pages.map(essentials))).sort((a, b) => a.seat! - b.seat!)
+
+/** Adds more points than the player has so far, and waits until the tab shows them. */
+const score = (page: Page, points: number): Promise<void> =>
   page.evaluate(async (more) => {
     const room = await joined
-    const total = room.view.scores[room.seat!] + more
     await room.send({ _tag: "add", points: more })
-    while (room.view.scores[room.seat!] !== total) await new Promise((done) => setTimeout(done, 20))
-    return total
+    while (!(room.view.scores[room.seat!] >= more)) await new Promise((done) => setTimeout(done, 20))
   }, points)
 
 /** Serves the app, built with the checkout at `root`, to a new browser. */
@@ -56,27 +67,46 @@ export const tabApp = async (root: string) => {
       }
     })
 
+  const begin = async (ordering: Ordering) => {
+    await clear()
+    const { page } = await openTab(`${site}?${ordering}`)
+    for (const points of [1, 20, 300]) await score(page, points)
+    return { page, link: (await page.evaluate(async () => (await joined).link)).slice(site.length) }
+  }
+
   return {
     /**
      * Plays a few moves in a new game. Returns a function that copies the storage while the tab still runs, as a crash
      * would leave it.
      */
     play: async (ordering: Ordering): Promise<() => Promise<SavedTab>> => {
-      await clear()
-      const { page } = await openTab(`${site}?${ordering}`)
-      for (const points of [1, 20, 300]) await score(page, points)
-      const link = (await page.evaluate(async () => (await joined).link)).slice(site.length)
+      const { link, page } = await begin(ordering)
       return async () => ({ link, expected: await essentials(page), storage: await dump(blank) })
     },
-    /** Follows the link in a browser that has the storage, and makes one more move. */
-    open: async ({ link, storage }: SavedTab) => {
+    /** Follows the link in a browser that has the storage, and checks that one more move adds to the stored game. */
+    expectKept: async ({ expected, link, storage }: SavedTab, variant: string): Promise<void> => {
       await clear()
       await restore(blank, storage)
-      const { errors, page } = await openTab(site + link)
-      const found = await essentials(page)
-      const laterScore = await score(page, 4_000)
+      // Since 0.4.0, a link does not keep the page's query.
+      const what = `?${variant}${new URL(link, site).hash}`
+      const { errors, page } = await openTab(site + what)
+      expect(await essentials(page), what).toEqual(expected)
+      await score(page, 4_000)
+      const scores = { [expected.seat!]: expected.view.scores[expected.seat!] + 4_000 }
+      expect({ errors, ...await essentials(page) }, what).toEqual({ errors: [], ...expected, view: { scores } })
       await page.close()
-      return { errors, found, laterScore }
+    },
+    playPair: async (): Promise<SavedPair> => {
+      const { link, page } = await begin("tick")
+      const { page: second } = await openTab(site + link)
+      await score(second, 50_000)
+      await sleep(checkpointMs)
+      return { link, expected: await essentialsBySeat([page, second]), storage: await dump(blank) }
+    },
+    openPair: async ({ link, storage }: SavedPair): Promise<SavedPair["expected"]> => {
+      await clear()
+      await restore(blank, storage)
+      return essentialsBySeat([(await openTab(site + link)).page, (await openTab(site + link)).page])
     }
   }
 }

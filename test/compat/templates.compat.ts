@@ -1,30 +1,38 @@
 /** The projects that `hostless new` created in each release pass their own tests and build with the built package. */
 import { strict as assert } from "node:assert"
-import { cpSync, existsSync, writeFileSync } from "node:fs"
+import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { describe, test } from "vitest"
-import { complete, sharedDirectory } from "../process/commands.ts"
+import { test } from "vitest"
+import { complete } from "../process/commands.ts"
 import { node } from "../process/nodes.ts"
-import { filesIn, install } from "./project.ts"
-import { commandOf, frozen, frozenIn, head, releases } from "./releases.ts"
+import { filesIn } from "./project.ts"
+import { head } from "./releases.ts"
+import { builtAlways, expectBuilds, installTemplates, isTypeScript, sourceOf, templates } from "./templates.ts"
 
-describe.each(releases().filter((release) => frozenIn(release, "templates").length > 0))(
-  "templates of %s",
-  (release) => {
-    const directory = install(head, sharedDirectory())
-    cpSync(frozen(release, "templates"), directory, { recursive: true })
+const typed = templates.filter(isTypeScript)
 
-    test("their tests pass, and their rules reproduce the replays that the release recorded", async () => {
-      // One process loads the library once for all of them.
-      const files = filesIn(frozen(release, "templates")).filter((path) => path.endsWith(".test.js"))
-      writeFileSync(join(directory, "all.js"), files.map((path) => `import "./${path}"\n`).join(""))
-      const report = await complete(directory, node, "--test-reporter=tap", "all.js")
-      assert.ok(Number(/^# pass (\d+)/m.exec(report)?.[1]) >= files.length, report)
-    })
+/** Runs the test files through one module, which loads the library once for all of them. The runner prints TAP. */
+const expectPassing = async (suffix: string, ...runner: ReadonlyArray<string>): Promise<void> => {
+  const directory = installTemplates(templates)
+  const files = templates.flatMap((template) => filesIn(sourceOf(template)).map((path) => `${template}/${path}`))
+    .filter((path) => path.endsWith(suffix))
+  writeFileSync(join(directory, `all${suffix}`), files.map((path) => `import "./${path}"\n`).join(""))
+  // Vitest would otherwise transform the linked package.
+  const config = "export default { test: { testTimeout: 0, server: { deps: { external: [/dist/] } } } }"
+  writeFileSync(join(directory, "vitest.config.js"), config)
+  const report = await complete(directory, node, ...runner, `all${suffix}`)
+  assert.ok((report.match(/^ok /gm)?.length ?? 0) >= files.length, report)
+}
 
-    test.each(frozenIn(release, "templates"))("%s builds as a web page", async (template) => {
-      await complete(join(directory, template), ...commandOf(head), "build", "./game.js")
-      assert.ok(existsSync(join(directory, template, "dist-web", "index.html")))
-    })
-  }
-)
+test("the tests in JavaScript pass, and the rules reproduce the replays that their release recorded", () =>
+  expectPassing(".test.js", "--test-reporter=tap"))
+
+test("the tests in TypeScript pass", () =>
+  expectPassing(".test.ts", join(head, "node_modules", "vitest", "vitest.mjs"), "run", "--reporter=tap-flat"))
+
+test.each(typed)("%s has no type error", async (template) => {
+  const project = join(installTemplates([template]), template)
+  await complete(project, node, join(head, "node_modules", "typescript", "bin", "tsc"))
+})
+
+test.each(builtAlways)("%s builds as a web page", expectBuilds)

@@ -1,8 +1,7 @@
-/** An app that runs a node in its tab, and exposes the room to the test. `?committed` selects that ordering. */
+/** An app that runs a node in its tab, and exposes the room to the test. The query selects the variant of the game. */
 import { host } from "hostless/client"
-import { tally } from "../tally.js"
+import { gameOf } from "./game.js"
 
-const ordering = location.search === "?committed" ? "committed" : "tick"
-const worker = () => new Worker("worker.js", { type: "module", name: ordering })
+const worker = () => new Worker("worker.js", { type: "module", name: location.search })
 
-Object.assign(window, { joined: host({ game: tally(ordering), name: "Ada", worker }) })
+Object.assign(window, { joined: host({ game: gameOf(location.search), name: "Ada", worker }) })

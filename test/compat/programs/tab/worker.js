@@ -1,4 +1,4 @@
 import { runNode } from "hostless/worker"
-import { tally } from "../tally.js"
+import { gameOf } from "./game.js"
 
-runNode(tally(self.name === "committed" ? "committed" : "tick"))
+runNode(gameOf(self.name))

@@ -1,0 +1,128 @@
+/** Runs `programs/letters` on servers or runners, with the command and the client of any checkout. */
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { onTestFinished } from "vitest"
+import { WebSocket } from "ws"
+import type * as Client from "../../src/client/index.ts"
+import type { Status } from "../../src/protocol/Status.ts"
+import { relaxed } from "../process/machine.ts"
+import { eventually, Lan, RealNode } from "../process/nodes.ts"
+import { linkPort, programsFor } from "./golden.ts"
+import { commandOf, up } from "./releases.ts"
+
+export interface Shape {
+  /** The servers, or the one runner. Each has the data directory of its name. */
+  readonly names: ReadonlyArray<string>
+  readonly ordering?: "committed"
+  readonly args?: ReadonlyArray<string>
+  /** Set for a runner, whose id is derived from its address. */
+  readonly runnerAt?: string
+  readonly isPostgres?: boolean
+}
+
+/** An effect or the result of a match, as the server file got it. */
+export interface Delivery {
+  readonly room: string
+  readonly key: string
+  readonly value: unknown
+}
+
+export type Choice = Pick<
+  Parameters<typeof Client.connect>[0],
+  "code" | "create" | "options" | "quickMatch" | "room" | "unlisted"
+>
+
+/** The processes believe these dates, so that no lifetime or deadline depends on the day on which the test runs. */
+const dates = { record: "2025-01-01", open: "2025-01-03" }
+const key = "0123456789abcdef0123456789abcdef"
+const operatorToken = "fedcba9876543210fedcba9876543210"
+const timeoutMs = 90_000
+
+export const until = (what: string, holds: () => boolean | Promise<boolean>): Promise<unknown> =>
+  eventually(what, async () => await holds() || null, { timeoutMs })
+
+/** The options that give a `replay` command both versions of the game. */
+export const bothVersions = (root: string): ReadonlyArray<string> => {
+  const project = programsFor(root)
+  return ["rules.js", "updated.js"].flatMap((file) => ["--game", join(project, "letters", file)])
+}
+
+/** With accounts, the status needs the operator token. */
+const statusOf = ({ url }: RealNode): Promise<Status> =>
+  fetch(`${url}/api/status`, { headers: { authorization: `Bearer ${operatorToken}`, connection: "close" } })
+    .then((response) => response.json() as Promise<Status>)
+
+/** `storage` is a directory or the URL of a database. The backend is down while data is being recorded. */
+export const deploy = async (root: string, shape: Shape, storage: string, phase: keyof typeof dates) => {
+  const { args = [], isPostgres, names, ordering = "tick", runnerAt } = shape
+  const [lan, project] = [new Lan(), join(programsFor(root), "letters")]
+  const { connect, listOwnRooms }: typeof Client = await import(join(root, "dist", "client", "index.js"))
+  const { letters } = await import(join(project, "rules.js"))
+  const files = ["--game", join(project, "rules.js"), "--server", join(project, "server.js")]
+  const env = {
+    ...relaxed(),
+    // A committed game has no lifetime, so its seats would expire on a slow machine.
+    HOSTLESS_SEAT_KEPT_AFTER_RESTART_MS: "600000",
+    GAME_KEY: key,
+    GAME_OPERATOR_TOKEN: operatorToken,
+    GOLDEN_ORDERING: ordering,
+    GOLDEN_OUTAGE: `${phase === "record"}`,
+    GOLDEN_CLOCK_OFFSET_MS: `${Date.parse(dates[phase]) - Date.now()}`,
+    NODE_OPTIONS: `--require ${JSON.stringify(join(project, "clock.cjs"))}`
+  }
+  writeFileSync(join(project, "deliveries"), "")
+  const nodes = new Map<string, RealNode>()
+  const versions = new Map<string, number>()
+
+  const launch = (name: string, version: number, address: string, ...first: ReadonlyArray<string>) => {
+    const all = [...first, ...files, "--name", name, "--ip", address, "--http-port", "0", "--cluster", "golden"]
+    versions.set(name, version)
+    nodes.set(name, new RealNode(name, address, all, { ...env, GOLDEN_VERSION: `${version}` }, commandOf(root)))
+    return up(nodes.get(name)!)
+  }
+
+  /** Clients use the gateway, or else the last server. */
+  const access = (token: string) => {
+    const name = runnerAt === undefined ? names.at(-1)! : "gateway"
+    const game = letters(versions.get(name), ordering)
+    return { game, url: nodes.get(name)!.url, key, token, timeoutMs, WebSocket: WebSocket as never }
+  }
+
+  return {
+    shape,
+    /** Starts these servers, or the runner and a gateway, with a version of the game. */
+    start: (version: number, which = names, ...more: ReadonlyArray<string>) =>
+      Promise.all(which.flatMap((name) => {
+        const own = [...isPostgres ? ["--storage", storage] : ["--data-dir", join(storage, name)], ...args, ...more]
+        return runnerAt === undefined
+          ? [launch(name, version, lan.nextAddress(), "serve", "--discovery-port", `${lan.discoveryPort}`, ...own)]
+          : [
+            launch(name, version, runnerAt, "runner", "--link-port", linkPort, "--journal-sync", "ack", ...own),
+            launch("gateway", version, lan.nextAddress(), "gateway", "--peer", `${runnerAt}:${linkPort}`)
+          ]
+      })),
+    stop: (signal: "SIGKILL" | "SIGTERM", which: ReadonlyArray<string> = [...nodes.keys()]) =>
+      Promise.all(which.map((name) => {
+        nodes.get(name)!.signal(signal)
+        return nodes.get(name)!.end(timeoutMs)
+      })),
+    /** Waits until all running servers or runners satisfy the predicate, and returns their statuses. */
+    untilAll: (what: string, holds: (status: Status, all: ReadonlyArray<Status>) => boolean) =>
+      eventually(what, async () => {
+        const all = await Promise.all(names.map((name) => nodes.get(name)!).filter((one) => one.running).map(statusOf))
+        return all.every((status) => holds(status, all)) ? all : null
+      }, { timeoutMs }),
+    enter: async (player: string, choice: Choice): Promise<Client.Room> => {
+      const room = await connect({ ...access(player), ...choice })
+      onTestFinished(room.close)
+      return room
+    },
+    roomsOf: (player: string) => listOwnRooms(access(player)),
+    /** Repeated attempts with the same key count once. */
+    deliveries: (): ReadonlyArray<Delivery> =>
+      [...new Set(readFileSync(join(project, "deliveries"), "utf8").split("\n").slice(0, -1))].sort()
+        .map((line) => JSON.parse(line))
+  }
+}
+
+export type Deployment = Awaited<ReturnType<typeof deploy>>

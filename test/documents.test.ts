@@ -18,7 +18,7 @@ const examples = filesBelow(root, "docs/examples")
 const fragments = filesBelow(root, "docs/fragments")
 
 test("every block of code is type-checked or run", () => {
-  // test/browser/templateApp.ts runs the templates. The docs quote them from one level of indentation.
+  // test/browser/templateScripts.long.test.ts runs the templates. The docs quote them from one level of indentation.
   const templates = filesBelow(root, "program/templates").map((path) => read(path).replace(/^ {2}/gm, ""))
   const checked = [...[...examples, ...fragments].map(read), ...templates]
   // That test runs the page's first block in each listed language.

@@ -2,7 +2,6 @@
 import type { Browser, BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, afterEach, beforeAll } from "vitest"
 import { eventually } from "../process/nodes.ts"
-import { often } from "../setup/often.ts"
 import { launch } from "./chromium.ts"
 
 type Exposed = NonNullable<Window["__hostless"]>
@@ -55,7 +54,7 @@ export interface Browsing {
 
 /**
  * Call this inside `describe`. Tests that are not about drawing pass `webgl: false`, because software WebGL is slow to
- * start. The long tests use WebGL regardless.
+ * start.
  */
 export const browsing = ({ webgl = true } = {}): Browsing => {
   let browser: Browser
@@ -74,7 +73,7 @@ export const browsing = ({ webgl = true } = {}): Browsing => {
       const context = await browser.newContext({ viewport, ...options })
       context.setDefaultTimeout(pageTimeoutMs)
       await context.addInitScript(slowDisplay)
-      if (!often(webgl, true)) {
+      if (!webgl) {
         await context.addInitScript(() => Reflect.deleteProperty(window, "WebGLRenderingContext"))
       }
       ends.push(() => context.close())

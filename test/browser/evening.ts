@@ -4,7 +4,7 @@ import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { eventually, sleep } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
-import { card, entered, picture, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
+import { card, entered, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
 
 /** How to use one front end. */
 export interface FrontEnd {
@@ -80,14 +80,12 @@ export const evening = (name: string, frontEnd: FrontEnd): void =>
       const checks = await leave()
       const first = await open(ada)
       await card(first, "absent")
-      await picture(first, `${name}-waiting`)
       await press(first, "Continue without them")
       await entered(first)
       checks[ada] = await frontEnd.play(first)
       const told = new Set<number>()
       const watch = (page: Page, who: number) =>
-        void page.locator(frontEnd.notice).waitFor().then(() => picture(page, `${name}-undone`))
-          .then(() => told.add(who), () => {})
+        void page.locator(frontEnd.notice).waitFor().then(() => told.add(who), () => {})
       watch(first, ada)
       for (const who of [bo, cleo]) watch(await open(who), who)
       for (const page of pages()) await entered(page)

@@ -1,4 +1,4 @@
-/** The lab in two browsers, offline and at all sizes; and the diagram of real nodes. Pictures are kept in `test-results/lab`. */
+/** The lab in two browsers, offline and at all sizes; and the diagram of real nodes. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
@@ -9,11 +9,10 @@ import { findChromium } from "./chromium.ts"
 import { hasFirefox, launchFirefox } from "./firefox.ts"
 import { arrived, saved, startLab } from "./labPage.ts"
 
-const look = async (page: Page, name: string): Promise<void> => {
+const checkLayout = async (page: Page, name: string): Promise<void> => {
   for (const colorScheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme })
     await sleep(400)
-    await page.screenshot({ path: `test-results/lab/${name}-${colorScheme}.png` })
     assert.deepEqual(await barriers(page, name), [])
   }
   assert.isAtMost(await page.evaluate(() => document.documentElement.scrollWidth), page.viewportSize()!.width)
@@ -52,9 +51,6 @@ describe.skipIf(findChromium() === null)("the lab", () => {
       await other.waitForSelector("[aria-busy=false]", { timeout: 120_000 })
       await page.setViewportSize({ width: 1280, height: 800 })
       const [ours, theirs] = [await page.evaluate(exported), await other.evaluate(exported)]
-      await sleep(400)
-      await page.screenshot({ path: "test-results/lab/chromium.png" })
-      await other.screenshot({ path: "test-results/lab/firefox.png" })
       assert.deepEqual(ours.map((text, at) => text.length > 10_000 && text === theirs[at]), [true, true, true, true])
     }
   )
@@ -110,10 +106,10 @@ describe.skipIf(findChromium() === null)("the lab", () => {
         const { errors, page } = await open(`${address}#${hash}`, { viewport: { width, height } })
         await arrived(page)
         if (name === "chapter") {
-          await look(page, `guided-${width}`).then(() => page.getByLabel("All controls").check())
+          await checkLayout(page, `guided-${width}`).then(() => page.getByLabel("All controls").check())
         }
         await page.locator(".hands details").evaluate((details) => details.toggleAttribute("open"))
-        await look(page, `${name}-${width}`)
+        await checkLayout(page, `${name}-${width}`)
         assert.isEmpty(errors)
       }
     }
@@ -143,7 +139,7 @@ describe.skipIf(findChromium() === null)("the lab", () => {
     await page.getByText("Go live").waitFor()
     const { stdout } = await run(["trace", "--from", lowest.page])
     assert.match((await page.locator(".story").textContent())!, /COORDINATOR.*its first of epoch/)
-    await look(page, "live")
+    await checkLayout(page, "live")
     const { entries } = readTrace(stdout)!
     assert.match(
       entries.map(({ label }) => label).filter((label, at) => entries[at].kind !== "log" && label !== "beat").join(),
@@ -161,6 +157,6 @@ describe.skipIf(findChromium() === null)("the lab", () => {
       buffer: Buffer.from(stdout)
     })
     await page.getByText("Back to the simulation").waitFor()
-    await look(page, "trace")
+    await checkLayout(page, "trace")
   })
 })

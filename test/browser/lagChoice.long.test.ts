@@ -19,7 +19,6 @@ describe.skipIf(findChromium() === null)("the lobby of Pong", () => {
       const choice = page.locator(".room-options label", { hasText: "Lag compensation" }).getByRole("combobox")
       await choice.selectOption({ label: "on" })
       await choice.selectOption({ label })
-      await page.screenshot({ path: "test-results/screenshots/lag-choice.png" })
       await page.getByRole("button", { name: "Play", exact: true }).click()
       const { options } = await until(page, ({ rooms }, name) => rooms.find(({ room }) => room === name), label)
       assert.strictEqual(options!["lagMs"], lagMs)

@@ -5,12 +5,14 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import type { Namespace } from "../nat/namespace.ts"
-import { eventually, temporaryDirectory } from "../process/nodes.ts"
-import { buildSite, startBrowser, type Tab, type TabOptions } from "./tabs.ts"
+import { complete, root } from "../process/commands.ts"
+import { eventually, node, program, temporaryDirectory } from "../process/nodes.ts"
+import { cached } from "./buildCache.ts"
+import { configure, startBrowser, type Tab, type TabOptions, timeouts } from "./tabs.ts"
 
 export const ledgerFile = fileURLToPath(new URL("fixture/ledger/game.js", import.meta.url))
 
-export const buildLedger = async (...args: ReadonlyArray<string>): Promise<string> => {
+const writeSite = async (site: string): Promise<void> => {
   const app = temporaryDirectory()
   const entryPoints = [join(ledgerFile, "../app.js")]
   await build({ entryPoints, outdir: app, bundle: true, splitting: true, minify: true, format: "esm" })
@@ -18,7 +20,15 @@ export const buildLedger = async (...args: ReadonlyArray<string>): Promise<strin
     join(app, "index.html"),
     `<!doctype html><link rel="icon" href="data:,"><script type="module" src="app.js"></script>`
   )
-  return buildSite(ledgerFile, "--app", app, ...args)
+  await complete(root, node, program, "build", ledgerFile, "--app", app, "--out", site)
+}
+
+/** Returns the directory of a site whose players meet at these relays. */
+export const buildLedger = async (...relays: ReadonlyArray<string>): Promise<string> => {
+  const site = temporaryDirectory()
+  await cached("ledger", site, () => writeSite(site))
+  configure(site, { relays, timeouts })
+  return site
 }
 
 export interface Seen {

@@ -7,8 +7,6 @@ import { rarely } from "../setup/often.ts"
 import { browsing, known, type Opened, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
-/** Screenshots for manual review. */
-const shots = "test-results/screenshots"
 const wide = { viewport: { width: 1000, height: 700 } }
 
 describe.skipIf(findChromium() === null)("a match on servers", () => {
@@ -22,7 +20,6 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
     return { net, servers }
   }
 
-  const shoot = (page: Page, name: string) => page.screenshot({ path: `${shots}/${name}.png` })
   const stage = (page: Page, wanted: string) => until(page, ({ view }, given) => view?.match?.stage === given, wanted)
   const says = (page: Page, text: string) => page.getByText(text, { exact: false }).first().waitFor()
   const choice = (page: Page, of: string, label: string) =>
@@ -56,7 +53,6 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
       const before = await epoch()
       const mia = await enter(servers[0]!, "Mia", "duel", 2)
       await says(mia.page, "Waiting for opponents")
-      await shoot(mia.page, "two-1-waiting")
       const ben = await enter(servers[1]!, "Ben", "duel", null)
       await isReady(mia.page)
       await says(mia.page, "Waiting for Ben")
@@ -64,21 +60,17 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
       const called = Promise.all([mia, ben].map(({ page }) => says(page, "Get ready")))
       await isReady(ben.page)
       await called
-      await shoot(ben.page, "two-2-countdown")
       const address = ben.page.url()
       await stage(ben.page, "playing")
-      // At the same time: no one is steering, so the match could end before a busy machine takes the screenshot.
-      await Promise.all([ben.page.goto("about:blank"), shoot(mia.page, "two-3-playing")])
+      await ben.page.goto("about:blank")
       await stage(mia.page, "frozen")
       await says(mia.page, "Waiting for Ben")
       const clock = await known(mia.page, ({ view }) => (view!.game as { readonly serves: number }).serves)
-      await shoot(mia.page, "two-4-frozen")
       await mia.page.waitForTimeout(1_000)
       assert.strictEqual(await known(mia.page, ({ view }) => (view!.game as { readonly serves: number }).serves), clock)
       const told = says(mia.page, "Resuming")
       await ben.page.goto(address)
       await told
-      await shoot(mia.page, "two-5-going-on")
       // No one is steering, so the match ends within seconds and a busy page may never show it resuming.
       await Promise.all([mia, ben].map(({ page }) => stage(page, "over")))
       const winners = await Promise.all(
@@ -88,7 +80,6 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
       )
       assert.include(["Ben", "Mia"], winners[0])
       assert.strictEqual(winners[0], winners[1])
-      await shoot(mia.page, "two-6-over")
       for (const { page } of [mia, ben]) await page.getByRole("button", { name: "Rematch" }).click()
       await Promise.all([mia, ben].map(({ page }) => until(page, ({ view }) => view?.match?.round === 2)))
       // A server that stalls for long is presumed dead. Without a quorum, one side then loses what only it has seen.
@@ -115,16 +106,13 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
         await isReady(page)
       }
       await Promise.all([mia, ben].map(({ page }) => stage(page, "countdown")))
-      await shoot(mia.page, "four-1-countdown")
       await Promise.all([mia, ben].map(({ page }) => stage(page, "playing")))
       await until(mia.page, ({ view }) => (view!.game as { readonly phase: string }).phase === "playing")
-      await shoot(mia.page, "four-2-playing")
       await until(
         ben.page,
         ({ view }) =>
           Object.values((view!.game as { readonly scores: Record<string, number> }).scores).some((score) => score > 0)
       )
-      await shoot(ben.page, "four-3-scored")
       quiet(mia)
       quiet(ben)
     })

@@ -1,38 +1,19 @@
-/** The page of a private cluster and of an open one. With PICTURES set to a directory, it saves screenshots there. */
+/** The page of a private cluster and of an open one. */
 import { Redacted } from "effect"
-import { join as joinPath } from "node:path"
-import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { relaxed } from "../process/machine.ts"
 import { agreed, Lan, untilAll } from "../process/nodes.ts"
 import { browsing, join } from "./browsing.ts"
+import { findChromium } from "./chromium.ts"
 
-const pictures = process.env["PICTURES"]
-
-const picture = async (page: Page, name: string): Promise<void> => {
-  if (pictures === undefined) return
-  for (
-    const [width, height, colorScheme] of [[390, 780, "dark"], [390, 780, "light"], [1100, 720, "dark"], [
-      1100,
-      720,
-      "light"
-    ]] as const
-  ) {
-    await page.setViewportSize({ width, height })
-    await page.emulateMedia({ colorScheme })
-    await page.screenshot({ path: joinPath(pictures, `${name}-${width}-${colorScheme}.png`), fullPage: true })
-  }
-}
-
-describe("the page", () => {
+describe.skipIf(findChromium() === null)("the page", () => {
   const { open } = browsing({ webgl: false })
 
   it("says that a cluster is open", async () => {
     const { errors, page } = await open((await new Lan().start({ bots: 0 })).page)
     await join(page)
     await page.getByText("The cluster is open: anybody on this network can join it").waitFor()
-    await picture(page, "open")
     assert.isEmpty(errors)
   })
 
@@ -49,14 +30,12 @@ describe("the page", () => {
     await join(page)
     await page.getByText("The cluster is private: nodes need an invitation").waitFor()
     await page.getByRole("button", { name: "Manage nodes" }).waitFor()
-    await picture(page, "private")
     await page.getByRole("button", { name: "Manage nodes" }).click()
     const row = page.getByRole("dialog").getByRole("listitem").filter({ hasText: "Cy" })
     await row.getByRole("button", { name: "Remove" }).click()
     await row.getByRole("button", { name: "Remove for good?" }).click()
     await page.getByText("Removed: Cy").waitFor()
     assert.strictEqual((await cy.end()).code, 1)
-    await picture(page, "dialog")
     await page.getByRole("button", { name: "Unlock the cluster" }).click()
     await page.getByRole("button", { name: "Lock the cluster", exact: true }).waitFor()
     assert.isEmpty(errors)

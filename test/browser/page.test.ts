@@ -7,7 +7,7 @@ import type { GatherState, GatherView } from "../../src/games/gather/Schemas.ts"
 import { formatView } from "../../src/protocol/Frame.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { keyOf } from "../layers/screens/screenClient.ts"
-import { slow } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { browsing, comes, isDrawn, isNear, join, known, tokenOf, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import * as Proxy from "./fixture/proxy.ts"
@@ -25,7 +25,7 @@ const phone: BrowserContextOptions = {
 const chooseRoom = (page: Page, name: string): Promise<void> => page.locator(".room").filter({ hasText: name }).click()
 
 describe.skipIf(findChromium() === null)("the page", () => {
-  const { atEnd, open } = browsing({ webgl: false })
+  const { atEnd, open } = browsing({ webgl: often(false, true) })
 
   const serve = async (options: FixtureOptions = {}): Promise<Fixture> => {
     const fixture = await start(options)

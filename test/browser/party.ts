@@ -3,19 +3,19 @@ import { strict as assert } from "node:assert"
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
-import { complete, root } from "../process/commands.ts"
-import { eventually, node, program, temporaryDirectory } from "../process/nodes.ts"
+import { root } from "../process/commands.ts"
+import { eventually } from "../process/nodes.ts"
 import { slowDisplay, until } from "./browsing.ts"
-import { card, picture, startBrowser, startRelay } from "./tabs.ts"
+import { card, startBrowser, startRelay } from "./tabs.ts"
+import { createTemplate } from "./templateProject.ts"
 
 /** Creates the default template's project. Returns a function that edits its rules and returns their file. */
 export const newProject = async () => {
-  const parent = temporaryDirectory()
-  await complete(parent, node, program, "new", "coins")
-  mkdirSync(join(parent, "coins/node_modules"))
-  symlinkSync(root, join(parent, "coins/node_modules/hostless"))
-  symlinkSync(join(root, "node_modules/effect"), join(parent, "coins/node_modules/effect"))
-  const file = join(parent, "coins/game.js")
+  const project = await createTemplate("tick", "coins")
+  mkdirSync(join(project, "node_modules"))
+  symlinkSync(root, join(project, "node_modules/hostless"))
+  symlinkSync(join(root, "node_modules/effect"), join(project, "node_modules/effect"))
+  const file = join(project, "game.js")
   return (old = "", edited = "") => {
     const rules = readFileSync(file, "utf8")
     assert.ok(rules.includes(old))
@@ -44,16 +44,15 @@ export const profiles = async () => {
   }
 }
 
-/** Checks that the page speaks to players, and photographs it. */
+/** Checks that the page shows players no technical terms. */
 export const seen = async (page: Page, name: string) => {
   const texts = await page.locator("body, #hostless-shell dialog[open], .toast").allInnerTexts()
   assert.doesNotMatch(texts.join(" "), /chrome-[0-9a-f]{4}|\b(?:epoch|nodes?|cluster|stun|relay)\b/i, name)
-  await picture(page, name)
 }
 
-export const seenCard = async (page: Page, name: string, as = name) => {
+export const seenCard = async (page: Page, name: string) => {
   await card(page, name)
-  await seen(page, as)
+  await seen(page, name)
 }
 
 export const linkIn = (page: Page) => page.locator("#hostless-shell input").inputValue()

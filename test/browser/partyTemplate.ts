@@ -1,22 +1,8 @@
-/** The `party` template as a user gets it, and one evening of it with a TV and three phones. */
+/** One evening of the `party` template, with a TV and three phones. */
 import { strict as assert } from "node:assert"
-import { join } from "node:path"
 import type { Page } from "playwright-core"
-import { beforeAll } from "vitest"
-import { complete, quietly, sharedDirectory } from "../process/commands.ts"
-import { eventually, node, program } from "../process/nodes.ts"
+import { eventually } from "../process/nodes.ts"
 import { press } from "./tabs.ts"
-import { pictures } from "./templateApp.ts"
-
-/** Call this inside `describe`. Returns the project's directory. */
-export const installParty = (): string => {
-  const directory = sharedDirectory()
-  beforeAll(async () => {
-    await complete(directory, node, program, "new", "party", "--template", "party")
-    await complete(join(directory, "party"), "npm", ...quietly)
-  }, 600_000)
-  return join(directory, "party")
-}
 
 export const tvSize = { width: 1280, height: 720 }
 export const phoneSize = { width: 390, height: 760 }
@@ -27,16 +13,8 @@ export interface Venue {
   readonly needsAdmission: boolean
   /** Kills the host with this name. Resolves to the TV, which may be a new one. */
   readonly kill: (host: string, tv: Page, link: string) => Promise<Page>
-}
-
-/** Photographs a page in both themes, if `PICTURES` names a directory. */
-const photograph = async (page: Page, name: string): Promise<void> => {
-  const directory = process.env["PICTURES"]
-  if (directory === undefined) return
-  for (const colorScheme of ["dark", "light"] as const) {
-    await page.emulateMedia({ colorScheme })
-    await page.screenshot({ path: join(directory, `${name}-${colorScheme}.png`), animations: "disabled" })
-  }
+  /** Runs while the TV shows the first drawing and some guesses. */
+  readonly onGuesses?: (tv: Page) => Promise<unknown>
 }
 
 type Line = ReadonlyArray<readonly [x: number, y: number]>
@@ -94,7 +72,6 @@ const joinByCode = async ({ needsAdmission }: Venue, tv: Page, phone: Page, name
   if (needsAdmission) {
     const check = (await phone.locator(".check").textContent())!
     await tv.locator(".guests section", { hasText: name }).getByText(check).waitFor()
-    if (name === "Bo") await photograph(tv, "tv-admit").then(() => photograph(phone, "phone-admit"))
     await press(tv, "Yes, let them in")
   }
   await tv.locator(".people li", { hasText: name }).waitFor()
@@ -104,7 +81,6 @@ const joinByCode = async ({ needsAdmission }: Venue, tv: Page, phone: Page, name
 const gather = async (venue: Venue) => {
   const [tv, ada, bo] = [await venue.open("TV"), await venue.open("Ada"), await venue.open("Bo")]
   await press(tv, "Start a game on this TV")
-  await photograph(ada, "phone-welcome")
   await enter(ada, "Ada", "K7M-4QX")
   await ada.getByRole("alert").getByText(/Check the (TV|code)/).waitFor()
   await joinByCode(venue, tv, ada, "Ada")
@@ -119,7 +95,6 @@ const gather = async (venue: Venue) => {
   await dev.locator(".roster").waitFor()
   await bo.reload()
   await press(bo, "Ready")
-  await photograph(tv, "tv-lobby").then(() => photograph(ada, "phone-lobby"))
   assert.equal(await bo.getByRole("button", { name: /^Remove/ }).count(), 0)
   ada.once("dialog", (dialog) => void dialog.accept())
   await press(ada, "Remove Dev")
@@ -135,7 +110,6 @@ export const playParty = async (venue: Venue) => {
   let tv = firstTv
   await press(ada, "Ready")
   await ada.locator(".choosing button").first().waitFor()
-  await photograph(ada, "phone-choose")
   const word = await pickWord(ada)
   await draw(ada, "finger", walls)
   await joinByCode(venue, tv, cleo, "Cleo")
@@ -155,10 +129,7 @@ export const playParty = async (venue: Venue) => {
   await guess(bo, word.toUpperCase())
   await tv.locator(".guesses", { hasText: "Bo got it!Cleo a shed" }).waitFor()
   for (const page of [tv, bo, cleo]) assert.ok(!(await page.locator("main").innerText()).includes(word))
-  for (const [name, page] of Object.entries({ tv, drawer: ada, guesser: cleo })) await photograph(page, `${name}-turn`)
-  if (!venue.needsAdmission) {
-    await tv.screenshot({ path: join(pictures, "docs/images/party.png"), animations: "disabled" })
-  }
+  await venue.onGuesses?.(tv)
   await guess(cleo, word)
   await tv.locator(".word", { hasText: word }).waitFor()
 
@@ -171,7 +142,6 @@ export const playParty = async (venue: Venue) => {
   const places = tv.locator(".podium li")
   await places.nth(2).waitFor()
   const [names, scores] = [await places.locator(".name").allTextContents(), await places.locator("b").allTextContents()]
-  await photograph(tv, "tv-final").then(() => photograph(bo, "phone-final"))
   for (const page of [ada, bo, cleo]) await press(page, "Play again")
   await tv.getByText("Ada is picking a word…").waitFor()
   assert.deepEqual(await tv.locator(".scores b").allTextContents(), ["0", "0", "0"])

@@ -3,13 +3,9 @@ import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Raftian, type RaftianState, type RaftianView } from "../../src/games/index.ts"
 import { attack, commit, fell } from "../games/raftianScenes.ts"
-import { rarely } from "../setup/often.ts"
 import { browsing, isDrawn, join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, nodes, start } from "./fixture/server.ts"
-
-/** The directory for a screenshot of each step, if set. */
-const pictures = process.env["RAFTIAN_PICTURES"]
 
 describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
   const { atEnd, open } = browsing()
@@ -32,12 +28,6 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
   const change = (fixture: Fixture, to: (state: RaftianState) => RaftianState): void => {
     room(fixture).state = to(state(fixture))
     fixture.game.happened(room(fixture))
-  }
-  /** Takes a screenshot after `afterMs`, if screenshots are enabled. */
-  const picture = async (page: Page, name: string, afterMs = 0): Promise<void> => {
-    if (pictures === undefined) return
-    await page.waitForTimeout(afterMs)
-    await page.screenshot({ path: `${pictures}/${name}.png` })
   }
   const hp = (page: Page, seat: number, to: number) =>
     until(page, ({ view }, [of, hp]) => (view!.game as RaftianView).cities[of!]!.hp === hp, [seat, to])
@@ -70,9 +60,7 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     await hp(page, 1, 70)
     await page.keyboard.press("Digit2")
     await hp(page, 2, 70)
-    await picture(page, "flying")
     change(fixture, (state) => fell(state, 1, 2))
-    await picture(page, "falling", 900)
     await hp(page, 2, 0)
     await isDrawn(page)
     const { happened } = state(fixture)
@@ -81,7 +69,6 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     await page.waitForTimeout(300)
     assert.strictEqual(state(fixture).happened, happened)
     assert.strictEqual(room(fixture).seats.get(seat)!.lastInput, 2)
-    await picture(page, "fallen", 4000)
     assert.deepStrictEqual(fixture.game.disputes, [])
     assert.deepStrictEqual(errors, [])
     // D steers nothing in this game, so it opens the debug panel.
@@ -97,28 +84,22 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     await page.keyboard.press("Digit3")
     await page.keyboard.press("Digit3")
     await page.waitForTimeout(300)
-    await picture(page, "leaderless", 400)
     assert.strictEqual(state(fixture).cities[3]!.hp, 100)
     fixture.game.succeed(nodes[1].peerId, { cause: "crash", nothingLost: true, interregnumMs: 700 }, nodes[0])
     await hp(page, 3, 70)
     await page.waitForTimeout(300)
-    await picture(page, "succeeded", 900)
     assert.strictEqual(room(fixture).seats.get(seat)!.lastInput, 1)
     assert.strictEqual(state(fixture).cities[3]!.hp, 70)
     assert.deepStrictEqual(errors, [])
   })
 
-  rarely(() => {
-    it("shows the winner until a player starts the next round", async () => {
-      const { errors, fixture, page, seat } = await opened(undefined, 1)
-      change(fixture, (state) => fell(state, seat, 1))
-      await page.waitForTimeout(5000)
-      await picture(page, "victory")
-      await page.keyboard.press("Enter")
-      await until(page, ({ view }) => (view!.game as RaftianView).round === 2)
-      await picture(page, "again", 600)
-      assert.deepStrictEqual(errors, [])
-    })
+  it("shows the winner until a player starts the next round", async () => {
+    const { errors, fixture, page, seat } = await opened(undefined, 1)
+    change(fixture, (state) => fell(state, seat, 1))
+    await page.waitForTimeout(5000)
+    await page.keyboard.press("Enter")
+    await until(page, ({ view }) => (view!.game as RaftianView).round === 2)
+    assert.deepStrictEqual(errors, [])
   })
 
   it("fits a phone, held upright", async () => {
@@ -128,7 +109,6 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     change(fixture, (state) => commit(state, attack(1, 2), attack(1, 2), attack(3, 2), attack(seat, 4)))
     await press(page, 88, 376)
     await hp(page, 1, 70)
-    await picture(page, "phone", 2600)
     assert.deepStrictEqual(errors, [])
   })
 })

@@ -10,18 +10,12 @@ import { findChromium } from "./chromium.ts"
 /** Nodes join the group one at a time, which is slow on a small, busy machine. */
 const patient = { timeoutMs: 60_000 }
 
-/** The directory for a screenshot of each step, if set. */
-const pictures = process.env["RAFTIAN_PICTURES"]
-
 /** Defines the test. It is skipped without a browser. */
 export const raftianOn = (count: number) =>
   describe.skipIf(findChromium() === null)(`Raftian on ${count} real nodes`, () => {
     const { atEnd, open } = browsing()
 
     const viewport = { width: 400, height: 320 }
-    const picture = async (page: Page, name: string): Promise<void> => {
-      if (pictures !== undefined) await page.screenshot({ path: `${pictures}/${name}.png` })
-    }
 
     interface Player {
       readonly node: RealNode
@@ -97,7 +91,6 @@ export const raftianOn = (count: number) =>
       const others = players.filter((player) => player !== leader)
       await attack(leader, others[0]!)
       await Promise.all(players.map((player) => hp(player, others[0]!, 70)))
-      await picture(others[0]!.page, "before")
 
       // Otherwise the leader's page moves to another node, and its city is away only for a moment.
       await leader.page.route("**/*", (route) => route.abort())
@@ -115,13 +108,11 @@ export const raftianOn = (count: number) =>
         )
         await until(player.page, ({ log }, term) => log!.term > term!, all[at]!.election.term)
       }
-      await picture(others[0]!.page, "after")
 
       const again = await start(at)
       const before = await same(others)
       const back = await play(again)
       const board = await same([...others, back])
-      await picture(back.page, "back")
       assert.strictEqual((await again.status()).peerId, all[at]!.peerId)
       for (const { seat } of others) assert.strictEqual(board.cities[seat]!.hp, before.cities[seat]!.hp)
       await untilAll(

@@ -1,11 +1,9 @@
 /** Records a page as an animated GIF, using Chromium's screencast and ffmpeg. */
-import { execFileSync, spawnSync } from "node:child_process"
+import { execFileSync } from "node:child_process"
 import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import type { Locator, Page } from "playwright-core"
 import { temporaryDirectory } from "../process/nodes.ts"
-
-export const hasFfmpeg = (): boolean => spawnSync("ffmpeg", ["-version"]).status === 0
 
 const framesPerSecond = 20
 

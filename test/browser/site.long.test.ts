@@ -1,4 +1,4 @@
-/** The documentation site, built and then read in a browser. Its pictures are kept in `test-results/site`. */
+/** The documentation site, built and then read in a browser. */
 import { execFile } from "node:child_process"
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -56,7 +56,6 @@ describe.skipIf(findChromium() === null)("the site", () => {
     await page.getByRole("button", { name: "Search" }).click()
     await page.locator("#localsearch-input").fill(word)
     await page.locator("a.result").first().waitFor()
-    await page.screenshot({ path: `test-results/site/${word}.png` })
     const hits = (await page.locator("a.result").allTextContents()).join("\n")
     for (const hit of [/Guide · (?:Guarantees|Architecture)/, /Tutorial · .*fencing/i, /API · .*(?:Reign|Bully)/]) {
       assert.match(hits, hit)
@@ -88,7 +87,6 @@ describe.skipIf(findChromium() === null)("the site", () => {
   it("offers the games, and says that it has no relay", async () => {
     const page = await open("play-now.html")
     await page.getByText("only windows of this browser can join your game").waitFor()
-    await page.screenshot({ path: "test-results/site/play-now.png" })
     await page.getByRole("link", { name: "Gather" }).click()
     await page.getByRole("button", { name: "Start a game" }).click()
     await page.getByRole("button", { name: "Continue" }).click()
@@ -111,10 +109,8 @@ describe.skipIf(findChromium() === null)("the site", () => {
       for (const path of ["index", "guide/overview", "tutorial/05-fencing", "api/testing"]) {
         const page = await open(`${path}.html`, { colorScheme, viewport: { width, height: 900 } })
         if (path === "guide/overview") await page.locator(".diagram svg").scrollIntoViewIfNeeded()
-        await page.screenshot({
-          path: `test-results/site/${width}-${colorScheme}-${path.split("/")[0]}.png`,
-          animations: "disabled"
-        })
+        // axe would measure the contrast of colours in transition.
+        await page.addStyleTag({ content: "*, ::before, ::after { transition: none !important }" })
         assert.isAtMost(await page.evaluate(() => document.documentElement.scrollWidth), width, path)
         wrong.push(...await barriers(page, path))
       }

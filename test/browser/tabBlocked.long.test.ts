@@ -15,7 +15,7 @@ const since = (player: Player, atMs: number): Player => {
 
 describe.skipIf(findChromium() === null)("two browsers (skipped without Chromium)", () => {
   test.each(["host", "guest"])("reunite after the %s's page was blocked, and report the undone play", async (role) => {
-    const site = await buildLedger("--relay", (await startRelay()).url)
+    const site = await buildLedger((await startRelay()).url)
     const [here, there] = [await startPlayers(), await startPlayers()]
     const founder = await here(await serveStatic(site))
     await playing([founder])

@@ -1,18 +1,7 @@
 /** Gathers tabs, and removes the hosting one in every way that a tab can go. `TAB_TRIALS` sets the trials of each kind. */
 import { strict as assert } from "node:assert"
-import { figure } from "../process/nodes.ts"
 import { soaked } from "../setup/soak.ts"
-import {
-  buildLedger,
-  checkHistory,
-  hostOf,
-  latest,
-  longestGapMs,
-  type Player,
-  playing,
-  startPlayers,
-  until
-} from "./ledger.ts"
+import { buildLedger, checkHistory, hostOf, latest, type Player, playing, startPlayers, until } from "./ledger.ts"
 import { configure, serveStatic, startRelay } from "./tabs.ts"
 
 const trials = Number(process.env["TAB_TRIALS"] ?? soaked(2, 20))
@@ -22,7 +11,7 @@ export const gather = async (
   count: number,
   { host = "127.0.0.1", isPhone = false, settings = {}, viewsPerLog = 1 } = {}
 ) => {
-  const site = await buildLedger("--relay", (await startRelay()).url)
+  const site = await buildLedger((await startRelay()).url)
   configure(site, settings)
   const open = await startPlayers()
   const players = [await open(await serveStatic(site, host), { isPhone, viewsPerLog })]
@@ -46,24 +35,21 @@ const hostProcessOf = async (players: ReadonlyArray<Player>): Promise<readonly [
 export const loseHost = async (fault: "closed" | "reloaded" | "hidden" | "killed", settings = {}): Promise<void> => {
   const { link, open, players } = await gather(3, { isPhone: fault === "hidden", settings })
   assert.ok(players[0]!.seen.every(({ hosts }, at) => hosts || at < 5), "a newcomer took over")
-  const gapsMs: Array<number> = []
   for (let trial = 0; trial < trials; trial++) {
     const [victim, renderer] = fault === "killed" ? await hostProcessOf(players) : [await hostOf(players), 0]
     const others = players.filter((one) => one !== victim)
     const { page, setHidden } = victim.tab
-    const [sinceMs, { epoch }] = [Date.now(), latest(victim)]
+    const { epoch } = latest(victim)
     if (fault === "closed") await page.close()
     else if (fault === "reloaded") await page.reload()
     else if (fault === "hidden") await setHidden(true)
     else process.kill(renderer, "SIGKILL")
     await until("a new host", () => others.every((one) => latest(one).epoch > epoch))
     await playing(others)
-    gapsMs.push(Math.max(...others.map((one) => longestGapMs(one, sinceMs))))
     if (fault === "hidden") await playing(players).then(() => setHidden(false))
     if (fault === "killed") await page.close()
     if (fault === "closed" || fault === "killed") await open(link, {}, victim)
     await playing(players)
     checkHistory(players)
   }
-  figure(`longest pause with the host ${fault}, p50`, gapsMs.sort((a, b) => a - b)[Math.floor(trials / 2)]!)
 }

@@ -2,10 +2,9 @@
 import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { figure } from "../process/nodes.ts"
 import { isPainted, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { buildSite, card, entered, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
+import { buildSite, card, entered, press, serveStatic, startBrowser, startGame, type Tab } from "./tabs.ts"
 
 const names = ["Ada", "Bo", "Cleo"]
 
@@ -34,16 +33,6 @@ const closeHost = async (host: Page, other: Page): Promise<void> => {
   await until(other, ({ epoch }, old) => epoch! > old, before)
 }
 
-/** Runs in the page. */
-const markFirstFrame = (): void => {
-  const timer = setInterval(() => {
-    const isCovered = document.getElementById("hostless-shell")?.shadowRoot!.querySelector("dialog[open]") !== null
-    if (isCovered || !window.__hostless?.view || document.querySelector("canvas") === null) return
-    clearInterval(timer)
-    requestAnimationFrame(() => performance.mark("first frame"))
-  }, 10)
-}
-
 describe.skipIf(findChromium() === null)("a static site (skipped without Chromium)", () => {
   test("plays Gather, outlives the hosting tab, and returns its player to the same seat", async () => {
     const { errors, link, open, pages: [ada, bo, cleo], pages } = await threeTabs("gather")
@@ -59,21 +48,6 @@ describe.skipIf(findChromium() === null)("a static site (skipped without Chromiu
     await press(back, "Invite")
     await card(back, "invitation")
     assert.deepEqual(errors(), [])
-  })
-
-  test("shows a guest the game", async () => {
-    const open = await startBrowser()
-    const { page } = await open(await serveStatic(await buildSite("gather", "--relay", (await startRelay()).url)))
-    const link = await startGame(page)
-    await join(page)
-    const timesMs: Array<number> = []
-    while (timesMs.length < 5) {
-      const { page: guest } = await open(link, { isSmooth: true, prepare: (one) => one.addInitScript(markFirstFrame) })
-      timesMs.push(await until(guest, () => performance.getEntriesByName("first frame")[0]?.startTime))
-      await guest.evaluate("localStorage.clear()")
-      await guest.close()
-    }
-    figure(`link to first frame, p50 of ${timesMs.map(Math.round)}`, timesMs.sort((a, b) => a - b)[2]!)
   })
 
   test("plays Pong, also after its spectating host has closed", async () => {

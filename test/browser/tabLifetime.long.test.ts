@@ -1,7 +1,7 @@
 /** Many tabs, lone tabs, hidden tabs, and tabs that return. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { figure, sleep } from "../process/nodes.ts"
+import { sleep } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
 import { checkHistory, latest, type Player, playing, until } from "./ledger.ts"
 import { gather } from "./tabFaults.ts"
@@ -12,10 +12,6 @@ describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () =
     const { players } = await gather(8, { viewsPerLog: 16 })
     const before = players.map(latest)
     await until("300 ticks", () => players.every((one, at) => latest(one).tick >= before[at]!.tick + 300))
-    const rates = players.map(latest).map(({ atMs, tick }, at) =>
-      1_000 * (tick - before[at]!.tick) / (atMs - before[at]!.atMs)
-    )
-    figure("ticks per second in the slowest of eight tabs", Math.min(...rates), "Hz")
     checkHistory(players)
   })
 

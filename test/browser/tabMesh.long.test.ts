@@ -58,7 +58,7 @@ const closeHost = async (players: ReadonlyArray<Player>): Promise<ReadonlyArray<
 describe.skipIf(findChromium() === null)("separate browsers (skipped without Chromium)", () => {
   test.each(Object.entries(relays))("meet at %s, and do not miss it once they play", async (_name, startRelay) => {
     const relay = startRelay()
-    const url = await serveStatic(await buildLedger("--relay", await relay.firstLine()))
+    const url = await serveStatic(await buildLedger(await relay.firstLine()))
     const [here, there] = [await startPlayers(), await startPlayers()]
     const players = [await here(url)]
     await playing(players)
@@ -75,7 +75,7 @@ describe.skipIf(findChromium() === null)("separate browsers (skipped without Chr
   })
 
   test.skipIf(!hasFirefox)("Firefox hosts and follows beside Chromium and Node (skipped without Firefox)", async () => {
-    const url = await serveStatic(await buildLedger("--relay", await relays["hostless meet"]().firstLine()))
+    const url = await serveStatic(await buildLedger(await relays["hostless meet"]().firstLine()))
     const [inFirefox, inChromium] = [await startFirefox(), await startPlayers()]
     const founder = await inFirefox(url)
     await playing([founder])

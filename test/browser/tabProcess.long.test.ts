@@ -13,7 +13,7 @@ const awayMs = soaked(15_000, 60_000)
 describe.skipIf(findChromium() === null)("tabs and a Node process (skipped without Chromium)", () => {
   test("each can host and die, and the process keeps the game while all tabs are closed", async () => {
     const open = await startPlayers()
-    const ada = await open(await serveStatic(await buildLedger("--relay", (await startRelay()).url)))
+    const ada = await open(await serveStatic(await buildLedger((await startRelay()).url)))
     await playing([ada])
     const link = ada.tab.page.url()
     const tabs = [ada, await open(link)]

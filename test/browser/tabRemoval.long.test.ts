@@ -14,7 +14,7 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
     async (game) => {
       const open = await profiles()
       const ada = await open(await meetAt(await buildSite(game)))
-      await seenCard(ada, "start", `start-${game}`)
+      await seenCard(ada, "start")
       const link = await startGame(ada)
       const pages = [ada, await open(link), await open(link)]
       const seats = []

@@ -1,4 +1,4 @@
-/** The screens of a static site, on a computer and a phone. The pictures are kept in `test-results/tabs`. */
+/** The screens of a static site, on a computer and a phone. */
 import { Redacted } from "effect"
 import { build } from "esbuild"
 import { strict as assert } from "node:assert"
@@ -28,15 +28,13 @@ import {
 
 const screens = { desktop: { width: 1280, height: 800 }, phone: { width: 375, height: 667 } }
 
-/** Waits for a card, and photographs it on each screen. */
-const show = async (page: Page, name: string, picture = name): Promise<void> => {
+/** Waits for a card, and checks that it fits each screen. */
+const show = async (page: Page, name: string): Promise<void> => {
   await card(page, name)
   for (const [screen, size] of Object.entries(screens)) {
     await page.setViewportSize(size)
-    await page.emulateMedia({ colorScheme: screen === "phone" ? "dark" : "light" })
-    await page.screenshot({ path: join(root, `test-results/tabs/${picture}-${screen}.png`) })
     const overflow = await page.locator("#hostless-shell dialog").evaluate((one) => one.scrollWidth - one.clientWidth)
-    assert.equal(overflow, 0, `${picture} is too wide for a ${screen}`)
+    assert.equal(overflow, 0, `${name} is too wide for a ${screen}`)
   }
 }
 
@@ -102,7 +100,6 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await guest.locator("dialog [data-diagnosis=no-stun]").waitFor()
     const notice = page.locator(".notice [data-diagnosis=no-stun]")
     await notice.waitFor()
-    await page.screenshot({ path: join(root, "test-results/tabs/notice.png") })
     await press(page, "Close")
     await notice.waitFor({ state: "detached" })
     await press(page, "Invite")
@@ -113,9 +110,9 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
   test("a guest reports that nobody is there, founds nothing, and joins when the founder returns", async () => {
     const open = await startBrowser()
     const { page } = await open(await serveStatic(await buildSite("gather")))
-    await show(page, "start", "start-without-relay")
+    await show(page, "start")
     await press(page, "Start a game")
-    await show(page, "invitation", "invitation-without-relay")
+    await show(page, "invitation")
     await press(page, "Continue")
     await entered(page)
     await until(page, ({ view }) => view)
@@ -158,13 +155,13 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     const url = await serveStatic(site)
     const open = await startBrowser()
     const { page } = await open(unusedLink(url), speaking("de"))
-    await show(page, "no-relay", "no-relay-german")
+    await show(page, "no-relay")
     await press(page, "Neues Spiel starten")
     await card(page, "start")
     await page.close()
 
     const { page: typed } = await open(unusedLink(url).slice(0, -1), speaking("es"))
-    await show(typed, "invalid", "invalid-spanish")
+    await show(typed, "invalid")
     await typed.close()
 
     configure(site, { relays: "wss://relay.example" })

@@ -1,39 +1,31 @@
-/** The templates that bring their own app, each played in three tabs. */
+/** Templates as static sites, each played in three tabs. */
 import { strict as assert } from "node:assert"
-import { join as path } from "node:path"
 import { describe, test } from "vitest"
-import { root } from "../process/commands.ts"
+import { join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { press } from "./tabs.ts"
-import { handOf, say, sitDown } from "./templatePages.ts"
-import { templateSites } from "./templateSites.ts"
+import { sitDown } from "./templatePages.ts"
+import { installTemplate } from "./templateProject.ts"
+import { inThreeTabs } from "./templateSites.ts"
 
 describe.skipIf(findChromium() === null)("a template as a static site (skipped without Chromium)", () => {
-  const threeTabs = templateSites("cards", "arena")
-
-  test("cards deals, and keeps each hand through a closed host and a reload", async () => {
-    const { errors, pages: [ada, bo, cleo], pages } = await threeTabs("cards", sitDown)
-    await ada.locator(".roster li").nth(2).waitFor()
-    for (const page of pages) await press(page, "Ready")
-    const hand = await handOf(bo)
-    await press(ada, "Draw a card")
-    await bo.locator(".moves", { hasText: "draws a card" }).waitFor()
-    await bo.screenshot({ path: path(root, "test-results/tabs/cards.png") })
+  test.each(["tick", "match", "committed"])("%s draws its scene, and outlives its host", async (template) => {
+    const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(await installTemplate(template))
+    await join(bo, "Bo")
+    await bo.locator("canvas").first().waitFor()
+    if (template === "committed") await until(bo, ({ log }) => log?.voters === 3)
+    const epoch = await known(bo, ({ epoch }) => epoch!)
     await ada.close()
-    await bo.reload()
-    const later = await handOf(bo)
-    assert.deepEqual(later.filter((card) => hand.includes(card)), hand)
-    await say(bo, "Still here")
-    await cleo.getByText("Bo Still here").waitFor()
+    await join(cleo, "Cleo")
+    await until(bo, ({ epoch, view }, before) => epoch! > before && Object.keys(view!.seats).length === 2, epoch)
+    assert.equal(await bo.getByText(/Could not load the scene|could not be drawn/).count(), 0)
     assert.deepEqual(errors(), [])
   })
 
   test("arena seats everyone, and outlives its host", async () => {
-    const { errors, pages: [ada, bo, cleo] } = await threeTabs("arena")
+    const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(await installTemplate("arena"))
     await sitDown(bo, "Bo")
     const host = (await cleo.locator("#status[data-state=connected]").textContent())!
     await bo.locator("#scores .self").waitFor()
-    await bo.screenshot({ path: path(root, "test-results/tabs/arena.png") })
     await ada.close()
     await cleo.locator("#status[data-state=connected]", { hasNotText: host }).waitFor()
     await sitDown(cleo, "Cleo")

@@ -1,6 +1,6 @@
 /** A new version of the `cards` template is published while three tabs play. */
 import { strict as assert } from "node:assert"
-import { cpSync, readFileSync, writeFileSync } from "node:fs"
+import { cpSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
@@ -9,12 +9,7 @@ import { eventually, node, program, temporaryDirectory } from "../process/nodes.
 import { findChromium } from "./chromium.ts"
 import { configure, entered, press, serveStatic, startBrowser, startGame, type Tab, timeouts } from "./tabs.ts"
 import { copyTemplate, handOf, say, sitDown } from "./templatePages.ts"
-
-const edit = (file: string, from: string | RegExp, to: string): void => {
-  const text = readFileSync(file, "utf8")
-  assert.notEqual(text.replace(from, to), text, `${from} in ${file}`)
-  writeFileSync(file, text.replace(from, to))
-}
+import { edit } from "./templateProject.ts"
 
 /** Version 2 keeps the hands in a field of another name, and its migration leaves a line in the chat. */
 const upgrade = (project: string): void => {

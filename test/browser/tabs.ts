@@ -3,7 +3,7 @@
  * page look visible, so this starts the browser itself and attaches to it.
  */
 import { strict as assert } from "node:assert"
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
+import { readFileSync, writeFileSync } from "node:fs"
 import { readFile } from "node:fs/promises"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
@@ -199,19 +199,4 @@ export const entered = async (page: Page): Promise<void> => {
       throw new Error(`The shell still says: ${await page.locator("#hostless-shell dialog").innerText()}`, { cause })
     }
   )
-}
-
-/** Photographs a page on a phone and on a desktop, if `PICTURES` names a directory. */
-export const picture = async (page: Page, name: string): Promise<void> => {
-  const directory = process.env["PICTURES"]
-  if (directory === undefined) return
-  mkdirSync(directory, { recursive: true })
-  const before = page.viewportSize() ?? { width: 720, height: 700 }
-  for (const [width, height, colorScheme] of [[390, 800, "dark"], [1280, 800, "light"]] as const) {
-    await page.setViewportSize({ width, height })
-    await page.emulateMedia({ colorScheme })
-    await page.waitForTimeout(700)
-    await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` })
-  }
-  await page.setViewportSize(before)
 }

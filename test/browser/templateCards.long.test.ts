@@ -1,42 +1,24 @@
-/** The `cards` template, in development and on three nodes. */
+/** The `cards` template on three nodes. */
 import { strict as assert } from "node:assert"
-import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { root } from "../process/commands.ts"
+import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { press } from "./tabs.ts"
-import { pictures, templateApp, until } from "./templateApp.ts"
+import { onThreeNodes, until } from "./templateApp.ts"
 import { sitDown } from "./templatePages.ts"
 
 describe.skipIf(findChromium() === null)("the cards template (skipped without Chromium)", () => {
-  const { develop, first, start } = templateApp("cards")
+  const browser = browsing()
 
-  test("cards: npm run dev plays against bots", async () => {
-    const { errors, page } = await develop()
-    for (const count of [1, 2, 3]) {
-      await press(page, "Add a bot")
-      await page.locator(".roster li").nth(count).waitFor()
-    }
-    await press(page, "Ready")
-    await page.locator(".hand").waitFor()
-    await page.getByRole("textbox", { name: "Message" }).fill("Good luck!")
-    await press(page, "Send")
-    await press(page, "Draw a card")
-    await page.locator(".moves", { hasText: /plays|claims/ }).waitFor()
-    await page.locator(".hand .card:enabled").first().waitFor()
-    await page.screenshot({ path: join(pictures, "docs/images/cards.png"), animations: "disabled" })
-    assert.deepEqual(errors, [])
-  })
-
-  test("cards: both players keep their seat, hand and score, and a spectator can chat", async () => {
-    const { ada, bo, failOver, last } = await start()
+  test("both players keep their seat, hand and score, and a spectator can chat", async () => {
+    const { ada, bo, failOver, last } = await onThreeNodes(browser, "cards")
     const pages = [ada, bo]
     await Promise.all(pages.map((page) => page.locator(".roster li").nth(1).waitFor()))
     for (const page of pages) await press(page, "Ready")
     await ada.locator(".hand").waitFor()
 
-    const { page: cleo } = await first.open(last.page)
+    const { page: cleo } = await browser.open(last.page)
     await sitDown(cleo, "Cleo")
     await cleo.locator(".watching").waitFor()
     await cleo.getByRole("textbox", { name: "Message" }).fill("No bluffing, you two")
@@ -66,15 +48,11 @@ describe.skipIf(findChromium() === null)("the cards template (skipped without Ch
     })
     for (const page of pages) await page.locator(".player.turn").waitFor()
 
-    await bo.screenshot({ path: join(root, "test-results", "template-cards-phone.png"), animations: "disabled" })
     const before = await Promise.all(pages.map(shownOn))
     assert.deepEqual(before[0]!.hand.filter((card) => before[1]!.hand.includes(card)), [])
     await failOver(async () => {
-      for (const [index, { hand, points, seat }] of before.entries()) {
-        const now = await shownOn(pages[index]!)
-        // The turn timer may have added a card meanwhile.
-        const kept = now.hand.filter((card) => hand.includes(card))
-        assert.deepEqual({ ...now, hand: kept }, { hand, points, seat })
+      for (const [index, shown] of before.entries()) {
+        assert.deepEqual(await shownOn(pages[index]!), shown)
         await pages[index]!.getByRole("textbox", { name: "Message" }).fill(`Still here at ${Date.now()}`)
         const text = await pages[index]!.getByRole("textbox", { name: "Message" }).inputValue()
         await press(pages[index]!, "Send")

@@ -3,21 +3,18 @@ import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
-import { complete } from "../process/commands.ts"
-import { agreed, Lan, node, untilAll } from "../process/nodes.ts"
+import { agreed, Lan, untilAll } from "../process/nodes.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { copyTemplate } from "./templatePages.ts"
-import { desktop, phone, photograph, plays, seatsAt, server, updated } from "./updatedServers.ts"
+import { buildApp, builtTemplate } from "./templatePages.ts"
+import { desktop, phone, plays, seatsAt, server, updated } from "./updatedServers.ts"
 
 describe.skipIf(findChromium() === null)("a faulty update of two servers (needs Chromium)", () => {
   const browser = browsing({ webgl: false })
 
   test.each(Object.keys(plays))("%s says that the match is saved, and returns to it by itself", async (name) => {
-    const [lan, project] = [new Lan(), copyTemplate(name)]
+    const [lan, project] = [new Lan(), await builtTemplate(name)]
     const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
-    const build = () => complete(project, node, "node_modules/vite/bin/vite.js", "build", "--no-emptyOutDir")
-    await build()
     const [one, two] = ["one", "two"].map((own) => server(lan, own, "--game", rules, "--app", app))
     const nodes = [await one!(), await two!()] as const
     await untilAll("one cluster", nodes, agreed)
@@ -28,12 +25,11 @@ describe.skipIf(findChromium() === null)("a faulty update of two servers (needs 
 
     const corrected = readFileSync(rules, "utf8").replace(...updated)
     writeFileSync(rules, corrected.replace("1: (state) => state", "1: () => ({})"))
-    await build()
+    await buildApp(project)
     await two!()
     await one!()
-    for (const [size, page] of [["desktop", ada], ["phone", bo]] as const) {
+    for (const page of [ada, bo]) {
       await page.getByText("Your match is saved").waitFor()
-      await photograph(page, `${name}-saved-${size}`)
     }
     writeFileSync(rules, corrected)
     await two!()

@@ -1,27 +1,22 @@
-/** The `party` template's own checks, and its server file under the Vite plugin. */
+/** The `party` template's server file. */
 import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { describe, onTestFinished, test } from "vitest"
+import { describe, test } from "vitest"
 import { complete } from "../process/commands.ts"
 import { eventually, node, Run } from "../process/nodes.ts"
 import { hasPostgres } from "../process/postgres.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { partyBackend } from "./partyBackend.ts"
-import { installParty } from "./partyTemplate.ts"
 import { press } from "./tabs.ts"
+import { installTemplate } from "./templateProject.ts"
 
 describe.skipIf(findChromium() === null)("the party template (skipped without Chromium)", () => {
-  const project = installParty()
   const browser = browsing()
 
-  test("passes its tests and a simulation", async () => {
-    assert.match(await complete(project, "npm", "test"), /[1-9]\d* passed/)
-    await complete(project, "npm", "run", "simulate", "--", "--seed", "1", "--duration", "15s")
-  })
-
   test.skipIf(!hasPostgres)("the dev server runs the server file, and restarts when it changes", async () => {
+    const project = await installTemplate("party")
     const { env, tokenOf } = await partyBackend(project)
     const settings = { ...env, VITE_TOKEN_URL: `data:,${tokenOf("ada")}` }
     const launcher = [node, join(project, "node_modules/.bin/vite"), project] as const
@@ -35,12 +30,12 @@ describe.skipIf(findChromium() === null)("the party template (skipped without Ch
 
     const file = join(project, "server.ts")
     const source = readFileSync(file, "utf8")
-    onTestFinished(() => writeFileSync(file, source))
     writeFileSync(file, source.replace("audience: setting(\"AUTH_AUDIENCE\")", "audience: \"another game\""))
     await page.getByText("Please sign in to play.").waitFor()
   })
 
   test.skipIf(!hasPostgres)("a result that is delivered twice counts once", async () => {
+    const project = await installTemplate("party")
     const { env, sql } = await partyBackend(project)
     writeFileSync(join(project, ".env.production"), "VITE_TOKEN_URL=/token\n")
     await complete(project, "npm", "run", "build")

@@ -5,13 +5,13 @@ import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { complete } from "../process/commands.ts"
 import { findChromium } from "./chromium.ts"
-import { installParty, phoneSize, playParty, tvSize } from "./partyTemplate.ts"
+import { phoneSize, playParty, tvSize } from "./partyTemplate.ts"
+import { installScripted } from "./scriptedTemplates.ts"
 import { configure, press, startBrowser, startRelay, type Tab, timeouts } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("the party template between tabs (skipped without Chromium)", () => {
-  const project = installParty()
-
   test("the drawing outlives the TV, and another TV takes its place", async () => {
+    const project = await installScripted("party")
     await complete(project, "npm", "run", "build:web")
     const site = join(project, "dist-web")
     configure(site, { timeouts })

@@ -4,22 +4,19 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { complete } from "../process/commands.ts"
-import { Lan, node } from "../process/nodes.ts"
+import { Lan } from "../process/nodes.ts"
 import { browsing, comes, join as joinAs, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { newProject } from "./party.ts"
-import { copyTemplate } from "./templatePages.ts"
-import { desktop, phone, photograph, plays, seatsAt, server, updated } from "./updatedServers.ts"
+import { buildApp, builtTemplate } from "./templatePages.ts"
+import { desktop, phone, plays, seatsAt, server, updated } from "./updatedServers.ts"
 
 describe.skipIf(findChromium() === null)("an update of the server (needs Chromium)", () => {
   const browser = browsing({ webgl: false })
 
   test.each(Object.keys(plays))("%s returns to its seats, although the old page is served once more", async (name) => {
-    const project = copyTemplate(name)
+    const project = await builtTemplate(name)
     const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
-    const build = () => complete(project, node, "node_modules/vite/bin/vite.js", "build", "--no-emptyOutDir")
-    await build()
     const restart = server(new Lan(), "one", "--game", rules, "--app", app)
     const first = await restart()
     const [{ page: ada }, { page: bo }] = [
@@ -43,7 +40,7 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     bo.on("domcontentloaded", () => loads++)
     await stale(bo)
     writeFileSync(rules, readFileSync(rules, "utf8").replace(...updated))
-    await build()
+    await buildApp(project)
     const waiting = bo.getByText("Waiting for the new version to load").waitFor()
     const second = await restart()
     await waiting
@@ -52,12 +49,11 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     assert.deepEqual(await kept(), before)
     assert.equal(loads, 2)
 
-    for (const [size, page] of [["desktop", ada], ["phone", bo]] as const) {
+    for (const page of [ada, bo]) {
       await stale(page)
       await page.evaluate(() => sessionStorage.setItem("hostless:reload", JSON.stringify([6, Date.now(), 0, 0])))
       await page.reload()
       await page.getByText("the new version did not load").waitFor()
-      await photograph(page, `${name}-${size}`)
     }
   })
 
@@ -79,8 +75,5 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
     edit(updated[1], "version: 3,")
     await restart()
     await page.getByText("The new version did not load").waitFor()
-    await photograph(page, "page-desktop")
-    await page.setViewportSize(phone.viewport)
-    await photograph(page, "page-phone")
   })
 })

@@ -1,5 +1,4 @@
 /** Servers that restart with another version of a template's game, and players on its page. */
-import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { eventually, type Lan, RealNode, temporaryDirectory } from "../process/nodes.ts"
 import { enter } from "./partyTemplate.ts"
@@ -29,15 +28,6 @@ export const seatsAt = (at: RealNode, count: number) =>
     const present = (await at.status()).players.filter(({ away }) => !away)
     return present.length === count ? present.map(({ name, room, seat }) => [room, seat, name]) : null
   })
-
-/** Photographs a page in both themes, if `PICTURES` names a directory. */
-export const photograph = async (page: Page, name: string): Promise<void> => {
-  const directory = process.env["PICTURES"]
-  for (const colorScheme of directory === undefined ? [] : ["dark", "light"] as const) {
-    await page.emulateMedia({ colorScheme })
-    await page.screenshot({ path: join(directory!, `${name}-${colorScheme}.png`) })
-  }
-}
 
 /** Seats Ada and Bo. Returns a function that reads what must be the same after the update. */
 type Play = (ada: Page, bo: Page, link: string) => Promise<() => Promise<unknown>>

@@ -1,20 +1,16 @@
-/** What pages show when players cannot connect. The pictures are kept in `test-results/diagnosis`. */
-import { join } from "node:path"
+/** What pages show when players cannot connect. */
 import type { Page } from "playwright-core"
 import { assert, describe, test } from "vitest"
 import { barriers } from "../browser/axe.ts"
 import { join as sitDown } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
 import { buildSite, configure, entered, press, startBrowser } from "../browser/tabs.ts"
-import { root } from "../process/commands.ts"
 import { missing, startInternet } from "./internet.ts"
 import { startCoturn, startMeet, stunUrls, turnUrls, turnUser } from "./servers.ts"
 
-const photograph = async (page: Page, name: string): Promise<void> => {
-  for (const [width, height, colorScheme] of [[375, 667, "dark"], [1280, 800, "light"]] as const) {
+const checkWidth = async (page: Page, name: string): Promise<void> => {
+  for (const [width, height] of [[375, 667], [1280, 800]] as const) {
     await page.setViewportSize({ width, height })
-    await page.emulateMedia({ colorScheme })
-    await page.screenshot({ path: join(root, `test-results/diagnosis/${name}-${width}.png`) })
     assert.isAtMost(await page.evaluate<number>("document.documentElement.scrollWidth"), width, `${name} is too wide`)
   }
 }
@@ -39,14 +35,14 @@ describe.skipIf(missing !== null)(`a diagnosis (needs ${missing ?? "nothing more
 
       await guest.locator("dialog [data-causes='strict-nat-here turn-refused']", { hasText: "Keine Verbindung zu" })
         .waitFor()
-      await photograph(guest, "guest")
+      await checkWidth(guest, "guest")
       assert.deepEqual(await barriers(guest, "the diagnosis"), [])
       await host.locator("dialog [data-causes='strict-nat-there turn-refused']").waitFor()
-      await photograph(host, "invitation")
+      await checkWidth(host, "invitation")
       await press(host, "Continue")
       await sitDown(host)
       await host.locator(".host-line [data-diagnosis=turn-refused]").waitFor()
-      await photograph(host, "host")
+      await checkWidth(host, "host")
 
       await coturn.kill()
       await startCoturn(internet)
@@ -54,7 +50,7 @@ describe.skipIf(missing !== null)(`a diagnosis (needs ${missing ?? "nothing more
       await host.locator(".nodes summary").click()
       await host.locator(".nodes tr[data-route=turn]", { hasText: /via TURN.*ms/ }).waitFor()
       await host.locator("[data-diagnosis]").first().waitFor({ state: "detached" })
-      await photograph(host, "routes")
+      await checkWidth(host, "routes")
     }
   )
 })

@@ -8,7 +8,7 @@ import type { State } from "../../program/templates/duel/schemas.ts"
 import type { Room } from "../../src/client/index.ts"
 import { press, startBrowser, type Tab } from "../browser/tabs.ts"
 import { copyTemplate, sitDown } from "../browser/templatePages.ts"
-import { eventually, figure } from "../process/nodes.ts"
+import { eventually } from "../process/nodes.ts"
 import type { Internet } from "./internet.ts"
 
 /** The first frame after a key went down. */
@@ -107,7 +107,6 @@ export const play = async (tabs: ReadonlyArray<Tab>, distant: number): Promise<v
   assert.ok(pings.filter((ms) => ms >= 195).length >= distant, `round trips of ${pings} ms`)
   for (const [at, all] of responses.entries()) {
     const early = all.filter(({ isConfirmed }) => !isConfirmed).length
-    figure(`moves drawn before their confirmation, at ${Math.round(pings[at]!)} ms`, early, `of ${all.length}`)
     assert.equal(all.length, 10)
     assert.deepEqual(all.filter((response) => !isDrawn(response)), [])
     assert.ok(all.some(({ waiting }) => !waiting), "the host stalled throughout")
@@ -118,7 +117,6 @@ export const play = async (tabs: ReadonlyArray<Tab>, distant: number): Promise<v
   const [first, second] = await Promise.all([ada, bo].map((page) => page.evaluate(() => JSON.stringify(seen.states))))
     .then((all) => all.map((text): typeof seen.states => JSON.parse(text)))
   const common = Object.keys(first!).map(Number).filter((tick) => tick in second!)
-  figure("confirmed states compared", common.length, "")
   for (const tick of common) assert.deepEqual(first![tick], second![tick])
   assert.equal(first![common.at(-1)!]!.phase, "over")
   await ada.getByRole("heading", { name: "You win" }).waitFor()

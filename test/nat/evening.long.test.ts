@@ -6,12 +6,12 @@
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { checkHistory, hostOf, latest, longestGapMs, playing, until } from "../browser/ledger.ts"
-import { figure, sleep } from "../process/nodes.ts"
+import { checkHistory, hostOf, latest, playing, until } from "../browser/ledger.ts"
+import { sleep } from "../process/nodes.ts"
 import { soaked } from "../setup/soak.ts"
 import { gather, missing, publish } from "./game.ts"
 import { type Nat, startInternet } from "./internet.ts"
-import { type Resident, residentOf, routesOf } from "./players.ts"
+import { type Resident, residentOf } from "./players.ts"
 
 const setting = (name: string, usual: number): number => Number(process.env[name] ?? usual)
 const minutes = setting("NAT_MINUTES", soaked(0.5, 15))
@@ -51,32 +51,22 @@ describe.skipIf(missing !== null)(`five players on the internet (needs ${missing
       assert.deepEqual([...new Set(causes().concat("handover"))].sort(), ["handover", "start"])
     }
     const handovers = latest(players[0]!).epoch - epoch
-    figure("handovers", handovers, "")
     assert.ok(handovers <= 2, `the host role moved ${handovers} times`)
     checkHistory(players)
-    for (const player of players) {
-      const { home, kind } = player
-      figure(`longest pause of a ${kind} (${home.nat}; ${await routesOf(player)})`, longestGapMs(player, beganMs))
-    }
 
     for (const fault of ["closed", "killed"] as const) {
-      const gapsMs: Array<number> = []
       for (let round = 0; round < rounds; round++) {
         const victim = await hostOf(players)
         const others = players.filter((one) => one !== victim)
         const end = fault === "closed" ? victim.close : await victim.prepareKill()
-        const [sinceMs, before] = [Date.now(), latest(victim).epoch]
+        const before = latest(victim).epoch
         await end()
         await until("a new host", () => others.every((one) => latest(one).epoch > before))
         await playing(others)
-        gapsMs.push(Math.max(...others.map((one) => longestGapMs(one, sinceMs))))
         await victim.join(link)
         await playing(players)
         checkHistory(players)
       }
-      gapsMs.sort((a, b) => a - b)
-      figure(`longest pause with the host ${fault}, p50`, gapsMs[Math.floor(rounds / 2)]!)
-      figure(`longest pause with the host ${fault}, maximum`, gapsMs.at(-1)!)
     }
   })
 })

@@ -31,18 +31,19 @@ describe.skipIf(missing !== null)(`the ladder of routes (needs ${missing ?? "not
     checkHistory([ada, bo, cy])
   })
 
-  test.each(kinds)("in relay-only mode, a %s sends nothing to the other home", async (kind) => {
+  const relayed = [["tab", "turn"], ["process", "turn"], ["process", "meet"]] as const
+  test.each(relayed)("in relay-only mode, a %s uses %s, and sends nothing to the other home", async (kind, route) => {
     const internet = await startInternet()
     internet.core.sh(
       "nft 'table ip watch { chain forward { type filter hook forward priority 0; counter; }; }'"
     )
-    const site = await publish(internet, ["stun", "turn", "meet"], { relayOnly: true, timeouts })
+    const site = await publish(internet, ["stun", route, "meet"], { relayOnly: true, timeouts })
     const players = [
       await residentOf(kind, await internet.addHome("open")),
       await residentOf(kind, await internet.addHome("open"))
     ]
     await gather(site, players)
-    await untilRoutes(players[0]!, "turn")
+    await untilRoutes(players[0]!, route)
     await playing(players)
     // The servers are on the core itself, so it forwards only what goes from home to home.
     assert.match(internet.core.sh("nft list table ip watch"), /counter packets 0 /)

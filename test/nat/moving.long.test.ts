@@ -2,7 +2,7 @@
 import { describe, test } from "vitest"
 import { checkHistory, hostOf, longestGapMs, playing } from "../browser/ledger.ts"
 import { stopwatch } from "../process/machine.ts"
-import { figure, sleep } from "../process/nodes.ts"
+import { sleep } from "../process/nodes.ts"
 import { gather, missing, publish, type Service } from "./game.ts"
 import { type Home, startInternet } from "./internet.ts"
 import { kinds, residentOf, untilRoutes } from "./players.ts"
@@ -16,7 +16,7 @@ const changes: Readonly<Record<string, (home: Home) => void>> = {
 }
 
 describe.skipIf(missing !== null)(`a changed network (needs ${missing ?? "nothing more"})`, () => {
-  test.each(cases)("a %s keeps its seat, with %s", async (kind, name, services) => {
+  test.each(cases)("a %s keeps its seat, with %s", async (kind, _name, services) => {
     const internet = await startInternet()
     const site = await publish(internet, services)
     const resident = async () => residentOf(kind, await internet.addHome("port-restricted", { delayMs: 15 }))
@@ -33,8 +33,7 @@ describe.skipIf(missing !== null)(`a changed network (needs ${missing ?? "nothin
         // Packets that were already past the router still arrive.
         await sleep(500)
         await playing(players)
-        figure(`pause of a ${role} that ${change} (${kind}, ${name})`, longestGapMs(mover, sinceMs))
-        watch.within("the pause", longestGapMs(mover, sinceMs), 5_000)
+        watch.within(`the pause of a ${role} that ${change}`, longestGapMs(mover, sinceMs), 5_000)
         checkHistory(players)
       }
     }

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { checkHistory, playing } from "../browser/ledger.ts"
 import { stopwatch } from "../process/machine.ts"
-import { eventually, figure, now } from "../process/nodes.ts"
+import { eventually, now } from "../process/nodes.ts"
 import { missing, publish, type Service } from "./game.ts"
 import { type Nat, nats, startInternet } from "./internet.ts"
 import { type Kind, type Resident, residentOf, untilRoutes } from "./players.ts"
@@ -54,12 +54,10 @@ describe.skipIf(missing !== null)(`every pair of NATs (needs ${missing ?? "nothi
       const [watch, beganMs] = [stopwatch(), now()]
       if (expected !== undefined && !services.includes("turn") && !services.includes("meet")) {
         const codes = await Promise.all(players.map(diagnosisOf))
-        figure(`${name}, ${pair.join(" and ")}: ${codes.join(" and ")}`, now() - beganMs)
         assert.deepEqual(codes, expected)
         watch.within("the diagnosis", now() - beganMs, 10_000)
       } else {
         await playing(players)
-        figure(`${name}, ${pair.join(" and ")}: playing`, now() - beganMs)
         if (expected !== undefined) await untilRoutes(players[0], services.includes("turn") ? "turn" : "meet")
         else if (services.includes("stun")) await untilRoutes(players[0], "direct")
         await playing(players)

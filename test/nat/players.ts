@@ -106,7 +106,7 @@ export const residentOf = async (kind: Kind, home: Home): Promise<Resident> =>
   kind === "tab" ? inTab(home) : inProcess(home)
 
 /** The routes to a player's peers, sorted. */
-export const routesOf = async ({ report }: Resident): Promise<string> =>
+const routesOf = async ({ report }: Resident): Promise<string> =>
   ((await report()).routes?.peers ?? []).flatMap(({ route }) => route ?? []).sort().join(" ")
 
 export const untilRoutes = (player: Resident, routes: string): Promise<true> =>

@@ -1,4 +1,4 @@
-/** The `party` template on three servers with its server file, as in docs/ship-a-game.md. */
+/** The `party` template on three servers with its server file and the default timeouts, as in docs/ship-a-game.md. */
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -9,17 +9,18 @@ import { hasPostgres } from "../process/postgres.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { partyBackend } from "./partyBackend.ts"
-import { enter, installParty, phoneSize, playParty, tvSize } from "./partyTemplate.ts"
+import { enter, phoneSize, playParty, tvSize } from "./partyTemplate.ts"
+import { installScripted } from "./scriptedTemplates.ts"
 
 const key = "0123456789abcdef0123456789abcdef"
 
 describe.skipIf(findChromium() === null || !hasPostgres)(
   "the party template on servers (needs Chromium and PostgreSQL)",
   () => {
-    const project = installParty()
     const browser = browsing()
 
     test("the drawing outlives its server, and the result reaches the leaderboard", async () => {
+      const project = await installScripted("party")
       writeFileSync(join(project, ".env.production"), `VITE_TOKEN_URL=/token\nVITE_GAME_KEY=${key}\n`)
       const [{ env, nodes, sql, url }] = await Promise.all([
         partyBackend(project),

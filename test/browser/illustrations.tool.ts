@@ -1,4 +1,4 @@
-/** Makes the pictures in the docs. `npm run illustrations` writes them in place, and other runs write to `test-results`. */
+/** `npm run illustrations`: regenerates the images in the docs. It needs Chromium and ffmpeg. */
 import { writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"
 import { assert, describe, it, onTestFinished } from "vitest"
@@ -7,11 +7,13 @@ import { Gather } from "../../src/games/Gather.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 import { Lan, Run, sleep, temporaryDirectory } from "../process/nodes.ts"
 import { browsing, join, until } from "./browsing.ts"
-import { findChromium, launch } from "./chromium.ts"
+import { launch } from "./chromium.ts"
 import { arrived, startLab } from "./labPage.ts"
-import { clickVisibly, hasFfmpeg, record } from "./recording.ts"
-
-const below = process.env["npm_lifecycle_event"] === "illustrations" ? "" : "test-results/"
+import { phoneSize, playParty, tvSize } from "./partyTemplate.ts"
+import { clickVisibly, record } from "./recording.ts"
+import { desktop } from "./templateApp.ts"
+import { againstBots } from "./templateBots.ts"
+import { startDevServer } from "./templateProject.ts"
 
 const scenes: Record<string, readonly [address: () => Promise<string>, pose: (page: Page) => Promise<unknown>]> = {
   "docs/images/lab.png": [async () => `${await startLab()}#chapter=10-older-terms&step=5`, arrived],
@@ -38,18 +40,39 @@ const scenes: Record<string, readonly [address: () => Promise<string>, pose: (pa
   ]
 }
 
-describe.skipIf(findChromium() === null)("illustrations", () => {
+describe("illustrations", () => {
   const { open } = browsing()
   it.each(Object.entries(scenes))("%s", async (path, [address, pose]) => {
     const { errors, page } = await open(await address(), { viewport: { width: 1280, height: 800 } })
     await pose(page)
     await sleep(1_000)
-    await page.screenshot({ path: below + path })
+    await page.screenshot({ path })
     assert.isEmpty(errors)
   })
 })
 
-describe.skipIf(findChromium() === null || !hasFfmpeg())("animations (need ffmpeg)", () => {
+describe("templates", () => {
+  const { open } = browsing()
+
+  it.each(Object.entries(againstBots))("docs/images/%s.png", async (template, play) => {
+    const { page } = await open(await startDevServer(template), desktop)
+    await play(page)
+    await page.screenshot({ path: `docs/images/${template}.png`, animations: "disabled" })
+  })
+
+  it("docs/images/party.png", async () => {
+    const url = await startDevServer("party")
+    await playParty({
+      open: async (who, link = url) =>
+        (await open(link, who === "TV" ? { viewport: tvSize } : { viewport: phoneSize, hasTouch: true })).page,
+      needsAdmission: false,
+      kill: async (_host, tv) => tv,
+      onGuesses: (tv) => tv.screenshot({ path: "docs/images/party.png", animations: "disabled" })
+    })
+  })
+})
+
+describe("animations", () => {
   const path = "docs/images/failover.gif"
   it(path, async () => {
     const url = await new Run(["demo", "failover", "--headless"]).firstLine()
@@ -62,7 +85,7 @@ describe.skipIf(findChromium() === null || !hasFfmpeg())("animations (need ffmpe
     await page.goto(url)
     await page.locator(".canvas canvas").waitFor()
     await until(page, ({ banner, view }) => view!.clock > 480 && banner === null)
-    await record(page, below + path, async () => {
+    await record(page, path, async () => {
       await sleep(1_200)
       await clickVisibly(page.locator(".demo .primary:enabled"))
       await page.locator(".demo-good").waitFor()

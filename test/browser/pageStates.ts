@@ -1,10 +1,6 @@
-/**
- * `npm run pictures`: screenshots of every page state, on desktops and phones, light and dark, in
- * `test-results/pictures`. It fails on clipped or overlapping text, and on serious accessibility violations.
- */
-import { mkdirSync, rmSync } from "node:fs"
+/** Every state of the built-in page, and the screens that it must fit. */
 import type { BrowserContextOptions, Page } from "playwright-core"
-import { afterAll, assert, describe, it } from "vitest"
+import { assert } from "vitest"
 import * as Match from "../../src/core/Match.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { gatherRules } from "../../src/games/gather/Field.ts"
@@ -12,18 +8,13 @@ import type { GatherState } from "../../src/games/gather/Schemas.ts"
 import { Pong, Raftian } from "../../src/games/index.ts"
 import type { PongState } from "../../src/games/pong/Schemas.ts"
 import { english } from "../../src/web/app/words/English.ts"
-import { barriers } from "./axe.ts"
-import { browsing, isDrawn, join, tokenOf, until } from "./browsing.ts"
-import { findChromium } from "./chromium.ts"
+import { type Browsing, isDrawn, join, tokenOf, until } from "./browsing.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
-import { type Flaw, flaws } from "./flaws.ts"
-
-const directory = "test-results/pictures"
 
 const colors = ["#e8503a", "#3fa35b", "#3f9bdc", "#8257d4", "#ea5f8b", "#70809a"]
 
 const touched = { hasTouch: true, isMobile: true } as const
-const machines: { readonly [name: string]: BrowserContextOptions } = {
+const screens: { readonly [name: string]: BrowserContextOptions } = {
   desk: { viewport: { width: 1280, height: 800 } },
   wall: { viewport: { width: 1920, height: 1080 } },
   phone: { viewport: { width: 390, height: 844 }, ...touched },
@@ -91,7 +82,7 @@ const states: { readonly [name: string]: State } = {
         page.waitForEvent("download"),
         page.getByRole("button", { name: "Save as image" }).click()
       ])
-      await picture.saveAs(`${directory}/evening.png`)
+      assert.isNull(await picture.failure())
     }
   },
   invitation: {
@@ -278,42 +269,35 @@ const states: { readonly [name: string]: State } = {
   "playing-es": { plays: true, bots: 4, context: { locale: "es" } }
 }
 
-describe.skipIf(findChromium() === null)("pictures", () => {
-  const { atEnd, open } = browsing()
-  rmSync(directory, { recursive: true, force: true })
-  mkdirSync(directory, { recursive: true })
-  const found: Array<string> = []
-  afterAll(() => console.log(`${directory}: ${found.length === 0 ? "nothing wrong" : found.join("\n")}`))
-
-  const look = async (page: Page, name: string): Promise<ReadonlyArray<string>> => {
-    const wrong: Array<string> = []
-    for (const colorScheme of ["light", "dark"] as const) {
-      await page.emulateMedia({ colorScheme })
-      await page.waitForTimeout(500)
-      await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` })
-      wrong.push(...await barriers(page, `${name}, ${colorScheme}`))
-    }
-    const cut: ReadonlyArray<Flaw> = await page.evaluate(flaws)
-    return [...wrong, ...cut.map(({ text, what }) => `${name}: “${text}” ${what}`)]
+/** Brings a page into a state and into those that follow it, and calls `inspect` in each. */
+export const visitState = async (
+  { atEnd, open }: Browsing,
+  state: string,
+  screen: string,
+  inspect: (page: Page, name: string) => Promise<void>
+): Promise<void> => {
+  const { context, later = {}, plays = false, reach, ...options } = states[state]!
+  const fixture = await start({ game: Gather, ...options })
+  atEnd(fixture.stop)
+  const { page } = await open(fixture.page, { ...screens[screen], ...context, bypassCSP: true })
+  await until(page, ({ view }) => view !== null)
+  if (plays) await join(page, "Cleopatra Selene")
+  await reach?.(fixture, page)
+  await inspect(page, `${state}-${screen}`)
+  for (const [next, advance] of Object.entries(later)) {
+    await advance(page)
+    await inspect(page, `${next}-${screen}`)
   }
+}
 
-  for (
-    const [state, { context: own, later = {}, plays = false, reach, ...options }] of Object.entries(states)
-  ) {
-    it.each(Object.entries(machines))(`${state}, on a %s`, async (machine, context) => {
-      const fixture = await start({ game: Gather, ...options })
-      atEnd(fixture.stop)
-      const { page } = await open(fixture.page, { ...context, ...own, bypassCSP: true })
-      await until(page, ({ view }) => view !== null)
-      if (plays) await join(page, "Cleopatra Selene")
-      await reach?.(fixture, page)
-      const wrong = [...await look(page, `${state}-${machine}`)]
-      for (const [next, goOn] of Object.entries(later)) {
-        await goOn(page)
-        wrong.push(...await look(page, `${next}-${machine}`))
-      }
-      found.push(...wrong)
-      assert.isEmpty(wrong, wrong.join("\n"))
-    })
+export const statesOnScreens: ReadonlyArray<readonly [state: string, screen: string]> = Object.keys(states)
+  .flatMap((state) => Object.keys(screens).map((screen) => [state, screen] as const))
+
+/** Calls `inspect` in the light and the dark theme, after the colours' transitions. */
+export const inBothThemes = async (page: Page, inspect: (theme: string) => Promise<unknown>): Promise<void> => {
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme })
+    await page.waitForTimeout(500)
+    await inspect(colorScheme)
   }
-})
+}

@@ -1,27 +1,16 @@
-/** The `arena` template, in development and on three nodes. */
+/** The `arena` template on three nodes. */
 import { strict as assert } from "node:assert"
-import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { root } from "../process/commands.ts"
+import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { pictures, templateApp, until } from "./templateApp.ts"
+import { onThreeNodes, until } from "./templateApp.ts"
 
 describe.skipIf(findChromium() === null)("the arena template (skipped without Chromium)", () => {
-  const { develop, start } = templateApp("arena")
+  const browser = browsing()
 
-  test("arena: npm run dev plays against bots", async () => {
-    const { errors, page } = await develop()
-    await page.locator("#scores .self").waitFor()
-    await page.mouse.move(900, 300)
-    await page.mouse.down()
-    await page.locator("#scores li:not(.self) b", { hasText: /[3-9]\d/ }).first().waitFor()
-    await page.screenshot({ path: join(pictures, "docs/images/arena.png") })
-    assert.deepEqual(errors, [])
-  })
-
-  test("arena: both players keep their seat and score", async () => {
-    const { ada, bo, failOver, last } = await start()
+  test("both players keep their seat and score", async () => {
+    const { ada, bo, failOver, last } = await onThreeNodes(browser, "arena")
     const pages = [ada, bo]
     const shownOn = async (page: Page) => ({
       seat: Number(await page.locator("#scores .self").getAttribute("data-seat")),
@@ -61,6 +50,5 @@ describe.skipIf(findChromium() === null)("the arena template (skipped without Ch
         assert.ok(now.gems >= gems, `${gems} gems became ${now.gems}`)
       }
     })
-    await bo.screenshot({ path: join(root, "test-results", "template-arena-phone.png") })
   })
 })

@@ -1,0 +1,32 @@
+/** Fixes the templates' random choices and lengthens their timers, so that neither luck nor load changes a test's course. */
+import { join } from "node:path"
+import { edit, installTemplate } from "./templateProject.ts"
+
+type Edit = readonly [file: string, from: string | RegExp, to: string]
+
+/** Replaces the generator that `initial` receives. */
+const fixedSecret: Edit = [
+  "game.ts",
+  /(initial: \(.*), random\) =>/,
+  "$1, _secret, random = SecretRandom.forTest(1)) =>"
+]
+
+const edits = {
+  arena: [["game.ts", "Random.make(seed)", "Random.make(1)"], ["physics.ts", /gemsToWin: \d+/, "gemsToWin: 10000"]],
+  cards: [fixedSecret, ["cards.ts", /turnSeconds: \d+/, "turnSeconds: 600"]],
+  duel: [["fighter.ts", /roundTicks: .*,/, "roundTicks: 600 * 60,"]],
+  party: [
+    fixedSecret,
+    ["game.ts", "import { ", "import { SecretRandom } from \"hostless/games\"\n$&"],
+    ["settings.ts", /(choose|draw)Seconds: \d+/g, "$1Seconds: 600"]
+  ]
+} satisfies Record<string, ReadonlyArray<Edit>>
+
+export type AppTemplate = keyof typeof edits
+
+/** Returns the directory of the installed project. */
+export const installScripted = async (template: AppTemplate): Promise<string> => {
+  const project = await installTemplate(template)
+  for (const [file, from, to] of edits[template]) edit(join(project, file), from, to)
+  return project
+}

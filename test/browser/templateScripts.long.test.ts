@@ -1,0 +1,45 @@
+/** The npm scripts with which a developer works on an app template. */
+import { strict as assert } from "node:assert"
+import { describe, test } from "vitest"
+import { complete } from "../process/commands.ts"
+import { browsing } from "./browsing.ts"
+import { findChromium } from "./chromium.ts"
+import { press } from "./tabs.ts"
+import { desktop } from "./templateApp.ts"
+import { againstBots } from "./templateBots.ts"
+import { installTemplate, startDevServer } from "./templateProject.ts"
+
+test.each(["arena", "cards", "duel", "party"])("%s passes its tests and a simulation", async (template) => {
+  const project = await installTemplate(template)
+  assert.match(await complete(project, "npm", "test"), /[1-9]\d* passed/)
+  await complete(project, "npm", "run", "simulate", "--", "--seed", "1", "--duration", "15s")
+})
+
+describe.skipIf(findChromium() === null)("npm run dev (skipped without Chromium)", () => {
+  const { open } = browsing()
+
+  test.each(["arena", "cards"] as const)("%s plays against bots", async (template) => {
+    const { errors, page } = await open(await startDevServer(template), desktop)
+    await againstBots[template](page)
+    assert.deepEqual(errors, [])
+  })
+
+  test("duel plays a match and a rematch against a bot, with sound", async () => {
+    const { errors, page } = await open(await startDevServer("duel"), desktop)
+    await page.evaluate(() => {
+      const { start } = AudioScheduledSourceNode.prototype
+      AudioScheduledSourceNode.prototype.start = function() {
+        document.body.dataset["sounded"] = ""
+        start.call(this)
+      }
+    })
+    await againstBots.duel(page)
+    await page.locator("body[data-sounded]").waitFor({ state: "attached" })
+    await page.getByText("Network").click()
+    await page.getByText(/ticks predicted \d+\s*corrections\/s \d+/).waitFor()
+    await page.getByRole("heading", { name: /wins$/ }).waitFor()
+    await press(page, "Rematch")
+    await page.getByText("Round 1").waitFor()
+    assert.deepEqual(errors, [])
+  })
+})

@@ -18,9 +18,16 @@ export interface FrontEnd {
   readonly notice: string
 }
 
+/** The order in which the friends return. */
+type Order = ReadonlyArray<number>
+
 const names = ["Ada", "Bo", "Cleo"]
-const [ada, bo, cleo] = [0, 1, 2]
-const orders = [[ada, bo, cleo], [ada, cleo, bo], [bo, ada, cleo], [bo, cleo, ada], [cleo, ada, bo], [cleo, bo, ada]]
+export const [ada, bo, cleo] = [0, 1, 2]
+export const everyOrder: ReadonlyArray<Order> = [[ada, bo, cleo], [ada, cleo, bo], [bo, ada, cleo], [bo, cleo, ada], [
+  cleo,
+  ada,
+  bo
+], [cleo, bo, ada]]
 
 const friends = async ({ build, greet, play, sit }: FrontEnd) => {
   const site = await build((await startRelay()).url)
@@ -53,11 +60,11 @@ const friends = async ({ build, greet, play, sit }: FrontEnd) => {
   return { open, leave, pages: () => tabs.map(({ page }) => page) }
 }
 
-export const evening = (name: string, frontEnd: FrontEnd): void =>
+export const evening = (name: string, orders: ReadonlyArray<Order>, frontEnd: FrontEnd): void =>
   void describe.skipIf(findChromium() === null)(`an evening in ${name} (skipped without Chromium)`, () => {
     const asks = (page: Page) => page.locator("dialog[open][data-card=absent]")
 
-    test("loses nothing in any order of returning", async () => {
+    test("loses nothing when the friends leave and return", async () => {
       const { leave, open, pages } = await friends(frontEnd)
       for (const order of orders) {
         const checks = await leave()

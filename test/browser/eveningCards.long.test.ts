@@ -1,12 +1,13 @@
 import { join } from "node:path"
 import { complete } from "../process/commands.ts"
 import { node, program } from "../process/nodes.ts"
-import { evening } from "./evening.ts"
+import { soaked } from "../setup/soak.ts"
+import { ada, bo, cleo, evening, everyOrder } from "./evening.ts"
 import { copyTemplate, say, sitDown } from "./templatePages.ts"
 
 let lines = 0
 
-evening("cards", {
+evening("cards", soaked([[ada, bo, cleo]], everyOrder), {
   build: async (relay) => {
     const project = copyTemplate("cards")
     await complete(project, node, program, "build", "./game.ts", "--relay", relay)

@@ -1,9 +1,10 @@
 import { continues } from "../../src/core/screen/Views.ts"
+import { soaked } from "../setup/soak.ts"
 import { join, known, until } from "./browsing.ts"
-import { evening } from "./evening.ts"
+import { ada, bo, cleo, evening, everyOrder } from "./evening.ts"
 import { buildSite, configure } from "./tabs.ts"
 
-evening("the built-in page", {
+evening("the built-in page", soaked([[bo, cleo, ada]], everyOrder), {
   build: async (relay) => {
     const site = await buildSite("gather", "--relay", relay)
     configure(site, { timeouts: {} })

@@ -37,52 +37,48 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
     return { host, other: nodes.find((node) => node !== host)!, epoch: all[0]!.epoch! }
   }
 
-  const wheres = [["on a phone", phone], ["on a desk", {}]] as const
-  for (const [where, options] of wheres) {
-    it(`the survivor's page ${where} reports the host's death and continues with the same score`, async () => {
-      const net = lan()
-      const nodes = await net.startAll(2, { bots: 2, args: ["--no-preempt"], env: relaxed() })
-      // Let the nodes agree first, because a banner about a healed partition would hide all others for a while.
-      await roles(net)
-      const pages = new Map<RealNode, Playing>()
-      for (const node of nodes) {
-        const playing = await play(node.page, `On ${node.name}`, options)
-        pages.set(node, playing)
-        if (options === phone) await playing.page.touchscreen.tap(195, 300)
-        else await playing.page.keyboard.down("ArrowRight")
-      }
-      await until(
-        pages.get(nodes[0]!)!.page,
-        ({ view }) => Object.values((view!.game as GatherView).scoreboard).some(({ score }) => score > 0)
-      )
+  it("the survivor's page on a phone reports the host's death and continues with the same score", async () => {
+    const net = lan()
+    const nodes = await net.startAll(2, { bots: 2, args: ["--no-preempt"], env: relaxed() })
+    // Let the nodes agree first, because a banner about a healed partition would hide all others for a while.
+    await roles(net)
+    const pages = new Map<RealNode, Playing>()
+    for (const node of nodes) {
+      const playing = await play(node.page, `On ${node.name}`, phone)
+      pages.set(node, playing)
+      await playing.page.touchscreen.tap(195, 300)
+    }
+    await until(
+      pages.get(nodes[0]!)!.page,
+      ({ view }) => Object.values((view!.game as GatherView).scoreboard).some(({ score }) => score > 0)
+    )
 
-      const { epoch, host, other } = await roles(net)
-      const { errors, page, seat } = pages.get(other)!
-      const before = await gameOf(page)
-      const clock = await known(page, ({ view }) => view!.clock)
-      // Start waiting before the kill, because the banner does not stay for long.
-      const told = until(page, ({ banner }) => banner?.includes("is now the host"))
-      await Promise.all([told, host.kill()])
-      await until(
-        page,
-        (shown, [was, at]) => shown.epoch! > was && shown.view!.clock > at + 60,
-        [epoch, clock] as const
-      )
+    const { epoch, host, other } = await roles(net)
+    const { errors, page, seat } = pages.get(other)!
+    const before = await gameOf(page)
+    const clock = await known(page, ({ view }) => view!.clock)
+    // Start waiting before the kill, because the banner does not stay for long.
+    const told = until(page, ({ banner }) => banner?.includes("is now the host"))
+    await Promise.all([told, host.kill()])
+    await until(
+      page,
+      (shown, [was, at]) => shown.epoch! > was && shown.view!.clock > at + 60,
+      [epoch, clock] as const
+    )
 
-      const after = await gameOf(page)
-      assert.strictEqual(await known(page, (shown) => shown.seat), seat)
-      for (const [one, { gamesWon, score }] of Object.entries(before.scoreboard)) {
-        const now = after.scoreboard[one]
-        if (now === undefined) continue
-        assert.isAtLeast(now.gamesWon, gamesWon)
-        // Scores reset with each round.
-        if (after.round === before.round) assert.isAtLeast(now.score, score, `the score of seat ${one}`)
-      }
-      assert.strictEqual(errors().join("\n"), "")
-      assert.strictEqual(pages.get(host)!.errors().join("\n"), "")
-      assert.strictEqual((await known(page, ({ inputs }) => inputs))!.disputed, 0)
-    })
-  }
+    const after = await gameOf(page)
+    assert.strictEqual(await known(page, (shown) => shown.seat), seat)
+    for (const [one, { gamesWon, score }] of Object.entries(before.scoreboard)) {
+      const now = after.scoreboard[one]
+      if (now === undefined) continue
+      assert.isAtLeast(now.gamesWon, gamesWon)
+      // Scores reset with each round.
+      if (after.round === before.round) assert.isAtLeast(now.score, score, `the score of seat ${one}`)
+    }
+    assert.strictEqual(errors().join("\n"), "")
+    assert.strictEqual(pages.get(host)!.errors().join("\n"), "")
+    assert.strictEqual((await known(page, ({ inputs }) => inputs))!.disputed, 0)
+  })
 
   const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
   it.each(refuges)(

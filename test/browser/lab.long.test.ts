@@ -3,6 +3,7 @@ import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { Lan, Run, run, settled, sleep, untilAll } from "../process/nodes.ts"
+import { soaked } from "../setup/soak.ts"
 import { barriers } from "./axe.ts"
 import { browsing, comes, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -98,7 +99,7 @@ describe.skipIf(findChromium() === null)("the lab", () => {
     assert.isEmpty(errors)
   })
 
-  it.each([[1366, 768], [1920, 1080], [390, 844]])(
+  it.each([[1366, 768], [390, 844], ...soaked([], [[1920, 1080]])])(
     "fits into %i px, and axe finds nothing serious",
     async (width, height) => {
       const address = await startLab()

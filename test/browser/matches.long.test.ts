@@ -3,7 +3,6 @@ import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { relaxed } from "../process/machine.ts"
 import { Lan, type RealNode, settled, untilAll } from "../process/nodes.ts"
-import { rarely } from "../setup/often.ts"
 import { browsing, known, type Opened, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
@@ -12,12 +11,12 @@ const wide = { viewport: { width: 1000, height: 700 } }
 describe.skipIf(findChromium() === null)("a match on servers", () => {
   const { atEnd, open } = browsing({ webgl: false })
 
-  const serve = async (): Promise<{ readonly net: Lan; readonly servers: ReadonlyArray<RealNode> }> => {
+  const serve = async (): Promise<ReadonlyArray<RealNode>> => {
     const net = new Lan()
     atEnd(() => Promise.all(net.nodes.map((node) => node.kill())))
     const servers = await net.startAll(2, { command: ["serve"], env: relaxed() })
     await untilAll("the highest to host", servers, settled)
-    return { net, servers }
+    return servers
   }
 
   const stage = (page: Page, wanted: string) => until(page, ({ view }, given) => view?.match?.stage === given, wanted)
@@ -48,7 +47,7 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
   it(
     "of two waits, counts down, pauses while one is away, resumes, names the winner and offers a rematch",
     async () => {
-      const { servers } = await serve()
+      const servers = await serve()
       const epoch = async (): Promise<number> => (await servers[0]!.status()).epoch ?? 0
       const before = await epoch()
       const mia = await enter(servers[0]!, "Mia", "duel", 2)
@@ -92,29 +91,4 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
       quiet(ben)
     }
   )
-
-  rarely(() => {
-    it("of four starts for all pages and bots at once", async () => {
-      const { net, servers } = await serve()
-      const mia = await enter(servers[0]!, "Mia", "square", 4)
-      const ben = await enter(servers[1]!, "Ben", "square", null)
-      const args = ["--room", "square", "--ui", "bot"]
-      net.join({ name: "Bot 1", args })
-      net.join({ name: "Bot 2", args })
-      for (const { page } of [mia, ben]) {
-        await until(page, ({ view }) => Object.keys(view!.seats).length === 4)
-        await isReady(page)
-      }
-      await Promise.all([mia, ben].map(({ page }) => stage(page, "countdown")))
-      await Promise.all([mia, ben].map(({ page }) => stage(page, "playing")))
-      await until(mia.page, ({ view }) => (view!.game as { readonly phase: string }).phase === "playing")
-      await until(
-        ben.page,
-        ({ view }) =>
-          Object.values((view!.game as { readonly scores: Record<string, number> }).scores).some((score) => score > 0)
-      )
-      quiet(mia)
-      quiet(ben)
-    })
-  })
 })

@@ -34,22 +34,6 @@ const closeHost = async (host: Page, other: Page): Promise<void> => {
 }
 
 describe.skipIf(findChromium() === null)("a static site (skipped without Chromium)", () => {
-  test("plays Gather, outlives the hosting tab, and returns its player to the same seat", async () => {
-    const { errors, link, open, pages: [ada, bo, cleo], pages } = await threeTabs("gather")
-    for (const [at, page] of pages.entries()) await join(page, names[at])
-    for (const page of pages) await move(page, "ArrowLeft")
-    const seat = await known(ada, ({ seat }) => seat)
-    await closeHost(ada, bo)
-    for (const page of [bo, cleo]) await move(page, "ArrowUp")
-    const { page: back } = await open(link)
-    await until(back, ({ seat }, own) => seat === own, seat)
-    await entered(back)
-    await move(back, "ArrowDown")
-    await press(back, "Invite")
-    await card(back, "invitation")
-    assert.deepEqual(errors(), [])
-  })
-
   test("plays Pong, also after its spectating host has closed", async () => {
     const { errors, pages: [ada, bo, cleo] } = await threeTabs("pong")
     await press(ada, "Just watch")

@@ -1,10 +1,10 @@
-/** Many tabs, lone tabs, hidden tabs, and tabs that return. */
+/** Many tabs, lone tabs and hidden tabs. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { sleep } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
 import { checkHistory, latest, type Player, playing, until } from "./ledger.ts"
-import { gather } from "./tabFaults.ts"
+import { gather } from "./ledgerTabs.ts"
 import { insecureHost } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () => {
@@ -12,20 +12,6 @@ describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () =
     const { players } = await gather(8, { viewsPerLog: 16 })
     const before = players.map(latest)
     await until("300 ticks", () => players.every((one, at) => latest(one).tick >= before[at]!.tick + 300))
-    checkHistory(players)
-  })
-
-  test("all tabs close, and the first to return continues the match for the others", async () => {
-    const { link, open, players } = await gather(2)
-    const [ada, bo] = players as [Player, Player]
-    await ada.tab.page.close()
-    // Tabs that close together wait for each other. Bo plays on alone, so his slot holds the end of the match.
-    await until("Bo to host", () => latest(bo).hosts)
-    const { tick } = latest(bo)
-    await until("Bo to play on", () => latest(bo).tick >= tick + 60)
-    await bo.tab.page.close()
-    await playing([await open(link, {}, bo)])
-    await playing([bo, await open(link, {}, ada)])
     checkHistory(players)
   })
 

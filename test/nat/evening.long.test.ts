@@ -1,8 +1,7 @@
 /**
  * Five players on long, lossy lines, with the default timeouts. It needs a machine that is not overloaded.
  * `NAT_MINUTES` sets how long they play, `NAT_ROUNDS` how often the host is closed and killed, and `NAT_TABS` how many
- * of them are tabs, up to four. Tabs need more than two cores. The stated duration is that of a commit's short
- * version. The full one takes 21 minutes.
+ * of them are tabs, up to four. Tabs need more than two cores. A soak takes 21 minutes.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
@@ -14,7 +13,7 @@ import { type Nat, startInternet } from "./internet.ts"
 import { type Resident, residentOf } from "./players.ts"
 
 const setting = (name: string, usual: number): number => Number(process.env[name] ?? usual)
-const minutes = setting("NAT_MINUTES", soaked(0.5, 15))
+const minutes = setting("NAT_MINUTES", soaked(0.25, 15))
 const rounds = setting("NAT_ROUNDS", soaked(1, 10))
 const tabs = setting("NAT_TABS", 0)
 

@@ -3,12 +3,15 @@ import { describe, test } from "vitest"
 import { checkHistory, hostOf, longestGapMs, playing } from "../browser/ledger.ts"
 import { stopwatch } from "../process/machine.ts"
 import { sleep } from "../process/nodes.ts"
+import { soaked } from "../setup/soak.ts"
 import { gather, missing, publish, type Service } from "./game.ts"
 import { type Home, startInternet } from "./internet.ts"
 import { kinds, residentOf, untilRoutes } from "./players.ts"
 
 const setups: ReadonlyArray<ReadonlyArray<Service>> = [["stun", "meet"], ["stun"]]
 const cases = kinds.flatMap((kind) => setups.map((services) => [kind, services.join(" and "), services] as const))
+/** Each kind of player and each setup once. */
+const scripted = cases.filter(([kind, , services]) => (kind === "tab") === services.includes("meet"))
 
 const changes: Readonly<Record<string, (home: Home) => void>> = {
   "has a new address": (home) => home.move(),
@@ -16,7 +19,7 @@ const changes: Readonly<Record<string, (home: Home) => void>> = {
 }
 
 describe.skipIf(missing !== null)(`a changed network (needs ${missing ?? "nothing more"})`, () => {
-  test.each(cases)("a %s keeps its seat, with %s", async (kind, _name, services) => {
+  test.each(soaked(scripted, cases))("a %s keeps its seat, with %s", async (kind, _name, services) => {
     const internet = await startInternet()
     const site = await publish(internet, services)
     const resident = async () => residentOf(kind, await internet.addHome("port-restricted", { delayMs: 15 }))

@@ -1,9 +1,10 @@
-/** Two players behind every pair of NATs. Each pair has a game of its own, so no third player can relay for it. */
+/** Two players behind pairs of NATs. Each pair has a game of its own, so no third player can relay for it. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { checkHistory, playing } from "../browser/ledger.ts"
 import { stopwatch } from "../process/machine.ts"
 import { eventually, now } from "../process/nodes.ts"
+import { soaked } from "../setup/soak.ts"
 import { missing, publish, type Service } from "./game.ts"
 import { type Nat, nats, startInternet } from "./internet.ts"
 import { type Kind, type Resident, residentOf, untilRoutes } from "./players.ts"
@@ -18,25 +19,28 @@ const diagnoses: Readonly<Record<string, readonly [string, string]>> = {
   "udp-blocked udp-blocked": ["stun-unreachable", "stun-unreachable"]
 }
 
-const pairs = nats.flatMap((first, at) => nats.slice(at).map((second) => [first, second] as const))
+type Pair<A> = readonly [A, A]
+type Case = readonly [kinds: Pair<Kind>, services: ReadonlyArray<Service>, pairs: ReadonlyArray<Pair<Nat>>]
 
-const setups: Readonly<Record<string, ReadonlyArray<Service>>> = {
-  "with TURN": ["stun", "turn"],
-  "with only hostless meet": ["meet"],
-  "with only STUN": ["stun"]
-}
+const everyPair = nats.flatMap((first, at) => nats.slice(at).map((second): Pair<Nat> => [first, second]))
+const setups: ReadonlyArray<ReadonlyArray<Service>> = [["stun", "turn"], ["meet"], ["stun"]]
+const pairsOfKinds: ReadonlyArray<Pair<Kind>> = [["tab", "tab"], ["process", "process"], ["process", "tab"]]
+const everyCase = setups.flatMap((services) => pairsOfKinds.map((kinds): Case => [kinds, services, everyPair]))
 
-const kinds: ReadonlyArray<readonly [Kind, Kind]> = [["tab", "tab"], ["process", "process"], ["process", "tab"]]
-
-const cases = Object.entries(setups).flatMap(([name, services]) =>
-  kinds.map((kinds) => ({ name: `${kinds.join(" and ")}, ${name}`, kinds, services }))
-)
+/** Each diagnosis once, and each route with both WebRTC stacks, including TURN over TCP. */
+const scripted: ReadonlyArray<Case> = [
+  [["process", "tab"], ["stun", "turn"], [["symmetric", "symmetric"], ["udp-blocked", "udp-blocked"]]],
+  [["process", "tab"], ["meet"], [["symmetric", "udp-blocked"]]],
+  [["process", "tab"], ["stun"], [["port-restricted", "port-restricted"], ["port-restricted", "symmetric"]]],
+  [["tab", "tab"], ["stun"], [["open", "udp-blocked"]]],
+  [["process", "process"], ["stun"], [["symmetric", "symmetric"], ["udp-blocked", "udp-blocked"]]]
+]
 
 const diagnosisOf = ({ report }: Resident): Promise<string> =>
   eventually("a diagnosis", async () => (await report()).diagnoses?.[0]?.code ?? null, { timeoutMs: 20_000 })
 
-describe.skipIf(missing !== null)(`every pair of NATs (needs ${missing ?? "nothing more"})`, () => {
-  test.each(cases)("connects or says why: $name", async ({ kinds, name, services }) => {
+describe.skipIf(missing !== null)(`a pair of NATs (needs ${missing ?? "nothing more"})`, () => {
+  test.each(soaked(scripted, everyCase))("connects or says why: %j with %j", async (kinds, services, pairs) => {
     const internet = await startInternet()
     const site = await publish(internet, services)
     const residents = new Map<string, Resident>()
@@ -54,7 +58,7 @@ describe.skipIf(missing !== null)(`every pair of NATs (needs ${missing ?? "nothi
       const [watch, beganMs] = [stopwatch(), now()]
       if (expected !== undefined && !services.includes("turn") && !services.includes("meet")) {
         const codes = await Promise.all(players.map(diagnosisOf))
-        assert.deepEqual(codes, expected)
+        assert.deepEqual(codes, expected, `${pair}: ${codes}`)
         watch.within("the diagnosis", now() - beganMs, 10_000)
       } else {
         await playing(players)

@@ -57,7 +57,6 @@ describe.skipIf(findChromium() === null || !hasPostgres)(
         const screen = who === "TV" ? { viewport: tvSize } : { viewport: phoneSize, hasTouch: true, isMobile: true }
         const opened = await browser.open(link, { ...screen, storageState })
         errors.push(opened.errors)
-        opened.page.setDefaultTimeout(40_000)
         return opened.page
       }
       for (const who of ["", "forger"]) {

@@ -130,8 +130,8 @@ export const playParty = async (venue: Venue) => {
   await tv.locator(".guesses", { hasText: "Bo got it!Cleo a shed" }).waitFor()
   for (const page of [tv, bo, cleo]) assert.ok(!(await page.locator("main").innerText()).includes(word))
   await venue.onGuesses?.(tv)
-  await guess(cleo, word)
-  await tv.locator(".word", { hasText: word }).waitFor()
+  // Start waiting first, because the word is revealed only briefly.
+  await Promise.all([tv.locator(".word", { hasText: word }).waitFor(), guess(cleo, word)])
 
   for (const [drawer, ...others] of [[bo, ada, cleo], [cleo, bo, ada]] as const) {
     const next = await pickWord(drawer)

@@ -1,23 +1,22 @@
 /** Fixes the templates' random choices and lengthens their timers, so that neither luck nor load changes a test's course. */
 import { join } from "node:path"
+import * as SecretRandom from "../../src/core/SecretRandom.ts"
 import { edit, installTemplate } from "./templateProject.ts"
 
 type Edit = readonly [file: string, from: string | RegExp, to: string]
 
-/** Replaces the generator that `initial` receives. */
-const fixedSecret: Edit = [
-  "game.ts",
-  /(initial: \(.*), random\) =>/,
-  "$1, _secret, random = SecretRandom.forTest(1)) =>"
-]
+const fixedSecret = `random: ${JSON.stringify(SecretRandom.forTest(1))}`
 
 const edits = {
   arena: [["game.ts", "Random.make(seed)", "Random.make(1)"], ["physics.ts", /gemsToWin: \d+/, "gemsToWin: 10000"]],
-  cards: [fixedSecret, ["cards.ts", /turnSeconds: \d+/, "turnSeconds: 600"]],
+  cards: [["game.ts", "chat: [], random", `chat: [], ${fixedSecret}`], [
+    "cards.ts",
+    /turnSeconds: \d+/,
+    "turnSeconds: 600"
+  ]],
   duel: [["fighter.ts", /roundTicks: .*,/, "roundTicks: 600 * 60,"]],
   party: [
-    fixedSecret,
-    ["game.ts", "import { ", "import { SecretRandom } from \"hostless/games\"\n$&"],
+    ["game.ts", /^ {4}random\b/m, fixedSecret],
     ["settings.ts", /(choose|draw)Seconds: \d+/g, "$1Seconds: 600"]
   ]
 } satisfies Record<string, ReadonlyArray<Edit>>

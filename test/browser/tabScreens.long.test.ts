@@ -33,6 +33,7 @@ const show = async (page: Page, name: string): Promise<void> => {
   await card(page, name)
   for (const [screen, size] of Object.entries(screens)) {
     await page.setViewportSize(size)
+    await page.emulateMedia({ colorScheme: screen === "phone" ? "dark" : "light" })
     const overflow = await page.locator("#hostless-shell dialog").evaluate((one) => one.scrollWidth - one.clientWidth)
     assert.equal(overflow, 0, `${name} is too wide for a ${screen}`)
   }

@@ -10,7 +10,8 @@ const names = ["Ada", "Bo", "Cleo"]
 export const inThreeTabs = async (project: string, greet = async (_page: Page, _name: string): Promise<void> => {}) => {
   await complete(project, "npm", "run", "build:web")
   const site = path(project, "dist-web")
-  configure(site, { timeouts })
+  // No bot may move for a player whose tab is closed.
+  configure(site, { timeouts: { ...timeouts, dropAfterMs: 600_000 } })
   const open = await startBrowser()
   const tabs: Array<Tab> = []
   let link = await serveStatic(site)

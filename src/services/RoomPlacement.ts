@@ -11,7 +11,7 @@ import { Told } from "./Told.ts"
  * - `too-many-rooms`: its runner is full.
  * - `version`: this version of the game no longer opens rooms.
  * - `outdated`: the room has moved to a newer version of the game.
- * - `migration`: the room is stored by an older version, and cannot be migrated. `detail` says why.
+ * - `migration`: the room is stored, but cannot be loaded or migrated. `detail` says why.
  * - `no-room`: the room does not exist, or the game rejects the options.
  */
 export class PlacementError extends Told<PlacementError>()("PlacementError", {

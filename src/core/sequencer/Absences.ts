@@ -1,11 +1,10 @@
-/** Decides when a missing player is marked away, and when an away player is replaced by a bot or loses the seat. */
+/** Decides when a missing player is marked away, and measures each absence for `Lifecycle`. */
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
 import * as Timeouts from "../health/Timeouts.ts"
-import * as Match from "../Match.ts"
 import type { Draft, RoomState } from "../Room.ts"
+import { seatExpiry, type SeatRules, type SeatTimes } from "./Lifecycle.ts"
 import type { OrderedRules } from "./Requests.ts"
-import { isSeatExpired } from "./Sleep.ts"
 
 /** A suspected node's seats are marked away if it does not recover within this time. */
 const suspectedMsMax = 1_000
@@ -20,20 +19,14 @@ export const missingBy = (health: { readonly state: "up" | "suspect" } | undefin
 /** How long a node may be missing before its players are marked away, outside a game of matches. */
 export const absentAfterMs = (missing: Missing): number => missing === "gone" ? 0 : suspectedMsMax
 
-export interface AbsenceTimes {
+export interface AbsenceTimes extends SeatTimes {
   readonly freezeAfterMs: number
-  readonly dropAfterMs: number
-  readonly seatKeptMs: number
 }
 
 export interface AttendedRules extends OrderedRules {
-  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
-  readonly match?: NonNullable<OrderedRules["match"]> & { readonly absence: (options: any) => "bot" | "forfeit" }
+  readonly match?: NonNullable<OrderedRules["match"] & SeatRules["match"]>
   readonly bot?: unknown
 }
-
-/** A player whose node has been updated cannot return before the others are, so the seat is kept at least this long. */
-export const seatKeptForUpdateMs = 600_000
 
 export class Absences {
   /** Whether some nodes have restarted with a newer version, and wait there for these rooms. */
@@ -102,19 +95,11 @@ export class Absences {
   }
 
   private ifAway(state: RoomState, { awaySince, seat }: SeatRecord, nowMs: number): "left" | "substituted" | null {
-    const { game, times } = this
-    const { clock, match, options, room } = state
-    const isAwayFor = (ms: number): boolean =>
-      game.lifetime !== undefined
-        ? isSeatExpired(game, state, seat)
-        : game.ordering === "committed"
-        ? nowMs - this.awaySinceMs.get(room)!.get(seat)! >= ms
-        : clock - awaySince! >= Math.round(ms / (1_000 / game.tickRate))
-    const left = this.isSuperseded && !isAwayFor(seatKeptForUpdateMs) ? null : "left"
-    if (match === null || !Match.isOn(match) || !match.players.includes(seat)) {
-      return isAwayFor(times.seatKeptMs) ? left : null
-    }
-    if (!match.awaited.includes(seat) || !isAwayFor(times.dropAfterMs)) return null
-    return game.match?.absence(options) === "bot" && game.bot !== undefined ? "substituted" : left
+    const { game, isSuperseded, times } = this
+    const hasLasted = (ms: number): boolean =>
+      game.ordering === "committed"
+        ? nowMs - this.awaySinceMs.get(state.room)!.get(seat)! >= ms
+        : state.clock - awaySince! >= Math.round(ms / (1_000 / game.tickRate))
+    return seatExpiry(game, times, state, { seat, hasLasted, isSuperseded })
   }
 }

@@ -1,16 +1,8 @@
-/** When rooms open and close. */
+/** The first event of a room. */
 import type { EventOf, Head } from "../../protocol/Event.ts"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import { pendingIn } from "../Outbox.ts"
-import type { AnyRules, Draft, RoomState } from "../Room.ts"
-
-/** An empty room is closed after this time. The main room is never closed. */
-export const emptyRoomMs = 60_000
-
-/** With a lifetime, a room is empty only until its first player sits down. From then on it lasts `roomMs`. */
-export const isEmpty = ({ lifetime }: AnyRules, state: RoomState): boolean =>
-  state.seats.length + pendingIn(state).length === 0 && (lifetime === undefined || state.nextSeat === 1)
+import type { Draft } from "../Room.ts"
 
 /** A room's public seed, its secret if the game has secrets, and its salt if its effects are delivered. */
 export type Seeds = Pick<EventOf<"opened">, "salt" | "secret" | "seed">

@@ -12,6 +12,7 @@ import * as Room from "../Room.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
 import * as Inputs from "./Inputs.ts"
+import { isExpired } from "./Lifecycle.ts"
 import { decide, type Decision, type Request } from "./Requests.ts"
 import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
@@ -114,7 +115,7 @@ export class Sequencer {
       if (fault !== null) throw fault.thrown
       const timed = this.catchUp(state, 1)
       const drafts = timed.length > 0 ? timed : this.absences.due(state, nowMs, keepsSeats)
-      if (drafts.length === 0 && Sleep.isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
+      if (drafts.length === 0 && isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
       const buffer = takesInputs ? this.buffers.get(state.room) : undefined
       const given = buffer?.take(this.settings.inputsPerTick, undefined, state.clock + 1) ?? []
       if (this.game.ordering !== "committed") return [...drafts, ...this.substitutes.tick(state, given)]

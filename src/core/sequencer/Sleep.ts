@@ -1,10 +1,10 @@
-/** Decides when a room with a record of time (`core/RoomTime`) catches up, may sleep, has to wake and expires. */
-import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+/** Decides when a room with a record of time (`core/RoomTime`) catches up, may sleep and has to wake. */
+import type { RoomId } from "../../protocol/Ids.ts"
 import type { Listing, OwnRoom } from "../../protocol/Listing.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
-import { isOn } from "../Match.ts"
 import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
+import { hasPlayers, roomEndMs, seatEndMs } from "./Lifecycle.ts"
 
 /** The host logs its clock once the room's time is this far behind. */
 const behindMaxMs = 1_000
@@ -17,25 +17,6 @@ const lookAfterMs = 60_000
 
 export const isBehind = ({ elapsedMs, originMs }: RoomTime, wallMs: number): boolean =>
   originMs === null || wallMs - originMs - elapsedMs >= behindMaxMs
-
-export const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)
-
-/** The room's time at which an absent player's seat runs out. A seat that a bot plays lasts as long as the match. */
-const seatEndMs = ({ lifetime }: AnyRules, { match, time }: RoomState, seat: SeatId): number =>
-  lifetime === undefined || (match !== null && isOn(match) && match.substituted.includes(seat))
-    ? Infinity
-    : (time?.away.find(([one]) => one === seat)?.[1] ?? Infinity) + (lifetime.seatMs ?? lifetime.roomMs)
-
-const roomEndMs = ({ lifetime }: AnyRules, state: RoomState): number =>
-  lifetime === undefined || state.time === undefined || hasPlayers(state)
-    ? Infinity
-    : state.time.usedMs + lifetime.roomMs
-
-export const isSeatExpired = (rules: AnyRules, state: RoomState, seat: SeatId): boolean =>
-  seatEndMs(rules, state, seat) <= (state.time?.elapsedMs ?? 0)
-
-export const isExpired = (rules: AnyRules, state: RoomState): boolean =>
-  roomEndMs(rules, state) <= (state.time?.elapsedMs ?? 0)
 
 /** When the room next has something to do, in milliseconds since 1970. Null if never. */
 export const wakeAtMs = (rules: AnyRules, state: RoomState): number | null => {

@@ -22,7 +22,7 @@ const metrics = {
     "placements",
     "Rooms started on this runner, by cause: opened, woken from the journal, or migrated."
   ),
-  unmigrated: counter("migration_failures", "Rooms that this runner could not migrate from an older version."),
+  unmigrated: counter("migration_failures", "Rooms that this runner could not load, or migrate from an older version."),
   passivations: counter("passivations", "Idle rooms unloaded to the journal."),
   desyncs: counter("desyncs", "Times that a room's state here differed from its owner's."),
   received: counter("gateway_received_bytes", "Bytes that this gateway received from runners."),

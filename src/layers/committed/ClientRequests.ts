@@ -2,10 +2,11 @@
 import * as Actions from "../../core/Actions.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import * as Inputs from "../../core/sequencer/Inputs.ts"
+import { hasSlot } from "../../core/sequencer/Lifecycle.ts"
 import { seatOf } from "../../core/sequencer/Requests.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Outcome } from "../../protocol/Committed.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
+import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import type { Opening } from "./Housekeeping.ts"
 import type { ProposalQueue } from "./ProposalQueue.ts"
@@ -18,12 +19,15 @@ const refusalOf = (outcome: Outcome | null): SeatRefused["reason"] | null =>
 
 export class ClientRequests {
   readonly counters = { inputsDuplicate: 0, inputsInvalid: 0 }
+  /** The rooms that this node has proposed to open, until the outcome is known. */
+  private readonly proposed = new Set<RoomId>()
 
   constructor(
     private readonly self: PeerId,
     private readonly rooms: RoomsService,
     private readonly queue: ProposalQueue,
     private readonly game: AnyGame,
+    private readonly roomsMax: number,
     private readonly refused: (refusal: SeatRefused) => void
   ) {}
 
@@ -39,7 +43,7 @@ export class ClientRequests {
       case "quit-seat":
         return void this.queue.add({ _tag: "quit", room: message.room, seat: message.seat, for: message.for })
       case "open-room":
-        return void this.queue.add({ _tag: "open", room: message.room, ...opening })
+        return void this.open(message.room, opening)
       case "moderate":
         return void this.queue.add({
           _tag: "moderate",
@@ -60,10 +64,21 @@ export class ClientRequests {
     }
   }
 
+  /** Returns false at the room limit. Applying the log cannot check that, because each node has its own setting. */
+  private open(room: RoomId, opening: Opening): boolean {
+    const { proposed, queue, rooms, roomsMax } = this
+    const taken = new Set([mainRoom, ...rooms.present().keys(), ...proposed])
+    if (!taken.has(room) && !hasSlot(taken.size, roomsMax)) return false
+    if (queue.add({ _tag: "open", room, ...opening }, () => proposed.delete(room))) proposed.add(room)
+    return true
+  }
+
   private seat({ node: _, options: __, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {
     const { room, tokenHash } = request
     const wasThere = this.rooms.present().has(room)
-    if (!wasThere) this.queue.add({ _tag: "open", room, ...opening })
+    if (!wasThere && !this.open(room, opening)) {
+      return this.refused({ _tag: "seat-refused", reign, room, tokenHash, reason: "too-many-rooms" })
+    }
     this.queue.add({ ...request, _tag: "take" }, (outcome) => {
       // If the room has ended meanwhile, the repeated request opens the next one.
       const reason = wasThere && outcome === "no-room" ? null : refusalOf(outcome)

@@ -6,6 +6,7 @@ import { Clock, Duration, Effect, Either, Layer, PubSub, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import { ref, type ReignRef } from "../../protocol/Reign.ts"
+import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
@@ -119,9 +120,17 @@ export const layer = Layer.scoped(
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
     const queue = new ProposalQueue(self, config.inputsPerTick)
-    const housekeeping = new Housekeeping(config, acceptedBefore === null ? null : nowMs())
+    const housekeeping = new Housekeeping(game, config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
-    const requests = new ClientRequests(self, rooms, queue, game, (refusal) => void refusals.unsafeOffer(refusal))
+    const { rooms: roomsMax } = yield* Capacity
+    const requests = new ClientRequests(
+      self,
+      rooms,
+      queue,
+      game,
+      roomsMax,
+      (refusal) => void refusals.unsafeOffer(refusal)
+    )
 
     const work = yield* startProposer(queue)
     rooms.watch({

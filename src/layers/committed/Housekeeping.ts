@@ -3,10 +3,9 @@
  * expire old seats and rooms. Synchronous.
  */
 import { Struct } from "effect"
-import { pendingIn } from "../../core/Outbox.ts"
 import type { RoomState } from "../../core/Room.ts"
-import { absentAfterMs, missingBy, seatKeptForUpdateMs } from "../../core/sequencer/Absences.ts"
-import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
+import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
+import { emptyRoomMs, isAbandoned, keepsAllSeats, seatExpiry, type SeatRules } from "../../core/sequencer/Lifecycle.ts"
 import type { Wish, WishOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
@@ -37,15 +36,12 @@ export class Housekeeping {
   /** When each tracked condition first became true. */
   private since = new Map<string, number>()
 
-  private readonly seatsKeptUntilMs: number
-
   /** `restartedAtMs` is set if this node restarted. It then keeps all seats for a while, as others may be booting. */
   constructor(
-    private readonly config: Pick<ClusterSettings, "seatKeptAfterRestartMs" | "seatKeptMs">,
-    restartedAtMs: number | null
-  ) {
-    this.seatsKeptUntilMs = (restartedAtMs ?? -Infinity) + config.seatKeptAfterRestartMs
-  }
+    private readonly rules: SeatRules,
+    private readonly config: Pick<ClusterSettings, "dropAfterMs" | "seatKeptAfterRestartMs" | "seatKeptMs">,
+    private readonly restartedAtMs: number | null
+  ) {}
 
   /** Returns the operations that are due. Each is returned on every call until it has taken effect. */
   due(view: LeaderView): ReadonlyArray<Operation> {
@@ -93,17 +89,17 @@ export class Housekeeping {
     age: (what: string) => number
   ): ReadonlyArray<Operation> {
     const due: Array<Operation> = []
-    const seatKeptMs = Math.max(this.config.seatKeptMs, isSuperseded ? seatKeptForUpdateMs : 0)
+    const { config, restartedAtMs, rules } = this
+    const keepsSeats = keepsAllSeats(rules, config, nowMs - (restartedAtMs ?? -Infinity))
     for (const state of rooms.values()) {
       const { room, seats } = state
       for (const { awaySince, seat } of seats) {
-        if (awaySince === null || age(`away ${room} ${seat}`) < seatKeptMs) continue
-        if (nowMs >= this.seatsKeptUntilMs) due.push({ _tag: "release", reign, room, seat })
+        if (awaySince === null) continue
+        const awayMs = age(`away ${room} ${seat}`)
+        const expiry = seatExpiry(rules, config, state, { seat, isSuperseded, hasLasted: (ms) => awayMs >= ms })
+        if (expiry !== null && !keepsSeats) due.push({ _tag: "release", reign, room, seat })
       }
-      if (room === mainRoom || seats.length + pendingIn(state).length > 0 || age(`empty ${room}`) < emptyRoomMs) {
-        continue
-      }
-      due.push({ _tag: "close", reign, room })
+      if (isAbandoned(rules, state) && age(`empty ${room}`) >= emptyRoomMs) due.push({ _tag: "close", reign, room })
     }
     return due
   }

@@ -39,7 +39,7 @@ export const make = (
         shards.owned.has(shardOf(group, room)) && !shards.rooms.has(room) && !refusedAtMs.has(room)
       ),
       (room) =>
-        Effect.match(wake(room), {
+        Effect.match(wake(room, undefined, "due"), {
           onSuccess: (hosted) => {
             // It may sleep again as soon as it has done its work, unless a client comes.
             hosted.usedAtMs = -Infinity

@@ -13,7 +13,7 @@ import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 import type { Versions } from "./Versions.ts"
-import type { Wake } from "./Waking.ts"
+import { unloadable, type Wake } from "./Waking.ts"
 
 const offerWithinMs = 500
 const askStandbyEveryMs = 2
@@ -72,6 +72,11 @@ export const make = Effect.fnUntraced(function*(
       return { _tag: "refused", detail: `Version ${game.version} gives no rooms to version ${version}.` } as RoomAnswer
     }
     const hosted = shards.rooms.get(room) ?? (yield* Effect.merge(wake(room)))
+    if (hosted === unloadable) {
+      const detail =
+        `Version ${game.version} cannot load room "${room}". It can be migrated once those runners have stopped.`
+      return { _tag: "refused", detail } as RoomAnswer
+    }
     if ("reason" in hosted) return hosted.reason === "no-room" ? { _tag: "none" } as RoomAnswer : later
     if (hosted.state.ended) return later
     const answer = hosted.state.sealed === undefined ? yield* seal(hosted, to, version) : done

@@ -3,7 +3,7 @@ import { pendingIn } from "../../core/Outbox.ts"
 import * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
 import type { InputCounters } from "../../core/sequencer/Inputs.ts"
-import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
+import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import * as Sleep from "../../core/sequencer/Sleep.ts"
 import { Audience } from "../../core/standby/Audience.ts"
@@ -38,6 +38,8 @@ export class HostedRoom {
   pendingAtSeq = 0
   /** Set while a newer version checks whether it can migrate the present state. */
   isPaused = false
+  /** The event at which the room was restored from the journal after it had lost its owner and standby. */
+  restoredAtSeq: number | undefined
   private readonly sequencer: Sequencer
   private readonly hostedAtMs: number
 
@@ -67,7 +69,7 @@ export class HostedRoom {
     const { audience, context: { game, wallMs }, state } = this
     if (state.ended || state.sealed !== undefined) return true
     const [sleeps, hasEffects] = [game.lifetime !== undefined, pendingIn(state).length > 0]
-    if (audience.watchers.size > 0 || (!sleeps && (hasEffects || state.seats.length > 0))) this.usedAtMs = nowMs
+    if (audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))) this.usedAtMs = nowMs
     if (hasEffects || nowMs - this.usedAtMs < (sleeps ? Sleep.restMs : emptyRoomMs)) return false
     return sleeps
       ? Sleep.maySleep(game, state, wallMs())
@@ -99,7 +101,7 @@ export class HostedRoom {
     const { sequencer, state } = this
     if (this.isPaused) return
     sequencer.absences.watch([state], this.missingOf, nowMs)
-    const drafts = sequencer.tick(state, nowMs, this.threw, this.awaitsReload(nowMs))
+    const drafts = sequencer.tick(state, nowMs, this.threw, this.keepsSeats(nowMs))
     if (drafts.length > 0) this.order(drafts, nowMs)
   }
 
@@ -113,11 +115,11 @@ export class HostedRoom {
     if (decision.length > 0) this.order(decision)
   }
 
-  /** After an upgrade, players get as long to return as after a restart. A committed game's log does not count time. */
-  private awaitsReload(nowMs: number): boolean {
-    const { context: { config: { seatKeptAfterRestartMs: withinMs }, game }, state: { migrated, seq } } = this
-    return migrated !== undefined && nowMs - this.hostedAtMs < withinMs &&
-      (seq - migrated.seq) * 1_000 / game.tickRate < withinMs
+  /** An upgrade counts as a restart. The log gives the time since then, except in a committed game. */
+  private keepsSeats(nowMs: number): boolean {
+    const { context: { config, game }, restoredAtSeq, state: { migrated, seq } } = this
+    const events = seq - Math.max(restoredAtSeq ?? -Infinity, migrated?.seq ?? -Infinity)
+    return keepsAllSeats(game, config, Math.max(nowMs - this.hostedAtMs, events * 1_000 / game.tickRate))
   }
 
   private readonly threw = (thrown: unknown): void => this.context.threw(this.state.room, thrown)

@@ -31,7 +31,8 @@ export const layer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
       })
     })
 
-    const load = (options?: RoomOptions | null) => isRoom(room) ? Effect.zipRight(wake(room, options), status) : away
+    const load = (options?: RoomOptions | null, purpose?: "close") =>
+      isRoom(room) ? Effect.zipRight(wake(room, options, purpose), status) : away
 
     const close = Effect.suspend(() => {
       const hosted = shards.rooms.get(room)
@@ -43,6 +44,6 @@ export const layer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
       Status: () => status,
       Attach: () => load(),
       Open: ({ payload }) => load(payload.options),
-      Close: () => Effect.zipRight(load(), close)
+      Close: () => Effect.zipRight(load(undefined, "close"), close)
     }
   }))

@@ -23,6 +23,8 @@ const readsAtOnce = 4
 const nameOf = ({ shard }: Pick<OwnedShard, "shard">): RoomId => `\u00d8utbox-${shard}` as RoomId
 
 interface List {
+  /** The listed rooms that this runner cannot load. */
+  readonly blocked: Set<RoomId>
   readonly rooms: Set<RoomId>
   /** Counts the changes. `stored` is the last count that is known to be in the journal. */
   changes: number
@@ -113,7 +115,7 @@ export class OutboxIndex {
   private read(shard: OwnedShard): Effect.Effect<List | undefined> {
     return Effect.map(this.stored(this.context.group, shard.shard), (rooms) => {
       if (rooms === null) return undefined
-      const list = { rooms: new Set(rooms), changes: 0, stored: 0 }
+      const list = { rooms: new Set(rooms), blocked: new Set<RoomId>(), changes: 0, stored: 0 }
       this.lists.set(shard, list)
       return list
     })
@@ -124,16 +126,23 @@ export class OutboxIndex {
     const { context: { game, group }, shards, storing } = this
     const strike = (): false => {
       list.rooms.delete(room)
+      list.blocked.delete(room)
       list.changes++
       return false
     }
     return Effect.suspend(() => {
       const hosted = shards.rooms.get(room)
       if (hosted !== undefined) return Effect.succeed(hosted.journal.kept > hosted.pendingAtSeq && strike())
+      if (list.blocked.has(room)) return Effect.succeed(false)
       return Effect.map(storing.journal(group, room), (rows) => {
         if (rows === null || shards.owned.get(shard.shard) !== shard) return false
-        const state = hasMoved(rows) ? null : restore(game, rows)
-        return (state !== null && !state.ended && pendingIn(state).length > 0) || strike()
+        const stored = hasMoved(rows) ? null : restore(game, rows)
+        if (stored?._tag === "blocked") {
+          // It stays on the list for a runner that can load it. One attempt here logs the reason.
+          list.blocked.add(room)
+          return true
+        }
+        return (stored?._tag === "ready" && !stored.state.ended && pendingIn(stored.state).length > 0) || strike()
       })
     })
   }

@@ -1,5 +1,4 @@
 /** A room's rows in the cluster journal: a snapshot and the events after it. */
-import { Schema } from "effect"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvent } from "../../core/codec/Weight.ts"
@@ -7,6 +6,7 @@ import { after } from "../../core/journal/Recorded.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { listingOf } from "../../core/sequencer/Sleep.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { blocked, load, type Loaded } from "../../games/Load.ts"
 import { type Event, RoomSnapshot } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { Epoch } from "../../protocol/Ids.ts"
@@ -18,19 +18,23 @@ const snapshotEvery = 600
 
 const readSnapshot = bodyReader(RoomSnapshot)
 
-/**
- * Rebuilds a room from its last snapshot and the consecutive events after it. Returns null without a valid snapshot.
- */
-export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): RoomState | null => {
+/** Rebuilds a room from its last snapshot and the consecutive events after it. */
+export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded => {
+  if (rows.length === 0) return { _tag: "absent" }
   const [first, ...rest] = rows.slice(rows.findLastIndex(({ isSnapshot }) => isSnapshot))
-  let state = first?.isSnapshot ? readSnapshot(first.bytes) : null
-  if (state === null || !Schema.is(game.State)(state.game)) return null
-  for (const { bytes, epoch } of rest) {
+  let state = first!.isSnapshot ? readSnapshot(first!.bytes) : null
+  if (state === null) return blocked(first!.isSnapshot ? "its snapshot cannot be decoded" : "its snapshot is missing")
+  const snapshot = load(game, state)
+  if (snapshot._tag !== "ready" || rest.length === 0) return snapshot
+  for (const { bytes, epoch, seq } of rest) {
+    if (epoch !== first!.epoch) break
     const read = logsCodec(game.Input).unpack(bytes)
-    if (read instanceof Unreadable || epoch !== first!.epoch) break
+    if (read instanceof Unreadable) {
+      return blocked(`its events up to ${seq} are damaged or do not match the Input schema`)
+    }
     for (const event of read.logs[0]!.events) if (event.seq === state.seq + 1) state = after(game, state, event)
   }
-  return state
+  return load(game, state)
 }
 
 /** Whether the room has moved to another version. The rows before the mark are its last ones in this version. */

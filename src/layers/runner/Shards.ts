@@ -69,6 +69,8 @@ export class Shards {
   private readonly unconfirmed = new Set<number>()
   /** Each gateway's latest request to watch a room in an epoch that this runner's registry has not reached. */
   private readonly early = new Map<string, readonly [PeerId, ShardMessageOf<"watch">]>()
+  /** For each shard, the latest epoch that began without a copy. Rooms from before it have come from the journal. */
+  private readonly coldStarts = new Map<number, Epoch>()
   private readonly toStandbys: Bundles<number>
   private readonly toGateways: Bundles<PeerId>
 
@@ -93,6 +95,7 @@ export class Shards {
     const locks = locksOf(this.registry = registry, group)
     this.self = membership.me?.number ?? 0
     for (const [shard, lock] of locks.entries()) {
+      if (lock?.cause === "start") this.coldStarts.set(shard, lock.epoch)
       const held = owned.get(shard)
       if (held !== undefined && held.lock.epoch === lock?.epoch) {
         held.locked(lock, (number) => memberOf(registry, number) !== undefined)
@@ -129,6 +132,7 @@ export class Shards {
     const reign = this.reignOf(shard)
     const first = state.reign.epoch === reign.epoch ? [] : [this.context.reigned(state, reign, "start")]
     const room = this.host(shard, state, first)
+    if (state.seats.length > 0) room.restoredAtSeq = state.seq
     const timed = room.catchUp()
     if (timed.length > 0) this.order(room, timed)
     this.context.measure("placements", 1, cause)
@@ -290,6 +294,8 @@ export class Shards {
     // Tick immediately: the old owner's last tick and this runner's next one may each be a whole period away.
     this.tick(states.map((state) => {
       const room = this.host(shard, state, [this.context.reigned(state, this.reignOf(shard), cause)])
+      const restored = state.lineage.findIndex(({ reign }) => reign.epoch >= (this.coldStarts.get(number) ?? Infinity))
+      if (restored > 0) room.restoredAtSeq = state.lineage[restored]!.seq
       room.audience.recall(this.copies.byShard.get(number)!.recent?.get(state.room) ?? [])
       return room
     }))

@@ -90,7 +90,7 @@ export const start = Effect.fnUntraced(
         paced(
           indexEveryMs,
           idleMs,
-          Effect.suspend(() => index.look(wake))
+          Effect.suspend(() => index.look((room) => wake(room, undefined, "due")))
         )
       )
     }

@@ -42,9 +42,9 @@ export const make = Effect.fnUntraced(
 
     const finish: Visit = Effect.fnUntraced(function*({ lock, shard }, room) {
       const rows = yield* journalOf(room)
-      const state = hasMoved(rows) || wholeState(rows) !== null ? null : restore(game, rows)
-      if (state === null) return false
-      const written = storing.append(group, [snapshotRow(game, shard, lock.epoch, state)])
+      const stored = hasMoved(rows) || wholeState(rows) !== null ? null : restore(game, rows)
+      if (stored?._tag !== "ready") return false
+      const written = storing.append(group, [snapshotRow(game, shard, lock.epoch, stored.state)])
       return yield* Effect.flatMap(written, Effect.fromNullable)
     })
 

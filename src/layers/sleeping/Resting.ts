@@ -4,7 +4,8 @@
  */
 import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
-import { hasPlayers, maySleep, restMs } from "../../core/sequencer/Sleep.ts"
+import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
+import { maySleep, restMs } from "../../core/sequencer/Sleep.ts"
 import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
 import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"

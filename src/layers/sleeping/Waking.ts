@@ -1,8 +1,7 @@
 /** Wakes sleeping rooms at the host: for a client, or because their time has come. */
 import { Effect } from "effect"
 import { compareHeads, type RoomState } from "../../core/Room.ts"
-import { isExpired } from "../../core/sequencer/Sleep.ts"
-import { roomsMax } from "../../protocol/Event.ts"
+import * as Lifecycle from "../../core/sequencer/Lifecycle.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import { compare } from "../../protocol/Reign.ts"
@@ -34,7 +33,7 @@ const resuming = ({ context, ordering: { order }, syncing }: Parts) =>
     yield* order(mine, room, sequencer.catchUp(now()!))
     if (now()?.ended === false) yield* order(mine, room, sequencer.absences.due(now()!, nowMs(), false))
     const last = now()
-    if (last?.ended === false && last.closing !== true && isExpired(game, last)) {
+    if (last?.ended === false && last.closing !== true && Lifecycle.isExpired(game, last)) {
       yield* order(mine, room, [{ _tag: "ended", why: "expired" }])
     }
   })
@@ -97,7 +96,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     run(Effect.map(Effect.catchAll(task, retry), () => reading.delete(room)))
   }
 
-  const hasSlot = (): boolean => store.ids().length < context.roomsMax
+  const hasSlot = (): boolean => Lifecycle.hasSlot(store.ids().length, context.roomsMax)
 
   /** A client needs the room. */
   const want = (mine: Hosting, room: RoomId): void => {
@@ -111,11 +110,11 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   return {
     want,
 
-    /** A deadline does not wait for a free slot of `--max-rooms`, as long as the protocol has room. */
     wakeDue: (mine: Hosting): void => {
       if (known.areAwaited() || copying.isBehind(mine)) return
       for (const sleeper of index.due(wallMs())) {
-        if (reading.size >= dueAtOnce || store.ids().length + reading.size >= roomsMax) return
+        const openRooms = store.ids().length + reading.size
+        if (reading.size >= dueAtOnce || !Lifecycle.hasSlot(openRooms, context.roomsMax, "due")) return
         if (closed.has(sleeper)) index.postpone(sleeper)
         else if (store.get(sleeper.room) === undefined) wake(mine, sleeper, false)
       }

@@ -8,7 +8,8 @@ import { longestOf } from "../../core/health/Path.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
-import { emptyRoomMs, isEmpty, opening } from "../../core/sequencer/Opening.ts"
+import { emptyRoomMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
+import { opening } from "../../core/sequencer/Opening.ts"
 import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
 import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -131,7 +132,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): LogEvents | null => {
     const state = store.get(room)?.state
     if (state === undefined || state.ended) return null
-    if (!isEmpty(game, state) || room === mainRoom) emptySince.delete(room)
+    if (!isAbandoned(game, state)) emptySince.delete(room)
     else if (!emptySince.has(room)) emptySince.set(room, now)
     else if (now - emptySince.get(room)! >= emptyRoomMs) {
       emptySince.delete(room)
@@ -139,8 +140,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       return append(mine, room, [{ _tag: "ended" }])
     }
     if (context.sleep?.rests(mine, state)) return null
-    const keepsSeats = game.lifetime === undefined && rooms.restart !== null
-      && rooms.restart.ranMs() < config.seatKeptAfterRestartMs
+    const keepsSeats = keepsAllSeats(game, config, rooms.restart?.ranMs() ?? Infinity)
     const threw = (thrown: unknown): void => void faults.push({ room, thrown })
     return append(mine, room, sequencer.tick(state, now, threw, keepsSeats, takesInputs))
   }

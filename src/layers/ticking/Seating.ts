@@ -1,6 +1,7 @@
 /** Passes clients' requests to the host's sequencer, after checking their epoch. */
 import { Effect, type PubSub } from "effect"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
+import { hasSlot } from "../../core/sequencer/Lifecycle.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -69,7 +70,7 @@ export const make = (
   /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
     if (store.get(room) !== undefined) return ordering.keepOpen(room)
-    if (store.ids().length >= context.roomsMax) return
+    if (!hasSlot(store.ids().length, context.roomsMax)) return
     const options = Boundary.options(game, given)
     if (options === null) counters.inputsInvalid++
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)

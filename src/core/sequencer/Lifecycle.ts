@@ -1,0 +1,95 @@
+/**
+ * When a seat expires, when a room expires, and whether another room fits. Hosts, runners and the leader of a committed
+ * log each measure the times in their own way, and decide here.
+ */
+import { roomsMax } from "../../protocol/Event.ts"
+import { mainRoom, type SeatId } from "../../protocol/Ids.ts"
+import { isOn } from "../Match.ts"
+import { pendingIn } from "../Outbox.ts"
+import type { AnyRules, RoomState } from "../Room.ts"
+
+type Rules = Pick<AnyRules, "lifetime">
+
+// ---------------------------------------------------------------- seats
+
+export interface SeatTimes {
+  readonly dropAfterMs: number
+  readonly seatKeptMs: number
+}
+
+export interface SeatRules extends Rules {
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
+  readonly match?: { readonly absence: (options: any) => "bot" | "forfeit" }
+  readonly bot?: unknown
+}
+
+export interface Absence {
+  readonly seat: SeatId
+  readonly hasLasted: (ms: number) => boolean
+  /** Whether some nodes have restarted with a newer version, and wait there for this room. */
+  readonly isSuperseded: boolean
+}
+
+/** A player whose node has been updated cannot return before the others are, so the seat is kept at least this long. */
+const seatKeptForUpdateMs = 600_000
+
+/** Whether no seat may expire yet, because players may still be reconnecting. A lifetime has its own limit. */
+export const keepsAllSeats = (
+  { lifetime }: Rules,
+  { seatKeptAfterRestartMs }: { readonly seatKeptAfterRestartMs: number },
+  sinceRestartMs: number
+): boolean => lifetime === undefined && sinceRestartMs < seatKeptAfterRestartMs
+
+/** The room's time at which an absent player's seat runs out. A seat that a bot plays lasts as long as the match. */
+export const seatEndMs = ({ lifetime }: Rules, { match, time }: RoomState, seat: SeatId): number =>
+  lifetime === undefined || (match !== null && isOn(match) && match.substituted.includes(seat))
+    ? Infinity
+    : (time?.away.find(([one]) => one === seat)?.[1] ?? Infinity) + (lifetime.seatMs ?? lifetime.roomMs)
+
+/** The event that is due for an absent player's seat, or null while the seat is kept. */
+export const seatExpiry = (
+  rules: SeatRules,
+  times: SeatTimes,
+  state: RoomState,
+  { hasLasted, isSuperseded, seat }: Absence
+): "left" | "substituted" | null => {
+  const { match, options, time } = state
+  const isOver = (ms: number): boolean =>
+    rules.lifetime === undefined ? hasLasted(ms) : seatEndMs(rules, state, seat) <= (time?.elapsedMs ?? 0)
+  const left = isSuperseded && !isOver(seatKeptForUpdateMs) ? null : "left"
+  if (match === null || !isOn(match) || !match.players.includes(seat)) return isOver(times.seatKeptMs) ? left : null
+  if (!match.awaited.includes(seat) || !isOver(times.dropAfterMs)) return null
+  return rules.match?.absence(options) === "bot" && rules.bot !== undefined ? "substituted" : left
+}
+
+// ---------------------------------------------------------------- rooms
+
+/** An empty room frees its slot after this time. A host or a leader ends it, and a runner unloads it. */
+export const emptyRoomMs = 60_000
+
+/** With a lifetime, a room is empty only until its first player sits down. From then on it lasts `roomMs`. */
+export const isEmpty = ({ lifetime }: Rules, state: RoomState): boolean =>
+  state.seats.length + pendingIn(state).length === 0 && (lifetime === undefined || state.nextSeat === 1)
+
+/** Whether the room ends if it stays like this for `emptyRoomMs`. The main room never does. */
+export const isAbandoned = (rules: Rules, state: RoomState): boolean => state.room !== mainRoom && isEmpty(rules, state)
+
+export const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)
+
+/** The room's time at which its lifetime runs out. */
+export const roomEndMs = ({ lifetime }: Rules, state: RoomState): number =>
+  lifetime === undefined || state.time === undefined || hasPlayers(state)
+    ? Infinity
+    : state.time.usedMs + lifetime.roomMs
+
+export const isExpired = (rules: Rules, state: RoomState): boolean =>
+  roomEndMs(rules, state) <= (state.time?.elapsedMs ?? 0)
+
+// ---------------------------------------------------------------- the room limit
+
+/** Why a room is opened or woken: a client has asked for it, or it has a deadline, an expiry or an effect due. */
+export type Demand = "client" | "due"
+
+/** Whether one more room fits in memory. Work that is due ignores `--max-rooms`, up to the protocol's own limit. */
+export const hasSlot = (openRooms: number, limit: number, demand: Demand = "client"): boolean =>
+  openRooms < (demand === "due" ? roomsMax : limit)

@@ -100,7 +100,7 @@ slow(it)(
 )
 
 slow(it)(
-  "a room that cannot be migrated says why to players and spectators, and keeps their seats",
+  "a room that cannot be migrated says so to players and spectators without details, and keeps their seats",
   () =>
     withPools(async ({ join, pool, world }) => {
       const old = await pool(one)
@@ -118,7 +118,7 @@ slow(it)(
           const error = await join(migrating, () => [next], { room: id, ...options }).catch((thrown) => thrown)
           assert.equal(error.reason, "migration", error.message)
           assert.include(error.message, `Room "${id}" cannot be migrated from version 1 to 2`)
-          assert.include(error.message, "migrated.0")
+          assert.notInclude(error.message, "migrated.0")
         }
         assert.equal(JSON.parse(storage.getItem(`hostless:app:notebook:seat:${id}`)!).token, JSON.parse(seat).token)
       }

@@ -61,7 +61,7 @@ test.skipIf(!hasPostgres).each(["old", "new"] as const)(
     for (const seats of await players) assert.deepEqual(seats, ["1", "2"])
 
     const refusal = await next.enter("unlucky", "Cy").then(() => null, (error: ClientError) => error)
-    assert.match(refusal!.message, /Room "unlucky" cannot be migrated from version 1 to 2 .*an unlucky move/)
+    assert.match(refusal!.message, /Room "unlucky" cannot be migrated from version 1 to 2 (?!.*an unlucky move)/)
     await unlucky.send(7)
     assert.deepEqual(unlucky.view.moves, { 1: [666, 7] })
     unlucky.close()

@@ -245,9 +245,10 @@ export const alone = {
     await servers.visit("ann", "c", { move: 1 })
     await restart(servers, second((old) => ({ ...old, stamps: old.moves.includes(1) ? "many" : 0 })))
     for (const room of ["a", "c"]) {
-      await refused(servers.visit("ann", room), new RegExp(`^migration: Room "${room}" cannot be migrated.*stamps`))
+      await refused(servers.visit("ann", room), new RegExp(`^migration: Room "${room}" cannot be migrated(?!.*stamps)`))
     }
-    logged(servers, /Room \\?"a\\?" cannot be migrated.*left untouched/)
+    logged(servers, /Room \\?"a\\?" cannot be migrated.*stamps.*left untouched/)
+    logged(servers, /Room \\?"c\\?" cannot be migrated.*stamps/)
     await hasMoves(servers, "b", [2])
     await restart(servers, stamped)
     await hasMoves(servers, "a", [1])
@@ -260,7 +261,7 @@ export const alone = {
     for (const room of ["b", mainRoom]) await servers.visit("ann", room, { move: 2 })
     for (let start = 0; start < 2; start++) {
       await restart(servers, { ...second(null), version: 1 })
-      await isClosed(servers, ["a", "b"], /State has changed without a new version.*stamps/)
+      await isClosed(servers, ["a", "b"], /State has changed without a new version(?!.*stamps)/)
     }
     logged(servers, /stamps: is missing.*raise/)
     await restart(servers, stamped)
@@ -272,7 +273,8 @@ export const alone = {
     await servers.start(1)
     await servers.visit("ann", "a", { move: 1 })
     await restart(servers, second((old) => old))
-    await isClosed(servers, ["a"], /cannot be migrated.*stamps/)
+    await isClosed(servers, ["a"], /cannot be migrated(?!.*stamps)/)
+    logged(servers, /cannot be migrated.*stamps/)
     await restart(servers, stamped)
     await hasMoves(servers, "a", [1])
   }),

@@ -37,7 +37,7 @@ const remedyFor = (game: AnyGame, rooms: ReadonlyArray<RoomState>): string => {
     + "migration. Otherwise start the version of the game that saved it."
 }
 
-/** Why the room stays closed, for its players. */
+/** Why the room stays closed. Its players get only the part before the colon. */
 const problemOf = (game: AnyGame, state: RoomState): string => {
   const problem = problemIn(game, [state])
   return `Room "${state.room}" was saved by version ${game.version} of ${game.name}, whose ${

@@ -1,4 +1,5 @@
 /** Turns a `SeatError` into a message that clients of every release understand. */
+import { withoutCause } from "../../core/text/Disclosure.ts"
 import type { Result } from "../../protocol/Action.ts"
 import type { SeatError } from "../../services/GameClient.ts"
 import { encode, type Screen } from "./Screen.ts"
@@ -15,5 +16,6 @@ export const refuse = (
     : reason === "expired"
     ? { reason: "ended" as const, cause: reason }
     : { reason }
-  screen.send(encode({ _tag: "refused", subscription, ...why, detail, ...(last !== undefined && { last }) }))
+  const told = reason === "migration" ? withoutCause(detail) : detail
+  screen.send(encode({ _tag: "refused", subscription, ...why, detail: told, ...(last !== undefined && { last }) }))
 }

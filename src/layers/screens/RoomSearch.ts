@@ -3,6 +3,7 @@ import { Clock, Duration, Effect, Option } from "effect"
 import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
+import { withoutCause } from "../../core/text/Disclosure.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
@@ -43,7 +44,7 @@ const missing = (room: RoomId): Problem => ({
 
 const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem =>
   reason === "outdated" || reason === "migration"
-    ? { reason: "unreachable", cause: reason, detail }
+    ? { reason: "unreachable", cause: reason, detail: withoutCause(detail) }
     : { reason: reason === "no-room" || reason === "too-many-rooms" ? reason : "unreachable", detail }
 
 const seatErrorOf = ({ cause, detail }: Problem): SeatError =>

@@ -5,7 +5,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { migrate } from "../../games/Migrate.ts"
 import { contentCheck } from "../../games/StateProblems.ts"
 
-/** Why a sleeping room stays closed. `detail` names the room. */
+/** Why a sleeping room stays closed. `detail` names the room. Players get it only up to its first colon. */
 export interface Barred {
   readonly reason: "migration" | "no-room"
   readonly detail: string

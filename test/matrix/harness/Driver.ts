@@ -11,6 +11,8 @@ export interface Release {
   readonly hooks: ServerHooks | null
   /** For runners: `--undo-version`. */
   readonly undoVersion?: number
+  /** For nodes and runners: `--max-rooms`. */
+  readonly roomsMax?: number | undefined
 }
 
 export interface JoinOptions extends Partial<ConnectOptions & HostOptions> {

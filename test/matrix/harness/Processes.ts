@@ -7,6 +7,7 @@ import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
 import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
+import { Capacity, ofPlayer } from "../../../src/services/Capacity.ts"
 import { NodeStatus } from "../../../src/services/NodeStatus.ts"
 import { Rejections } from "../../../src/services/Rejections.ts"
 import { Screens } from "../../../src/services/Screens.ts"
@@ -20,7 +21,7 @@ import { endpointOf } from "./endpoint.ts"
 /** Heartbeats are most of a story's cost, so they are slower than by default. */
 export const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600 }
 
-interface Program extends Pick<Release, "hooks"> {
+interface Program extends Pick<Release, "hooks" | "roomsMax"> {
   readonly peerId: PeerId
   readonly servesClients: boolean
   readonly layerOf: (thread: Thread) => Layer.Layer<never, unknown, unknown>
@@ -58,7 +59,7 @@ export class Processes {
   }
 
   async start(node: string, program: Program): Promise<void> {
-    const { hooks, layerOf, peerId, servesClients } = program
+    const { hooks, layerOf, peerId, roomsMax = ofPlayer.rooms, servesClients } = program
     const [thread, scope] = [new Thread(this.world), Effect.runSync(Scope.make())]
     const process: Process = { ...program, thread, scope, services: null, onExit: new Set() }
     this.running.set(node, process)
@@ -69,7 +70,10 @@ export class Processes {
     const whole = servesClients
       ? Layer.provideMerge(ScreensServed.layer, Layer.provideMerge(engine, Rejections.layer))
       : engine
-    const layer = Layer.provide(whole, hooks === null ? Layer.empty : ServerFile.layer(hooks)) as Layer.Layer<never>
+    const layer = Layer.provide(whole, [
+      hooks === null ? Layer.empty : ServerFile.layer(hooks),
+      Layer.succeed(Capacity, { ...ofPlayer, rooms: roomsMax })
+    ]) as Layer.Layer<never>
     process.services = await this.run(node, Layer.buildWithScope(layer, scope))
   }
 

@@ -56,10 +56,10 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
-    start: (node, { game, hooks }) => {
+    start: (node, { game, hooks, roomsMax }) => {
       if (mode.storage === "none" || !directories.has(node)) directories.set(node, emptyDirectory())
       const { peerId } = directories.get(node)!.disk
-      return processes.start(node, { peerId, hooks, servesClients: true, layerOf: layerOf(node, game) })
+      return processes.start(node, { peerId, hooks, roomsMax, servesClients: true, layerOf: layerOf(node, game) })
     },
     end: async (node, how) => {
       if (how === "stop") await processes.shutDown(node)

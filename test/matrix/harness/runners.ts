@@ -43,7 +43,7 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
-    start: (node, { game, hooks, undoVersion }) => {
+    start: (node, { game, hooks, roomsMax, undoVersion }) => {
       const machine = machineOf(node)
       const options = { peerId: machine.peerId, name: node, incarnation: ++machine.starts, game, settings, undoVersion }
       const layerOf = () =>
@@ -51,7 +51,7 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
           ? VirtualCluster.gatewayLayer(lan, options)
           : VirtualCluster.runnerLayer(lan, storageOf(machine), options)
       applyCuts()
-      return processes.start(node, { peerId: machine.peerId, hooks, servesClients: isGateway(node), layerOf })
+      return processes.start(node, { peerId: machine.peerId, hooks, roomsMax, servesClients: isGateway(node), layerOf })
     },
     end: async (node, how) => {
       if (how === "stop") await processes.shutDown(node)

@@ -1,11 +1,11 @@
-/** Effects under random faults. With TEST_MINUTES, each setup runs for that many simulated minutes, from TEST_FIRST_SEED. */
+/** Effects under random faults. */
 import { assert, test } from "vitest"
 import * as Runs from "../../src/simulation/sharded/Runs.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
+import { seedsOr } from "../setup/soak.ts"
 import { mall, market } from "./shop.ts"
 
-const first = Number(process.env["TEST_FIRST_SEED"] ?? 1)
-const seeds = Array.from({ length: Number(process.env["TEST_MINUTES"] ?? 1) }, (_, at) => first + at)
+const seeds = seedsOr([1], 3)
 const breathe = () => new Promise((resolve) => setImmediate(resolve))
 
 test.each(

@@ -1,8 +1,8 @@
-import { FastCheck } from "effect"
 import { assert, it } from "vitest"
 import { FrameError } from "../../src/protocol/Frame.ts"
 import { pack, unpack } from "../../src/protocol/Msgpack.ts"
 import { MsgpackWriter } from "../../src/protocol/MsgpackWriter.ts"
+import { FastCheck } from "../setup/chance.ts"
 import "../setup/chance.ts"
 import { ReleasedWriter } from "./ReleasedWriter.ts"
 

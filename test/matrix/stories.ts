@@ -10,7 +10,7 @@ interface Listed extends Options {
   readonly tell: Story
   /** Only for features that a mode lacks by design. Never use it to avoid a failure. */
   readonly needs?: (mode: Mode) => boolean
-  /** Open faults of the product that fail this story. It is left out in these modes until they are fixed. */
+  /** Open faults of the product that fail this story. The test requires the failure, so a fix has to delete its line. */
   readonly failsIn?: Partial<Record<Way, string>>
 }
 

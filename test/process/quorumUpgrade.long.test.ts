@@ -1,7 +1,7 @@
-/** A `--quorum` cluster of the previous release is killed, and continues as the working copy with nothing lost. */
+/** A `--quorum` cluster of 0.3.0 is killed, and continues as the working copy with nothing lost. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { previousVersion, whyNoPrevious } from "../compat/previous.ts"
+import { whyNoPrevious } from "../compat/previous.ts"
 import { eventually, sleep } from "./nodes.ts"
 import { continues, killAll, type Member, oldCluster, untilPlaying } from "./upgrading.ts"
 
@@ -14,10 +14,10 @@ const withUnequalLogs = async (): Promise<ReadonlyArray<Member>> => {
   return members
 }
 
-const why = whyNoPrevious()
+const why = whyNoPrevious("0.3.0")
 if (why !== null) console.log(`The upgrade tests are skipped: ${why}.`)
 
-describe.skipIf(why !== null)(`a quorum cluster of ${previousVersion} continues`, () => {
+describe.skipIf(why !== null)(`a quorum cluster of 0.3.0 continues`, () => {
   test("after all were killed with unequal logs", async () => {
     const members = await withUnequalLogs()
     await continues(members, members, members.slice(0, 1))

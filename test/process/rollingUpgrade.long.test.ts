@@ -1,7 +1,7 @@
-/** The nodes of a `--quorum` cluster are upgraded from the previous release one by one. */
+/** The nodes of a `--quorum` cluster are upgraded from 0.3.0 one by one. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { previousVersion, whyNoPrevious } from "../compat/previous.ts"
+import { whyNoPrevious } from "../compat/previous.ts"
 import { acknowledgements } from "./botLog.ts"
 import { eventually, sleep, statusesOf } from "./nodes.ts"
 import { continues, type Member, nodesOf, oldCluster, untilPlaying } from "./upgrading.ts"
@@ -28,10 +28,10 @@ const nextClockOf = async ({ node }: Member): Promise<number> => {
   return (await eventually("the match to resume", next, { everyMs: 200, timeoutMs: 300_000 })).clock
 }
 
-const why = whyNoPrevious()
+const why = whyNoPrevious("0.3.0")
 if (why !== null) console.log(`The upgrade tests are skipped: ${why}.`)
 
-describe.skipIf(why !== null)(`a rolling upgrade from ${previousVersion} never has two hosts and loses nothing`, () => {
+describe.skipIf(why !== null)(`a rolling upgrade from 0.3.0 never has two hosts and loses nothing`, () => {
   // A node that quits stops being a member, so the last old node plays alone. One that is killed stays a member.
   for (const signal of ["SIGTERM", "SIGKILL"] as const) {
     test(`when the nodes are stopped with ${signal}`, async () => {

@@ -1,4 +1,4 @@
-/** A `--quorum` cluster of three that runs the previous release, and whose nodes restart as the working copy. */
+/** A `--quorum` cluster of three that runs 0.3.0, and whose nodes restart as the working copy. */
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -42,9 +42,9 @@ export const untilPlaying = async (members: ReadonlyArray<Member>): Promise<Read
   return untilAll("one host", nodesOf(members), agreed)
 }
 
-/** Three machines, of which the first `running` play as members with the previous release. */
+/** Three machines, of which the first `running` play as members with 0.3.0. */
 export const oldCluster = async (running = 3) => {
-  const [lan, previous] = [new Lan(), await previousCommand()]
+  const [lan, previous] = [new Lan(), await previousCommand("0.3.0")]
   const members = ["a", "b", "c"].map((name) => new Member(lan, name))
   for (let count = 1; count <= running; count++) {
     await members[count - 1]!.start(previous)

@@ -44,9 +44,17 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
     ...withExpectation(
       "data/migrated.hostless-replay",
       "stories/committed-crashed.zip",
+      "stories/committed-majority-updated.zip",
+      "stories/committed-minority-updated.zip",
+      "stories/postgres-crashed.sql",
+      "stories/postgres-partly-migrated.sql",
+      "stories/runner-crashed.zip",
       "stories/runner-partly-migrated.zip",
+      "stories/runner-undone.zip",
       "stories/server-crashed.zip",
-      "stories/server-partly-migrated.zip"
+      "stories/server-partly-migrated.zip",
+      "stories/servers-undoing.zip",
+      "stories/servers-updating.zip"
     )
   ]
 }

@@ -69,7 +69,8 @@ export const make = Effect.fnUntraced(
       if (logged.get(room) !== reason) {
         setBounded(logged, room, reason, roomsMax)
         measure("unmigrated", 1)
-        const remedy = "Deploy the rules that saved it or a new version that migrates it, or close the room."
+        const remedy = "Deploy the rules that saved it, or a new version that migrates it. " +
+          `To discard the match, send DELETE /api/rooms/${room} to a gateway.`
         yield* Effect.annotateLogs(Effect.logError("cannot load a stored room"), { room, reason, remedy })
       }
       return yield* unloadable

@@ -59,7 +59,12 @@ const inWorld = (
   const substitutes = new Substitutes()
   substitutes.put(globalThis, "setImmediate", (run: () => void) => world.after(0, run))
   return world.run(() => Promise.race([play(), late()])).catch((error: Error) => {
-    throw new Error(`${error.message}\nThe log of seed ${seed} ends:\n${logs.slice(-25).join("\n")}`, { cause: error })
+    const moves = new Set(error.message.match(/\b\w+-\d+\b/g))
+    const excerpt = logs.filter((line, at) =>
+      at >= logs.length - 25 || line.includes(" story: ") || line.split(" ").some((word) => moves.has(word))
+    )
+    const heading = `From the log of seed ${seed} (TEST_TRACE=1 prints all of it):`
+    throw new Error([error.message, heading, ...excerpt].join("\n"), { cause: error })
   }).finally(() => {
     substitutes.restore()
     for (const line of logs) trace?.(line)

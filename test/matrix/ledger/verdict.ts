@@ -40,9 +40,8 @@ function* ofLosses(mode: Mode, history: History, final: Final): Iterable<Violati
         notice.player === player && notice.room === room && notice.atMs >= acknowledged.atMs
         && Math.abs(notice.atMs - missed.atMs) <= noticeWithinMs
       )
-      const loss = `${move} in ${room} was acknowledged at ${Math.round(acknowledged.atMs)} ms and gone at ${
-        Math.round(missed.atMs)
-      } ms`
+      const [from, to] = [acknowledged, missed].map(({ atMs }) => (atMs / 1_000).toFixed(3))
+      const loss = `${move} in ${room} was acknowledged at ${from} s, but missing from a view at ${to} s`
       if (!mayLose(mode, history, acknowledged, missed)) yield `lost: ${loss}, which this mode does not allow`
       else if (!isTold) yield `untold: ${loss}, but ${player} got no notice`
     }

@@ -54,10 +54,12 @@ describe("illustrations", () => {
 describe("templates", () => {
   const { open } = browsing()
 
-  it.each(Object.entries(againstBots))("docs/images/%s.png", async (template, play) => {
+  it.each(
+    [["docs/images/arena.png", "arena"], ["docs/images/cards.png", "cards"], ["docs/images/duel.png", "duel"]] as const
+  )("%s", async (path, template) => {
     const { page } = await open(await startDevServer(template), desktop)
-    await play(page)
-    await page.screenshot({ path: `docs/images/${template}.png`, animations: "disabled" })
+    await againstBots[template](page)
+    await page.screenshot({ path, animations: "disabled" })
   })
 
   it("docs/images/party.png", async () => {

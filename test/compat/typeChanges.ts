@@ -16,6 +16,9 @@ const membersOf = (type: Ts.Type): ReadonlyArray<Ts.Type> =>
 const isOptional = ({ flags }: Ts.Symbol): boolean => (flags & ts.SymbolFlags.Optional) !== 0
 const isObject = (type: Ts.Type): boolean =>
   type.isIntersection() ? type.types.every(isObject) : (type.flags & ts.TypeFlags.Object) !== 0
+/** A type such as `G & { … }`. It is never assignable to its copy in another file, which has another `G`. */
+const extendsParameter = (type: Ts.Type): type is Ts.IntersectionType =>
+  type.isIntersection() && type.types.some((part) => part.isTypeParameter())
 const isFromDependency = (symbol: Ts.Symbol | undefined): boolean =>
   symbol?.declarations?.every((node) => node.getSourceFile().fileName.includes("/node_modules/")) ?? false
 const isReference = (type: Ts.Type): type is Ts.TypeReference =>
@@ -56,6 +59,9 @@ export class TypeChanges {
     if (old.isUnion() || now.isUnion()) return this.unions(old, now, direction, path)
     // Types that depend on a type parameter cannot be compared across two declarations.
     if ((old.flags | now.flags) & ts.TypeFlags.InstantiableNonPrimitive) return []
+    if (extendsParameter(old) && extendsParameter(now) && old.types.length === now.types.length) {
+      return old.types.flatMap((part, index) => this.between(part, now.types[index]!, direction, path))
+    }
     if (!isObject(old) || !isObject(now)) return this.assignable(old, now, direction, path)
     const [oldDecoded, newDecoded] = [old, now].map((type) => type.getProperty("ast") && this.member(type, "Type"))
     if (oldDecoded && newDecoded) return this.between(oldDecoded, newDecoded, direction, path)

@@ -7,6 +7,8 @@ import type { Entry, History } from "./History.ts"
 
 /** Play this recent may be on only two nodes, and not synced: 100 ms and one write. */
 const recentMs = 120
+/** Enough for a round trip, but too short for restarted nodes to have answered. */
+const promptMs = 20
 /** After a heal, both sides play on until they have dialled each other again. */
 const redialMs = 10_000
 /** A restarted node waits this long for its previous peers. */
@@ -84,13 +86,23 @@ const wasTooRecent = (mode: Mode, recent: ReadonlyArray<Moment>): boolean => {
   return struck("power cut") === up.length || (!mode.hasMajority && dead >= 2 && dead < up.length)
 }
 
+/** Nodes can die while their acknowledgement is on its way, so a move that was answered promptly counts from its sending. */
+const startOf = (history: History, confirmed: Entry): Entry =>
+  history.find((entry) =>
+    entry.type === "sent" && confirmed.type === "acknowledged" && entry.move === confirmed.move
+    && confirmed.atMs - entry.atMs <= promptMs
+  ) ?? confirmed
+
 /**
  * Whether the mode may undo play that was confirmed at one entry, an acknowledgement or an effect, and found missing at
  * a later one.
  */
 export const mayLose = (mode: Mode, history: History, confirmed: Entry, missed: Entry): boolean => {
-  const moments = momentsOf(history).slice(history.indexOf(confirmed), history.indexOf(missed) + 1)
-  const recent = moments.filter(({ entry }) => entry.atMs <= confirmed.atMs + recentMs)
+  const all = momentsOf(history).slice(0, history.indexOf(missed) + 1)
+  const moments = all.slice(history.indexOf(confirmed))
+  const recent = all.slice(history.indexOf(startOf(history, confirmed))).filter(({ entry }) =>
+    entry.atMs <= confirmed.atMs + recentMs
+  )
   // Runners deliver an effect only once their storage has it.
   const isStored = mode.engine === "runners" && confirmed.type === "effect"
   if (!isStored && wasTooRecent(mode, recent)) return true

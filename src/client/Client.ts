@@ -80,6 +80,7 @@ export class Client {
       versionOf,
       isView,
       foresees: true,
+      faults: true,
       sender: randomToken()
     })
     this.connection = new Connection({

@@ -212,6 +212,7 @@ export class ConnectedRoom implements Room {
   private readonly orders = new Orders(this)
   readonly lock = this.orders.lock
   readonly remove = this.orders.remove
+  readonly restart = this.orders.restart
   readonly recover = this.orders.recover
 
   readonly offerCode: Room["offerCode"] = (listener) => {

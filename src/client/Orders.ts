@@ -1,11 +1,11 @@
-/** What the owner of a node can order through a room: moderation and recovery. */
+/** What can be ordered through a room: moderation, recovery and a restart. */
 import type { Measure } from "../protocol/Moderation.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import type { Room } from "./Room.ts"
 import type { NodeRequest } from "./Transport.ts"
 
-interface Target extends Pick<Room, "id" | "moderation" | "players" | "subscribe"> {
+interface Target extends Pick<Room, "connection" | "id" | "moderation" | "players" | "subscribe"> {
   readonly client: Client
   checkOpen(): void
   request(path: string, init: NodeRequest): Promise<Response>
@@ -13,6 +13,8 @@ interface Target extends Pick<Room, "id" | "moderation" | "players" | "subscribe
 
 /** The view that shows an order's effect follows the answer closely, unless a later order has undone it. */
 const shownWithinMs = 2_000
+
+const [restartAgainMs, restartTries] = [500, 20]
 
 export class Orders {
   private recovering: Promise<void> | null = null
@@ -34,15 +36,39 @@ export class Orders {
   readonly recover = (): Promise<void> =>
     this.recovering ??= this.send("api/recover").finally(() => this.recovering = null)
 
+  readonly restart = async (): Promise<void> => {
+    const { room } = this
+    room.checkOpen()
+    if (room.connection.fault?.canRestart !== true) {
+      throw new ClientError("invalid", "Only a player can start again, after an error in a game that no server hosts.")
+    }
+    for (let left = restartTries; left > 0; left--) {
+      room.client.connection.send({ _tag: "restart" })
+      const isOver = await this.until(() => room.connection.fault === undefined, restartAgainMs)
+      room.checkOpen()
+      if (isOver) return
+    }
+    throw new ClientError("refused", "The game could not be started again.")
+  }
+
   private async moderate(measure: Measure, isShown: () => boolean): Promise<void> {
     const { room } = this
     await this.send("api/moderate", JSON.stringify({ room: room.id, measure }))
+    await this.until(isShown, shownWithinMs)
+  }
+
+  private async until(holds: () => boolean, withinMs: number): Promise<boolean> {
+    const { room } = this
     const stops: Array<() => void> = []
-    await new Promise<void>((resolve) => {
-      if (isShown()) resolve()
-      else stops.push(room.subscribe(() => isShown() && resolve()), room.client.clock.after(shownWithinMs, resolve))
-    })
+    const hasHeld = holds() ||
+      await new Promise<boolean>((resolve) =>
+        stops.push(
+          room.subscribe(() => holds() && resolve(true)),
+          room.client.clock.after(withinMs, () => resolve(false))
+        )
+      )
     for (const stop of stops) stop()
+    return hasHeld
   }
 
   private async send(path: string, body?: string): Promise<void> {

@@ -95,9 +95,14 @@ export interface ConnectionState {
   /**
    * `waiting`: the node has no host at the moment. `reconnecting` includes a tab that has just woken up.
    * `unavailable`: the gateway cannot reach the room's servers. `outdated`: the game has been updated, and a reloaded
-   * page gets the same seat. Only `outdated` and `closed` are final.
+   * page gets the same seat. `suspended`: see `fault`. Only `outdated` and `closed` are final.
    */
-  readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "outdated" | "closed"
+  readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "suspended" | "outdated" | "closed"
+  /**
+   * Set while an error in the game's rules keeps the room `suspended`, or its `view` from being updated. `message` is for
+   * the player. If `canRestart` is set, offer `restart()`.
+   */
+  readonly fault?: { readonly kind: "suspended" | "view"; readonly message: string; readonly canRestart: boolean }
   /** The names of the node that the client uses and of the room's host. */
   readonly node: string | null
   readonly host: string | null
@@ -266,6 +271,8 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   remove(seat: number): Promise<void>
   /** Continues without the nodes in `connection.majority`. Play that only they have is lost. */
   recover(): Promise<void>
+  /** Gives up the game and starts a new one with the same players. It rejects unless `connection.fault.canRestart` is set. */
+  restart(): Promise<void>
 
   /**
    * Gives the listener a short code with which others can join. Between tabs the code is short-lived, and the listener is

@@ -50,14 +50,23 @@ const statusOf = (
   if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
   if (signIn.failures > 0) return "reconnecting"
   if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"
-  return cluster?.host == null ? "waiting" : "connected"
+  return session.fault?.kind === "suspended" ? "suspended" : cluster?.host == null ? "waiting" : "connected"
+}
+
+const faultMessages = {
+  suspended: "The game is paused because of an error. It continues from here once that is fixed.",
+  view: "The game cannot be shown at the moment, because of an error."
 }
 
 const connectionOf = (client: Client, epoch: number, around: Around): ConnectionState => {
-  const { cluster, pingMs, session: { node } } = client
+  const { cluster, pingMs, session: { fault, node, seat } } = client
   const { host, missing, servers, trouble, voters = 0 } = cluster ?? {}
   return {
     status: statusOf(client, around),
+    ...fault && !around.isClosed &&
+      {
+        fault: { kind: fault.kind, message: faultMessages[fault.kind], canRestart: fault.canRestart && seat !== null }
+      },
     node: node?.name ?? null,
     host: host?.name ?? null,
     ...around.tab && { hostPlayer: around.tab.party.people.find(({ id }) => id === host?.peerId)?.name ?? null },

@@ -43,7 +43,9 @@ export class Seating {
   /** Whether the latest view shows the wanted room and seat. */
   get hasArrived(): boolean {
     const { ledger, shown } = this.client.play
-    return shown !== null && (this.wanted.token === null || ledger !== null)
+    // A suspended room seats no newcomers, who watch until it continues.
+    const mustWait = this.client.session.fault?.kind === "suspended" && this.client.session.fault.isSeatless === true
+    return shown !== null && (this.wanted.token === null || ledger !== null || mustWait)
   }
 
   /** Whether no client has held the wanted seat before. An account may have, whatever the token. */

@@ -77,6 +77,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       "lock",
       "remove",
       "recover",
+      "restart",
       "offerCode",
       "subscribe",
       "onError",

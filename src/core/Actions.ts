@@ -160,15 +160,29 @@ const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Ap
   return typeof by === "number" && isInLobby(rules, state) ? withOptions(rules, next) : unlessOver(rules, next)
 }
 
+/** Marks an action as one that the rules must not get. An earlier release refuses the placeholder too. */
+export const withFailed = <Taken extends Pick<EventOf<"actions">, "actions" | "failed">>(
+  taken: Taken,
+  index: number
+): Taken => ({
+  ...taken,
+  actions: taken.actions.map((action, at) => at === index ? { "hostless/failed": true } : action),
+  failed: [...taken.failed ?? [], [index, taken.actions[index]]]
+})
+
 /** The room after a batch. Throws if the game's rules do. */
 export const apply = (
   rules: AnyRules,
   before: RoomState,
-  { actions, batch, by, seq }: EventOf<"actions">
+  { actions, batch, by, failed, seq }: EventOf<"actions">
 ): Applying => {
   const refusals: Array<readonly [number, string]> = []
   const state = actions.reduce((now: Applying, action, index) => {
-    const next = after(rules, now, by, action)
+    const next = now.suspended !== undefined
+      ? "The game is paused because of an error."
+      : failed?.some(([at]) => at === index)
+      ? "The game could not make this move."
+      : after(rules, now, by, action)
     if (typeof next !== "string") return next
     // Half a surrogate pair would not survive encoding, and the nodes' states would differ.
     refusals.push([index, next.slice(0, reasonLengthMax).replace(/\p{Surrogate}/gu, "")])

@@ -2,11 +2,21 @@
  * The rooms of a committed game, derived from the commands in its Raft log. Each request's result depends only on the
  * state at that log position, so all nodes agree. Synchronous and deterministic.
  */
-import type { Command, CommittedSnapshot, Outcome, Wish, WishOf } from "../protocol/Committed.ts"
+import {
+  type Command,
+  type CommittedSnapshot,
+  type Outcome,
+  verdictFormat,
+  type Wish,
+  type WishOf
+} from "../protocol/Committed.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
+import { withFailed } from "./Actions.ts"
 import { setBounded } from "./BoundedMap.ts"
+import { isAttempt } from "./faults/Suspended.ts"
+import { type Policy, Trial, type Verdict } from "./faults/Trial.ts"
 import * as Outbox from "./Outbox.ts"
 import type { End } from "./replica/Folding.ts"
 import * as Room from "./Room.ts"
@@ -27,6 +37,8 @@ export interface Observer {
   readonly ended: (end: End) => void
   /** A node has asked to open a room that exists. */
   readonly wanted?: (room: RoomId) => void
+  /** The events of a request from `node` have been tried. */
+  readonly judged?: (verdict: Verdict, node: PeerId) => void
 }
 
 export class CommittedRooms {
@@ -38,12 +50,18 @@ export class CommittedRooms {
   private moderator: TokenHash | undefined
   /** The newest format of any command so far. A later command cannot bring back the rules of an older one. */
   private format = 1
+  /** The command that is being applied. */
+  private command: Command | null = null
+  /** Set in a fork. The log's own policy must be the same on every node. */
+  private policy: Policy | null = null
 
   /** `isInput` checks an input against the game's schema. */
   constructor(
     private readonly rules: OrderedRules,
     private readonly isInput: (input: unknown) => boolean,
-    private readonly observer: Observer
+    private readonly observer: Observer,
+    // A Raft snapshot is sent in pieces, so it has no size limit.
+    private readonly trial: Trial = new Trial(rules, Infinity)
   ) {}
 
   /** The latest reign recorded in the log. */
@@ -55,8 +73,21 @@ export class CommittedRooms {
     return this.states
   }
 
+  get hasVerdicts(): boolean {
+    return this.format >= verdictFormat
+  }
+
+  /** A copy on which commands can be tried. */
+  fork(policy: Policy, judged: (verdict: Verdict) => void): CommittedRooms {
+    const observer = { folded() {}, reigned() {}, ended() {}, judged }
+    const copy = new CommittedRooms(this.rules, this.isInput, observer, this.trial)
+    const { format, moderator, present } = this
+    return Object.assign(copy, { format, moderator, policy, present, states: new Map(this.states) })
+  }
+
   /** Applies a command and returns the outcome of each of its requests. */
-  apply({ format = 1, node, wishes }: Command): ReadonlyArray<Outcome> {
+  apply(command: Command): ReadonlyArray<Outcome> {
+    const { format = 1, node, wishes } = this.command = command
     this.format = Math.max(this.format, format)
     return wishes.map((wish) => this.carryOut(node, wish))
   }
@@ -105,8 +136,11 @@ export class CommittedRooms {
         return this.release(state, wish.seat)
       case "close":
         return this.close(state)
-      case "moderate":
+      case "fault":
+        return this.fault(state, wish)
       case "actions":
+        return this.request(state, node, wish, wish.failed)
+      case "moderate":
       case "settle":
       case "match":
         return this.request(state, node, wish)
@@ -119,10 +153,14 @@ export class CommittedRooms {
     drafts: ReadonlyArray<Room.Draft>,
     before: EndedRoom | null = null
   ): Outcome {
+    const verdict = this.hasVerdicts && drafts.length > 0 ? this.tried(state, drafts, before) : null
     let now = state
-    for (const draft of drafts) {
+    for (const [at, draft] of (verdict?.events ?? drafts).entries()) {
       const event = Room.numbered(draft, now ?? before)
-      const next = Room.fold(this.rules, now, event, this.present!, (thrown) => {
+      if (event._tag === "ended" && (event.why === "rules" || event.why === "expired")) {
+        this.observer.ended({ room: now!.room, why: event.why, fault: null })
+      }
+      const next = verdict?.states[at] ?? Room.fold(this.rules, now, event, this.present!, (thrown) => {
         if (now !== null) this.observer.ended({ room: now.room, why: "rules", fault: { event, thrown } })
       })
       if (typeof next === "string") break
@@ -132,6 +170,21 @@ export class CommittedRooms {
       this.observer.folded(now, event)
     }
     return now === state ? "nothing" : "done"
+  }
+
+  /** The request's node has tried it already, so it fails here only if another request has come in between. */
+  private tried(state: Room.RoomState | null, drafts: ReadonlyArray<Room.Draft>, end: EndedRoom | null): Verdict {
+    const { atMs = 0, node } = this.command!
+    const { room } = state ?? drafts.find((draft) => draft._tag === "opened")!
+    const policy = this.policy ?? { atMs, patience: "long", hasVerdicts: true, disposable: null }
+    const verdict = this.trial.decide({ room, state, end, drafts, reign: this.present! }, policy)
+    this.observer.judged?.(verdict, node)
+    return verdict
+  }
+
+  private fault(state: Room.RoomState, { event, ...attempt }: WishOf<"fault">): Outcome {
+    const isLate = !isAttempt(state, attempt) || (event._tag === "resumed" && state.suspended === undefined)
+    return this.hasVerdicts && !isLate ? this.append(state, [event]) : "nothing"
   }
 
   private end({ room, seed, seq, why }: Room.RoomState): void {
@@ -171,6 +224,7 @@ export class CommittedRooms {
   }
 
   private release(state: Room.RoomState, seat: SeatId): Outcome {
+    if (state.suspended !== undefined) return "nothing"
     const record = state.seats.find((one) => one.seat === seat)
     return record === undefined || record.awaySince === null ? "nothing" : this.append(state, [{ _tag: "left", seat }])
   }
@@ -193,10 +247,14 @@ export class CommittedRooms {
     return this.append(null, [opening(room, seeds, undefined, moderator ?? null, before)], before)
   }
 
-  private request(state: Room.RoomState, node: PeerId, request: Request): Outcome {
+  private request(state: Room.RoomState, node: PeerId, request: Request, failed: ReadonlyArray<number> = []): Outcome {
     const decision = decide(this.rules, state, node, request, this.format >= provingFormat)
     // A committed game has no matches, so none can have started.
-    return typeof decision !== "string" ? this.append(state, decision) : decision === "started" ? "full" : decision
+    if (typeof decision === "string") return decision === "started" ? "full" : decision
+    return this.append(
+      state,
+      decision.map((draft) => draft._tag === "actions" ? failed.reduce(withFailed, draft) : draft)
+    )
   }
 
   private tick(state: Room.RoomState, node: PeerId, wish: WishOf<"inputs">): Outcome {

@@ -43,7 +43,7 @@ const withMatch = (
   change: (match: MatchRecord, context: Match.Around) => MatchRecord
 ): Applying => state.match === null ? state : { ...state, match: change(state.match, around(rules, state)) }
 
-const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
+export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
   const { account, profile } = state.seats.findLast((record) => record.seat === seat)!
   return withResult(
     state,
@@ -87,7 +87,10 @@ export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying 
   )
 
 /** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
-const returned = ({ current: before, ...record }: SeatRecord, { current, node }: EventOf<"back">): SeatRecord => {
+export const returned = (
+  { current: before, ...record }: SeatRecord,
+  { current, node }: EventOf<"back">
+): SeatRecord => {
   const token = current ?? (node === record.node ? before : undefined)
   return { ...record, awaySince: null, node, ...(token !== undefined && { current: token }) }
 }

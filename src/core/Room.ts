@@ -15,6 +15,7 @@ import * as Actions from "./Actions.ts"
 import * as Announcing from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import { commandsOf, noCommands } from "./Commands.ts"
+import * as Suspended from "./faults/Suspended.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
@@ -73,6 +74,7 @@ export const apply = (
     : event._tag !== "reigned"
   if (isIgnored) return { ...state, seq: event.seq }
   const next = applied(rules, state, event)
+  if (next.suspended !== undefined) return next
   const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, state, next, event)
   return done.outbox === undefined || done.closing === true ? done : Outbox.concluded(rules, state, done)
 }
@@ -88,10 +90,20 @@ const completedInTime = (rules: AnyRules, before: RoomState, state: Applying, ev
   return RoomTime.recorded(before, completed(rules, RoomTime.fired(rules, before, advanced, event)), event)
 }
 
+const untried = ({ isTried: _, ...state }: RoomState): RoomState => state
+
 const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
   if (event._tag === "tick") return tick(rules, state, event)
   const next = { ...state, seq: event.seq }
+  const deferred = next.suspended && Suspended.deferred(next, next.suspended, event)
+  if (deferred) return deferred
   switch (event._tag) {
+    case "suspended":
+      return Suspended.begun(next, event)
+    case "resumed":
+      return Suspended.resumed(rules, next, event)
+    case "restarted":
+      return Suspended.restarted(rules, next, event)
     case "seated":
       return Players.seated(rules, next, event)
     case "away":
@@ -116,7 +128,8 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
       return ending(next, event.why)
     case "reigned":
       return Outbox.salted({
-        ...Nonces.recorded(next, event),
+        ...untried(Nonces.recorded(next, event)),
+        ...(event.isTried && { isTried: true }),
         reign: event.reign,
         lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
       }, event.salt)
@@ -129,8 +142,8 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
 }
 
 /**
- * Like `apply`, but if the game's rules throw, the room ends at this event. That happens identically on all nodes. If
- * they throw while opening the room, it is not created.
+ * Like `apply`, for events that no host has tried. If the game's rules throw, the room ends at this event, identically
+ * on all nodes. If they throw while opening the room, it is not created.
  */
 export const fold = (
   rules: AnyRules,
@@ -143,10 +156,15 @@ export const fold = (
     return apply(rules, state, event, reign)
   } catch (thrown) {
     threw(thrown)
-    if (state === null) return "not-open"
-    // The handler has run, even if `onAnswer` throws.
-    return ending({ ...(event._tag === "settled" ? Outbox.without(state, event.key) : state), seq: event.seq }, "rules")
+    return endedByRules(state, event)
   }
+}
+
+/** The room after an event that has made its rules throw. */
+export const endedByRules = (state: RoomState | null, event: Event): RoomState | Refusal => {
+  if (state === null) return "not-open"
+  // The handler has run, even if `onAnswer` throws.
+  return ending({ ...(event._tag === "settled" ? Outbox.without(state, event.key) : state), seq: event.seq }, "rules")
 }
 
 /** A room with waiting effects stays without players until they have been handled, unless its counters have run out. */
@@ -162,6 +180,11 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
   if (state.closing === true) return ending(state, undefined)
   return pending?._tag !== "effect" || pending.round !== (state.match?.round ?? 0) || rules.onAnswer === undefined
     ? state
+    : state.suspended !== undefined
+    ? {
+      ...state,
+      suspended: { ...state.suspended, answers: [...state.suspended.answers, { effect: pending.effect, answer }] }
+    }
     : Actions.unlessOver(rules, withResult(state, rules.onAnswer(state.game, pending.effect, answer)))
 }
 
@@ -193,6 +216,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   ...(event.moderator !== undefined && { moderation: Moderation.begun(event.moderator) }),
   ...(rules.Action !== undefined && { receipts: Actions.noReceipts(event.seq) }),
   ...(RoomTime.keepsTime(rules) && { time: RoomTime.begun }),
+  ...(event.isTried && { isTried: true }),
   game: Players.initialGame(rules, event, event.options)
 })
 
@@ -214,8 +238,12 @@ interface Scored<Standing> {
   readonly outcome: (state: any) => { readonly standings: ReadonlyArray<Standing> }
 }
 
-/** The standings, or none if the rules throw, so that everything else keeps working until the host ends the room. */
-export const standingsOf = <Standing>(rules: Scored<Standing>, { game }: RoomState): ReadonlyArray<Standing> => {
+/** The standings, or none if the rules throw, so that everything else keeps working. */
+export const standingsOf = <Standing>(
+  rules: Scored<Standing>,
+  { game, suspended }: RoomState
+): ReadonlyArray<Standing> => {
+  if (suspended?.rule === "outcome" && suspended.loopsIn !== undefined) return []
   try {
     return rules.outcome(game).standings
   } catch {
@@ -236,8 +264,9 @@ const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): Applyi
     seats[at] = { ...record, lastInput: number, inputHash: chainInput(record.inputHash, number, input) }
     if (state.moderation?.muted.includes(seat) !== true) inputs.push({ seat, input })
   }
-  const game = state.match === null ? rules.step(state.game, inputs) : state.game
+  const game = state.match === null && state.suspended === undefined ? rules.step(state.game, inputs) : state.game
   const next = { ...state, seq: event.seq, clock: state.clock + 1 as RoomState["clock"], seats, game }
+  if (next.suspended !== undefined) return next
   if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
   // Nearly every tick has no commands, and is spared a second copy.
   return commandsOf(game) === noCommands ? next : withResult(next, game)
@@ -275,10 +304,10 @@ const played = (
 
 /**
  * The state hash that nodes compare periodically. It omits the reign and the seats' current tokens, which are not part
- * of the game, and the nonces, which nodes of earlier releases lack.
+ * of the game, and the nonces and `isTried`, which nodes of earlier releases lack.
  */
 export const hash = (state: RoomState): number => {
-  const { nonces: _n, reign: _, ...rest } = state
+  const { isTried: _t, nonces: _n, reign: _, ...rest } = state
   return StateHash.hash({ ...rest, seats: rest.seats.map(({ current: _, ...record }) => record) })
 }
 

@@ -79,18 +79,19 @@ export class RoomStore {
   }
 
   /**
-   * Applies an event, or returns the reason it cannot be applied. `reign` is used if the event opens the room. If the
-   * game's rules throw, the room ends and `threw` gets the error.
+   * Applies an event, or returns the reason it cannot be applied. `reign` is used if the event opens the room. `apply`
+   * returns the state after it.
    */
   append(
     room: RoomId,
     event: Event,
     reign: ReignRef,
-    threw: (thrown: unknown) => void = () => {}
-  ): RoomState | Room.Refusal | "too-many-rooms" {
+    apply: (state: RoomState | null) => RoomState | Room.Refusal | "failed" = (state) =>
+      Room.fold(this.rules, state, event, reign, () => {})
+  ): RoomState | Room.Refusal | "failed" | "too-many-rooms" {
     const entry = this.rooms.get(room)
     if (entry === undefined && this.rooms.size >= roomsMax) return "too-many-rooms"
-    const next = Room.fold(this.rules, entry?.state ?? null, event, reign, threw)
+    const next = apply(entry?.state ?? null)
     if (typeof next === "string") return next
     if (entry === undefined) {
       if (next.room !== room) return "not-open"

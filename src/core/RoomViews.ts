@@ -11,7 +11,16 @@ import * as Secrets from "./Secrets.ts"
  * Builds the view that clients receive. Unchanged parts are reused from `previous`, so that deltas can skip them by
  * identity.
  */
-export const view = (rules: AnyRules, state: RoomState, previous?: { state: RoomState; view: RoomView }): RoomView => {
+export const view = (rules: AnyRules, state: RoomState, previous?: { state: RoomState; view: RoomView }): RoomView =>
+  viewAround(rules, state, Secrets.sharedView(rules, state.game), previous)
+
+/** Like `view`, with the game's own view given. */
+export const viewAround = (
+  rules: AnyRules,
+  state: RoomState,
+  game: unknown,
+  previous?: { state: RoomState; view: RoomView }
+): RoomView => {
   return {
     room: state.room,
     seq: state.seq,
@@ -27,7 +36,7 @@ export const view = (rules: AnyRules, state: RoomState, previous?: { state: Room
       ? previous.view.match
       : state.match && matchView(state.match),
     ended: state.ended || state.closing === true,
-    game: Secrets.sharedView(rules, state.game),
+    game,
     ...(predicts(rules) && { state: state.game }),
     ...(state.events && { events: state.events }),
     ...(state.seatEvents && !Secrets.hasSecrets(rules) && { seatEvents: state.seatEvents }),

@@ -50,7 +50,8 @@ export const privateView = (
 export const viewer = (
   rules: AnyRules,
   claim: Pick<Claim, "owns">,
-  threw: (room: RoomId, thrown: unknown) => void
+  threw: (room: RoomId, thrown: unknown) => void,
+  compute: (state: RoomState, seat: SeatId) => unknown = (state, seat) => privateView(rules, state, seat)
 ): (state: RoomState) => OwnView | null => {
   let last: { readonly state: RoomState; readonly own: OwnView } | null = null
 
@@ -58,7 +59,7 @@ export const viewer = (
     const known = last?.own.privateView ?? null
     if (last?.own.seat === seat && last.state.game === state.game && last.state.match === state.match) return known
     try {
-      const view = privateView(rules, state, seat)
+      const view = compute(state, seat)
       return firstDifferences(view, known, 1).length === 0 ? known : view
     } catch (thrown) {
       threw(state.room, thrown)

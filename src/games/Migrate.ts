@@ -94,6 +94,13 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
     ...((receipts ?? game.Action) !== undefined && { receipts: receipts ?? noReceipts(seq) }),
     ...(outbox && { outbox: { ...outbox, pending: outbox.pending.map((one) => pendingOf(game, from, one)) } }),
     ...(RoomTime.keepsTime(game) && { time: game.onDeadline === undefined ? { ...kept, deadlineMs: null } : kept }),
+    ...(old.suspended &&
+      {
+        suspended: {
+          ...old.suspended,
+          answers: old.suspended.answers.map((one) => ({ ...one, effect: convert(game, from, "effect", one.effect) }))
+        }
+      }),
     ...forgotten(game, old),
     migrated: { from, seq },
     game: stateOf(game, from, old.game)

@@ -44,7 +44,7 @@ export const track = async (load: () => Promise<ServerHooks>): Promise<ServerHoo
     return { hook, tokens: () => [token ?? "", ...recent.keys()] }
   }
   markMicrotasks()
-  const { onAuth, onEffect, onMatchEnd } = await origins.run(originOf("file"), load)
+  const { onAuth, onEffect, onError, onMatchEnd } = await origins.run(originOf("file"), load)
   return {
     ...(onAuth && {
       onAuth: (request) =>
@@ -53,6 +53,9 @@ export const track = async (load: () => Promise<ServerHooks>): Promise<ServerHoo
     ...(onEffect && {
       onEffect: (effect, context) =>
         call(originOf("onEffect"), context.signal, (signal) => onEffect(effect, { ...context, signal }))
+    }),
+    ...(onError && {
+      onError: (failure, context) => call(originOf("onError"), context.signal, (signal) => onError(failure, { signal }))
     }),
     ...(onMatchEnd && {
       onMatchEnd: (result, context) =>

@@ -5,10 +5,12 @@ import { spawnSync } from "node:child_process"
 import { statSync } from "node:fs"
 import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
+import { withSource } from "../core/faults/Revision.ts"
 import { type AnyGame, define } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as RuleWarnings from "../games/RuleWarnings.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import * as ProjectVite from "../vite/ProjectVite.ts"
 import * as ChildNode from "./ChildNode.ts"
 import * as Compiled from "./rules/Compiled.ts"
 import * as Libraries from "./rules/Libraries.ts"
@@ -92,7 +94,8 @@ const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reload
   const problem = game.match && schemaProblem(game.match.Options, game.match.defaults, true)
   if (problem) console.error(`hostless: match.defaults in ${file} does not match match.Options: ${problem}`)
   for (const warning of misspellings(game)) console.error(`hostless: in ${file}, ${warning}`)
-  return { ...compiled, game }
+  const source = { digest: await RulesModules.digestOf(compiled.module, ProjectVite.find(path).directory) }
+  return { ...compiled, game: withSource(game, () => source) }
 }
 
 /** Loads the game once. Fails with a message for the user. */
@@ -120,7 +123,7 @@ export const option: Options.Options<Chosen> = Options.text("game").pipe(
   )
 )
 
-/** `NODE_ENV=production` turns off the checks of the rules, which cost time and can end the room. */
+/** `NODE_ENV=production` turns off the checks of the rules, which cost time and can make them fail. */
 const production = Effect.orDie(
   Config.map(Config.withDefault(Config.string("NODE_ENV"), ""), (name) => name === "production")
 )

@@ -7,7 +7,7 @@
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
 import { AppliedInput, inputsPerTickMax, Predecessor, Reigned, RoomSecret, roomsMax, RoomSnapshot } from "./Event.ts"
-import { PeerId, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
+import { Count, PeerId, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { TakeSeat } from "./Input.ts"
 import { Measure } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
@@ -15,9 +15,13 @@ import { salt, Settlement } from "./Outbox.ts"
 import { MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { formats, formatUpTo } from "./StoredFormat.ts"
+import { Attempt, Cause } from "./Suspension.ts"
 
 /** The maximum number of requests in one command. */
 export const wishesMax = 256
+
+/** From the first command of this format on, the failure of a rule is contained (see `core/faults/Trial`). */
+export const verdictFormat = 5
 
 export const Wish = Schema.Union(
   /** Inputs from the node's seats. Those that are next in sequence for their seat are applied as one tick. */
@@ -25,8 +29,23 @@ export const Wish = Schema.Union(
     room: RoomId,
     inputs: Schema.Array(AppliedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerTickMax))
   }),
-  /** A batch of game actions from a client of the node. */
-  Schema.TaggedStruct("actions", { room: RoomId, ...Action.Request.fields }),
+  /** A batch of game actions from a client of the node. `failed` lists those at which the node's rules have failed. */
+  Schema.TaggedStruct("actions", {
+    room: RoomId,
+    ...Action.Request.fields,
+    failed: optional(Schema.Array(Count).pipe(Schema.maxItems(Action.actionsPerBatchMax)))
+  }),
+  /** What becomes of a room whose rules have failed. */
+  Schema.TaggedStruct("fault", {
+    room: RoomId,
+    ...Attempt.fields,
+    event: Schema.Union(
+      Schema.TaggedStruct("suspended", { ...Cause.fields, atMs: Count }),
+      Schema.TaggedStruct("resumed", { atMs: Count }),
+      Schema.TaggedStruct("restarted", { atMs: Count }),
+      Schema.TaggedStruct("ended", { why: Schema.Literal("rules", "expired") })
+    )
+  }),
   /** A client of the node wants a new seat, or the seat that its token already holds. */
   Schema.TaggedStruct(
     "take",
@@ -68,6 +87,8 @@ export type WishOf<T extends Wish["_tag"]> = Extract<Wish, { readonly _tag: T }>
 /** A batch of requests from one node, applied in order. */
 export const Command = Schema.Struct({
   format: formatUpTo(formats.committed),
+  /** From `verdictFormat` on: the node's clock, in milliseconds since 1970. */
+  atMs: optional(Count),
   node: PeerId,
   wishes: Schema.Array(Wish).pipe(Schema.minItems(1), Schema.maxItems(wishesMax))
 })

@@ -6,7 +6,7 @@
  */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
-import { Actions, Actor, Receipts } from "./Action.ts"
+import { Actions, actionsPerBatchMax, Actor, Receipts } from "./Action.ts"
 import { announcedFields } from "./Announced.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
@@ -18,6 +18,7 @@ import { Fillings, MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { RoomTime } from "./RoomTime.ts"
 import { CurrentToken } from "./SeatTokens.ts"
+import { Cause, Suspension } from "./Suspension.ts"
 
 /** The maximum number of inputs in one tick, across all seats. */
 export const inputsPerTickMax = 512
@@ -27,6 +28,8 @@ const current = optional(CurrentToken)
 const account = optional(Account)
 /** A reign's random number. See `core/Nonces.ts`. */
 const nonce = optional(Count)
+/** Set if the reign's host logs only events that it has applied. If one of them fails, the fault is the reader's alone. */
+const isTried = optional(Schema.Literal(true))
 
 /**
  * Why a room ended while it still had players.
@@ -62,11 +65,19 @@ export const Opened = Schema.TaggedStruct("opened", {
   moderator: optional(TokenHash),
   predecessor: optional(Predecessor),
   /** Set if the room's effects are delivered. */
-  salt
+  salt,
+  isTried
 })
 
 /** A new host orders the log from here on. It is the first event of every reign except the one that opened the room. */
-export const Reigned = Schema.TaggedStruct("reigned", { ...numbered, reign: ReignRef, cause: ReignCause, salt, nonce })
+export const Reigned = Schema.TaggedStruct("reigned", {
+  ...numbered,
+  reign: ReignRef,
+  cause: ReignCause,
+  salt,
+  nonce,
+  isTried
+})
 
 /** A player took a new seat. */
 export const Seated = Schema.TaggedStruct("seated", {
@@ -104,8 +115,18 @@ export const ActionsTaken = Schema.TaggedStruct("actions", {
   ...numbered,
   by: Actor,
   actions: Actions,
-  batch: optional(Schema.Struct({ sender: TokenHash, number: Count }))
+  batch: optional(Schema.Struct({ sender: TokenHash, number: Count })),
+  /** `[index, action]` for each action at which the rules have failed. `actions` has a placeholder there. */
+  failed: optional(Schema.Array(Schema.Tuple(Count, Schema.Unknown)).pipe(Schema.maxItems(actionsPerBatchMax)))
 })
+
+/** The rules have failed, and no event reaches them until the room is `resumed` or `restarted`. */
+const Suspended = Schema.TaggedStruct("suspended", { ...numbered, ...Cause.fields, atMs: Count })
+
+const Resumed = Schema.TaggedStruct("resumed", { ...numbered, atMs: Count })
+
+/** A player has given up a game whose rules have failed, and a new one begins in the same room. */
+const Restarted = Schema.TaggedStruct("restarted", { ...numbered, atMs: Count })
 
 /** An action by the moderator. */
 export const Moderated = Schema.TaggedStruct("moderated", { ...numbered, measure: Measure })
@@ -157,7 +178,10 @@ export const Event = Schema.Union(
   Settled,
   Matched,
   Timed,
-  Sealed
+  Sealed,
+  Suspended,
+  Resumed,
+  Restarted
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -233,6 +257,11 @@ export const RoomSnapshot = Schema.Struct({
   unsealedAt: optional(Seq),
   /** The latest migration: the version that the room came from, and its last event there. */
   migrated: optional(Schema.Struct({ from: Count, seq: Seq })),
+  isTried,
+  /** Set while the room waits for a fix of its rules. */
+  suspended: optional(Suspension),
+  /** How often the room's game has been started again after a failure. */
+  restarts: optional(Count),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type

@@ -32,6 +32,8 @@ export const Introduction = Schema.Struct({
   gameShape: Count,
   /** A hash of the rules' code. Only pages that `hostless build` has written have one. */
   fingerprint: optional(Schema.String.pipe(Schema.maxLength(64))),
+  /** The newest format of events that the node can read. Without it, that is 1. */
+  eventFormat: optional(Count),
   /** How the cluster elects its host. */
   election: Schema.Literal("bully", "raft"),
   quorum: Schema.Boolean,

@@ -12,6 +12,7 @@ import { MatchRequest } from "./QuickMatch.ts"
 import { ReignRef } from "./Reign.ts"
 import { CurrentToken } from "./SeatTokens.ts"
 import { SeatRefusal } from "./Subscription.ts"
+import { Attempt, Cause } from "./Suspension.ts"
 
 export { inputsPerMessageMax }
 
@@ -70,9 +71,21 @@ const Settle = Schema.TaggedStruct("settle", { ...ofRoom, ...Settlement.fields }
 /** A request for quick match, to the main room. Repeated until the log shows it. */
 const FindMatch = Schema.TaggedStruct("match", { ...ofRoom, request: MatchRequest })
 
+/** A rule has not returned on the sender, so the room should be suspended. Repeated for a while. */
+const Looped = Schema.TaggedStruct("looped", { ...ofRoom, ...Attempt.fields, ...Cause.fields })
+
+/** A player gives up a game whose rules have failed. Repeated until the log shows it. */
+const Restart = Schema.TaggedStruct("restart", { ...ofRoom, ...Attempt.fields })
+
 export { SeatRefusal }
 
-export const SeatRefused = Schema.TaggedStruct("seat-refused", { ...ofRoom, tokenHash: TokenHash, reason: SeatRefusal })
+export const SeatRefused = Schema.TaggedStruct("seat-refused", {
+  ...ofRoom,
+  tokenHash: TokenHash,
+  reason: SeatRefusal,
+  /** The true reason is that the rules have failed. Earlier releases do not know it. */
+  isFault: optional(Schema.Literal(true))
+})
 export type SeatRefused = typeof SeatRefused.Type
 
 /** The seat's client has disconnected (`away`) or left for good (`leave`). */
@@ -88,6 +101,8 @@ export const InputMessage = Schema.Union(
   Moderate,
   TakeActions,
   Settle,
-  FindMatch
+  FindMatch,
+  Looped,
+  Restart
 )
 export type InputMessage = typeof InputMessage.Type

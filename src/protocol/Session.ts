@@ -71,6 +71,8 @@ export const RoomSummary = Schema.Struct({
   options: Schema.NullOr(RoomOptions),
   /** The room's host, in clusters where each room has its own. */
   host: optional(PeerId),
+  /** Set while the room waits for a fix of the game's rules. */
+  isSuspended: optional(Schema.Literal(true)),
   /** Set if this node moderates the room. */
   isOurs: optional(Schema.Literal(true))
 })
@@ -210,12 +212,27 @@ export const Refused = Schema.TaggedStruct("refused", {
   subscription: Subscription,
   reason: Schema.Union(SeatRefusal, Schema.Literal("ended", "closed", "version", "token", "address", "auth")),
   cause,
+  /** The true reason is that the game's rules have failed. Clients of 0.4.0 would not accept another `cause`. */
+  isFault: optional(Schema.Literal(true)),
   detail: Schema.String,
   /**
    * Set if the room has been sealed, so that no further action can be applied. It is the result of the connection's
    * latest batch, or null if that has not been applied.
    */
   last: optional(Schema.NullOr(Action.Result))
+})
+
+/** The room is `suspended`, or its `view` fails. Null means that it works again. It precedes the views that it concerns. */
+const RoomFault = Schema.TaggedStruct("room-fault", {
+  subscription: Subscription,
+  fault: Schema.NullOr(
+    Schema.Struct({
+      kind: Schema.Literal("suspended", "view"),
+      canRestart: Schema.Boolean,
+      /** Set if the client has no seat to return to. */
+      isSeatless: optional(Schema.Literal(true))
+    })
+  )
 })
 
 export const Snapshot = Schema.TaggedStruct("snapshot", {
@@ -308,6 +325,7 @@ export const NodeMessage = Schema.Union(
   InputRefused,
   SignedIn,
   SignedOut,
-  Found
+  Found,
+  RoomFault
 )
 export type NodeMessage = typeof NodeMessage.Type

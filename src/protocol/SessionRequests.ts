@@ -35,7 +35,9 @@ export const Join = Schema.TaggedStruct("join", {
    * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a
    * heartbeat.
    */
-  foresees: optional(Schema.Literal(true))
+  foresees: optional(Schema.Literal(true)),
+  /** The client understands `room-fault`. To others, a suspended room has `ended`. */
+  faults: optional(Schema.Literal(true))
 })
 
 /** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */
@@ -109,6 +111,9 @@ const Find = Schema.TaggedStruct("find", {
   )
 })
 
+/** Gives up a game whose rules have failed, for a new one. Repeated until the `room-fault` is over. */
+const Restart = Schema.TaggedStruct("restart", {})
+
 export const ScreenMessage = Schema.Union(
   Inputs,
   Ping,
@@ -120,6 +125,7 @@ export const ScreenMessage = Schema.Union(
   AddBot,
   SendActions,
   SignIn,
-  Find
+  Find,
+  Restart
 )
 export type ScreenMessage = typeof ScreenMessage.Type

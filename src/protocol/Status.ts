@@ -46,7 +46,9 @@ export const RoomStatus = Schema.Struct({
   /** On the host, how many events each follower (by id) has not yet acknowledged. Empty on other nodes. */
   lag: Schema.Record({ key: Schema.String, value: Count }),
   /** If the room's effects are delivered: how many are waiting, and whether the room is paused until there are fewer. */
-  effects: optional(Schema.Struct({ pending: Count, isFull: Schema.Boolean }))
+  effects: optional(Schema.Struct({ pending: Count, isFull: Schema.Boolean })),
+  /** Set while the room waits for a fix: the rule that failed, and when, in milliseconds since 1970. */
+  suspended: optional(Schema.Struct({ rule: Schema.String, sinceMs: Count }))
 })
 
 export const PlayerStatus = Schema.Struct({

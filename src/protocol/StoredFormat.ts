@@ -7,9 +7,10 @@ import { bodyReader } from "./Reading.ts"
 export const formats = {
   /**
    * The entries and snapshots of a committed game's log. From format 2, moving a seat needs its token. Format 3 is
-   * written only for accounts, effects and quick match, and format 4 only during a migration.
+   * written only for accounts, effects and quick match, and format 4 only during a migration. From format 5, a
+   * rule that fails no longer ends its room.
    */
-  committed: 4,
+  committed: 5,
   /** The registry of a cluster of runners. */
   registry: 1,
   /** The Raft entries and snapshots that hold it, and the rooms. Format 2 is written only for listings and transfers. */

@@ -116,7 +116,7 @@ const tagOf = (ast: SchemaAST.AST): SchemaAST.LiteralValue | undefined => {
   return type?._tag === "Literal" ? type.literal : undefined
 }
 
-const isPrimitive = (ast: SchemaAST.AST): boolean => {
+export const isPrimitive = (ast: SchemaAST.AST): boolean => {
   switch (ast._tag) {
     case "Literal":
     case "StringKeyword":

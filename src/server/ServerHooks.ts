@@ -3,6 +3,7 @@ import type { Refusal } from "../core/Rules.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { AuthRequest, SignedIn } from "../services/Accounts.ts"
 import type { Attempt, MatchResult } from "../services/EffectHandler.ts"
+import type { RuleFailure } from "../services/RuleErrors.ts"
 
 type Awaitable<A> = A | PromiseLike<A>
 type TypeOf<G extends AnyGame, Name extends "Effect" | "Answer" | "AccountData"> = NonNullable<G[Name]>["Type"]
@@ -25,9 +26,11 @@ export interface ServerHooks<G extends AnyGame = AnyGame> {
   ) => Awaitable<([TypeOf<G, "Answer">] extends [null] ? unknown : TypeOf<G, "Answer">) | Refusal>
   /** Handles the result of each match, at least once. It has 30 s. */
   readonly onMatchEnd?: (result: MatchResult, context: EffectContext) => Awaitable<unknown>
+  /** Hears of a failure of the game's rules, on the node that has met it. It has 10 s, and is not tried again. */
+  readonly onError?: (failure: RuleFailure, context: { readonly signal: AbortSignal }) => Awaitable<unknown>
 }
 
-const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd"])
+const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", "onError"])
 
 /**
  * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
@@ -40,5 +43,5 @@ export const defineServer = <G extends AnyGame = AnyGame>(hooks: ServerHooks<G>)
   const problem = wrong === undefined
     ? "it has no hooks"
     : `${wrong} is not a ${names.has(wrong) ? "function" : "hook"}`
-  throw new TypeError(`Invalid server file: ${problem}. The hooks are onAuth, onEffect and onMatchEnd.`)
+  throw new TypeError(`Invalid server file: ${problem}. The hooks are onAuth, onEffect, onMatchEnd and onError.`)
 }

@@ -12,4 +12,5 @@
 export { type Refusal, refuse } from "../core/Rules.ts"
 export type { AuthRequest, SignedIn } from "../services/Accounts.ts"
 export type { MatchResult } from "../services/EffectHandler.ts"
+export type { RuleFailure } from "../services/RuleErrors.ts"
 export { defineServer, type EffectContext, type ServerHooks } from "./ServerHooks.ts"

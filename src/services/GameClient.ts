@@ -3,6 +3,7 @@
  * subscriptions survive a change of host.
  */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
+import type { Fault } from "../core/screen/State.ts"
 import type { Player } from "../core/screen/State.ts"
 import type { ReceivedView as ShownView } from "../core/screen/Views.ts"
 import type * as Action from "../protocol/Action.ts"
@@ -27,6 +28,7 @@ import { Told } from "./Told.ts"
  * - `outdated`: the room runs a newer version of the game. The seat is kept for the updated program.
  * - `migration`: the room was saved by an older version of the game, and cannot be migrated.
  * - `expired`: the room ended because no player came within the game's `lifetime`.
+ * - `refused`: the game's rules failed to open the room, to seat the player or to show the room.
  */
 export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
   reason: Schema.Literal(
@@ -39,7 +41,8 @@ export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
     "auth",
     "outdated",
     "migration",
-    "expired"
+    "expired",
+    "refused"
   ),
   /** Replaces the reason's usual message. */
   explanation: Schema.optional(Schema.String)
@@ -83,6 +86,7 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "started": "A match is in progress. New players can take a seat once it is over.",
   "ended":
     "The room has ended because of an error in the game's rules. See the node's log for details, or play in a new room.",
+  "refused": "You cannot join this room, because of an error in the game.",
   "closed": "The moderator has closed this room.",
   "expired": "This room has expired, because nobody played in it for too long.",
   "outdated": "The game has been updated. Reload or restart it to continue.",
@@ -172,9 +176,14 @@ export interface Client {
   readonly watch: (room: RoomId) => Stream.Stream<ShownView>
   /**
    * Like `watch`, but calls `listener` synchronously until the scope closes, which is cheaper for many rooms. The
-   * listener must be fast and must not throw.
+   * listener must be fast and must not throw. `onFault` is called when the room is suspended or its view fails, and with
+   * null when that is over.
    */
-  readonly follow: (room: RoomId, listener: (shown: ShownView) => void) => Effect.Effect<void, never, Scope.Scope>
+  readonly follow: (
+    room: RoomId,
+    listener: (shown: ShownView) => void,
+    onFault?: (fault: Fault | null) => void
+  ) => Effect.Effect<void, never, Scope.Scope>
   /**
    * Takes the seat that belongs to the player's token, or a new seat. Opens the room if necessary and waits
    * indefinitely for a host. If the scope closes without `leave`, the seat is kept for that token for `seatKeptMs`.
@@ -194,6 +203,10 @@ export interface Client {
    * `migration`. No more views follow, and the room's seats fail with the same error.
    */
   readonly barred?: (room: RoomId) => Effect.Effect<SeatError>
+  /** For gateways: whether this token names a seat in the room. */
+  readonly hasSeat?: (room: RoomId, token: SeatToken) => boolean
+  /** Asks once for a new game in a room whose fault allows that. Repeat it until the fault is over. */
+  readonly restart?: (room: RoomId) => Effect.Effect<void>
   /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */
   readonly isSealed?: (shown: ShownView) => boolean
   /** Like `HeldSeat.action`, for a spectator with this name. */

@@ -36,6 +36,8 @@ export interface Peer extends
   readonly via: any
   /** In a private cluster: the public key that the peer proved in the handshake, as 64 hex digits. */
   readonly key?: string | undefined
+  /** Set if the peer runs an earlier release: the newest format of events that it can read. */
+  readonly eventFormat?: number | undefined
 }
 
 /**

@@ -17,9 +17,14 @@ export interface RoomOrderingService {
   readonly store: HeldRooms
   /**
    * Numbers and applies the events, counts their inputs and notifies listeners. Returns the events that were applied:
-   * the first invalid event and all after it are dropped.
+   * the first invalid event and all after it are dropped. `states` are their results, if the caller has computed them.
    */
-  readonly append: (room: RoomId, drafts: ReadonlyArray<Draft>, reign: ReignRef) => ReadonlyArray<Event>
+  readonly append: (
+    room: RoomId,
+    drafts: ReadonlyArray<Draft>,
+    reign: ReignRef,
+    states?: ReadonlyArray<RoomState>
+  ) => ReadonlyArray<Event>
   /**
    * Notifies listeners of an event that was appended directly to the store.
    * @deprecated Use `append`.

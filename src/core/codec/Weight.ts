@@ -16,8 +16,10 @@ export const weightOf = (value: unknown): number => {
 export const eventsWeightMax = 1024 * 1024
 
 /** A tick is weighed by its inputs alone, because most ticks have none. */
-export const weightOfEvent = (event: Event): number =>
+export const weightOfEvent = (event: Unnumbered): number =>
   event._tag === "tick" ? 32 + weightOf(event.inputs) : weightOf(event)
 
-export const weightOfEvents = (events: ReadonlyArray<Event>): number =>
+export const weightOfEvents = (events: ReadonlyArray<Unnumbered>): number =>
   events.reduce((sum, event) => sum + weightOfEvent(event), 0)
+
+type Unnumbered<E = Event> = E extends Event ? Omit<E, "seq"> : never

@@ -7,6 +7,7 @@ import type { Epoch, RoomId, Seq } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 import type { Lost } from "../../protocol/Session.ts"
+import { Applier } from "../faults/Applier.ts"
 import * as Room from "../Room.ts"
 import { type HeldRooms, RoomStore } from "../RoomStore.ts"
 import * as Losses from "./Losses.ts"
@@ -42,9 +43,9 @@ export interface End {
 
 /**
  * The result of applying a host's events: `missing` if they do not continue the log, `invalid` if the game rejects an
- * input.
+ * input, `failed` if the rules fail on this node alone.
  */
-export type Followed = "held" | "missing" | "invalid"
+export type Followed = "held" | "missing" | "invalid" | "failed"
 
 /**
  * Log matching (Raft, section 5.3): whether the events continue the local log. `before` is the local state, if any, and
@@ -83,20 +84,31 @@ export class Folding {
     private readonly game: Room.AnyRules & Losses.Scored,
     /** Whether the game's schema accepts the input. */
     private readonly isInput: (input: unknown) => boolean,
-    private readonly observer: Observer
+    private readonly observer: Observer,
+    private readonly applier: Applier = new Applier(game)
   ) {
     this.rooms = this.store = new RoomStore(game)
   }
 
-  /** As the host, numbers and applies the events. Returns those that could be applied, possibly none. */
-  append(room: RoomId, drafts: ReadonlyArray<Room.Draft>, reign: ReignRef): ReadonlyArray<Event> {
+  /** As the host, numbers and applies the events. Returns those that could be applied, possibly none. `states` are their results, if known. */
+  append(
+    room: RoomId,
+    drafts: ReadonlyArray<Room.Draft>,
+    reign: ReignRef,
+    states?: ReadonlyArray<Room.RoomState>
+  ): ReadonlyArray<Event> {
     const events: Array<Event> = []
     for (const draft of drafts) {
       const event = Room.numbered(draft, this.store.end(room))
-      if (typeof this.fold(room, event, reign) === "string") break
+      if (typeof this.fold(room, event, reign, states?.[events.length]) === "string") break
       events.push(event)
     }
     return events
+  }
+
+  /** Call it with all logs of a message before following them. */
+  prepare(logs: ReadonlyArray<LogEvents>): void {
+    this.applier.prepare(logs, (room) => this.store.get(room)?.state)
   }
 
   /** As a follower, applies the next events of a log. */
@@ -106,6 +118,7 @@ export class Folding {
     for (const event of events) {
       if (event._tag === "tick" && !event.inputs.every(([, , input]) => this.isInput(input))) return "invalid"
       const result = this.fold(room, event, reign)
+      if (result === "failed") return result
       if (typeof result === "string" && result !== "old") return "missing"
     }
     return "held"
@@ -159,13 +172,17 @@ export class Folding {
     if (state.ended) this.store.remove(room)
   }
 
-  private fold(room: RoomId, event: Event, reign: ReignRef): ReturnType<RoomStore["append"]> {
-    const result = this.store.append(room, event, reign, (thrown) => {
-      this.observer.ended({ room, why: "rules", fault: { event, thrown } })
-    })
+  private fold(room: RoomId, event: Event, reign: ReignRef, known?: Room.RoomState): ReturnType<RoomStore["append"]> {
+    const threw = (thrown: unknown): void => this.observer.ended({ room, why: "rules", fault: { event, thrown } })
+    const result = this.store.append(
+      room,
+      event,
+      reign,
+      (state) => known ?? this.applier.apply(state, event, reign, threw)
+    )
     if (typeof result === "string") return result
     if (event._tag === "ended" && event.why !== undefined) {
-      const fault = event.why === "rules" ? Room.faultOf(this.game, result) : null
+      const fault = event.why === "rules" && result.isTried !== true ? Room.faultOf(this.game, result) : null
       this.observer.ended({ room, why: event.why, fault: fault && { event, ...fault } }, result)
     }
     if (event._tag === "tick") this.counters.inputsApplied += event.inputs.length

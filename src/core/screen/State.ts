@@ -35,6 +35,8 @@ export interface Options {
    * @default false
    */
   readonly foresees?: boolean | undefined
+  /** Whether the client stays in a suspended room. @default false */
+  readonly faults?: boolean | undefined
   /** A fresh random secret that identifies this session's actions. A session without one cannot send actions. */
   readonly sender?: SeatToken | undefined
 }
@@ -72,6 +74,9 @@ export interface Seat extends Player {
   readonly isRetold: boolean
 }
 
+/** Why a room cannot be played as usual. */
+export type Fault = NonNullable<Extract<NodeMessage, { readonly _tag: "room-fault" }>["fault"]>
+
 export interface Counters {
   readonly views: number
   readonly resyncs: number
@@ -98,6 +103,8 @@ export interface State {
   /** The name under which the client acts while it has no seat. */
   readonly spectatorName: string
   readonly views: Views.Views
+  /** The room's fault, with the subscription that has reported it. */
+  readonly fault?: Fault & { readonly subscription: number } | undefined
   readonly losses: Losses.Losses
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
   readonly played?: Views.Position | undefined
@@ -148,7 +155,7 @@ export type Passed = Exclude<
 type Refused = Extract<NodeMessage, { readonly _tag: "refused" }>
 
 /** Why a node does not give a client its seat or room. */
-export type Refusal = Refused["reason"] | NonNullable<Refused["cause"]>
+export type Refusal = Refused["reason"] | NonNullable<Refused["cause"]> | "refused"
 
 export type Output =
   | { readonly _tag: "send"; readonly message: ScreenMessage }

@@ -35,13 +35,18 @@ class Draft {
 
   /** Starts a subscription, if a node is connected and a room is chosen. */
   join(): void {
-    const { codec, isWelcome, options: { foresees, version }, room, seat } = this.state
+    const { codec, isWelcome, options: { faults, foresees, version }, room, seat } = this.state
     if (!isWelcome || room === null) return
     const subscription = this.state.subscription + 1
     this.set({ subscription })
     const player = seat === null ? null : { token: seat.token, profile: seat.profile }
     const had = seat?.held.seat ?? null
-    const reads = { ...codecField(codec), ...(had !== null && { had }), ...(foresees === true && { foresees }) }
+    const reads = {
+      ...codecField(codec),
+      ...(had !== null && { had }),
+      ...(foresees === true && { foresees }),
+      ...(faults === true && { faults })
+    }
     this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...reads } })
   }
 
@@ -139,8 +144,16 @@ const receive = (draft: Draft, message: FromNode): void => {
     case "snapshot":
     case "delta":
     case "view":
+      // Each subscription reports a fault before its first view.
+      if (message.subscription > (draft.state.fault?.subscription ?? Infinity)) draft.set({ fault: undefined })
       if (message.subscription >= since) viewed(draft, message)
       return
+    case "room-fault":
+      if (message.subscription < since) return
+      draft.set({
+        fault: message.fault === null ? undefined : { ...message.fault, subscription: message.subscription }
+      })
+      return draft.out({ _tag: "passed", message })
     case "lost":
       if (message.subscription < since) return
       draft.set({ losses: Losses.reported(draft.state.losses, draft.nowMs) })
@@ -251,7 +264,7 @@ const seated = (draft: Draft, { name, seat: number }: Message<"seated">): void =
 
 const refused = (
   draft: Draft,
-  { cause, detail, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">
+  { cause, detail, isFault, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">
 ): void => {
   draft.set({ seat: null })
   if (cause === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
@@ -260,7 +273,7 @@ const refused = (
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none })
     draft.abandon("all", "the room ended")
   } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${cause ?? reason})`)
-  draft.out({ _tag: "refused", reason: cause ?? reason, detail })
+  draft.out({ _tag: "refused", reason: isFault ? "refused" : cause ?? reason, detail })
 }
 
 /** Reports a rollback that is due by `byMs`. */
@@ -282,10 +295,11 @@ const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "actio
 }
 
 const advanceActions = (draft: Draft): void => {
-  const { isWelcome, options: { sender }, room, seat, views: { shown } } = draft.state
+  const { fault, isWelcome, options: { sender }, room, seat, views: { shown } } = draft.state
   if (shown === null || room === null || sender === undefined) return
   draft.settle(ActionQueue.settle(draft.state.actions, shown.view.seq))
   if (!isWelcome) return
+  if (fault?.kind === "suspended" && fault.isSeatless) draft.abandon("player", "the game is paused")
   const [actions, batch] = ActionQueue.due(draft.state.actions, shown.view.seq, seat?.held.seat != null, draft.nowMs)
   if (batch === null) return
   draft.set({ actions })

@@ -54,6 +54,7 @@ export const seatExpiry = (
   { hasLasted, isSuperseded, seat }: Absence
 ): "left" | "substituted" | null => {
   const { match, options, time } = state
+  if (state.suspended !== undefined) return null
   const isOver = (ms: number): boolean =>
     rules.lifetime === undefined ? hasLasted(ms) : seatEndMs(rules, state, seat) <= (time?.elapsedMs ?? 0)
   const left = isSuperseded && !isOver(seatKeptForUpdateMs) ? null : "left"
@@ -67,9 +68,10 @@ export const seatExpiry = (
 /** An empty room frees its slot after this time. A host or a leader ends it, and a runner unloads it. */
 export const emptyRoomMs = 60_000
 
-/** With a lifetime, a room is empty only until its first player sits down. From then on it lasts `roomMs`. */
+/** A room that has a lifetime or is suspended is empty only if it has never had a player. */
 export const isEmpty = ({ lifetime }: Rules, state: RoomState): boolean =>
-  state.seats.length + pendingIn(state).length === 0 && (lifetime === undefined || state.nextSeat === 1)
+  state.seats.length + pendingIn(state).length === 0 &&
+  ((lifetime === undefined && state.suspended === undefined) || state.nextSeat === 1)
 
 /** Whether the room ends if it stays like this for `emptyRoomMs`. The main room never does. */
 export const isAbandoned = (rules: Rules, state: RoomState): boolean => state.room !== mainRoom && isEmpty(rules, state)
@@ -83,13 +85,34 @@ export const roomEndMs = ({ lifetime }: Rules, state: RoomState): number =>
     : state.time.usedMs + lifetime.roomMs
 
 export const isExpired = (rules: Rules, state: RoomState): boolean =>
-  roomEndMs(rules, state) <= (state.time?.elapsedMs ?? 0)
+  state.suspended === undefined && roomEndMs(rules, state) <= (state.time?.elapsedMs ?? 0)
+
+const suspendedForMs = 30 * 24 * 60 * 60 * 1_000
+
+/** When a room that was suspended at `atMs` expires, unless a player is in it. */
+export const suspensionEndMs = ({ lifetime }: Rules, atMs: number): number =>
+  atMs + Math.max(suspendedForMs, lifetime?.roomMs ?? 0)
 
 // ---------------------------------------------------------------- the room limit
 
 /** Why a room is opened or woken: a client has asked for it, or it has a deadline, an expiry or an effect due. */
 export type Demand = "client" | "due"
 
-/** Whether one more room fits in memory. Work that is due ignores `--max-rooms`, up to the protocol's own limit. */
-export const hasSlot = (openRooms: number, limit: number, demand: Demand = "client"): boolean =>
-  openRooms < (demand === "due" ? roomsMax : limit)
+/** This many suspended rooms do not count towards `--max-rooms`. */
+export const suspendedMax = 256
+
+export const suspendedIn = (states: Iterable<RoomState>): number =>
+  Array.from(states).filter(({ suspended }) => suspended !== undefined).length
+
+/**
+ * Whether one more room fits in memory. `suspended` counts those among the open rooms. Work that is due ignores
+ * `--max-rooms`, and the protocol's own limit holds for all.
+ */
+export const hasSlot = (
+  openRooms: number,
+  suspended: () => number,
+  limit: number,
+  demand: Demand = "client"
+): boolean =>
+  openRooms < roomsMax &&
+  (demand === "due" || openRooms < limit || openRooms - Math.min(suspended(), suspendedMax) < limit)

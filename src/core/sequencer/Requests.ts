@@ -8,6 +8,7 @@ import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, SeatId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import * as Actions from "../Actions.ts"
+import { needsRules } from "../faults/Suspended.ts"
 import * as Match from "../Match.ts"
 import * as Moderation from "../Moderation.ts"
 import * as Outbox from "../Outbox.ts"
@@ -25,6 +26,9 @@ export type Request = InputMessage extends infer Message
 /** The events to append, possibly none, or the reason for refusing a seat. */
 export type Decision = ReadonlyArray<Draft> | "full" | "started" | "locked" | "removed"
 
+/** Refuses a seat because the rules have failed. Earlier releases read only the `reason`. */
+export const faultRefusal = { reason: "locked", isFault: true } as const
+
 export interface OrderedRules extends Seats.SeatedRules {
   readonly ordering?: "tick" | "committed"
 }
@@ -36,6 +40,8 @@ export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRe
 const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, needsProof: boolean): Decision => {
   const back = Seats.back(state, taker, needsProof)
   if (back !== null) return back
+  // A newcomer waits until the room resumes.
+  if (state.suspended !== undefined) return []
   if (!Seats.admits(rules, state.match)) return "started"
   return Seats.fresh(state, taker, Seats.limit(rules, state.options), rules.lifetime !== undefined)
 }
@@ -44,6 +50,7 @@ const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, needsPr
 const mustWait = (state: RoomState, from: PeerId, seat: SeatId): boolean => {
   const { match } = state
   if (seatOf(state, from, seat)?.awaySince !== null) return true
+  if (state.suspended !== undefined) return false
   return match !== null && Match.isOn(match) && match.stage !== "playing" && match.players.includes(seat)
 }
 
@@ -91,10 +98,12 @@ export const decide = (
     }
     case "act": {
       const { act, ballot, seat } = request
-      const matters = state.match !== null && Match.matters(state.match, seat, act, ballot)
+      const matters = state.suspended === undefined && state.match !== null &&
+        Match.matters(state.match, seat, act, ballot)
       return matters && seatOf(state, from, seat) !== undefined ? [{ _tag: "acted", seat, act, ballot }] : []
     }
     case "moderate":
+      if (state.suspended !== undefined && needsRules(request.measure)) return []
       return Moderation.drafts(state, request.moderator, request.measure)
     case "actions":
       return takeActions(rules, state, from, request)

@@ -1,7 +1,7 @@
 /** Keeps a tick of all rooms within one message, however large their inputs are. */
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { LogEvents } from "../../protocol/Replication.ts"
 import { eventsWeightMax, weightOfEvents } from "../codec/Weight.ts"
+import type { Proposal } from "../faults/Trial.ts"
 
 export class RoomTurns {
   /** The first room whose inputs had to wait in the last tick. */
@@ -13,21 +13,21 @@ export class RoomTurns {
    */
   tick(
     rooms: ReadonlyArray<RoomId>,
-    tickRoom: (room: RoomId, takesInputs: boolean) => LogEvents | null
-  ): ReadonlyArray<LogEvents> {
+    tickRoom: (room: RoomId, takesInputs: boolean) => Proposal | null
+  ): ReadonlyArray<Proposal> {
     const first = this.waiting === null ? 0 : Math.max(0, rooms.indexOf(this.waiting))
     this.waiting = null
-    const logs: Array<LogEvents> = []
+    const proposals: Array<Proposal> = []
     let weight = 0
     for (let turn = 0; turn < rooms.length; turn++) {
       const room = rooms[(first + turn) % rooms.length]!
       const takesInputs = weight < eventsWeightMax
       if (!takesInputs) this.waiting ??= room
-      const log = tickRoom(room, takesInputs)
-      if (log === null) continue
-      logs.push(log)
-      weight += weightOfEvents(log.events)
+      const proposal = tickRoom(room, takesInputs)
+      if (proposal === null) continue
+      proposals.push(proposal)
+      weight += weightOfEvents(proposal.drafts)
     }
-    return logs
+    return proposals
   }
 }

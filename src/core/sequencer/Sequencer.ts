@@ -4,11 +4,12 @@
  * replicates the events. A committed log has no such machine, so `CommittedRooms` calls the same functions directly.
  */
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
-import type { SeatInputs } from "../../protocol/Input.ts"
+import type { InputMessage, SeatInputs } from "../../protocol/Input.ts"
 import { guard } from "../../protocol/Validation.ts"
+import type { Supervisor } from "../faults/Supervisor.ts"
 import { InputBuffer } from "../InputBuffer.ts"
 import * as Outbox from "../Outbox.ts"
-import * as Room from "../Room.ts"
+import type * as Room from "../Room.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
 import * as Inputs from "./Inputs.ts"
@@ -24,9 +25,9 @@ export interface SequencedGame
 export interface SequencerSettings extends AbsenceTimes {
   /** The most inputs of one seat in one tick. */
   readonly inputsPerTick: number
-  /** The game's `view` and `outcome` are tried once per this many events. */
-  readonly digestEvery: number
 }
+
+type FaultRequest = Extract<InputMessage, { readonly _tag: "looped" | "restart" }>
 
 const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
 
@@ -42,6 +43,7 @@ export class Sequencer {
     private readonly settings: SequencerSettings,
     /** Milliseconds since 1970. */
     private readonly wallMs: () => number,
+    private readonly supervisor: Supervisor,
     readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 }
   ) {
     this.absences = new Absences(game, settings)
@@ -75,14 +77,18 @@ export class Sequencer {
   /** The event that brings the room's time up to date, if it needs one. Call it when a room wakes. */
   catchUp(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
     if (state.time === undefined || state.closing === true || state.sealed !== undefined) return []
+    if (state.suspended !== undefined || this.supervisor.isHeld(state)) return []
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
     return Sleep.isBehind(state.time, atMs - periodMs) ? [{ _tag: "timed", atMs: Math.max(0, Math.round(atMs)) }] : []
   }
 
   /** Decides on a request. The driver must append the events immediately. */
-  request(state: Room.RoomState, from: PeerId, request: Request): Decision {
+  request(state: Room.RoomState, from: PeerId, request: Request | FaultRequest): Decision {
     if (state.sealed !== undefined) return []
+    if (request._tag === "looped") return this.supervisor.onLoop(state, request)
+    if (request._tag === "restart") return this.supervisor.onRestart(state, request)
+    if (this.supervisor.isHeld(state) && request._tag !== "quit-seat") return []
     // A deadline that has passed comes before a move. The client repeats its request, unless it is leaving.
     const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.catchUp(state)
     if (timed.length > 0) return timed
@@ -98,33 +104,31 @@ export class Sequencer {
     return decision
   }
 
-  /**
-   * The room's next tick and the events before it. A committed game ticks only if there are inputs. If the game's
-   * `view`, `outcome`, `absence` or bot throws, the error goes to `threw` and the room ends.
-   */
+  /** The room's next tick and the events before it. A committed game ticks only if there are inputs. */
   tick(
     state: Room.RoomState,
     nowMs: number,
-    threw: (thrown: unknown) => void,
     keepsSeats = false,
     takesInputs = true
   ): ReadonlyArray<Room.Draft> {
     if (Outbox.isPaused(state) || state.sealed !== undefined) return []
+    const due = this.supervisor.due(state)
+    if (due.length > 0) return due
+    if (this.supervisor.isHeld(state)) return []
+    let rule = "absence"
     try {
-      const fault = state.seq % this.settings.digestEvery === 0 ? Room.faultOf(this.game, state) : null
-      if (fault !== null) throw fault.thrown
       const timed = this.catchUp(state, 1)
       const drafts = timed.length > 0 ? timed : this.absences.due(state, nowMs, keepsSeats)
       if (drafts.length === 0 && isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
       const buffer = takesInputs ? this.buffers.get(state.room) : undefined
       const given = buffer?.take(this.settings.inputsPerTick, undefined, state.clock + 1) ?? []
+      rule = "bot"
       if (this.game.ordering !== "committed") return [...drafts, ...this.substitutes.tick(state, given)]
       const inputs = Inputs.committable(state, null, given, this.isInput)
       // The inputs come first, because they were given while their seats were still present.
       return inputs.length === 0 ? drafts : [{ _tag: "tick", inputs }, ...drafts]
     } catch (thrown) {
-      threw(thrown)
-      return [{ _tag: "ended", why: "rules" }]
+      return this.supervisor.halt(state, rule, thrown)
     }
   }
 }

@@ -22,6 +22,8 @@ export const isBehind = ({ elapsedMs, originMs }: RoomTime, wallMs: number): boo
 export const wakeAtMs = (rules: AnyRules, state: RoomState): number | null => {
   const { ended, seats, time } = state
   if (time === undefined || ended) return null
+  // Each new process has to retry a suspended room. One that has done so leaves it asleep (see `Retries`).
+  if (state.suspended !== undefined && pendingIn(state).length === 0) return state.suspended.atMs
   if (time.originMs === null || pendingIn(state).length > 0) return 0
   const atMs = Math.min(
     time.deadlineMs ?? Infinity,
@@ -34,8 +36,13 @@ export const wakeAtMs = (rules: AnyRules, state: RoomState): number | null => {
 
 /** Whether nothing in the room needs a tick for a while. The caller checks for spectators. */
 export const maySleep = (rules: AnyRules, state: RoomState, wallMs: number): boolean =>
-  rules.lifetime !== undefined && !hasPlayers(state) && state.match?.until == null
-  && (wakeAtMs(rules, state) ?? Infinity) > wallMs + restMs
+  rules.lifetime !== undefined && !hasPlayers(state) && isIdle(rules, state, wallMs)
+
+/** Whether the room has nothing to do for a while, apart from serving clients. */
+export const isIdle = (rules: AnyRules, state: RoomState, wallMs: number): boolean =>
+  state.suspended !== undefined ?
+    pendingIn(state).length === 0 :
+    state.match?.until == null && (wakeAtMs(rules, state) ?? Infinity) > wallMs + restMs
 
 /** What to store beside the room. It changes with seats, stages and deadlines, and once a minute during play. */
 export const listingOf = (rules: AnyRules, state: RoomState): Listing => {

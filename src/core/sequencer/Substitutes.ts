@@ -6,6 +6,7 @@ import type { Schema } from "effect"
 import { type AppliedInput, bySubstitute } from "../../protocol/Event.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import { sendable } from "../Actions.ts"
+import { attempt, orThrow } from "../faults/TimeLimit.ts"
 import { source } from "../Random.ts"
 import type * as Room from "../Room.ts"
 import { privateView } from "../Secrets.ts"
@@ -43,11 +44,23 @@ export class Substitutes {
   tick(state: Room.RoomState, given: ReadonlyArray<AppliedInput>): ReadonlyArray<Room.Draft> {
     const { bot } = this.game
     const { match, room } = state
-    if (bot === undefined || match === null || match.stage !== "playing" || match.substituted.length === 0) {
+    if (
+      bot === undefined || state.suspended !== undefined || match === null || match.stage !== "playing" ||
+      match.substituted.length === 0
+    ) {
       this.rooms.delete(room)
       return [{ _tag: "tick", inputs: given }]
     }
-    const { chance, memories } = this.botsOf(state)
+    const bots = this.botsOf(state)
+    return orThrow(attempt(() => this.played(state, bots, given)))
+  }
+
+  private played(
+    state: Room.RoomState,
+    { chance, memories }: Bots,
+    given: ReadonlyArray<AppliedInput>
+  ): ReadonlyArray<Room.Draft> {
+    const [bot, match] = [this.game.bot!, state.match!]
     const view = this.game.view(state.game)
     const wanted: Array<AppliedInput> = []
     const drafts: Array<Room.Draft> = []

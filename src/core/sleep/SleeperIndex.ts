@@ -73,8 +73,9 @@ export class SleeperIndex {
     for (const sleeper of this.soon) if (wakeAtMs(sleeper) <= wallMs) yield sleeper
   }
 
-  /** Leaves an entry out of `due` until the next pass, because its room cannot be opened. */
-  postpone(sleeper: Sleeper): void {
+  /** Leaves an entry out of `due` until the next pass, which is at `untilMs` at the latest. */
+  postpone(sleeper: Sleeper, untilMs = Infinity): void {
+    this.laterMs = Math.min(this.laterMs, untilMs)
     this.soon.delete(sleeper)
   }
 

@@ -5,7 +5,7 @@ import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Lock } from "../../protocol/Registry.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
-import { after } from "../journal/Recorded.ts"
+import { Applier } from "../faults/Applier.ts"
 import * as Room from "../Room.ts"
 
 /** At least this many of a room's latest events are kept, if the copy is that old. */
@@ -31,7 +31,7 @@ const remember = (copy: Copy, room: RoomId, events: ReadonlyArray<Event>): void 
 export class Copies {
   readonly byShard = new Map<number, Copy>()
 
-  constructor(private readonly rules: Room.AnyRules) {}
+  constructor(rules: Room.AnyRules, private readonly applier: Applier = new Applier(rules)) {}
 
   /** Stores a copy, unless a newer one has already arrived. */
   keep(shard: number, copy: Copy): void {
@@ -42,14 +42,18 @@ export class Copies {
   }
 
   /**
-   * Applies a step, unless it follows a gap or produces a different state. The owner then gets no acknowledgement and
+   * Applies a step, unless it follows a gap, fails or produces a different state. The owner then gets no acknowledgement and
    * sends a new copy.
    */
   follow(shard: number, epoch: number, step: number, { digest, events, room }: LogEvents): "held" | "gap" | "differs" {
     const copy = this.byShard.get(shard)
     let state = copy?.rooms.get(room)
     if (state === undefined || copy!.epoch !== epoch || copy!.step !== step - 1) return "gap"
-    for (const event of events) state = after(this.rules, state, event)
+    for (const event of events) {
+      const next: ReturnType<Applier["apply"]> = this.applier.apply(state, event, state.reign)
+      if (next === "failed") return "gap"
+      state = typeof next === "string" ? { ...state, seq: event.seq } : next
+    }
     if (digest !== null && digest.hash !== Room.hash(state)) return "differs"
     copy!.rooms.set(room, state)
     copy!.step = step

@@ -6,6 +6,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { defineServer, type EffectContext, type ServerHooks } from "../../server/ServerHooks.ts"
 import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
 import { type Attempt, EffectError, EffectHandler } from "../../services/EffectHandler.ts"
+import { ErrorHandler } from "../../services/RuleErrors.ts"
 import type { Failure } from "./HookErrors.ts"
 
 const call = <E>(hook: (signal: AbortSignal) => unknown, errorOf: (failure: Failure) => E): Effect.Effect<unknown, E> =>
@@ -38,9 +39,15 @@ const handlerOf = <A>(hook: ((given: A, context: EffectContext) => unknown) | un
  */
 export const layer = <G extends AnyGame>(hooks: ServerHooks<G>): Layer.Layer<Accounts | EffectHandler> =>
   Layer.syncContext(() => {
-    const { onAuth, onEffect, onMatchEnd } = defineServer(hooks)
+    const { onAuth, onEffect, onError, onMatchEnd } = defineServer(hooks)
     const handler = { onEffect: handlerOf(onEffect), onMatchEnd: handlerOf(onMatchEnd) }
     return Context.make(EffectHandler, onEffect === undefined && onMatchEnd === undefined ? null : handler).pipe(
+      Context.add(
+        ErrorHandler,
+        onError === undefined
+          ? null
+          : (failure) => call((signal) => onError(failure, { signal }), ({ detail }) => detail)
+      ),
       Context.add(
         Accounts,
         onAuth === undefined ? null : {

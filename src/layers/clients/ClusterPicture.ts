@@ -38,7 +38,8 @@ export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
   ...seatsMinOf(game, state),
   clock: state.clock,
   stage: state.match?.stage ?? null,
-  options: state.options
+  options: state.options,
+  ...(state.suspended && { isSuspended: true })
 })
 
 export const make = Effect.gen(function*() {

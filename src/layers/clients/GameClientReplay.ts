@@ -76,8 +76,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   })
   yield* organ("replay playback", repeatedly(isWatched.whenOpen(Effect.delay(frame, frameMs))))
 
-  const follow: Client["follow"] = (room, listener) =>
-    !isShowing(room) ? live.follow(room, listener) : Effect.suspend(() => {
+  const follow: Client["follow"] = (room, listener, onFault) =>
+    !isShowing(room) ? live.follow(room, listener, onFault) : Effect.suspend(() => {
       const stage = stages.get(room)
       if (stage === undefined) return Effect.void
       stage.listeners.add(listener)

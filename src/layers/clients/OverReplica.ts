@@ -1,9 +1,14 @@
 /** All of `GameClient` except the cluster view. Views come from a replica, and requests go to the host. */
 import { Duration, Effect, Option, Stream, Struct } from "effect"
 import * as Actions from "../../core/Actions.ts"
+import type { Supervisor } from "../../core/faults/Supervisor.ts"
+import { attemptOf } from "../../core/faults/Suspended.ts"
+import { Failed } from "../../core/faults/TimeLimit.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
 import { isMissed } from "../../core/replica/Missed.ts"
-import * as Room from "../../core/Room.ts"
+import type * as Room from "../../core/Room.ts"
+import { viewAround } from "../../core/RoomViews.ts"
+import type { Fault } from "../../core/screen/State.ts"
 import { Claim } from "../../core/SeatTokens.ts"
 import * as Secrets from "../../core/Secrets.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -14,6 +19,7 @@ import type { Client, Notice, ShownView } from "../../services/GameClient.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import { LocalActions, requestOf } from "./LocalActions.ts"
 import * as Moderating from "./Moderating.ts"
 import * as SeatsHeld from "./SeatsHeld.ts"
@@ -30,20 +36,26 @@ class LocalView implements ShownView {
   static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
 }
 
-/** A mistake in a view recurs at every tick, so it is logged only this often. */
-const withheldEveryMs = 60_000
-
-/** Returns a function that logs why a view of a game with secrets is not sent. */
-const withheldViews = (run: (task: Effect.Effect<void>) => unknown) =>
-  Effect.map(Effect.clock, (clock) => {
-    let loggedAtMs = -Infinity
-    return (room: RoomId, thrown: unknown): void => {
-      const nowMs = clock.unsafeCurrentTimeMillis()
-      if (nowMs - loggedAtMs < withheldEveryMs) return
-      loggedAtMs = nowMs
-      run(Effect.logError(`A view of room "${room}" was not sent. Fix the rules or the schema: ${String(thrown)}`))
-    }
-  })
+/** Maps states to views. While the game's own view fails, its last one stays, so that moves are still acknowledged. */
+const viewing = (
+  game: Room.AnyRules,
+  { allowsRestart, views }: Supervisor,
+  onFault?: (fault: Fault | null) => void
+) => {
+  let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
+  let reported: Fault["kind"] | null = null
+  return ({ epoch, state }: Shown): Option.Option<ShownView> => {
+    if (isMissed(state, previous?.state)) return Option.none()
+    const shared = views.shared(state)
+    const hasFailed = shared instanceof Failed
+    const kind = state.ended || state.closing ? null : state.suspended ? "suspended" : hasFailed ? "view" : null
+    if (kind !== reported) onFault?.(kind && { kind, canRestart: allowsRestart })
+    reported = kind
+    if (hasFailed && previous?.state.seed !== state.seed) return Option.none()
+    previous = { state, view: viewAround(game, state, hasFailed ? previous!.view.game : shared, previous) }
+    return Option.some(new LocalView(epoch, previous.view, state))
+  }
+}
 
 /** Creates the client. The caller should run `giveUpOrphans` about once a second. */
 export const make = Effect.fnUntraced(
@@ -56,25 +68,14 @@ export const make = Effect.fnUntraced(
     const { giveUpOrphans, isOutdated, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf, acting)
     const disputes = { count: 0 }
 
-    const withheld = yield* withheldViews(acting.run)
-
-    /** Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. */
-    const viewed = (): (shown: Shown) => Option.Option<ShownView> => {
-      let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
-      return ({ epoch, state }) => {
-        if (isMissed(state, previous?.state)) return Option.none()
-        try {
-          previous = { state, view: Room.view(game, state, previous) }
-          return Option.some(new LocalView(epoch, previous.view, state))
-        } catch (thrown) {
-          if (thrown instanceof Secrets.ViewMismatch) withheld(state.room, thrown)
-          return Option.none()
-        }
-      }
-    }
+    const supervision = yield* Supervision.ofNode
+    const { supervisor } = supervision
+    supervision.submit = (say) => server.submit(say)
+    const watching = (room: RoomId) =>
+      Effect.acquireRelease(Effect.sync(() => supervisor.views.watch(room)), Effect.sync)
 
     const viewer: NonNullable<Client["viewer"]> = (token, renewal) => {
-      const ownIn = Secrets.viewer(game, new Claim(token, renewal), withheld)
+      const ownIn = Secrets.viewer(game, new Claim(token, renewal), () => {}, supervisor.views.own)
       return (shown) => {
         const state = LocalView.stateOf(shown)
         return state === undefined ? null : ownIn(state)
@@ -105,10 +106,13 @@ export const make = Effect.fnUntraced(
           }
         }),
       notices,
-      watch: (room) => Stream.suspend(() => Stream.filterMap(replica.shown(room), viewed())),
-      follow: (room, listener) =>
-        Effect.suspend(() => {
-          const viewOf = viewed()
+      watch: (room) =>
+        Stream.unwrapScoped(
+          Effect.map(watching(room), () => Stream.filterMap(replica.shown(room), viewing(game, supervisor)))
+        ),
+      follow: (room, listener, onFault) =>
+        Effect.flatMap(watching(room), () => {
+          const viewOf = viewing(game, supervisor, onFault)
           return replica.follow(room, (shown) => {
             const view = viewOf(shown)
             if (Option.isSome(view)) listener(view.value)
@@ -120,6 +124,16 @@ export const make = Effect.fnUntraced(
           return { ...held, own: ownIn, privateView: (shown) => ownIn(shown)?.privateView ?? null }
         }),
       isOutdated,
+      hasSeat: (room, token) =>
+        replica.now(room)?.seats.map(({ tokenHash }) => tokenHash).includes(hashToken(token)) === true,
+      restart: (room) =>
+        Effect.flatMap(
+          replica.state(room),
+          (state) =>
+            state === null
+              ? Effect.void
+              : server.submit((reign) => ({ _tag: "restart", reign, room, ...attemptOf(state) }))
+        ),
       ...(replica.barred && { barred: replica.barred }),
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       ...(Secrets.hasSecrets(game) && { viewer }),

@@ -24,7 +24,8 @@ const reportOf = (game: AnyGame, state: RoomState, atMs: number): MatchRequest =
   seq: state.seq,
   // Bots make way for a newcomer.
   seated: state.seats.filter(({ profile }) => !profile.bot).map(({ tokenHash }) => idOf(tokenHash)),
-  isOpen: Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended && !state.closing,
+  isOpen: Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended && !state.closing &&
+    !state.suspended,
   atMs
 })
 

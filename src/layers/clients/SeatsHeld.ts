@@ -38,7 +38,12 @@ export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
 }
 export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
   readonly refusals: Stream.Stream<
-    { readonly room: RoomId; readonly tokenHash: TokenHash; readonly reason: SeatError["reason"] }
+    {
+      readonly room: RoomId
+      readonly tokenHash: TokenHash
+      readonly reason: SeatError["reason"]
+      readonly isFault?: true
+    }
   >
 }
 
@@ -97,9 +102,11 @@ const refusals = Effect.fnUntraced(function*({ refusals }: RequestTarget) {
   const waiting = new Map<string, Set<(error: SeatError) => void>>()
   yield* organ(
     "seat refusal router",
-    Stream.runForEach(refusals, ({ reason, room, tokenHash }) =>
+    Stream.runForEach(refusals, ({ isFault, reason, room, tokenHash }) =>
       Effect.sync(() => {
-        for (const fail of Array.from(waiting.get(keyOf(room, tokenHash)) ?? [])) fail(new SeatError({ reason }))
+        for (const fail of Array.from(waiting.get(keyOf(room, tokenHash)) ?? [])) {
+          fail(new SeatError({ reason: isFault ? "refused" : reason }))
+        }
       }))
   )
   const refused: Refused = (room, tokenHash) =>
@@ -210,7 +217,8 @@ const take = (deps: SeatDeps): Client["take"] =>
       return wanted === null
         ? Effect.void
         : wanted === "ask"
-        ? ask
+        // A suspended room seats no newcomers, which may last for days.
+        ? replica.now(room)?.suspended !== undefined && record() === undefined ? Effect.void : ask
         : wanted === "quit"
         ? quit("away")
         : SubscriptionRef.set(shownSeat, held.seat)

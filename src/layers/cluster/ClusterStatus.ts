@@ -11,7 +11,9 @@ import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
 import { summaryOf } from "../clients/ClusterPicture.ts"
-import { playersOf, roomOf } from "../engine/NodeStatusLive.ts"
+import { roomOf } from "../engine/NodeStatusLive.ts"
+import { playersIn } from "../engine/PlayerStatuses.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import * as RoomList from "./RoomList.ts"
@@ -51,6 +53,7 @@ const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
 
 export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?: RoomList.Answering) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
+  const { supervisor } = yield* Supervision.ofNode
   const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
   const knownVoters = yield* KnownVoters
   const otherProtocols = yield* OtherProtocols.ofNode
@@ -91,7 +94,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
         const { rttMs = null, state = "up" } = health.get(peerId) ?? {}
         return { peerId, name, address, state, rttMs, behind: null, via: carriersOf(peer)[0] ?? null }
       }),
-      players: rooms.flatMap((state) => playersOf(game, state)),
+      players: playersIn(game, supervisor, rooms),
       rooms: rooms.map((state) => roomOf(game, state, new Map())),
       counters: { ...zeros, ...frames, framesRejected: frames.framesRejected + inputsInvalid, ...counted },
       sharding: {

@@ -55,3 +55,9 @@ export const placement = (group: string) =>
       })
     }
   })
+
+/** Gateways of earlier releases know no reason that fits, so later ones recognise the `detail`. */
+export const failedOpening = new PlacementError({
+  reason: "no-room",
+  detail: "The game's rules failed to open this room."
+})

@@ -1,16 +1,18 @@
 /** Turns the requests of this node's clients into operations for the log of a committed game. Synchronous. */
 import * as Actions from "../../core/Actions.ts"
+import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import * as Inputs from "../../core/sequencer/Inputs.ts"
-import { hasSlot } from "../../core/sequencer/Lifecycle.ts"
-import { seatOf } from "../../core/sequencer/Requests.ts"
+import { hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
+import { faultRefusal, seatOf } from "../../core/sequencer/Requests.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Outcome } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import type { Opening } from "./Housekeeping.ts"
-import type { ProposalQueue } from "./ProposalQueue.ts"
+import type { ProposalQueue, Settled } from "./ProposalQueue.ts"
 import type { RoomsService } from "./Rooms.ts"
+import { faultsOf } from "./Vetting.ts"
 
 type MessageOf<T> = Extract<InputMessage, { readonly _tag: T }>
 
@@ -27,6 +29,7 @@ export class ClientRequests {
     private readonly rooms: RoomsService,
     private readonly queue: ProposalQueue,
     private readonly game: AnyGame,
+    private readonly supervisor: Supervisor,
     private readonly roomsMax: number,
     private readonly refused: (refusal: SeatRefused) => void
   ) {}
@@ -58,6 +61,9 @@ export class ClientRequests {
         const { reign: _, ...wish } = message
         return void this.queue.add(wish)
       }
+      case "looped":
+      case "restart":
+        return this.fault(message)
       case "act":
       case "seat-refused":
         return
@@ -65,25 +71,38 @@ export class ClientRequests {
   }
 
   /** Returns false at the room limit. Applying the log cannot check that, because each node has its own setting. */
-  private open(room: RoomId, opening: Opening): boolean {
+  private open(room: RoomId, opening: Opening, failed?: () => void): boolean {
     const { proposed, queue, rooms, roomsMax } = this
     const taken = new Set([mainRoom, ...rooms.present().keys(), ...proposed])
-    if (!taken.has(room) && !hasSlot(taken.size, roomsMax)) return false
-    if (queue.add({ _tag: "open", room, ...opening }, () => proposed.delete(room))) proposed.add(room)
+    if (!taken.has(room) && !hasSlot(taken.size, () => suspendedIn(rooms.present().values()), roomsMax)) return false
+    const settled: Settled = (outcome) => {
+      proposed.delete(room)
+      if (outcome === "refused") failed?.()
+    }
+    if (queue.add({ _tag: "open", room, ...opening }, settled)) proposed.add(room)
     return true
   }
 
   private seat({ node: _, options: __, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {
     const { room, tokenHash } = request
     const wasThere = this.rooms.present().has(room)
-    if (!wasThere && !this.open(room, opening)) {
+    const failed = (): void => this.refused({ _tag: "seat-refused", reign, room, tokenHash, ...faultRefusal })
+    if (!wasThere && !this.open(room, opening, failed)) {
       return this.refused({ _tag: "seat-refused", reign, room, tokenHash, reason: "too-many-rooms" })
     }
     this.queue.add({ ...request, _tag: "take" }, (outcome) => {
+      if (outcome === "refused") return failed()
       // If the room has ended meanwhile, the repeated request opens the next one.
       const reason = wasThere && outcome === "no-room" ? null : refusalOf(outcome)
       if (reason !== null) this.refused({ _tag: "seat-refused", reign, room, tokenHash, reason })
     })
+  }
+
+  private fault(message: MessageOf<"looped" | "restart">): void {
+    const [{ supervisor }, state] = [this, this.rooms.present().get(message.room)]
+    if (state === undefined) return
+    const drafts = message._tag === "looped" ? supervisor.onLoop(state, message) : supervisor.onRestart(state, message)
+    for (const wish of faultsOf(state, drafts)) this.queue.add(wish)
   }
 
   private inputs({ inputs, room, seat }: MessageOf<"inputs">): void {

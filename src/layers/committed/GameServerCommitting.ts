@@ -5,7 +5,7 @@
 import { Clock, Duration, Effect, Either, Layer, PubSub, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
-import { ref, type ReignRef } from "../../protocol/Reign.ts"
+import { equals, ref, type ReignRef } from "../../protocol/Reign.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -16,6 +16,7 @@ import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import * as Succession from "../ticking/Succession.ts"
@@ -23,6 +24,7 @@ import { ClientRequests } from "./ClientRequests.ts"
 import { Housekeeping, type Opening } from "./Housekeeping.ts"
 import { ProposalQueue } from "./ProposalQueue.ts"
 import { decodeOutcomes, Rooms } from "./Rooms.ts"
+import { Vetting } from "./Vetting.ts"
 
 /** A follower may lag by this many entries and still be chosen as successor. */
 const inStepEntries = 64
@@ -68,7 +70,13 @@ const startProposer = Effect.fnUntraced(function*(queue: ProposalQueue) {
 
 /** While this node leads, queues the commands that `housekeeping` finds due. */
 const startHousekeeping = Effect.fnUntraced(
-  function*(housekeeping: Housekeeping, queue: ProposalQueue, work: Effect.Latch, nowMs: () => number) {
+  function*(
+    housekeeping: Housekeeping,
+    vetting: Vetting,
+    queue: ProposalQueue,
+    work: Effect.Latch,
+    nowMs: () => number
+  ) {
     const [config, election, detector, rooms] = [
       yield* ClusterConfig,
       yield* Election,
@@ -99,12 +107,31 @@ const startHousekeeping = Effect.fnUntraced(
     yield* organ("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, queueDue])))
     yield* organ(
       "housekeeping timer",
-      every(config.repeatMs, Effect.sync(() => election.now().role === "host" && changed.unsafeOpen()))
+      every(
+        config.repeatMs,
+        Effect.sync(() => {
+          const { reign, role } = election.now()
+          if (role === "host") changed.unsafeOpen()
+          if (reign === null || !equals(reign, rooms.reign())) return
+          for (const wish of vetting.due(role === "host")) if (queue.add(wish)) work.unsafeOpen()
+        })
+      )
     )
     yield* election.watch(() => changed.open)
     yield* detector.watch((change) => change._tag === "reported" ? Effect.void : changed.open)
   }
 )
+
+const makeVetting = Effect.gen(function*() {
+  const [game, group, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, RaftGroup, Rooms, NodeIdentity])
+  const { peers, supervisor } = yield* Supervision.ofHost
+  rooms.watch({ judged: (verdict, node) => node === self && verdict.failures.length > 0 && supervisor.record(verdict) })
+  return new Vetting(self, game, rooms, supervisor, () => {
+    const { learners = [], voters = [] } = group.now() ?? {}
+    return supervisor.olderPeers.size === 0 && voters.length > 0 &&
+      [...voters, ...learners].every((one) => one === self || peers.has(one))
+  })
+})
 
 export const layer = Layer.scoped(
   GameServer,
@@ -119,7 +146,8 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
-    const queue = new ProposalQueue(self, config.inputsPerTick)
+    const vetting = yield* makeVetting
+    const queue = new ProposalQueue(self, config.inputsPerTick, vetting)
     const housekeeping = new Housekeeping(game, config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
     const { rooms: roomsMax } = yield* Capacity
@@ -128,6 +156,7 @@ export const layer = Layer.scoped(
       rooms,
       queue,
       game,
+      vetting.supervisor,
       roomsMax,
       (refusal) => void refusals.unsafeOffer(refusal)
     )
@@ -148,7 +177,7 @@ export const layer = Layer.scoped(
         return work.open
       })
 
-    yield* startHousekeeping(housekeeping, queue, work, nowMs)
+    yield* startHousekeeping(housekeeping, vetting, queue, work, nowMs)
     yield* errand("handover offers", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
 
     /** Lag only matters for speed here: Raft never elects a node that lacks a committed entry. */

@@ -10,9 +10,10 @@ import type { InputNumber, PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"
 import { encodeCommand } from "./Rooms.ts"
+import type { Vetting } from "./Vetting.ts"
 
-/** Receives an operation's outcome, or null if it is unknown. */
-export type Settled = (outcome: Outcome | null) => void
+/** Receives an operation's outcome, or null if it is unknown. `refused` means that the rules have failed at it. */
+export type Settled = (outcome: Outcome | "refused" | null) => void
 
 interface Waiting {
   readonly wish: Wish
@@ -36,6 +37,7 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
       return `${wish.room} ${wish.seat} ${wish._tag}`
     case "moderate":
       return `${wish.room} ${JSON.stringify(wish.measure)}`
+    case "fault":
     case "open":
     case "close":
       return `${wish.room} ${wish._tag}`
@@ -56,7 +58,11 @@ export class ProposalQueue {
   /** The number of each seat's last input in flight. */
   private inFlight = new Map<string, InputNumber>()
 
-  constructor(private readonly self: PeerId, private readonly inputsPerSeat: number) {}
+  constructor(
+    private readonly self: PeerId,
+    private readonly inputsPerSeat: number,
+    private readonly vetting?: Vetting
+  ) {}
 
   /** Queues an operation, replacing an older one with the same key. Returns false if the queue is full. */
   add(wish: Exclude<Wish, { readonly _tag: "inputs" }>, settled?: Settled): boolean {
@@ -90,13 +96,28 @@ export class ProposalQueue {
       // A buffer is kept until it is empty; the rest goes into the next command.
       else this.buffers.delete(room)
     }
-    return all.length === 0 ? null : this.fitting(all)
+    const vetted = all.length === 0 ? all : this.vetted(all)
+    return vetted.length === 0 ? null : this.fitting(vetted)
   }
 
   /** Reports the outcomes of the command in flight. */
   settle({ waiting }: Gathered, outcomes: ReadonlyArray<Outcome> | null): void {
     this.inFlight.clear()
     for (const [at, { settled }] of waiting.entries()) settled?.(outcomes?.[at] ?? null)
+  }
+
+  private vetted(all: ReadonlyArray<Waiting>): ReadonlyArray<Waiting> {
+    const vet = this.vetting?.begin()
+    return vet === undefined ?
+      all :
+      all.flatMap(({ settled, wish: given }) =>
+        vet(given).flatMap(({ halt, wish }): ReadonlyArray<Waiting> => {
+          const before = halt === undefined ? [] : [{ wish: halt, settled: undefined }]
+          if (wish !== null && wish !== "refused") return [...before, { wish, settled }]
+          settled?.(wish)
+          return before
+        })
+      )
   }
 
   /** Takes as many operations as fit in one command. The rest are queued again, except inputs, which clients resend. */
@@ -115,7 +136,11 @@ export class ProposalQueue {
   }
 
   private encode(some: ReadonlyArray<Waiting>): Uint8Array {
-    const command: Command = { node: this.self, wishes: some.map(({ wish }) => wish) as never }
+    const command: Command = {
+      ...this.vetting?.header(),
+      node: this.self,
+      wishes: some.map(({ wish }) => wish) as never
+    }
     return encodeCommand(command)
   }
 

@@ -49,6 +49,8 @@ export interface RoomsService {
   /** Set until the match of an earlier version has been migrated. There are no rooms meanwhile. */
   readonly awaiting: () => Awaiting | null
   readonly present: () => ReadonlyMap<RoomId, RoomState>
+  /** The current rooms, for trying requests. Null before this node has a log. */
+  readonly log: () => Pick<CommittedRooms, "fork" | "hasVerdicts"> | null
   /** The newest committed `Reign`. */
   readonly reign: () => ReignRef | null
   /** Registers a watcher for the lifetime of the layer. */
@@ -80,6 +82,7 @@ export const layer = Layer.effect(
         folded: (state, event) => notify((watcher) => watcher.folded?.(state, event)),
         reigned: (reign, cause) => notify((watcher) => watcher.reigned?.(reign, cause)),
         ended: (end) => notify((watcher) => watcher.ended?.(end)),
+        judged: (verdict, node) => notify((watcher) => watcher.judged?.(verdict, node)),
         wanted: (room) => notify((watcher) => watcher.wanted?.(room))
       })
       const held: Held = { rooms, awaiting: null }
@@ -127,6 +130,7 @@ export const layer = Layer.effect(
       machine: () => machineOf(true),
       unseen: () => machineOf(false),
       present: () => present?.rooms.rooms ?? none,
+      log: () => present?.rooms ?? null,
       reign: () => present?.rooms.reign ?? null,
       awaiting: () => present?.awaiting ?? null,
       watch: (watcher) => void watchers.push(watcher)

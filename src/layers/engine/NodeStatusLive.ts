@@ -3,7 +3,6 @@ import { Clock, Effect, Layer, Stream, Struct } from "effect"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import { isFull } from "../../core/Outbox.ts"
 import { type RoomState, standingsOf } from "../../core/Room.ts"
-import { hasSecrets } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { PeerStatus, Status } from "../../protocol/Status.ts"
@@ -25,31 +24,17 @@ import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import * as Updating from "../health/Updating.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
+import { playersIn, playersWith } from "./PlayerStatuses.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
 const downShownMs = 10_000
 
-export const playersOf = (game: AnyGame, state: RoomState): Status["players"] => {
-  const standings = standingsOf(game, state)
-  return state.seats.map((record) => {
-    const standing = standings.find((one) => one.seat === record.seat)
-    return {
-      room: state.room,
-      seat: record.seat,
-      name: record.profile.name,
-      score: standing?.score ?? 0,
-      gamesWon: standing?.gamesWon ?? 0,
-      node: record.node,
-      away: record.awaySince !== null,
-      lastInput: record.lastInput,
-      // Players can read the status, and could guess the inputs from their hash.
-      inputHash: hasSecrets(game) ? 0 : record.inputHash
-    }
-  })
-}
+export const playersOf = (game: AnyGame, state: RoomState): Status["players"] =>
+  playersWith(game, state, standingsOf(game, state))
 
 export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId, number>): Status["rooms"][number] => ({
   room: state.room,
@@ -59,6 +44,7 @@ export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId,
   clock: state.clock,
   seats: state.seats.length,
   lag: Object.fromEntries(lag),
+  ...(state.suspended && { suspended: { rule: state.suspended.rule, sinceMs: state.suspended.atMs } }),
   ...(state.outbox && { effects: { pending: state.outbox.pending.length, isFull: isFull(state) } })
 })
 
@@ -118,6 +104,7 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
+    const { supervisor } = yield* Supervision.ofNode
     const identity = yield* NodeIdentity
     const discovery = yield* Discovery
     const beats = yield* BeatChannel
@@ -191,7 +178,7 @@ export const layer = Layer.scoped(
         loadMs: times.loadMs,
         peers: listPeers(states, health, routes),
         ...(routes && { routes }),
-        players: rooms.flatMap((state) => playersOf(game, state)),
+        players: playersIn(game, supervisor, rooms),
         rooms: yield* Effect.forEach(
           rooms,
           (state) => Effect.map(server.lag(state.room), (lag) => roomOf(game, state, lag))

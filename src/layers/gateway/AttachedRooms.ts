@@ -4,6 +4,7 @@
  */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
+import type { Applier } from "../../core/faults/Applier.ts"
 import { Folding, type Observer } from "../../core/replica/Folding.ts"
 import type { ReignChange } from "../../core/replica/ReignHistory.ts"
 import * as Room from "../../core/Room.ts"
@@ -44,6 +45,7 @@ export interface Attached {
 
 interface Dependencies extends Omit<Observer, "folded"> {
   readonly game: AnyGame
+  readonly applier: Applier
   readonly group: string
   readonly post: Post
   readonly measure: Measure
@@ -65,7 +67,7 @@ export class AttachedRooms {
       if (last !== null) last.isLost = true
       deps.lost(room, what, seen)
     }
-    this.folding = new Folding(game, guard(game.Input), { folded: () => {}, shown, ended, lost })
+    this.folding = new Folding(game, guard(game.Input), { folded: () => {}, shown, ended, lost }, deps.applier)
   }
 
   readonly stateOf = (room: RoomId): Room.RoomState | null => this.folding.rooms.get(room)?.state ?? null
@@ -154,6 +156,7 @@ export class AttachedRooms {
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
     const nowMs = post.nowMs()
+    this.folding.prepare(read.logs)
     for (const [at, log] of read.logs.entries()) {
       if (this.isOwner(from, log.room, epochs[at]!)) this.follow(log, epochs[at]!, nowMs)
     }
@@ -184,7 +187,9 @@ export class AttachedRooms {
     // accident.
     if (before === null || (before.reign.epoch !== epoch && !events.some(({ _tag }) => _tag === "reigned"))) return
     const fresh = events[0]!.seq > before.seq ? log : { ...log, events: events.filter(({ seq }) => seq > before.seq) }
-    if (this.folding.follow(before.reign, fresh) !== "held") return
+    const followed = this.folding.follow(before.reign, fresh)
+    if (followed === "failed") this.watch(room, null)
+    if (followed !== "held") return
     const state = this.stateOf(room)!
     if (digest?.seq !== state.seq || digest.hash === Room.hash(state)) return this.show(state, nowMs)
     this.deps.measure("desyncs", 1)

@@ -17,6 +17,8 @@ import type { RequestTarget, Rooms } from "../clients/SeatsHeld.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
+import { failedOpening } from "../cluster/RoomEntity.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
@@ -79,6 +81,7 @@ export const make = Effect.fnUntraced(
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({
       game,
+      applier: (yield* Supervision.ofNode).supervisor.applier,
       group,
       post,
       measure,
@@ -121,7 +124,8 @@ export const make = Effect.fnUntraced(
               barred.refused(attached, result.left)
             } else if (options === undefined) {
               if (rooms.optionsOf(room) !== undefined) wake(room)
-            } else if (result.left.reason !== "away") refused.set(attached, result.left.reason)
+            } else if (result.left.detail === failedOpening.detail) refused.set(attached, "refused")
+            else if (result.left.reason !== "away") refused.set(attached, result.left.reason)
           })
         )
       )

@@ -4,6 +4,7 @@ import { headOf } from "../../core/RoomStore.ts"
 import { processOf } from "../../core/Twins.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
+import { eventFormat } from "../../protocol/Suspension.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { Application } from "../../services/Application.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
@@ -32,6 +33,7 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     ...(olderVersions.length > 0 && { migratesFrom: Math.min(...olderVersions.map(Number)) }),
     ...(failed && { unmigrated: headOf(failed.old) }),
     gameShape: application.shape ?? 0,
+    eventFormat,
     // A quorum runs on Raft. Earlier releases had another protocol for it, and must not link with this one.
     election: config.quorum ? "raft" : config.election,
     quorum: config.quorum,

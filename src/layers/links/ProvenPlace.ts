@@ -4,6 +4,7 @@
  * clients there.
  */
 import type { Introduction } from "../../protocol/Handshake.ts"
+import { eventFormat } from "../../protocol/Suspension.ts"
 import type { Peer } from "../../services/PeerLinks.ts"
 import * as Networks from "../sockets/Networks.ts"
 import type { Link } from "./Link.ts"
@@ -49,7 +50,15 @@ export const reached = (
 
 /** The peer at the other end of a link. */
 export const peerOf = (other: Introduction, { via, wire }: Link, own: string | null): Peer => {
-  const { incarnation, name, peerId, preempts } = other
+  const { eventFormat: theirs = 1, incarnation, name, peerId, preempts } = other
   const seen = wire.ends?.there ?? wire.seen ?? null
-  return { peerId, incarnation, name, ...reached(other, seen, own), preempts, via }
+  return {
+    peerId,
+    incarnation,
+    name,
+    ...reached(other, seen, own),
+    preempts,
+    via,
+    ...(theirs < eventFormat && { eventFormat: theirs })
+  }
 }

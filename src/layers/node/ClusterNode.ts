@@ -17,6 +17,7 @@ import { labelled } from "../../services/NodeLabels.ts"
 import { errand } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
+import { Deployment } from "../../services/RuleErrors.ts"
 import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Monitoring from "../cluster/Monitoring.ts"
@@ -27,6 +28,7 @@ import * as SeenVoters from "../cluster/voters/SeenVoters.ts"
 import * as VoterRequests from "../cluster/voters/VoterRequests.ts"
 import * as DiscoveryStatic from "../discovery/DiscoveryStatic.ts"
 import * as DiscoveryUdp from "../discovery/DiscoveryUdp.ts"
+import { hidePrivate } from "../engine/PrivateServices.ts"
 import * as GatewayEngine from "../gateway/GatewayEngine.ts"
 import * as BeatChannelNone from "../health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
@@ -41,6 +43,7 @@ import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
 import { withPort } from "../sockets/Networks.ts"
 import * as LanNode from "./LanNode.ts"
+import * as RuleTimeouts from "./RuleTimeouts.ts"
 
 interface Options
   extends
@@ -125,6 +128,8 @@ const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
       guest: options.guest
     }),
     LanNode.limitsOf(options, ofServer),
+    RuleTimeouts.layer,
+    hidePrivate(Layer.succeed(Deployment, { hasOperator: true, isStored: true })),
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 

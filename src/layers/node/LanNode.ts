@@ -11,6 +11,7 @@ import { layerConfig } from "../../services/LayerConfig.ts"
 import { labelled } from "../../services/NodeLabels.ts"
 import { Organs } from "../../services/Organs.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
+import { Deployment } from "../../services/RuleErrors.ts"
 import { MessageTap } from "../../services/Tracing.ts"
 import * as GameClientReplay from "../clients/GameClientReplay.ts"
 import * as Engine from "../engine/Engine.ts"
@@ -36,6 +37,7 @@ import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as SleepDiskFiles from "../sleeping/SleepDiskFiles.ts"
 import * as NodeTransport from "./NodeTransport.ts"
 import * as Rehearsal from "./Rehearsal.ts"
+import * as RuleTimeouts from "./RuleTimeouts.ts"
 
 export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "guest" | "invitation"> {
   readonly game: AnyGame
@@ -236,6 +238,10 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
       }),
       CurrentGame.layer(options.game),
       limitsOf(options, capacity),
+      RuleTimeouts.layer,
+      hidePrivate(
+        Layer.succeed(Deployment, { hasOperator: capacity === ofServer, isStored: options.dataDir !== undefined })
+      ),
       // Each node in a process needs its own supervisor.
       Layer.fresh(Organs.layer),
       options.dataDir === undefined

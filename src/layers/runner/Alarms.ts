@@ -22,7 +22,7 @@ const wakesAtOnce = 3
 const retryAfterMs = 30_000
 
 export const make = (
-  { game, group, nowMs, wallMs }: RunnerContext,
+  { game, group, nowMs, supervisor, wallMs }: RunnerContext,
   shards: Shards,
   storing: Storing,
   { index, versions, wake }: { readonly index: OutboxIndex | null; readonly versions: Versions; readonly wake: Wake }
@@ -59,7 +59,11 @@ export const make = (
       const due = yield* storing.rooms("journal", (all) => all.due(query))
       if (due === null) return
       cursors.set(from, due[duePerPage - 1] ?? null)
-      yield* ring(due.map(({ room }) => room))
+      yield* ring(
+        due.filter(({ room, wakeAtMs }) => supervisor.retries.asleepUntilMs(room, wakeAtMs) <= wallMs()).map((
+          { room }
+        ) => room)
+      )
       if (due.length < duePerPage) return
     }
   })

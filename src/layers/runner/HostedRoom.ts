@@ -1,15 +1,17 @@
 /** A room on its owner, for one epoch. Drives the sequencer and appends its events to the shard. Synchronous. */
+import type { Supervisor } from "../../core/faults/Supervisor.ts"
+import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { pendingIn } from "../../core/Outbox.ts"
-import * as Room from "../../core/Room.ts"
+import type * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
 import type { InputCounters } from "../../core/sequencer/Inputs.ts"
 import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
+import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import * as Sleep from "../../core/sequencer/Sleep.ts"
 import { Audience } from "../../core/standby/Audience.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import type { Event } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefusal } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
@@ -24,8 +26,7 @@ export interface RoomContext {
   /** Milliseconds since 1970. */
   readonly wallMs: () => number
   readonly isThere: (gateway: PeerId) => boolean
-  /** Reports an exception from the game's rules, which ends the room. */
-  readonly threw: (room: string, thrown: unknown) => void
+  readonly supervisor: Supervisor
   readonly counters: InputCounters & { inputsApplied: number }
 }
 
@@ -51,7 +52,7 @@ export class HostedRoom {
   ) {
     const { config, counters, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
-    this.sequencer = new Sequencer(game, config, context.wallMs, counters)
+    this.sequencer = new Sequencer(game, config, context.wallMs, context.supervisor, counters)
     this.usedAtMs = this.hostedAtMs = nowMs()
   }
 
@@ -68,12 +69,13 @@ export class HostedRoom {
   rests(nowMs: number): boolean {
     const { audience, context: { game, wallMs }, state } = this
     if (state.ended || state.sealed !== undefined) return true
+    if (this.context.supervisor.retries.due(state) !== null) return false
     const [sleeps, hasEffects] = [game.lifetime !== undefined, pendingIn(state).length > 0]
     if (audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))) this.usedAtMs = nowMs
     if (hasEffects || nowMs - this.usedAtMs < (sleeps ? Sleep.restMs : emptyRoomMs)) return false
     return sleeps
       ? Sleep.maySleep(game, state, wallMs())
-      : (Sleep.wakeAtMs(game, state) ?? Infinity) > wallMs() + Sleep.restMs
+      : Sleep.isIdle(game, state, wallMs())
   }
 
   /** The event that tells a room from the journal how much time has passed. */
@@ -81,38 +83,42 @@ export class HostedRoom {
     return this.sequencer.catchUp(this.state)
   }
 
-  /** Numbers and applies the events as one step of the shard. */
-  order(drafts: ReadonlyArray<Room.Draft>, nowMs = this.context.nowMs()): void {
-    const events: Array<Event> = []
-    for (const draft of drafts) {
-      const event = Room.numbered(draft, this.state)
-      const next = Room.fold(this.context.game, this.state, event, this.reign, this.threw)
-      if (typeof next === "string") break
-      this.state = next
+  /** Tries the events, and appends them as one step of the shard. */
+  order(drafts: ReadonlyArray<Room.Draft>): Verdict {
+    const verdict = this.context.supervisor.judge([this.proposalOf(drafts)])[0]!
+    this.append(verdict, this.context.nowMs())
+    return verdict
+  }
+
+  append({ events, proposal, state }: Verdict, nowMs: number): void {
+    // A step without events announces a new room.
+    if (events.length === 0 && proposal.drafts.length > 0 && this.shard.rooms.has(proposal.room)) return
+    this.state = state!
+    for (const event of events) {
       if (event._tag === "tick") this.context.counters.inputsApplied += event.inputs.length
-      events.push(event)
       this.journal.push(event)
     }
     if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
     this.shard.push(events, this.state, nowMs)
   }
 
-  tick(nowMs: number): void {
+  /** The room's next tick, which the caller has to try and to `append`. */
+  tick(nowMs: number): Proposal | null {
     const { sequencer, state } = this
-    if (this.isPaused) return
+    if (this.isPaused) return null
     sequencer.absences.watch([state], this.missingOf, nowMs)
-    const drafts = sequencer.tick(state, nowMs, this.threw, this.keepsSeats(nowMs))
-    if (drafts.length > 0) this.order(drafts, nowMs)
+    const drafts = sequencer.tick(state, nowMs, this.keepsSeats(nowMs))
+    return drafts.length > 0 ? this.proposalOf(drafts) : null
   }
 
   /** Handles a client request forwarded by a gateway. */
-  handleRequest(from: PeerId, message: InputMessage): SeatRefusal | void {
+  handleRequest(from: PeerId, message: InputMessage): { readonly reason: SeatRefusal } | void {
     if (message._tag === "open-room" || message._tag === "seat-refused") return
     if (message._tag === "inputs") return this.sequencer.offer(this.state, from, message)
     if (this.isPaused) return
     const decision = this.sequencer.request(this.state, from, message)
-    if (typeof decision === "string") return decision
-    if (decision.length > 0) this.order(decision)
+    if (typeof decision === "string") return { reason: decision }
+    if (decision.length > 0 && this.order(decision).isSeatRefused) return faultRefusal
   }
 
   /** An upgrade counts as a restart. The log gives the time since then, except in a committed game. */
@@ -122,7 +128,9 @@ export class HostedRoom {
     return keepsAllSeats(game, config, Math.max(nowMs - this.hostedAtMs, events * 1_000 / game.tickRate))
   }
 
-  private readonly threw = (thrown: unknown): void => this.context.threw(this.state.room, thrown)
+  private proposalOf(drafts: ReadonlyArray<Room.Draft>): Proposal {
+    return { room: this.state.room, state: this.state, drafts, reign: this.reign }
+  }
 
   /** A gateway is missing while it is unreachable or is not watching the room. Either may be brief. */
   private readonly missingOf = (gateway: PeerId): Missing | null =>

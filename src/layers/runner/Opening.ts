@@ -1,7 +1,9 @@
 /** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
 import * as Entity from "@effect/cluster/Entity"
 import { Effect, Schema } from "effect"
+import { suspendedIn, suspendedMax } from "../../core/sequencer/Lifecycle.ts"
 import { memberOf } from "../../core/standby/Registry.ts"
+import { roomsMax } from "../../protocol/Event.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { Capacity } from "../../services/Capacity.ts"
@@ -27,7 +29,10 @@ export const layer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
         reign: shards.reignOf(shard),
         standby: memberOf(known.now, shard.lock.standby)?.peerId ?? null,
         isOpen: shards.rooms.get(room)?.state.ended === false,
-        free: Math.max(0, capacity.rooms - shards.rooms.size)
+        free: Math.max(
+          0,
+          Math.min(roomsMax, capacity.rooms + Math.min(suspendedIn(shards.states()), suspendedMax)) - shards.rooms.size
+        )
       })
     })
 

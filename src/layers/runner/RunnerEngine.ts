@@ -1,6 +1,6 @@
 /** The core of a runner: it hosts the rooms of its own shards and is the standby for those of other runners. */
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
-import { Cause, Context, Effect, Layer } from "effect"
+import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import { Membership } from "../../core/standby/Membership.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -23,6 +23,7 @@ import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Post from "../cluster/Post.ts"
 import { groupOf } from "../cluster/Ring.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import { nonce } from "../links/LinkPlace.ts"
 import { handleInline } from "../queues/Inline.ts"
 import { saltOf } from "../ticking/Seeds.ts"
@@ -97,13 +98,7 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
       if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
       else if (!ended && sealed === undefined) measure("passivations", 1)
     },
-    threw: (room, thrown) =>
-      post.run(
-        Effect.annotateLogs(Effect.logError("room ended: the game's rules threw", Cause.die(thrown)), {
-          room,
-          game: game.name
-        })
-      )
+    supervisor: (yield* Supervision.ofHost).supervisor
   } satisfies RunnerContext as RunnerContext
 })
 
@@ -114,6 +109,13 @@ const listen = Effect.fnUntraced(
     const known = yield* KnownRegistry
     const enrolment = yield* Enrolment.make(context, storing)
     const hasAccounts = (yield* Accounts) !== null
+    const [supervision, { peerId: self }] = [yield* Supervision.ofNode, yield* NodeIdentity]
+    supervision.submit = (say, { room }) =>
+      Effect.sync(() => {
+        const reign = shards.reignOver(room)
+        if (reign?.host === self) shards.handleRequest(self, say(reign))
+        else if (reign !== null) post.sendInput(reign.host, say(reign))
+      })
     const isRunner = (peer: PeerId) => known.now.members.some(({ peerId }) => peerId === peer)
 
     known.watch((registry) => {

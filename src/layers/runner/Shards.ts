@@ -8,6 +8,7 @@
  */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
+import type { Proposal } from "../../core/faults/Trial.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
 import { Copies } from "../../core/standby/Copies.ts"
 import type { Membership } from "../../core/standby/Membership.ts"
@@ -76,7 +77,7 @@ export class Shards {
 
   constructor(private readonly context: RunnerContext) {
     const { config: { digestEvery }, game, post } = context
-    this.copies = new Copies(game)
+    this.copies = new Copies(game, context.supervisor.applier)
     this.moveTiming = new MoveTiming(1_000 / game.tickRate)
     this.toStandbys = new Bundles(
       logsCodec(game.Input),
@@ -156,17 +157,26 @@ export class Shards {
 
   tick(rooms: Iterable<HostedRoom> = this.rooms.values()): void {
     const nowMs = this.context.nowMs()
+    const { supervisor } = this.context
+    const proposals: Array<Proposal> = []
+    supervisor.survey(() => this.states())
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
       this.changed.add(shard)
       if (!room.rests(nowMs)) {
-        if (this.mayOrder(shard, nowMs)) room.tick(nowMs)
+        const proposal = this.mayOrder(shard, nowMs) ? room.tick(nowMs) : null
+        if (proposal !== null) proposals.push(proposal)
       } else if (journal.close(state) && audience.shown === state) {
         this.rooms.delete(state.room)
         shard.drop(state.room)
         this.context.unloaded(state)
       }
     }
+    for (const verdict of supervisor.judge(proposals)) this.rooms.get(verdict.proposal.room)!.append(verdict, nowMs)
+  }
+
+  states(): ReadonlyArray<RoomState> {
+    return Array.from(this.rooms.values(), ({ state }) => state)
   }
 
   /** Marks a shard for the next flush, after a change to its followers or its journal. */
@@ -203,10 +213,10 @@ export class Shards {
     if (hosted?.reign.epoch !== reign.epoch || hosted.state.ended) return
     if (message._tag === "inputs") return void hosted.handleRequest(from, message)
     if (!this.mayOrder(hosted.shard, this.context.nowMs())) return
-    const reason = hosted.handleRequest(from, message)
+    const refusal = hosted.handleRequest(from, message)
     this.changed.add(hosted.shard)
-    if (reason && "tokenHash" in message) {
-      this.context.post.sendInput(from, { _tag: "seat-refused", reign, room, tokenHash: message.tokenHash, reason })
+    if (refusal && "tokenHash" in message) {
+      this.context.post.sendInput(from, { _tag: "seat-refused", reign, room, tokenHash: message.tokenHash, ...refusal })
     }
   }
 
@@ -230,6 +240,10 @@ export class Shards {
     if (to !== this.self) return
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
+    this.context.supervisor.applier.prepare(
+      read.logs,
+      (room) => this.copies.byShard.get(shardOf(group, room))?.rooms.get(room)
+    )
     for (const [at, log] of read.logs.entries()) {
       const shard = shardOf(group, log.room)
       if (!this.follows(from, shard, epochs[at]!)) continue

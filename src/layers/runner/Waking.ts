@@ -1,11 +1,10 @@
 /** Brings a room into memory on its owner: from this group's journal, from another version, or newly opened. */
 import { Effect } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
-import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { keepsTime } from "../../core/RoomTime.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { type Demand, hasSlot } from "../../core/sequencer/Lifecycle.ts"
+import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
 import { opening, type Seeds } from "../../core/sequencer/Opening.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { isRetiring } from "../../core/standby/Registry.ts"
@@ -16,7 +15,7 @@ import { Capacity } from "../../services/Capacity.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { shardOf, versionOf } from "../cluster/Ring.ts"
-import { away } from "../cluster/RoomEntity.ts"
+import { away, failedOpening } from "../cluster/RoomEntity.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import { type Arrivals, outdated } from "./Arrivals.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
@@ -53,7 +52,7 @@ export type Wake = (
 
 export const make = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, storing: Storing, arrivals: Arrivals) {
-    const { game, group, measure, nowMs, threw } = context
+    const { game, group, measure, nowMs, supervisor } = context
     const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
 
@@ -86,12 +85,15 @@ export const make = Effect.fnUntraced(
       const options = game.match && Boundary.options(game, given ?? game.match.defaults)
       if (isRetiring(known.now, group)) return refuse("version")
       if (options === null) return refuse("no-room")
-      const event = Room.numbered(
-        opening(room, seeds, options, null, before ?? undefined),
-        before
-      )
-      const state = Room.fold(game, null, event, shards.reignOf(shard), (thrown) => threw(room, thrown))
-      if (typeof state === "string") return refuse("no-room")
+      const drafts = [opening(room, seeds, options, null, before ?? undefined)]
+      const { isUndecided, state } = supervisor.judge([{
+        room,
+        state: null,
+        end: before,
+        drafts,
+        reign: shards.reignOf(shard)
+      }])[0]!
+      if (state === null) return isUndecided ? away : failedOpening
       measure("placements", 1, "opened")
       return Effect.succeed(shards.host(shard, state, []))
     }
@@ -108,7 +110,12 @@ export const make = Effect.fnUntraced(
         const seeds = yield* freshSeeds(game)
         const rows = yield* storing.journal(group, room)
         if (rows === null || !mayHost()) return yield* away
-        const isFree = hasSlot(shards.rooms.size, capacity.rooms, purpose === "close" ? "due" : purpose)
+        const isFree = hasSlot(
+          shards.rooms.size,
+          () => suspendedIn(shards.states()),
+          capacity.rooms,
+          purpose === "close" ? "due" : purpose
+        )
         if (!isFree) return yield* refuse("too-many-rooms")
         const [stored, isMoved] = [restore(game, rows), hasMoved(rows)]
         if (stored._tag === "blocked" && !isMoved) {

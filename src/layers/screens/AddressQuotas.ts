@@ -6,6 +6,7 @@
 import { Effect } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
+import { suspendedMax } from "../../core/sequencer/Lifecycle.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import { paced } from "../../services/Activity.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
@@ -50,6 +51,8 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   const opened = new Map<RoomId, Opened>()
   let there: ReadonlySet<RoomId> = new Set([mainRoom])
 
+  let exempt: ReadonlySet<RoomId> = new Set()
+
   const free = (name: string, { source }: Seat): void => {
     if (seats.delete(name)) seatQuota.giveBack(source)
   }
@@ -77,17 +80,18 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     /** Returns null if the room exists or the address may open it, and otherwise the reason for refusing. */
     enter: (room: RoomId, source: Source): "address" | "too-many-rooms" | null => {
       if (there.has(room) || opened.has(room) || sleeping?.has(room)) return null
-      if (there.size >= capacity.rooms || roomQuota.refusal(source) === "all") return "too-many-rooms"
+      if (there.size - exempt.size >= capacity.rooms || roomQuota.refusal(source) === "all") return "too-many-rooms"
       if (!roomQuota.take(source)) return "address"
       opened.set(room, { source, atMs: now(), wasThere: false })
       return null
     },
-    /** Updates the set of existing rooms, and releases the quota of those that have closed. */
-    look: (rooms: ReadonlyArray<RoomId>): void => {
+    /** Updates the set of existing rooms, and releases the quota of those that have closed or are suspended. */
+    look: (rooms: ReadonlyArray<RoomId>, suspended: ReadonlyArray<RoomId> = []): void => {
+      exempt = new Set(suspended.slice(0, suspendedMax))
       there = new Set([mainRoom, ...rooms])
       for (const [room, one] of opened) {
         one.wasThere ||= there.has(room)
-        if (there.has(room) || (!one.wasThere && now() - one.atMs < openedWithinMs)) continue
+        if ((there.has(room) && !exempt.has(room)) || (!one.wasThere && now() - one.atMs < openedWithinMs)) continue
         opened.delete(room)
         roomQuota.giveBack(one.source)
       }

@@ -41,6 +41,7 @@ const costs: { readonly [tag: string]: number } = {
   leave: 24,
   open: 24,
   "add-bot": 24,
+  restart: 24,
   resync: 8,
   act: 8,
   actions: 2
@@ -105,10 +106,12 @@ export const make = Effect.fnUntraced(function*(
     screen.views.readsBits = views === feeds.codec.hash
     // Replays cannot be predicted: they may pause or change speed at any time.
     screen.views.foresees = join.foresees === true && !isShowing(room)
+    screen.knowsFaults = join.faults === true
+    screen.hasSeat = () => seat !== null && client.hasSeat?.(room, seat.token) === true
     screen.had = join.had ?? null
     // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.
     screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token, seat.renewal) ?? null
-    feeds.watch(screen, room)
+    if (!feeds.watch(screen, room)) return
     gate.entered(screen)
     if (seat === null) seats.release(screen)
     else seats.take(screen, { ...join, seat: { ...seat, ...chosen } })
@@ -138,6 +141,8 @@ export const make = Effect.fnUntraced(function*(
         return open(screen, message.room, message.options)
       case "add-bot":
         return addBot(screen, message.level)
+      case "restart":
+        return feeds.restart(screen)
       case "sign-in":
       case "find":
         return

@@ -1,4 +1,5 @@
 /** Turns a `SeatError` into a message that clients of every release understand. */
+import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import { withoutCause } from "../../core/text/Disclosure.ts"
 import type { Result } from "../../protocol/Action.ts"
 import type { SeatError } from "../../services/GameClient.ts"
@@ -15,6 +16,8 @@ export const refuse = (
     ? { reason: "version" as const, cause: reason }
     : reason === "expired"
     ? { reason: "ended" as const, cause: reason }
+    : reason === "refused"
+    ? faultRefusal
     : { reason }
   const told = reason === "migration" ? withoutCause(detail) : detail
   screen.send(encode({ _tag: "refused", subscription, ...why, detail: told, ...(last !== undefined && { last }) }))

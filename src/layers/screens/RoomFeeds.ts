@@ -4,18 +4,27 @@
  */
 import { Effect, FiberMap } from "effect"
 import { RoomFeed } from "../../core/screen/RoomFeed.ts"
+import type { Fault } from "../../core/screen/State.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient, type SeatError, type ShownView } from "../../services/GameClient.ts"
+import { GameClient, SeatError, type ShownView } from "../../services/GameClient.ts"
 import { organ, repeatedly, runner, watched } from "../../services/Organs.ts"
 import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
-import type { Screen } from "./Screen.ts"
+import { encode, type Screen } from "./Screen.ts"
 
-/** `bar` must make the room's clients stop watching it. */
+/** A room's first view may fail only because its player has not joined yet. */
+const firstViewWithinMs = 2_000
+
+const suspended = new SeatError({
+  reason: "ended",
+  explanation: "The game is paused because of an error. Please try again later."
+})
+
+/** `bar` must make the client stop watching its room. */
 export const make = Effect.fnUntraced(
-  function*(metrics: GatewayMetrics, bar: (room: RoomId, error: SeatError) => void) {
+  function*(metrics: GatewayMetrics, bar: (screen: Screen, error: SeatError) => void) {
     const game = yield* CurrentGame
     const codec = viewCodec(game)
     const client = ServiceDefaults.ofClient(yield* GameClient)
@@ -40,32 +49,64 @@ export const make = Effect.fnUntraced(
     }
     yield* organ("view sender", repeatedly(Effect.map(work.await, showAll)))
 
+    const faults = new WeakMap<RoomFeed, Fault | null>()
+    const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
+
+    const sendFault = (screen: Screen, fault: Fault | null): void => {
+      const own = fault !== null && !screen.hasSeat() ? { ...fault, isSeatless: true as const } : fault
+      if (screen.knowsFaults) screen.send(encode({ _tag: "room-fault", subscription: screen.subscription, fault: own }))
+      else if (fault?.kind === "suspended") bar(screen, suspended)
+    }
+
+    const onFault = (feed: RoomFeed, fault: Fault | null): void => {
+      faults.set(feed, fault)
+      for (const screen of screensOf(feed)) sendFault(screen, fault)
+      if (feed.head !== null) return
+      run(Effect.map(Effect.sleep(firstViewWithinMs), () => {
+        if (feed.head === null) {
+          for (const screen of screensOf(feed)) bar(screen, new SeatError({ reason: "refused" }))
+        }
+      }))
+    }
+
     const follow = (room: RoomId, feed: RoomFeed) =>
       client.follow(room, (shown) => {
         waiting.set(feed, shown)
         work.unsafeOpen()
-      }).pipe(
+      }, (fault) => onFault(feed, fault)).pipe(
         Effect.zipRight(client.barred?.(room) ?? Effect.never),
         // If the room is barred already, the first client's `join` is still being handled.
         Effect.zipLeft(Effect.yieldNow()),
         Effect.map((error) => {
           showAll()
-          bar(room, error)
+          for (const screen of screensOf(feed)) bar(screen, error)
         }),
         Effect.zipRight(Effect.never),
         Effect.scoped
       )
 
-    const watch = (screen: Screen, room: RoomId): void => {
-      if (screen.room === room) return screen.resync()
-      unwatch(screen)
+    /** Returns false if the client has been refused. */
+    const watch = (screen: Screen, room: RoomId): boolean => {
+      if (screen.room !== room) unwatch(screen)
       let feed = feeds.get(room)
       if (feed === undefined) {
         feed = new RoomFeed(codec, game.tickRate, metrics.views, lastNumber)
         feeds.set(room, feed)
         run(FiberMap.run(feedFibers, room, watched("room feed", follow(room, feed))))
       }
-      screen.watch(feed, room)
+      const fault = faults.get(feed)
+      if (fault && screen.knowsFaults) sendFault(screen, fault)
+      if (screen.room === room) screen.resync()
+      else screen.watch(feed, room)
+      if (fault && !screen.knowsFaults) sendFault(screen, fault)
+      return screen.room === room
+    }
+
+    /** A spectator may not give up the game of others. */
+    const restart = ({ feed, room, token }: Screen): void => {
+      if (feed !== null && token !== null && faults.get(feed)?.canRestart) {
+        run(client.restart?.(room as RoomId) ?? Effect.void)
+      }
     }
 
     const unwatch = (screen: Screen): void => {
@@ -77,6 +118,6 @@ export const make = Effect.fnUntraced(
       run(FiberMap.remove(feedFibers, room))
     }
 
-    return { watch, unwatch, codec }
+    return { watch, unwatch, restart, codec }
   }
 )

@@ -76,6 +76,10 @@ export class Screen implements Watcher {
   feed: RoomFeed | null = null
   /** The client's id for its latest subscription; 0 before the first. */
   subscription = 0
+  /** See `Join.faults`. */
+  knowsFaults = false
+  /** Whether the room has a seat for the client's token, even if the client has not been seated here yet. */
+  hasSeat: () => boolean = () => false
   readonly views: ViewSender
   seating: Seating | null = null
   /** The seat that the client says it held before, while it waits to be seated here. */

@@ -73,13 +73,10 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const quotas = yield* AddressQuotas.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
   const seats = yield* ScreenSeats.make(quotas)
-  const feeds = yield* RoomFeeds.make(metrics, (room, error): void => {
-    for (const screen of screens) {
-      if (screen.room !== room) continue
-      ScreenNotices.notifyBarred(client, screen, error)
-      feeds.unwatch(screen)
-      seats.release(screen)
-    }
+  const feeds = yield* RoomFeeds.make(metrics, (screen, error): void => {
+    ScreenNotices.notifyBarred(client, screen, error)
+    feeds.unwatch(screen)
+    seats.release(screen)
   })
   const cluster = yield* ClusterUpdates.make(admitted, now)
   const admit = (screen: Screen): void => {
@@ -142,7 +139,10 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   yield* errand(
     "cluster view sender",
     Stream.runForEach(client.cluster, (view) => {
-      quotas.look(view.rooms.map(({ room }) => room))
+      quotas.look(
+        view.rooms.map(({ room }) => room),
+        view.rooms.flatMap(({ isSuspended, room }) => isSuspended ? room : [])
+      )
       return cluster.publish(view)
     })
   )

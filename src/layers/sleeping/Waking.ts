@@ -96,7 +96,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     run(Effect.map(Effect.catchAll(task, retry), () => reading.delete(room)))
   }
 
-  const hasSlot = (): boolean => Lifecycle.hasSlot(store.ids().length, context.roomsMax)
+  const hasSlot = (): boolean => context.hasSlot()
 
   /** A client needs the room. */
   const want = (mine: Hosting, room: RoomId): void => {
@@ -113,9 +113,10 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     wakeDue: (mine: Hosting): void => {
       if (known.areAwaited() || copying.isBehind(mine)) return
       for (const sleeper of index.due(wallMs())) {
-        const openRooms = store.ids().length + reading.size
-        if (reading.size >= dueAtOnce || !Lifecycle.hasSlot(openRooms, context.roomsMax, "due")) return
+        if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return
+        const untilMs = context.supervisor.retries.asleepUntilMs(sleeper.room, sleeper.listing!.wakeAtMs!)
         if (closed.has(sleeper)) index.postpone(sleeper)
+        else if (untilMs > wallMs()) index.postpone(sleeper, untilMs)
         else if (store.get(sleeper.room) === undefined) wake(mine, sleeper, false)
       }
     },

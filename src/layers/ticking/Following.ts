@@ -55,11 +55,14 @@ export const make = (
   const onEvents = Effect.fnUntraced(
     function*(from: PeerId, reign: ReignRef, logs: ReadonlyArray<LogEvents>, answer: "held" | "holds" | null) {
       const held: Array<{ readonly room: RoomId; readonly seq: Seq; readonly shown: Seq }> = []
+      folding.prepare(logs)
       for (const log of logs) {
         const { digest, room, shown } = log
         const followed = folding.follow(reign, log)
         if (followed === "missing") yield* reportMissing(from, reign, room)
-        else if (followed === "invalid") yield* links.reject(from, "an input does not match the game's schema")
+        else if (followed === "failed") {
+          yield* links.send(from, "progress", { _tag: "missing", reign, room, head: null })
+        } else if (followed === "invalid") yield* links.reject(from, "an input does not match the game's schema")
         const state = rooms.get(room)?.state
         if (followed !== "held" || state === undefined) continue
         const { seq } = state

@@ -1,8 +1,10 @@
 /** The services and the mutable host state that the parts of the game server share. */
 import { Clock, Effect } from "effect"
+import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import type { InputBuffer } from "../../core/InputBuffer.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
+import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import type { Update } from "../../core/sync/Update.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -20,6 +22,7 @@ import { Journal, type JournalService } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import type { Hosting } from "./Hosting.ts"
 
@@ -70,9 +73,10 @@ export class HostContext {
     readonly nowMs: () => number,
     /** Milliseconds since 1970. */
     readonly wallMs: () => number,
-    readonly update: Update
+    readonly update: Update,
+    readonly supervisor: Supervisor
   ) {
-    this.sequencer = new Sequencer(game, config, wallMs)
+    this.sequencer = new Sequencer(game, config, wallMs, supervisor)
   }
 
   get buffers(): Map<RoomId, InputBuffer> {
@@ -90,6 +94,17 @@ export class HostContext {
   /** How much of a room's log this node counts as held. With a quorum, only the part that survives a restart. */
   tipOf({ room, seq }: Cut): Seq {
     return this.config.quorum ? Math.min(seq, this.journal.keptUpTo(room)) as Seq : seq
+  }
+
+  /** Whether one more room fits, besides those that are `waking`. */
+  hasSlot(demand?: Demand, waking = 0): boolean {
+    const ids = this.store.ids()
+    return hasSlot(
+      ids.length + waking,
+      () => suspendedIn(ids.map((room) => this.store.get(room)!.state)),
+      this.roomsMax,
+      demand
+    )
   }
 
   /** See `Hosting.holders`. */
@@ -113,6 +128,7 @@ export const make = Effect.gen(function*() {
     yield* Invariants,
     () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
     () => clock.unsafeCurrentTimeMillis(),
-    (yield* OtherProtocols.ofNode).update
+    (yield* OtherProtocols.ofNode).update,
+    (yield* Supervision.ofHost).supervisor
   )
 })

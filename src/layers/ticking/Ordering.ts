@@ -2,8 +2,9 @@
  * Drives the sequencer at the host: numbers the next events of each room, replicates them, and shows those that another
  * node holds too.
  */
-import { Cause, Effect } from "effect"
+import { Effect } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
+import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { longestOf } from "../../core/health/Path.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import * as Room from "../../core/Room.ts"
@@ -19,7 +20,7 @@ import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import { freshSeeds } from "./Seeds.ts"
 
-/** If the main room ends, for example because its rules threw, it reopens after this time. */
+/** If the main room ends, it reopens after this time. */
 const reopenAfterMs = 1_000
 
 /** Sends the events to all followers, each in the encoding that it reads. */
@@ -45,13 +46,13 @@ const send = (
 
 /** Appends events to the rooms' logs, replicates them and shows them. */
 const logsOf = (context: HostContext) => {
-  const { config, game, nowMs, rooms, store } = context
+  const { config, game, nowMs, rooms, store, supervisor } = context
   const compared = new CheckedStates(game, store)
 
   /** Appends the events to the room's log. Returns null if none was applied. */
-  const append = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): LogEvents | null => {
+  const append = (mine: Hosting, { events: tried, proposal: { room }, states }: Verdict): LogEvents | null => {
     const before = store.get(room)?.state.reign ?? mine.reign
-    const events = rooms.append(room, drafts, mine.reign)
+    const events = rooms.append(room, tried, mine.reign, states)
     if (events.length === 0) return null
     const state = store.get(room)!.state
     const isCompared = state.seq % config.digestEvery === 0 && mine.followers.size > 0
@@ -68,11 +69,14 @@ const logsOf = (context: HostContext) => {
     })
   }
 
-  /** Appends the events to the room's log and replicates them. */
-  const order = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<void> =>
+  /** Tries the events, appends them to the room's log and replicates them. Returns null if there are none. */
+  const order = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<Verdict | null> =>
     Effect.suspend(() => {
-      const log = append(mine, room, drafts)
-      return log === null ? Effect.void : replicate(mine, [log], false)
+      if (drafts.length === 0) return Effect.succeed(null)
+      const [state, end] = [store.get(room)?.state ?? null, store.head(room) ?? null]
+      const verdict = supervisor.judge([{ room, state, end, drafts, reign: mine.reign }])[0]!
+      const log = append(mine, verdict)
+      return log === null ? Effect.succeed(verdict) : Effect.as(replicate(mine, [log], false), verdict)
     })
 
   /**
@@ -99,10 +103,8 @@ export type Ordering = ReturnType<typeof make>
  * moderator.
  */
 export const make = (context: HostContext, own: TokenHash | null) => {
-  const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store } = context
+  const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store, supervisor } = context
   const { append, compared, order, replicate, showWhatIsHeld } = logsOf(context)
-  /** Errors that the game threw in host-only code during this tick. */
-  const faults: Array<{ readonly room: RoomId; readonly thrown: unknown }> = []
   const turns = new RoomTurns()
   const emptySince = new Map<RoomId, number>()
 
@@ -115,7 +117,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     const seeds = yield* freshSeeds(game)
     // Inputs buffered for an earlier room of this name belong to other players, or their numbering restarts.
     buffers.delete(room)
-    yield* order(mine, room, [opening(room, seeds, options, currentModerator(), store.head(room))])
+    return yield* order(mine, room, [opening(room, seeds, options, currentModerator(), store.head(room))])
   })
 
   let missedAt: number | null = null
@@ -129,7 +131,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     return Effect.void
   }
 
-  const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): LogEvents | null => {
+  const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): Proposal | null => {
     const state = store.get(room)?.state
     if (state === undefined || state.ended) return null
     if (!isAbandoned(game, state)) emptySince.delete(room)
@@ -137,12 +139,11 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     else if (now - emptySince.get(room)! >= emptyRoomMs) {
       emptySince.delete(room)
       buffers.delete(room)
-      return append(mine, room, [{ _tag: "ended" }])
+      return { room, state, drafts: [{ _tag: "ended" }], reign: mine.reign }
     }
-    if (context.sleep?.rests(mine, state)) return null
+    if (supervisor.retries.due(state) === null && context.sleep?.rests(mine, state)) return null
     const keepsSeats = keepsAllSeats(game, config, rooms.restart?.ranMs() ?? Infinity)
-    const threw = (thrown: unknown): void => void faults.push({ room, thrown })
-    return append(mine, room, sequencer.tick(state, now, threw, keepsSeats, takesInputs))
+    return { room, state, drafts: sequencer.tick(state, now, keepsSeats, takesInputs), reign: mine.reign }
   }
 
   /** One tick of every room, in one frame. */
@@ -157,18 +158,13 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       now,
       longestOf(health)
     )
-    const logs = turns.tick(store.ids(), (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
+    supervisor.survey(() => states)
+    const proposals = turns.tick(store.ids(), (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
+    const logs = supervisor.judge(proposals).map((verdict) => append(mine, verdict)).filter((log) => log !== null)
     yield* replicate(mine, logs, true)
     // A lone host may have withheld the last events of a room that has since ended or come to rest.
     if (mine.followers.size === 0 && logs.length < states.length) {
       for (const { room } of states) if (store.get(room)?.shown !== store.get(room)?.state) showWhatIsHeld(mine, room)
-    }
-    for (const { room, thrown } of faults.splice(0)) {
-      const annotations = { room, game: game.name }
-      yield* Effect.annotateLogs(
-        Effect.logError("the game's view, outcome, absence or bot threw", Cause.die(thrown)),
-        annotations
-      )
     }
     yield* keepMainRoom(mine, now)
     context.sleep?.ticked(mine)

@@ -19,6 +19,7 @@ import { MessageQueues } from "../../services/MessageQueues.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import { handleEach, queued } from "../queues/HandleEach.ts"
 import * as Desyncs from "./Desyncs.ts"
 import * as Following from "./Following.ts"
@@ -91,7 +92,7 @@ export const layer = Layer.scopedContext(
         undone.shown(shown, lost, rooms.get(room)!.state.seed)
       },
       ended: yield* RoomEnds.make(notices)
-    })
+    }, (yield* Supervision.ofNode).supervisor.applier)
     const { rooms } = folding
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
     const stored = yield* ReplicaJournal.make(folding, undone)
@@ -149,7 +150,7 @@ export const layer = Layer.scopedContext(
     }
     const ordering: RoomOrderingService = {
       store: rooms,
-      append: (room, drafts, reign) => folding.append(room, drafts, reign),
+      append: (room, drafts, reign, states) => folding.append(room, drafts, reign, states),
       folded: (room, event, reign) => {
         const { state } = rooms.get(room)!
         stored.folded(state, event)

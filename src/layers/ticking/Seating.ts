@@ -1,7 +1,7 @@
 /** Passes clients' requests to the host's sequencer, after checking their epoch. */
 import { Effect, type PubSub } from "effect"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { hasSlot } from "../../core/sequencer/Lifecycle.ts"
+import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -57,23 +57,24 @@ export const make = (
     const { room } = message
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
-    if (wantsSeat) yield* open(mine, room, message.options ?? game.match?.defaults)
+    const opened = wantsSeat ? yield* open(mine, room, message.options ?? game.match?.defaults) : null
     const state = store.get(room)?.state
     const decision = state === undefined ? "too-many-rooms" : sequencer.request(state, from, message)
-    if (typeof decision !== "string") return yield* ordering.order(mine, room, decision)
-    if (!wantsSeat) return
+    const verdict = typeof decision === "string" ? opened : yield* ordering.order(mine, room, decision)
+    const why = verdict?.isSeatRefused ? faultRefusal : typeof decision === "string" && { reason: decision } as const
+    if (!wantsSeat || !why || verdict?.isUndecided) return
     const { tokenHash } = message
-    const refusal: SeatRefused = { _tag: "seat-refused", reign: mine.reign, room, tokenHash, reason: decision }
+    const refusal: SeatRefused = { _tag: "seat-refused", reign: mine.reign, room, tokenHash, ...why }
     yield* from === self ? refusals.publish(refusal) : links.send(from, "input", refusal)
   })
 
   /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
-    if (store.get(room) !== undefined) return ordering.keepOpen(room)
-    if (!hasSlot(store.ids().length, context.roomsMax)) return
+    if (store.get(room) !== undefined) return void ordering.keepOpen(room)
+    if (!context.hasSlot()) return
     const options = Boundary.options(game, given)
     if (options === null) counters.inputsInvalid++
-    else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
+    else return yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
   })
 
   return { onInput, takeOwn, counters }

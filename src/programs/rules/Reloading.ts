@@ -1,12 +1,13 @@
 /**
  * Hot reloading: when the game's file changes, it is imported again and play continues from the same state under the
- * new rules. If the state no longer fits them, the room ends, as it does whenever rules throw, and a new one opens.
+ * new rules. If the state no longer fits them, the room ends and a new one opens.
  */
 import { Predicate, Record, Schema } from "effect"
 import { watch } from "node:fs"
 import { basename } from "node:path"
 import { isDeepStrictEqual } from "node:util"
 import { stateOf } from "../../core/Commands.ts"
+import { fatal, sourceOf, withSource } from "../../core/faults/Revision.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
@@ -47,7 +48,7 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
       known = new WeakSet()
     }
     if (hasReloaded && !(Predicate.isObject(state) && known.has(state)) && !Schema.is(rules.State)(state)) {
-      throw new Error("the game's file has changed, and the room's state does not match the new State schema")
+      throw fatal("the game's file has changed, and the room's state does not match the new State schema")
     }
     return state
   }
@@ -130,5 +131,5 @@ export const follow = (
     }
   }
   directories.forEach(look)
-  return following(first, () => now)
+  return withSource(following(first, () => now), () => ({ digest: sourceOf(now)?.digest ?? "", State: now.State }))
 }

@@ -110,3 +110,20 @@ export const attach = async (game: AnyGame, file: string, isReloaded: boolean): 
         })
     )
   )
+
+/** A digest of the module, of the files that it imports, and of the versions of its project's packages. */
+export const digestOf = async (file: string, project: string): Promise<string> => {
+  const { init, parse } = await import("es-module-lexer")
+  await init
+  const hash = createHash("sha256")
+  const paths = new Set([file, join(project, "package.json")])
+  for (const path of paths) {
+    const text = await readFile(path, "utf8").catch(() => "")
+    // A source map names this machine's directories.
+    hash.update(text.replace(/^\/\/# sourceMappingURL=.*/m, ""))
+    for (const { n: name = "" } of Option.getOrNull(Option.liftThrowable(parse)(text))?.[0] ?? []) {
+      if (/^\.\.?\//.test(name)) paths.add(join(path, "..", name))
+    }
+  }
+  return hash.digest("hex")
+}

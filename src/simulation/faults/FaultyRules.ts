@@ -1,5 +1,6 @@
-/** Wraps a game so that its rules throw on a special input, which its bots send on demand. */
+/** Wraps a game so that its rules end the room on a special input, which its bots send on demand. */
 import { Schema } from "effect"
+import { fatal } from "../../core/faults/Revision.ts"
 import type { AnyGame } from "../../games/Game.ts"
 
 const poison = "poison"
@@ -24,7 +25,7 @@ export class FaultyRules {
       ...game,
       Input: Schema.Union(game.Input, Schema.Literal(poison)),
       step: (state, inputs) => {
-        if (inputs.some(({ input }) => input === poison)) throw new Error("injected fault: the rules threw")
+        if (inputs.some(({ input }) => input === poison)) throw fatal("injected fault: the rules threw")
         return game.step(state, inputs)
       },
       bot: {

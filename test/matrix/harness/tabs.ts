@@ -40,7 +40,9 @@ export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
     holders: async () => open().map((page) => ({ node: page.tab.name, isHost: isHost(page) })),
     isSettled: async () => {
       const host = open().find(isHost)?.room!.connection.node
-      return open().every(({ room }) => room?.connection.status === "connected" && room.connection.host === host)
+      return open().every(({ room }) =>
+        room?.connection.host === host && ["connected", "suspended"].includes(room?.connection.status ?? "")
+      )
     },
     service: () => {
       throw new Error("A tab's node is in a Worker.")

@@ -1,0 +1,59 @@
+/** Decides when a host retries a suspended room, and when it gives the room up. */
+import type { RoomId } from "../../protocol/Ids.ts"
+import { setBounded } from "../BoundedMap.ts"
+import { pendingIn } from "../Outbox.ts"
+import type { AnyRules, Draft, RoomState } from "../Room.ts"
+import { hasPlayers, suspendedMax, suspensionEndMs } from "../sequencer/Lifecycle.ts"
+import { revisionOf } from "./Revision.ts"
+
+/** As many as can sleep. */
+const rememberedMax = 100_000
+
+export class Retries {
+  /** The suspensions that this process has caused or has tried to end. */
+  private readonly tried = new Map<RoomId, { readonly atMs: number; readonly revision: string }>()
+  private surplus: ReadonlySet<RoomId> = new Set()
+
+  constructor(private readonly rules: AnyRules, private readonly wallMs: () => number) {}
+
+  record({ room, suspended }: RoomState): void {
+    if (suspended === undefined) return
+    setBounded(this.tried, room, { atMs: suspended.atMs, revision: revisionOf(this.rules) }, rememberedMax)
+  }
+
+  /** The event that a suspended room needs now, if any. */
+  due(state: RoomState): Draft | null {
+    const { closing, room, sealed, suspended } = state
+    if (suspended === undefined || closing === true || sealed !== undefined) return null
+    const atMs = Math.max(0, Math.round(this.wallMs()))
+    if (!this.hasTried(room, suspended.atMs)) {
+      if (suspended.loopsIn !== revisionOf(this.rules)) return { _tag: "resumed", atMs }
+      this.record(state)
+    }
+    if (hasPlayers(state)) return null
+    if (this.surplus.has(room)) return { _tag: "ended", why: "rules" }
+    return atMs >= suspensionEndMs(this.rules, suspended.atMs) ? { _tag: "ended", why: "expired" } : null
+  }
+
+  /** A suspended room that sleeps is always listed as due. Returns the time until which this process leaves it asleep. */
+  asleepUntilMs(room: RoomId, wakeAtMs: number): number {
+    return this.hasTried(room, wakeAtMs) ? suspensionEndMs(this.rules, wakeAtMs) : 0
+  }
+
+  /**
+   * Call periodically with the suspended rooms in memory. Rooms with a lifetime make way by sleeping. Of the others, the
+   * oldest without players end, as they would have done without a failure.
+   */
+  limit(suspended: ReadonlyArray<RoomState>): void {
+    const excess = this.rules.lifetime === undefined ? Math.max(0, suspended.length - suspendedMax) : 0
+    const unused = suspended.filter((state) => !hasPlayers(state) && pendingIn(state).length === 0)
+    this.surplus = new Set(
+      unused.sort((a, b) => a.suspended!.atMs - b.suspended!.atMs).slice(0, excess).map(({ room }) => room)
+    )
+  }
+
+  private hasTried(room: RoomId, atMs: number): boolean {
+    const tried = this.tried.get(room)
+    return tried?.atMs === atMs && tried.revision === revisionOf(this.rules)
+  }
+}

@@ -1,0 +1,226 @@
+/**
+ * A node's policy for rules that fail, which all engines share. Synchronous.
+ *
+ * A loop silences its host for long enough to be replaced, and the player then repeats the move at the next host. So for
+ * a while after any peer has fallen silent, rules get only a brief trial, and a room that needs more is held back. By
+ * then the first host has interrupted the loop, and has asked its successor to suspend the room.
+ */
+import { roomsMax } from "../../protocol/Event.ts"
+import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import type { Attempt, Cause } from "../../protocol/Suspension.ts"
+import { setBounded } from "../BoundedMap.ts"
+import { type Draft, faultOf, type RoomState } from "../Room.ts"
+import { Applier } from "./Applier.ts"
+import { Retries } from "./Retries.ts"
+import { revisionOf } from "./Revision.ts"
+import { type CheckedRules, stateBytesMax } from "./StateCheck.ts"
+import { attemptOf, begun, isAttempt } from "./Suspended.ts"
+import { attempt, attemptEach, Failed, limitMs, RuleTimeout } from "./TimeLimit.ts"
+import { callsRules, type Failure, haltOf, type Policy, type Proposal, Trial, Verdict } from "./Trial.ts"
+import { ViewCache } from "./ViewCache.ts"
+
+/** A rule that has not returned on some node. */
+export interface Loop extends Attempt, Cause {
+  readonly room: RoomId
+}
+
+export interface Dependencies {
+  readonly self: PeerId
+  /** Whether somebody runs this node who can deploy a fix, and whether its rooms would survive that. */
+  readonly hasOperator: boolean
+  readonly isStored: boolean
+  /** Monotonic milliseconds, and milliseconds since 1970. */
+  readonly nowMs: () => number
+  readonly wallMs: () => number
+  readonly failed: (failure: Failure) => void
+  readonly failedAlone: (room: RoomId, thrown: unknown) => void
+  readonly looped: (loop: Loop) => void
+  readonly resumed: (room: RoomId) => void
+}
+
+const surveyEveryMs = 1_000
+/** A view that fails usually does so at every tick. */
+const viewReportEveryMs = 60_000
+
+export class Supervisor {
+  readonly retries: Retries
+  readonly views: ViewCache
+  readonly applier: Applier
+  /** The linked peers that cannot read a verdict. */
+  readonly olderPeers = new Set<PeerId>()
+  private readonly trial: Trial
+  private readonly loops = new Map<RoomId, Loop>()
+  private readonly heldUntilMs = new Map<RoomId, number>()
+  private readonly viewReportedAtMs = new Map<RoomId, number>()
+  private waryUntilMs = -Infinity
+  private surveyedAtMs = -Infinity
+  private viewsCheckedAtMs = -Infinity
+
+  constructor(private readonly game: CheckedRules, private readonly deps: Dependencies) {
+    this.trial = new Trial(game, stateBytesMax)
+    this.retries = new Retries(game, deps.wallMs)
+    this.views = new ViewCache(game, deps.self, { failed: this.viewFailed, loops: this.isLooping })
+    this.applier = new Applier(game, this.views, deps.failedAlone)
+  }
+
+  /** Whether players may give up a failed game for a new one. */
+  get allowsRestart(): boolean {
+    return !this.deps.hasOperator
+  }
+
+  policy(): Policy {
+    const { hasOperator, isStored, nowMs, wallMs } = this.deps
+    return {
+      atMs: Math.max(0, Math.round(wallMs())),
+      patience: nowMs() < this.waryUntilMs ? "brief" : "usual",
+      hasVerdicts: this.olderPeers.size === 0,
+      disposable: hasOperator && !isStored ? mainRoom : null
+    }
+  }
+
+  /** A peer has fallen silent. Held rooms get their turn first, or an unsteady peer could hold them back for ever. */
+  beWary(): void {
+    const nowMs = this.deps.nowMs()
+    if (nowMs > this.waryUntilMs + limitMs()) this.heldUntilMs.clear()
+    if (this.heldUntilMs.size === 0) this.waryUntilMs = nowMs + 3 * limitMs()
+  }
+
+  /** Whether the room must get no ticks or moves for now. */
+  isHeld({ room, suspended }: RoomState): boolean {
+    return this.heldUntilMs.size > 0 && suspended === undefined && this.deps.nowMs() < (this.heldUntilMs.get(room) ?? 0)
+  }
+
+  /** Tries the proposals, which must be for different rooms. */
+  judge(proposals: ReadonlyArray<Proposal>): ReadonlyArray<Verdict> {
+    const { trial, views } = this
+    if (!proposals.some(({ drafts }) => callsRules(drafts))) {
+      return proposals.map((proposal) => trial.decide(this.marked(proposal), this.policy()))
+    }
+    const verdicts = proposals.map((proposal) => new Verdict(this.marked(proposal)))
+    const policy = this.policy()
+    const watched = verdicts.filter(({ proposal }) => views.isWanted(proposal.room))
+    const results = attemptEach<unknown>([
+      ...verdicts.map((verdict) => () => this.isUnopenable(verdict) || trial.run(verdict, policy)),
+      ...watched.map((verdict) => () => verdict.states.length > 0 && views.prepare(verdict.state!))
+    ], policy.patience)
+    results.forEach((result, at) => {
+      if (!(result instanceof Failed)) return
+      if (at < verdicts.length) trial.salvage(verdicts[at]!, result, policy)
+      else if (policy.patience !== "brief") views.notPrepared(watched[at - verdicts.length]!.state!, result)
+    })
+    for (const verdict of verdicts) this.record(verdict)
+    return verdicts
+  }
+
+  /** Reports a verdict's failures, and remembers what must not be tried again. */
+  record(verdict: Verdict): void {
+    const { failures, isUndecided, proposal: { drafts, room }, state } = verdict
+    if (isUndecided) return void this.heldUntilMs.set(room, this.waryUntilMs)
+    if (drafts[0]?._tag === "resumed" && failures.length === 0) this.deps.resumed(room)
+    for (const failure of failures) this.report(state, failure)
+    if (failures.length > 0 && state !== null) this.retries.record(state)
+  }
+
+  /** The events that a failure outside the room's log leads to, such as that of a bot. */
+  halt(state: RoomState, rule: string, thrown: unknown): ReadonlyArray<Draft> {
+    const halt = haltOf(this.game, { room: state.room, rule, thrown }, this.policy())
+    this.report(state, { room: state.room, rule, event: null, thrown, result: halt._tag })
+    if (halt._tag === "suspended") this.retries.record(begun(state, { ...halt, seq: state.seq }))
+    return [halt]
+  }
+
+  /** The events that take the place of the room's next tick, if any. */
+  due(state: RoomState): ReadonlyArray<Draft> {
+    if (state.suspended === undefined) return state.room === mainRoom ? this.ifUnviewable(state) : []
+    const draft = this.retries.due(state)
+    const mustWait = this.olderPeers.size > 0 || this.deps.nowMs() < (this.heldUntilMs.get(state.room) ?? 0)
+    return draft === null || (draft._tag === "resumed" && mustWait) ? [] : [draft]
+  }
+
+  /** Decides on a node's report of a loop. Other rules than the reporter's may not loop, so they get their own trial. */
+  onLoop(state: RoomState, { loopsIn, rule, ...attempt }: Omit<Loop, "room">): ReadonlyArray<Draft> {
+    const isNews = isAttempt(state, attempt) && loopsIn === revisionOf(this.game) &&
+      state.suspended?.loopsIn !== loopsIn
+    return isNews ? [haltOf(this.game, { room: state.room, rule, thrown: new RuleTimeout() }, this.policy())] : []
+  }
+
+  /** Decides on a player's request to start again. */
+  onRestart(state: RoomState, wanted: Attempt): ReadonlyArray<Draft> {
+    if (!this.allowsRestart || !isAttempt(state, wanted)) return []
+    if (state.suspended === undefined && !(this.views.shared(state) instanceof Failed)) return []
+    const { atMs, hasVerdicts } = this.policy()
+    return [hasVerdicts ? { _tag: "restarted", atMs } : { _tag: "ended", why: "rules" }]
+  }
+
+  /** Call often, with the rooms that this node hosts. */
+  survey(hosted: () => ReadonlyArray<RoomState>): void {
+    const nowMs = this.deps.nowMs()
+    if (nowMs - this.surveyedAtMs < surveyEveryMs) return
+    this.surveyedAtMs = nowMs
+    const states = hosted()
+    const suspended = states.filter((state) => state.suspended !== undefined && !state.ended)
+    this.retries.limit(suspended)
+    this.trial.states.keepOnly(new Set(states.map(({ room }) => room)))
+  }
+
+  /** The result of the game's `outcome` for each room, or null where it fails. */
+  outcomes(states: ReadonlyArray<RoomState>): ReadonlyArray<ReturnType<CheckedRules["outcome"]> | null> {
+    const tasks = states.map((state) => () => this.isLooping(state, "outcome") ? null : this.game.outcome(state.game))
+    return attemptEach(tasks).map((result, at) => {
+      if (!(result instanceof Failed)) return result
+      this.viewFailed(states[at]!, "outcome", result.thrown)
+      return null
+    })
+  }
+
+  /** From a reign's first event on, its log says that every event has been tried. */
+  private marked(proposal: Proposal): Proposal {
+    const first = proposal.drafts[0]
+    if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
+    if (first._tag === "reigned" && first.cause === "silence") this.beWary()
+    return { ...proposal, drafts: [{ ...first, isTried: true }, ...proposal.drafts.slice(1)] }
+  }
+
+  /** There is no room that could record a loop in `initial`. */
+  private isUnopenable(verdict: Verdict): boolean {
+    const { room, state } = verdict.proposal
+    const loop = state === null ? this.loops.get(room) : undefined
+    return verdict.isSeatRefused = loop?.rule === "initial" && loop.loopsIn === revisionOf(this.game)
+  }
+
+  /** Nobody can repair or restart a disposable room, so it makes way for a new one if it cannot be shown. */
+  private ifUnviewable(state: RoomState): ReadonlyArray<Draft> {
+    const { hasOperator, isStored, nowMs } = this.deps
+    if (!hasOperator || isStored || state.closing === true || nowMs() - this.viewsCheckedAtMs < surveyEveryMs) return []
+    this.viewsCheckedAtMs = nowMs()
+    const fault = attempt(() => faultOf(this.game, state))
+    return fault === null ? [] : this.halt(state, "view", fault.thrown)
+  }
+
+  private report(state: RoomState | null, failure: Failure): void {
+    const { room, rule, thrown } = failure
+    this.deps.failed(failure)
+    if (!(thrown instanceof RuleTimeout)) return
+    const loop = {
+      room,
+      rule,
+      loopsIn: revisionOf(this.game),
+      ...(state ? attemptOf(state) : { seed: 0, restarts: 0 })
+    }
+    setBounded(this.loops, room, loop, roomsMax)
+    if (state !== null) this.deps.looped(loop)
+  }
+
+  private readonly isLooping = (state: RoomState, rule: string): boolean => {
+    const own = this.loops.get(state.room)
+    const cause = own?.rule === rule && isAttempt(state, own) ? own : state.suspended
+    return cause?.rule === rule && cause.loopsIn === revisionOf(this.game)
+  }
+
+  private readonly viewFailed = (state: RoomState, rule: string, thrown: unknown): void => {
+    const [{ room }, nowMs, isLoop] = [state, this.deps.nowMs(), thrown instanceof RuleTimeout]
+    if (!isLoop && nowMs - (this.viewReportedAtMs.get(room) ?? -Infinity) < viewReportEveryMs) return
+    setBounded(this.viewReportedAtMs, room, nowMs, roomsMax)
+    this.report(state, { room, rule, event: null, thrown, result: isLoop ? "suspended" : "ignored" })
+  }
+}

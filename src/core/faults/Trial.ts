@@ -1,0 +1,203 @@
+/**
+ * Tries a room's next events before they enter its log. States are immutable, so a failure leaves nothing to undo: an
+ * action or a join is refused, and anything else suspends the room. The log gets only events that have succeeded.
+ */
+import type { Event, EventOf } from "../../protocol/Event.ts"
+import type { RoomId, Seq } from "../../protocol/Ids.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
+import { withFailed } from "../Actions.ts"
+import * as Room from "../Room.ts"
+import { isFatal, revisionOf } from "./Revision.ts"
+import { type CheckedRules, StateCheck } from "./StateCheck.ts"
+import { attempt, Failed, type Patience, RuleTimeout } from "./TimeLimit.ts"
+
+/** Events that a room should get. */
+export interface Proposal {
+  readonly room: RoomId
+  /** Null if the first event opens the room. `end` is then the last event of the previous room of its name, if any. */
+  readonly state: Room.RoomState | null
+  readonly end?: { readonly seq: Seq } | null
+  readonly drafts: ReadonlyArray<Room.Draft>
+  readonly reign: ReignRef
+}
+
+export interface Policy {
+  /** Milliseconds since 1970. */
+  readonly atMs: number
+  readonly patience: Patience
+  /** False while a node of an earlier release takes part. States then go unchecked, and a failure ends its room. */
+  readonly hasVerdicts: boolean
+  /** A room that ends instead of being suspended, because it reopens and no fix could find it. */
+  readonly disposable: RoomId | null
+}
+
+export interface Failure {
+  readonly room: RoomId
+  readonly rule: string
+  readonly event: Event | null
+  readonly thrown: unknown
+  readonly result: "refused" | "suspended" | "ended" | "ignored"
+}
+
+/** The events for the log, each with the state after it. */
+export class Verdict {
+  events: Array<Event> = []
+  states: Array<Room.RoomState> = []
+  readonly failures: Array<Failure> = []
+  /** The rules have failed to open the room or to seat a player. */
+  isSeatRefused = false
+  /** The rules needed more than a `brief` trial, so nothing is decided. */
+  isUndecided = false
+  /** The rule that is running, or that has returned the latest state. */
+  rule = "step"
+
+  constructor(readonly proposal: Proposal) {}
+
+  get state(): Room.RoomState | null {
+    return this.states.at(-1) ?? this.proposal.state
+  }
+
+  numbered(draft: Room.Draft): Event {
+    return Room.numbered(draft, this.state ?? this.proposal.end ?? null)
+  }
+
+  clear(): void {
+    this.events = []
+    this.states = []
+  }
+}
+
+/** A change of host gives every room such an event, and must not wait for as many time limits. */
+export const callsRules = (events: ReadonlyArray<Pick<Event, "_tag">>): boolean =>
+  events.some(({ _tag }) => _tag !== "reigned")
+
+type Rule = (...given: ReadonlyArray<unknown>) => unknown
+
+/** The event that follows a failure which cannot be refused. */
+export const haltOf = (
+  rules: Room.AnyRules,
+  { room, rule, thrown }: Pick<Failure, "room" | "rule" | "thrown">,
+  { atMs, disposable, hasVerdicts }: Policy
+): Extract<Room.Draft, { readonly _tag: "ended" | "suspended" }> => {
+  const isLoop = thrown instanceof RuleTimeout
+  // A room that reopened would loop again.
+  return !hasVerdicts || isFatal(thrown) || (room === disposable && !isLoop)
+    ? { _tag: "ended", why: "rules" }
+    : { _tag: "suspended", atMs, rule, ...(isLoop && { loopsIn: revisionOf(rules) }) }
+}
+
+export class Trial {
+  readonly states: StateCheck
+  /** The game's rules, which record their names in the current verdict. */
+  private readonly rules: Room.AnyRules
+  private current: Verdict | null = null
+
+  constructor(private readonly game: CheckedRules, bytesMax: number) {
+    this.states = new StateCheck(game, bytesMax)
+    const named = (name: string, rule: Rule): Rule => (...given) => {
+      const verdict = this.current!
+      const before = verdict.rule
+      verdict.rule = name
+      const result = rule.call(game, ...given)
+      if (name === "outcome") verdict.rule = before
+      return result
+    }
+    const members = Object.entries(game).filter(([name, member]) => typeof member === "function" && /^[a-z]/.test(name))
+    const own = members.map(([name, rule]) => [name, { value: named(name, rule) }])
+    this.rules = Object.create(game, Object.fromEntries(own))
+  }
+
+  /** Applies all proposed events. Run it within a time limit, and pass a failure to `salvage`. */
+  run(verdict: Verdict, policy: Policy): void {
+    verdict.clear()
+    for (const draft of verdict.proposal.drafts) {
+      const event = verdict.numbered(draft)
+      const next = this.applied(verdict, event, policy)
+      if (typeof next === "string") return
+      verdict.states.push(next)
+      verdict.events.push(event)
+    }
+  }
+
+  /** Completes a verdict whose `run` has failed. */
+  salvage(verdict: Verdict, first: Failed, policy: Policy): void {
+    const { drafts } = verdict.proposal
+    const from = verdict.states.length = verdict.events.length
+    for (const [at, draft] of drafts.slice(from).entries()) {
+      const failed = at === 0 ? first : this.add(verdict, draft, policy)
+      if (failed !== null && !this.contain(verdict, draft, failed, policy)) return
+    }
+  }
+
+  /** Both steps, for one proposal. */
+  decide(proposal: Proposal, policy: Policy): Verdict {
+    const verdict = new Verdict(proposal)
+    const run = (): void => this.run(verdict, policy)
+    const result = callsRules(proposal.drafts) ? attempt(run, policy.patience) : run()
+    if (result instanceof Failed) this.salvage(verdict, result, policy)
+    return verdict
+  }
+
+  private applied(verdict: Verdict, event: Event, policy: Policy): Room.RoomState | Room.Refusal {
+    const { proposal, state } = this.current = verdict
+    const next = Room.apply(this.rules, state, event, proposal.reign)
+    if (typeof next !== "string" && policy.hasVerdicts && next.suspended === undefined) {
+      this.states.check(next, state)
+    }
+    return next
+  }
+
+  private add(verdict: Verdict, draft: Room.Draft, policy: Policy): Failed | null {
+    if (draft._tag === "seated" && verdict.state?.suspended !== undefined) return null
+    const event = verdict.numbered(draft)
+    const next = attempt(() => this.applied(verdict, event, policy), policy.patience)
+    if (next instanceof Failed) return next
+    if (typeof next === "string") return null
+    verdict.states.push(next)
+    verdict.events.push(event)
+    return null
+  }
+
+  /** Deals with an event that has failed. Returns whether the later ones are still wanted. */
+  private contain(verdict: Verdict, draft: Room.Draft, { thrown }: Failed, policy: Policy): boolean {
+    const { proposal: { room }, rule, state } = verdict
+    const isLoop = thrown instanceof RuleTimeout
+    if (isLoop && policy.patience === "brief") {
+      verdict.isUndecided = true
+      return false
+    }
+    const failure = { room, rule, thrown, event: verdict.numbered(draft) }
+    // A loop stalls every room, so a player must not be able to repeat it.
+    const isRefusable = !isLoop && !isFatal(thrown)
+    if (state === null || (isRefusable && ["seated", "resumed", "restarted"].includes(draft._tag))) {
+      verdict.clear()
+      verdict.isSeatRefused = state === null || draft._tag === "seated"
+      verdict.failures.push({ ...failure, result: draft._tag === "resumed" ? "suspended" : "refused" })
+      return false
+    }
+    if (isRefusable && policy.hasVerdicts && draft._tag === "actions") return this.sift(verdict, draft, policy)
+    const halt = haltOf(this.game, failure, policy)
+    verdict.failures.push({ ...failure, result: halt._tag })
+    this.add(verdict, halt, policy)
+    // The event no longer reaches the rules, but its inputs, actions and answers still have to be acknowledged.
+    if (state.suspended === undefined && draft._tag !== "restarted") this.add(verdict, draft, policy)
+    return true
+  }
+
+  /** Refuses the actions of a batch that fail, and applies the others. */
+  private sift(verdict: Verdict, draft: Omit<EventOf<"actions">, "seq">, policy: Policy): boolean {
+    let sifted = draft
+    for (const [index, action] of draft.actions.entries()) {
+      const event = verdict.numbered({ ...sifted, actions: sifted.actions.slice(0, index + 1) })
+      const result = attempt(() => this.applied(verdict, event, policy), policy.patience)
+      if (!(result instanceof Failed)) continue
+      if (result.thrown instanceof RuleTimeout) return this.contain(verdict, draft, result, policy)
+      const { proposal: { room }, rule } = verdict
+      const alone = verdict.numbered({ _tag: "actions", by: draft.by, actions: [action] })
+      verdict.failures.push({ room, rule, event: alone, thrown: result.thrown, result: "refused" })
+      sifted = withFailed(sifted, index)
+    }
+    // Only rules that are not pure can fail now. The sender then repeats the batch.
+    return this.add(verdict, sifted, policy) === null
+  }
+}

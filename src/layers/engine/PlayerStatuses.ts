@@ -1,0 +1,31 @@
+/** The players in a node's status. */
+import type { Supervisor } from "../../core/faults/Supervisor.ts"
+import type { RoomState } from "../../core/Room.ts"
+import type { AnyGame } from "../../games/Contract.ts"
+import type { Status } from "../../protocol/Status.ts"
+import { hasSecrets } from "../../protocol/View.ts"
+
+type Standings = ReturnType<AnyGame["outcome"]>["standings"]
+
+export const playersIn = (game: AnyGame, supervisor: Supervisor, rooms: ReadonlyArray<RoomState>): Status["players"] =>
+  supervisor.outcomes(rooms).flatMap((outcome, at) =>
+    playersWith(game, rooms[at]!, outcome?.standings as Standings ?? [])
+  )
+
+export const playersWith = (game: AnyGame, state: RoomState, standings: Standings): Status["players"] => {
+  return state.seats.map((record) => {
+    const standing = standings.find((one) => one.seat === record.seat)
+    return {
+      room: state.room,
+      seat: record.seat,
+      name: record.profile.name,
+      score: standing?.score ?? 0,
+      gamesWon: standing?.gamesWon ?? 0,
+      node: record.node,
+      away: record.awaySince !== null,
+      lastInput: record.lastInput,
+      // Players can read the status, and could guess the inputs from their hash.
+      inputHash: hasSecrets(game) ? 0 : record.inputHash
+    }
+  })
+}

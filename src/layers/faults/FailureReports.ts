@@ -1,0 +1,97 @@
+/** Reports failed rules to the operator: in the log, in the metrics and to the server file's `onError`. */
+import { Effect, Metric, MetricLabel, Queue, Struct } from "effect"
+import { LogLimiter } from "../../core/admission/LogLimiter.ts"
+import type { Dependencies } from "../../core/faults/Supervisor.ts"
+import type { Failure } from "../../core/faults/Trial.ts"
+import { describe, loggable } from "../../core/text/Thrown.ts"
+import { hasSecrets } from "../../protocol/View.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import * as NodeLabels from "../../services/NodeLabels.ts"
+import { organ } from "../../services/Organs.ts"
+import { ErrorHandler, type RuleFailure } from "../../services/RuleErrors.ts"
+import * as HookErrors from "../backend/HookErrors.ts"
+
+const eventLengthMax = 500
+const callsAtOnce = 4
+const callWithinMs = 10_000
+/** Players can provoke refusals at will, so those get only a part of the queue. */
+const [waitingMax, refusalsWaitingMax] = [4_096, 256]
+
+const errors = Metric.counter("hostless_rule_errors_total", {
+  description: "Failures of the game's rules, by result: refused, suspended, ended or ignored (a view).",
+  incremental: true
+})
+
+const lines: Readonly<Record<Failure["result"], string>> = {
+  refused: "a rule failed, so the request was refused",
+  suspended: "a rule failed, so the room is suspended until a fix is deployed",
+  ended: "a rule failed, so the room has ended",
+  ignored: "a view failed, so it was not sent"
+}
+
+/** Without the secrets of the room and its seats. It is a copy, which the hook may change. */
+const eventOf = ({ event }: Failure): RuleFailure["event"] =>
+  event && structuredClone(
+    Struct.omit(
+      event as NonNullable<RuleFailure["event"]>,
+      "batch",
+      "current",
+      "moderator",
+      "salt",
+      "secret",
+      "tokenHash"
+    )
+  ) as RuleFailure["event"]
+
+/** Returns a function that queues a call of `onError`. */
+const startHandler = Effect.gen(function*() {
+  const handler = yield* ErrorHandler
+  if (handler === null) return (): void => {}
+  const waiting = yield* Queue.dropping<RuleFailure>(waitingMax)
+  const report = yield* HookErrors.reporter("failed", Effect.logWarning("onError failed"))
+  const next = Effect.flatMap(waiting, (failure) =>
+    handler(failure).pipe(
+      Effect.timeoutFail({ duration: callWithinMs, onTimeout: () => "it did not finish within 10 s" }),
+      Effect.catchAll((detail) => report("onError", detail))
+    ))
+  yield* Effect.replicateEffect(organ("error reports", Effect.forever(next)), callsAtOnce)
+  return (failure: Failure): void => {
+    const { result, room, rule, thrown } = failure
+    const size = waiting.unsafeSize()
+    if (result === "refused" && size._tag === "Some" && size.value >= refusalsWaitingMax) return
+    waiting.unsafeOffer({ room, rule, event: eventOf(failure), error: thrown, result })
+  }
+})
+
+export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>) => unknown, nowMs: () => number) {
+  const [game, labels, handle] = [yield* CurrentGame, yield* NodeLabels.ofMetrics, yield* startHandler]
+  const count = (result: string, by: number): void =>
+    errors.unsafeUpdate(by, [...labels, MetricLabel.make("result", result)])
+  // An alert cannot see the increase of a series that begins at 1.
+  for (const result of Object.keys(lines)) count(result, 0)
+
+  const limiters = new Map<string, LogLimiter>()
+  const log = (line: string, room: string, thrown: unknown, more: () => object = () => ({})): void => {
+    const reason = loggable(describe(thrown))
+    const limiter = limiters.get(line) ?? limiters.set(line, new LogLimiter()).get(line)!
+    const admitted = limiter.admit(`${room} ${reason}`, nowMs())
+    if (admitted !== null) run(Effect.annotateLogs(Effect.logError(line), { room, ...more(), reason, ...admitted }))
+  }
+
+  return {
+    failed: (failure) => {
+      const { event, result, room, rule, thrown } = failure
+      count(result, 1)
+      handle(failure)
+      const quoted = (): string => loggable(JSON.stringify(eventOf(failure)).slice(0, eventLengthMax))
+      log(
+        lines[result],
+        room,
+        thrown,
+        () => ({ rule, ...(event && { event: hasSecrets(game) ? event._tag : quoted() }) })
+      )
+    },
+    failedAlone: (room, thrown) => log("a rule failed only on this node, which takes a snapshot instead", room, thrown),
+    resumed: (room) => void run(Effect.annotateLogs(Effect.logInfo("retrying a suspended room"), { room }))
+  } satisfies Partial<Dependencies>
+})

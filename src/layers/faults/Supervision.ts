@@ -1,0 +1,62 @@
+/** Connects a node's `Supervisor` to its clock, its log and its peers. */
+import { Effect, Schedule } from "effect"
+import { type Loop, Supervisor } from "../../core/faults/Supervisor.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { InputMessage } from "../../protocol/Input.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
+import { runner } from "../../services/Organs.ts"
+import { Deployment } from "../../services/RuleErrors.ts"
+import { inline } from "../queues/Subscribers.ts"
+import * as FailureReports from "./FailureReports.ts"
+
+export interface Supervision {
+  readonly supervisor: Supervisor
+  /** Sends a request to the room's host. The layer that knows how sets it. */
+  submit: (say: (reign: ReignRef) => InputMessage, loop: Loop) => Effect.Effect<unknown>
+}
+
+/** After a loop this node has to find the new host first, so it repeats its report for a while. */
+const reporting = Schedule.intersect(Schedule.spaced(200), Schedule.recurs(50))
+
+const byNode = new WeakMap<Identity, Supervision>()
+
+/** A node's layers share it. Like `OtherProtocols`, it is not a service, which existing programs would not provide. */
+export const ofNode = Effect.gen(function*() {
+  const identity = yield* NodeIdentity
+  const known = byNode.get(identity)
+  if (known !== undefined) return known
+  const [clock, run] = [yield* Effect.clock, yield* runner("rule failures")]
+  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const report = (loop: Loop): Effect.Effect<unknown> =>
+    Effect.suspend(() => supervision.submit((reign) => ({ _tag: "looped", reign, ...loop }), loop))
+  const supervision: Supervision = {
+    submit: () => Effect.void,
+    supervisor: new Supervisor(yield* CurrentGame, {
+      ...yield* Deployment,
+      ...yield* FailureReports.make(run, nowMs),
+      self: identity.peerId,
+      nowMs,
+      wallMs: () => clock.unsafeCurrentTimeMillis(),
+      looped: (loop) =>
+        void (supervision.supervisor.olderPeers.size > 0 || run(Effect.schedule(report(loop), reporting)))
+    })
+  }
+  byNode.set(identity, supervision)
+  yield* Effect.addFinalizer(() => Effect.sync(() => byNode.delete(identity)))
+  return supervision
+})
+
+/** For the layer that orders events. `peers` are the linked ones that can read a verdict. */
+export const ofHost = Effect.gen(function*() {
+  const { supervisor } = yield* ofNode
+  const peers = new Set<PeerId>()
+  yield* (yield* FailureDetector).watch(inline((change) => {
+    if (change._tag === "suspected") supervisor.beWary()
+    if (change._tag === "up") (change.peer.eventFormat === 1 ? supervisor.olderPeers : peers).add(change.peer.peerId)
+    if (change._tag === "down") { for (const set of [supervisor.olderPeers, peers]) set.delete(change.peerId) }
+  }))
+  return { supervisor, peers: peers as ReadonlySet<PeerId> }
+})

@@ -71,3 +71,11 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Rooms on {{ $labels.node }} are waiting for a slow standby."
+      - alert: HostlessRoomSuspended
+        # A process retries suspended rooms as it starts, so a new series may already be above zero.
+        expr: >-
+          increase(hostless_rule_errors_total{result="suspended"}[1h]) > 0
+          or (hostless_rule_errors_total{result="suspended"} > 0 unless hostless_rule_errors_total offset 1h)
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.node }} has suspended a room, because the game's rules failed."

@@ -45,13 +45,19 @@ const including = (state: RoomState, outbox: Outbox, content: Content): RoomStat
   return { ...state, outbox: next }
 }
 
-/** Throws if the effect is invalid. A room without an outbox, such as a recorded match of bots, only checks it. */
-export const emitted = ({ Effect }: AnyRules, state: RoomState, effect: unknown): RoomState => {
+/** The effect in normal form. Throws if it is invalid. */
+export const effectOf = ({ Effect }: Pick<AnyRules, "Effect">, effect: unknown): unknown => {
   const checked = Effect === undefined
     ? "A game that uses emit needs an Effect schema."
     : check("effect", effect, Effect)
   if (typeof checked === "string") throw new TypeError(checked)
-  return state.outbox === undefined ? state : including(state, state.outbox, { _tag: "effect", effect: checked.value })
+  return checked.value
+}
+
+/** A room without an outbox, such as a recorded match of bots, only checks the effect. */
+export const emitted = (rules: AnyRules, state: RoomState, given: unknown): RoomState => {
+  const effect = effectOf(rules, given)
+  return state.outbox === undefined ? state : including(state, state.outbox, { _tag: "effect", effect })
 }
 
 const participant = ({ account, profile: { bot, name }, seat }: SeatRecord): Outbox["leavers"][number] => (

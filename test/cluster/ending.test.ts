@@ -1,9 +1,10 @@
 /** Rooms that end during play, because the game's rules throw or a peer forged their counters. */
-import { Effect, Logger, LogLevel } from "effect"
+import { Effect, flow, Logger, LogLevel } from "effect"
 import { assert, describe } from "vitest"
 import type * as Room from "../../src/core/Room.ts"
 import { countMax, mainRoom, type Seq } from "../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../src/protocol/Reign.ts"
+import { Deployment } from "../../src/services/RuleErrors.ts"
 import { inTime } from "./checks.ts"
 import { advance, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 import * as Puppet from "./puppet.ts"
@@ -12,9 +13,13 @@ import { tallyOf, type TallyState } from "./tally.ts"
 
 const ends = ({ notices }: TestNode) => notices.filter((notice) => "ended" in notice)
 const ofRules = { room: mainRoom, ended: "rules" }
-const quiet = Logger.withMinimumLogLevel(LogLevel.None)
+/** Quiet servers that store nothing. Any other node would suspend the room. */
+const quiet = flow(
+  Logger.withMinimumLogLevel(LogLevel.None),
+  Effect.provideService(Deployment, { hasOperator: true, isStored: false })
+)
 
-describe("a room whose rules throw", () => {
+describe("without storage, a server's main room whose rules throw", () => {
   const isDue = ({ seats, ticks }: TallyState) => ticks >= 60 && ticks < 160 && Object.keys(seats).length > 0
   const thrower = (state: TallyState): TallyState => {
     if (isDue(state)) throw new RangeError("the rules of this test")

@@ -8,6 +8,7 @@ import { type AnyGame, define, setDeadline } from "../../src/games/index.ts"
 import { migrate } from "../../src/games/Migrate.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { dayMs, lettersOf, sleeping } from "../sharded/letters.ts"
+import { supervisorOf } from "./faults/supervised.ts"
 import { reignOf, room } from "./logs.ts"
 
 const node = reignOf(1).host
@@ -26,12 +27,12 @@ const hosting = (game: AnyGame = lettersOf(1, sleeping)) => {
     ticks: (count: number) => {
       for (let done = 0; done < count; done++) {
         host.wallMs += 1_000 / game.tickRate
-        host.order(...sequencer.tick(host.state, 0, (thrown) => assert.fail(String(thrown))))
+        host.order(...sequencer.tick(host.state, 0))
       }
     },
     game: () => host.state.game as any
   }
-  const sequencer = new Sequencer(game, ClusterConfig.defaults, () => host.wallMs)
+  const sequencer = new Sequencer(game, ClusterConfig.defaults, () => host.wallMs, supervisorOf(game))
   const profile = { name: "Ada", color: "#123456" }
   host.order({ _tag: "opened", room, seed: 1, options: game.match?.defaults }, {
     _tag: "seated",

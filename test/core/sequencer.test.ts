@@ -13,6 +13,7 @@ import { mainRoom, type Seq, type TokenHash } from "../../src/protocol/Ids.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { notebook } from "../actions/notebook.ts"
+import { supervisorOf } from "./faults/supervised.ts"
 import { reignOf } from "./logs.ts"
 
 const reign = reignOf(1)
@@ -22,7 +23,7 @@ const taker = { tokenHash: hashOf(1), profile: { name: "Ada", color: "#123456" }
 const moderator = hashOf(2)
 
 const hosted = (game: AnyGame) => {
-  const sequencer = new Sequencer(game, ClusterConfig.defaults, () => 0)
+  const sequencer = new Sequencer(game, ClusterConfig.defaults, () => 0, supervisorOf(game))
   const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, moderator }, null)
   const room = {
     sequencer,
@@ -53,7 +54,7 @@ it("a committed game holds back an away seat's input, on a runner as in a Raft l
   const runner = hosted(game)
   runner.request({ _tag: "quit-seat", seat: 1, for: "away" })
   runner.sequencer.offer(runner.state, node, { seat: 1, inputs: [[1, { note: 1 }]] } as never)
-  assert.deepStrictEqual(runner.sequencer.tick(runner.state, 0, assert.ifError), [])
+  assert.deepStrictEqual(runner.sequencer.tick(runner.state, 0), [])
 
   const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
   log.restore({ reign, rooms: [runner.state] })

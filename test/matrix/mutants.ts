@@ -6,8 +6,8 @@ import type { Scenario } from "./stories.ts"
 /** Every engine acknowledges this one move, but does not apply it. */
 const dropOneMove = edit(
   "core/Actions.ts",
-  "const next = after(rules, now, by, action)",
-  "const next = action.move === 'Bo-2' ? now : after(rules, now, by, action)"
+  ": after(rules, now, by, action)",
+  ": action.move === 'Bo-2' ? now : after(rules, now, by, action)"
 )
 
 const bursts: Scenario = { way: "LAN", title: "bursts of legal and illegal moves meet a stall and a failover" }

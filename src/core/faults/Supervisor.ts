@@ -49,7 +49,7 @@ export class Supervisor {
   /** The linked peers that cannot read a verdict. */
   readonly olderPeers = new Set<PeerId>()
   private readonly trial: Trial
-  private readonly loops = new Map<RoomId, Loop>()
+  private readonly loops = new Map<RoomId, Loop & { readonly isAtStart: boolean }>()
   private readonly heldUntilMs = new Map<RoomId, number>()
   private readonly viewReportedAtMs = new Map<RoomId, number>()
   private waryUntilMs = -Infinity
@@ -146,7 +146,7 @@ export class Supervisor {
 
   /** Decides on a player's request to start again. */
   onRestart(state: RoomState, wanted: Attempt): ReadonlyArray<Draft> {
-    if (!this.allowsRestart || !isAttempt(state, wanted)) return []
+    if (!this.allowsRestart || !isAttempt(state, wanted) || this.loopsAtStart(state.room)) return []
     if (state.suspended === undefined && !(this.views.shared(state) instanceof Failed)) return []
     const { atMs, hasVerdicts } = this.policy()
     return [hasVerdicts ? { _tag: "restarted", atMs } : { _tag: "ended", why: "rules" }]
@@ -184,8 +184,12 @@ export class Supervisor {
   /** There is no room that could record a loop in `initial`. */
   private isUnopenable(verdict: Verdict): boolean {
     const { room, state } = verdict.proposal
-    const loop = state === null ? this.loops.get(room) : undefined
-    return verdict.isSeatRefused = loop?.rule === "initial" && loop.loopsIn === revisionOf(this.game)
+    return verdict.isSeatRefused = state === null && this.loopsAtStart(room)
+  }
+
+  private loopsAtStart(room: RoomId): boolean {
+    const loop = this.loops.get(room)
+    return loop?.isAtStart === true && loop.loopsIn === revisionOf(this.game)
   }
 
   /** Nobody can repair or restart a disposable room, so it makes way for a new one if it cannot be shown. */
@@ -207,7 +211,12 @@ export class Supervisor {
       loopsIn: revisionOf(this.game),
       ...(state ? attemptOf(state) : { seed: 0, restarts: 0 })
     }
-    setBounded(this.loops, room, loop, roomsMax)
+    setBounded(
+      this.loops,
+      room,
+      { ...loop, isAtStart: state === null || failure.event?._tag === "restarted" },
+      roomsMax
+    )
     if (state !== null) this.deps.looped(loop)
   }
 

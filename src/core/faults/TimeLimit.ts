@@ -11,6 +11,8 @@ export class Failed {
 /** A rule did not return. */
 export class RuleTimeout extends Error {
   override readonly name = "RuleTimeout"
+  /** The frames would be those of the interrupter, not of the rule. */
+  override readonly stack = `RuleTimeout: ${this.message}`
 }
 
 /** `brief` is too short to cause a failover, and proves nothing. `long` is for work that another node has completed. */

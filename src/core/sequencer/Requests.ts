@@ -8,6 +8,7 @@ import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, SeatId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import * as Actions from "../Actions.ts"
+import { weightOf } from "../codec/Weight.ts"
 import { needsRules } from "../faults/Suspended.ts"
 import * as Match from "../Match.ts"
 import * as Moderation from "../Moderation.ts"
@@ -28,6 +29,9 @@ export type Decision = ReadonlyArray<Draft> | "full" | "started" | "locked" | "r
 
 /** Refuses a seat because the rules have failed. Earlier releases read only the `reason`. */
 export const faultRefusal = { reason: "locked", isFault: true } as const
+
+/** A suspended room keeps this much for `onAnswer`. Further answers wait at their node. */
+const answersWeightMax = 256 * 1024
 
 export interface OrderedRules extends Seats.SeatedRules {
   readonly ordering?: "tick" | "committed"
@@ -77,6 +81,7 @@ export const decide = (
 ): Decision => {
   if (request._tag === "settle") {
     const { answer, key } = request
+    if (weightOf(state.suspended?.answers ?? []) > answersWeightMax) return []
     return Outbox.pendingIn(state).some((one) => one.key === key) ? [{ _tag: "settled", key, answer }] : []
   }
   if (state.closing === true) return []

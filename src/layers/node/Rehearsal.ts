@@ -16,6 +16,7 @@ import { GameClient } from "../../services/GameClient.ts"
 import { Journal } from "../../services/Journal.ts"
 import { errand } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
+import { ErrorHandler } from "../../services/RuleErrors.ts"
 import { MessageTap } from "../../services/Tracing.ts"
 import * as VirtualLan from "../virtual/VirtualLan.ts"
 import * as VirtualNode from "../virtual/VirtualNode.ts"
@@ -105,6 +106,7 @@ export const layer = Layer.scopedDiscard(
       Effect.provideService(MessageTap, null),
       // Their matches are not real.
       Effect.provideService(EffectHandler, null),
+      Effect.provideService(ErrorHandler, null),
       Logger.withMinimumLogLevel(LogLevel.None),
       Effect.catchAllCause((cause) => Effect.logDebug("failover warm-up failed", cause)),
       Effect.zipRight(tidy),

@@ -1,5 +1,7 @@
 /** Checks a game's own rules at every call: they must be pure and deterministic, and return valid states. */
+import { eventOf } from "../../core/Announcing.ts"
 import { commandsOf, stateOf } from "../../core/Commands.ts"
+import { effectOf } from "../../core/Outbox.ts"
 import { reasonOf } from "../../core/Rules.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as Mutations from "../../games/Mutations.ts"
@@ -43,6 +45,11 @@ export const checked = (game: AnyGame, fail: (detail: string) => void): AnyGame 
       if (mutation !== null) fail(mutation)
       if (["view", "privateView", "outcome"].includes(name) || reasonOf(result) !== null) return result
       checkState(name, stateOf(result))
+      // A node would only refuse the move, or suspend the room.
+      for (const command of commandsOf(result)) {
+        if (command._tag === "emit") effectOf(game, command.effect)
+        if (command._tag === "announce") eventOf(game, command)
+      }
       const again = later(() => rule(before, ...rest))
       const path = Mutations.differenceOf(stateOf(result), stateOf(again))
         ?? (Mutations.differenceOf(commandsOf(result), commandsOf(again)) && "its effects")

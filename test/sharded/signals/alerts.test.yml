@@ -127,3 +127,21 @@ tests:
       - { series: 'up{job="hostless",instance="a"}', values: 1 stale }
     alert_rule_test:
       - { alertname: HostlessAllDown, eval_time: 2m, exp_alerts: *allDown }
+  # One process suspends a room before its first scrape, and another much later.
+  - interval: 1m
+    input_series:
+      - { series: 'hostless_rule_errors_total{node="a",result="suspended"}', values: 1x150 }
+      - { series: 'hostless_rule_errors_total{node="b",result="suspended"}', values: 0x70 1x80 }
+      - { series: 'hostless_rule_errors_total{node="b",result="refused"}', values: 0+1x150 }
+    alert_rule_test:
+      - alertname: HostlessRoomSuspended
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { severity: critical, node: a, result: suspended }
+            exp_annotations: { summary: "a has suspended a room, because the game's rules failed." }
+      - alertname: HostlessRoomSuspended
+        eval_time: 72m
+        exp_alerts:
+          - exp_labels: { severity: critical, node: b, result: suspended }
+            exp_annotations: { summary: "b has suspended a room, because the game's rules failed." }
+      - { alertname: HostlessRoomSuspended, eval_time: 140m }

@@ -1,0 +1,90 @@
+/** One room at a host, with a clock that the test sets. */
+import { assert } from "vitest"
+import { type Dependencies, type Loop, Supervisor } from "../../../src/core/faults/Supervisor.ts"
+import type { Failure } from "../../../src/core/faults/Trial.ts"
+import * as Room from "../../../src/core/Room.ts"
+import { Sequencer } from "../../../src/core/sequencer/Sequencer.ts"
+import type { AnyGame } from "../../../src/games/index.ts"
+import { RoomSnapshot } from "../../../src/protocol/Event.ts"
+import { exactGuard } from "../../../src/protocol/Validation.ts"
+import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { reignOf, room } from "../logs.ts"
+
+const reign = reignOf(1)
+const isSnapshot = exactGuard(RoomSnapshot)
+
+/** By default, any failure fails the test. */
+export const supervisorOf = (game: AnyGame, changes: Partial<Dependencies> = {}) =>
+  new Supervisor(game, {
+    self: reign.host,
+    hasOperator: false,
+    isStored: true,
+    nowMs: () => 0,
+    wallMs: () => 0,
+    failed: ({ thrown }) => assert.fail(String(thrown)),
+    failedAlone: () => {},
+    looped: () => {},
+    resumed: () => {},
+    ...changes
+  })
+
+export class Host {
+  readonly failures: Array<Failure> = []
+  readonly loops: Array<Loop> = []
+  readonly supervisor: Supervisor
+  private readonly sequencer: Sequencer
+  state: Room.RoomState
+  ms: number
+
+  /** With `before`, this is a new process that takes over that host's room. */
+  constructor(private readonly game: AnyGame, before?: Host, changes: Partial<Dependencies> = {}) {
+    const now = () => this.ms
+    this.ms = before?.ms ?? 1_000_000
+    this.supervisor = supervisorOf(game, {
+      nowMs: now,
+      wallMs: now,
+      failed: (failure) => this.failures.push(failure),
+      looped: (loop) => this.loops.push(loop),
+      ...changes
+    })
+    this.sequencer = new Sequencer(game, ClusterConfig.defaults, now, this.supervisor)
+    this.state = before?.state ?? null as never
+    if (before === undefined) this.order({ _tag: "opened", room, seed: 1, salt: "a".repeat(32), options: {} })
+  }
+
+  /** Also checks that a follower gets the same, valid state from the logged events. */
+  order(...drafts: ReadonlyArray<object>) {
+    const verdict = this.supervisor.judge([{ room, state: this.state, drafts: drafts as never, reign }])[0]!
+    const followed = verdict.events.reduce(
+      (state, event) => Room.apply(this.game, state, event, reign) as never,
+      this.state
+    )
+    assert.equal(Room.hash(followed), Room.hash(this.state = verdict.state!))
+    assert.isTrue(isSnapshot(this.state))
+    return verdict
+  }
+
+  request(request: object) {
+    return this.order(...this.sequencer.request(this.state, reign.host, request as never) as ReadonlyArray<object>)
+  }
+
+  seat(number: number) {
+    const profile = { name: `P${number}`, color: "#123456" }
+    return this.request({ _tag: "take-seat", tokenHash: `${number}`.repeat(64), profile, node: reign.host })
+  }
+
+  /** Returns the indexes of the refused actions. */
+  act(...actions: ReadonlyArray<unknown>) {
+    const { seq } = this.state
+    this.request({ _tag: "actions", by: 1, sender: "f".repeat(64), number: seq, since: seq, actions })
+    return this.state.receipts!.kept.find(({ number }) => number === seq)?.refusals.map(([index]) => index)
+  }
+
+  tick(count = 1): this {
+    for (let left = count; left > 0; left--) {
+      this.ms += 1_000 / this.game.tickRate
+      this.order(...this.sequencer.tick(this.state, this.ms))
+    }
+    return this
+  }
+}

@@ -1,0 +1,241 @@
+/** What a host does when a rule fails. The stories in `test/matrix/bugs.journey.test.ts` cover whole clusters. */
+import { Schema } from "effect"
+import { assert, describe, it, onTestFinished } from "vitest"
+import { Applier } from "../../../src/core/faults/Applier.ts"
+import { attemptOf } from "../../../src/core/faults/Suspended.ts"
+import { attempt, attemptEach, Failed, install } from "../../../src/core/faults/TimeLimit.ts"
+import * as Room from "../../../src/core/Room.ts"
+import { suspendedMax } from "../../../src/core/sequencer/Lifecycle.ts"
+import { type AnyGame, emit, setDeadline } from "../../../src/games/index.ts"
+import * as RuleTimeouts from "../../../src/layers/node/RuleTimeouts.ts"
+import { Host } from "./supervised.ts"
+
+type Notes = ReadonlyArray<unknown>
+
+const day = 86_400_000
+const note = (name: string) => (notes: Notes, seat?: number) => [...notes, `${name} ${seat ?? ""}`.trim()]
+const fail = (): never => {
+  throw new Error("a typo")
+}
+const loop = (): never => {
+  for (;;);
+}
+
+const gameWith = (changes: object = {}): AnyGame => ({
+  name: "notes",
+  version: 1,
+  tickRate: 10,
+  ordering: "tick",
+  seats: { min: 1, max: 2 },
+  State: Schema.Array(Schema.Unknown),
+  Input: Schema.Null,
+  Action: Schema.String,
+  Effect: Schema.String,
+  initial: () => [],
+  ...Object.fromEntries(["join", "leave", "away", "back"].map((name) => [name, note(name)])),
+  step: (notes: Notes) => notes,
+  onAction: (notes: Notes, action: string) => emit([...notes, action], action),
+  onAnswer: note("answer"),
+  view: (notes: Notes) => notes,
+  outcome: () => ({ standings: [], winner: null, over: false }),
+  ...changes
+} as never)
+
+const seated = (changes?: object, count = 1) => {
+  const host = new Host(gameWith(changes))
+  for (let number = 1; number <= count; number++) host.seat(number)
+  return host
+}
+
+const match = { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 1, max: 2 }), absence: () => "bot" }
+const begin = (host: Host) => {
+  for (const act of ["ready", "vote"]) host.request({ _tag: "act", seat: 1, act, ballot: host.state.match!.ballot })
+}
+
+const circular: Array<unknown> = []
+circular.push(circular, circular)
+
+it.each<[string, () => unknown, RegExp]>([
+  ["throws", fail, /a typo/],
+  ["returns nothing", () => undefined, /must return/],
+  ["is async", async () => [], /instance of Promise/],
+  ["breaks the schema", () => ({}), /State schema/],
+  ["adds a Map", () => [new Map()], /state\.0 is an instance of Map/],
+  ["adds undefined", () => [{ winner: undefined }], /state\.0\.winner is undefined/],
+  ["adds an inherited function", () => [{ constructor: Object }], /is a function/],
+  ["adds __proto__", () => [{ ["__proto__"]: 1 }], /reserved key/],
+  ["adds a cycle", () => circular, /circular/],
+  ["adds too much", () => ["x".repeat(4 << 20)], /too large/],
+  ["emits an invalid effect", () => emit([], 7), /effect/]
+])("an action that %s changes nothing and emits nothing", (_, bad, cause) => {
+  const { onAction } = gameWith()
+  const host = seated({
+    onAction: (notes: Notes, action: string) => action === "bad" ? bad() : onAction!(notes, action, 1 as never)
+  })
+  assert.deepEqual(host.act("one", "bad", "two"), [1])
+  assert.deepEqual(host.state.game, ["join 1", "one", "two"])
+  assert.lengthOf(host.state.outbox!.pending, 2)
+  assert.match(String(host.failures[0]!.thrown), cause)
+})
+
+it("a state that grows in small steps stops at the limit", () => {
+  const host = seated({ onAction: (notes: Notes) => [...notes, "é".repeat(100_000)] })
+  while (host.act("more")!.length === 0);
+  assert.lengthOf(host.state.game as Notes, 21)
+})
+
+it("a join that fails displaces nobody", () => {
+  const host = seated({ join: (notes: Notes, seat: number) => seat === 3 ? fail() : notes }, 2)
+  const { state } = host.order({ _tag: "away", seat: 2 })
+  assert.isTrue(host.seat(3).isSeatRefused)
+  assert.strictEqual(host.state, state)
+})
+
+it("a lobby action is refused, and so is a move after which the outcome fails", () => {
+  const outcome = (notes: Notes) => notes.includes("mate") ? fail() : { over: false }
+  const host = seated({ match, onLobbyAction: fail, outcome })
+  assert.deepEqual(host.act("team"), [0])
+  begin(host)
+  assert.deepEqual(host.tick(31).act("mate"), [0])
+  assert.deepEqual(host.failures.map(({ rule }) => rule), ["onLobbyAction", "outcome"])
+})
+
+describe("a suspended room", () => {
+  it("lets the fixed rules catch up on its players and effects", () => {
+    const host = seated({ step: fail }, 2)
+    host.act("buy")
+    const { game } = host.tick().state
+    host.request({ _tag: "settle", key: host.state.outbox!.pending[0]!.key, answer: { ok: true, value: null } })
+    host.order({ _tag: "away", seat: 1 }, { _tag: "left", seat: 2 })
+    host.seat(3)
+    assert.deepInclude(host.tick(1_000).state, { game, nextSeat: 3 })
+    assert.isEmpty(host.state.outbox!.pending)
+    const { state } = new Host(gameWith(), host).tick(2)
+    assert.deepEqual(state.game, [...game as Notes, "answer buy", "away 1", "leave 2"])
+  })
+
+  it("is retried once by each new process", () => {
+    const host = seated({ step: fail }).tick(20)
+    const next = new Host(gameWith({ step: fail }), host).tick(20)
+    assert.deepEqual([host.failures.length, next.failures.length], [1, 1])
+  })
+
+  it("leaves a player as much time as they had", () => {
+    const timed = { onAction: (notes: Notes) => setDeadline(notes, 5_000), onDeadline: note("late") }
+    const host = seated({ ...timed, leave: fail }, 2).tick()
+    host.act("move")
+    host.order({ _tag: "left", seat: 2 })
+    host.ms += 3 * day
+    const next = new Host(gameWith(timed), host.tick())
+    assert.notInclude(next.tick(48).state.game as Notes, "late")
+    assert.include(next.tick(4).state.game as Notes, "late")
+  })
+
+  it("begins its match once the start has been fixed", () => {
+    const host = seated({ match, join: fail })
+    begin(host)
+    assert.equal(host.tick(100).state.suspended?.rule, "join")
+    const next = new Host(gameWith({ match }), host).tick(2)
+    begin(next)
+    assert.equal(next.state.match!.stage, "countdown")
+  })
+
+  it.each([[undefined, 30], [{ roomMs: day }, 30], [{ roomMs: 90 * day }, 90]])(
+    "with the lifetime %j lasts %i days",
+    (lifetime, days) => {
+      const host = seated({ lifetime, away: fail }).tick()
+      host.order({ _tag: "away", seat: 1 })
+      host.ms += days * day - 1_000
+      assert.lengthOf(host.tick().state.seats, 1)
+      assert.isFalse(host.state.ended)
+      assert.equal(host.tick(10).state.why, "expired")
+    }
+  )
+
+  it("makes way for newer ones at the bound, if it has neither players nor a lifetime", () => {
+    const host = seated({ away: fail })
+    const { state } = host.order({ _tag: "away", seat: 1 })
+    const newer = { ...state!, room: "newer" as never, suspended: { ...state!.suspended!, atMs: host.ms + 1 } }
+    host.supervisor.retries.limit([...Array(suspendedMax - 1).fill(newer), state])
+    assert.isFalse(host.tick().state.ended)
+    host.supervisor.retries.limit([...Array(suspendedMax).fill(newer), state])
+    assert.isTrue(host.tick().state.ended)
+  })
+
+  it("starts again once for two requests, and never on a server", () => {
+    const host = seated({ step: fail }).tick()
+    const restart = { _tag: "restart", ...attemptOf(host.state) }
+    assert.isEmpty(new Host(gameWith(), host, { hasOperator: true }).request(restart).events)
+    assert.lengthOf(host.request(restart).events, 1)
+    assert.isEmpty(host.tick().request(restart).events)
+  })
+})
+
+it("while a node of an earlier release is linked, the log gets only events that it knows", () => {
+  const host = seated({ onAction: fail })
+  host.supervisor.olderPeers.add("old" as never)
+  host.act("move")
+  assert.include(host.state, { ended: true, why: "rules" })
+})
+
+it("an event that throws ends the room only in a reign whose host has not tried it", () => {
+  const { state } = seated()
+  const applier = new Applier(gameWith({ step: fail }))
+  const after = (before: Room.RoomState, draft: Room.Draft) =>
+    applier.apply(before, Room.numbered(draft, before), state.reign)
+  assert.equal(after(state, { _tag: "tick", inputs: [] }), "failed")
+  const old = after(state, { _tag: "reigned", reign: state.reign, cause: "crash" }) as Room.RoomState
+  assert.include(after(old, { _tag: "tick", inputs: [] }) as Room.RoomState, { ended: true, why: "rules" })
+})
+
+describe("a rule that does not return", () => {
+  const limited = () => onTestFinished(install(RuleTimeouts.make(150)))
+
+  it("is interrupted, and the tasks around it complete", () => {
+    limited()
+    const results = attemptEach<unknown>([() => 1, () => /^(a+)+$/.test(`${"a".repeat(64)}b`), fail, () => 4])
+    assert.deepEqual(results.map((one) => one instanceof Failed ? (one.thrown as Error).name : one), [
+      1,
+      "RuleTimeout",
+      "Error",
+      4
+    ])
+  })
+
+  it("is not confused with a process that was paused", () => {
+    limited()
+    let pauses = 2
+    const pause = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000)
+    assert.equal(attempt(() => pauses-- > 0 ? pause() : "done"), "done")
+  })
+
+  it("suspends its room, which only other rules retry", () => {
+    limited()
+    const host = seated({ onAction: loop })
+    assert.deepEqual(host.act("draw"), [0])
+    assert.isDefined(new Host(gameWith({ onAction: loop }), host).tick(3).state.suspended)
+    assert.isUndefined(new Host(gameWith(), host).tick().state.suspended)
+  })
+
+  it("gets only a brief trial at the next host, which waits for the first one's report", () => {
+    limited()
+    const host = seated({ onAction: loop })
+    const next = new Host(gameWith({ onAction: loop }), host)
+    next.order({ _tag: "reigned", reign: host.state.reign, cause: "silence" })
+    assert.isUndefined(next.act("draw"))
+    assert.isTrue(next.supervisor.isHeld(next.state))
+    host.act("draw")
+    next.request({ _tag: "looped", ...host.loops[0] })
+    assert.deepEqual(next.act("draw"), [0])
+    assert.isEmpty(next.failures)
+  })
+
+  it("is not called again if it is a view", () => {
+    limited()
+    const host = seated({ view: (notes: Notes) => notes.includes("draw") ? loop() : notes })
+    host.supervisor.views.watch(host.state.room)
+    assert.deepEqual(host.act("draw"), [])
+    assert.instanceOf(host.supervisor.views.shared(host.tick(5).state), Failed)
+    assert.deepEqual(host.loops.map(({ rule }) => rule), ["view"])
+  })
+})

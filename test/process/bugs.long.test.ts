@@ -1,0 +1,31 @@
+/** Bugs in the rules of real servers. */
+import { assert, test } from "vitest"
+import { buggyServers, survivesLoop, until } from "./buggyProject.ts"
+
+test.each([["bully", "draw"], ["committed", "draw"], ["runners", "draw"], ["Raft", "hoard"]] as const)(
+  "a looping move suspends only its room: %s, %s",
+  (kind, move) => survivesLoop(kind, move)
+)
+
+test.each(["bully", "runners"] as const)(
+  "a typo in onDeadline suspends three sleeping matches, whose deadlines fire once after the fix: %s",
+  async (kind) => {
+    const { deployFix, enter, lines, nodes } = await buggyServers(kind, 1)
+    const rooms = ["a", "b", "c"]
+    for (const room of await Promise.all(rooms.map((name) => enter(name)))) await room.send("wait").then(room.close)
+    const areAsleep = async () => !(await nodes()[0]!.status()).rooms.some(({ room }) => rooms.includes(room))
+    await until("their sleep", areAsleep)
+    assert.isEmpty(lines(/^onError.*/gm))
+    await until("the failures", () => lines(/^onError.*/gm).length >= 3)
+    await until("their next sleep", areAsleep)
+    assert.sameMembers(
+      lines(/^onError.*/gm),
+      rooms.map((room) => `onError ${room} onDeadline suspended ReferenceError`)
+    )
+
+    await deployFix()
+    await until("the deadlines", () => lines(/^deadline.*/gm).length >= 3)
+    for (const room of rooms) assert.deepEqual((await enter(room, true)).view, ["late"])
+    assert.sameMembers(lines(/^deadline.*/gm), rooms.map((room) => `deadline in ${room}`))
+  }
+)

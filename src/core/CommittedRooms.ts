@@ -1,34 +1,52 @@
 /**
- * The rooms of a committed game, derived from the commands in its Raft log. Each request's result depends only on the
- * state at that log position, so all nodes agree. Synchronous and deterministic.
+ * The rooms of a committed game, derived from the commands in its Raft log. Synchronous.
+ *
+ * Rules can fail on one node and succeed on another, so applying the log never decides that they have failed. A request
+ * takes effect only with a logged verdict (see `Backlog`). A node that cannot follow a verdict, or cannot read a room,
+ * blocks that room and keeps what it misses, until its own rules succeed or another node supplies the state.
  */
 import {
   type Command,
   type CommittedSnapshot,
+  type EndedRoom,
+  type Logged,
   type Outcome,
+  type RoomVerdict,
+  type Step,
   verdictFormat,
   type Wish,
   type WishOf
 } from "../protocol/Committed.ts"
 import { roomsMax } from "../protocol/Event.ts"
-import type { PeerId, RoomId, SeatId, TokenHash } from "../protocol/Ids.ts"
-import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
-import { withFailed } from "./Actions.ts"
+import type { PeerId, RoomId, TokenHash } from "../protocol/Ids.ts"
+import { compare, type ReignRef } from "../protocol/Reign.ts"
 import { setBounded } from "./BoundedMap.ts"
-import { isAttempt } from "./faults/Suspended.ts"
-import { type Policy, Trial, type Verdict } from "./faults/Trial.ts"
-import * as Outbox from "./Outbox.ts"
+import { Backlog } from "./committed/Backlog.ts"
+import { type Context, draftsOf, ruled, type Slot } from "./committed/Drafts.ts"
+import { attempt, Failed, RuleTimeout } from "./faults/TimeLimit.ts"
+import { callsRules, type Policy, type Proposal, Trial, Verdict } from "./faults/Trial.ts"
 import type { End } from "./replica/Folding.ts"
 import * as Room from "./Room.ts"
-import { digest } from "./SeatTokens.ts"
-import * as Inputs from "./sequencer/Inputs.ts"
-import { opening } from "./sequencer/Opening.ts"
-import { decide, type OrderedRules, type Request } from "./sequencer/Requests.ts"
+import type { OrderedRules } from "./sequencer/Requests.ts"
 
 /** From the first command of this format on, moving a seat needs its token. */
 const provingFormat = 2
 
-type EndedRoom = NonNullable<CommittedSnapshot["ended"]>[number]
+const following: Policy = { atMs: 0, patience: "long", hasVerdicts: true, disposable: null }
+
+/** A stored room that this node cannot use. It is kept as it was found. */
+export interface Unreadable {
+  readonly room: RoomId
+  readonly stored: unknown
+  readonly reason: string
+}
+
+export interface Blockage {
+  readonly cause: Failed | Unreadable
+  /** `missed` has all of the room's steps after this position. */
+  readonly since: number
+  readonly missed: Array<Step>
+}
 
 /** Notified of each event that a command produces, in order. */
 export interface Observer {
@@ -37,229 +55,245 @@ export interface Observer {
   readonly ended: (end: End) => void
   /** A node has asked to open a room that exists. */
   readonly wanted?: (room: RoomId) => void
-  /** The events of a request from `node` have been tried. */
-  readonly judged?: (verdict: Verdict, node: PeerId) => void
+  /** A verdict from `node` has decided at least one request. */
+  readonly judged?: (room: RoomId, node: PeerId, count: number) => void
+  /** A request from an earlier command has its outcome. */
+  readonly answered?: (request: Logged, outcome: Outcome) => void
+  readonly blocked?: (room: RoomId) => void
 }
 
+export const isSuspension = (wish: Wish): boolean => wish._tag === "fault" && wish.event._tag === "suspended"
+
+/** The room that a request is meant to change, if it names one. */
+export const roomOf = (wish: Wish): RoomId | undefined =>
+  wish._tag === "reigns" || wish._tag === "lacks" || wish._tag === "part" ? undefined : wish.room
+
 export class CommittedRooms {
+  backlog = new Backlog()
+  readonly trial: Trial
   private states = new Map<RoomId, Room.RoomState>()
   /** The last event of each ended room. A new room of the same name continues its numbering. */
   private ends = new Map<RoomId, EndedRoom>()
+  private readonly blockages = new Map<RoomId, Blockage>()
   private present: ReignRef | null = null
   /** The hash of the moderator's secret, set by the first `open` request that carries one. */
   private moderator: TokenHash | undefined
   /** The newest format of any command so far. A later command cannot bring back the rules of an older one. */
   private format = 1
-  /** The command that is being applied. */
-  private command: Command | null = null
-  /** Set in a fork. The log's own policy must be the same on every node. */
-  private policy: Policy | null = null
 
   /** `isInput` checks an input against the game's schema. */
   constructor(
     private readonly rules: OrderedRules,
     private readonly isInput: (input: unknown) => boolean,
-    private readonly observer: Observer,
+    private readonly observer: Observer
+  ) {
     // A Raft snapshot is sent in pieces, so it has no size limit.
-    private readonly trial: Trial = new Trial(rules, Infinity)
-  ) {}
+    this.trial = new Trial(rules, Infinity)
+  }
 
   /** The latest reign recorded in the log. */
   get reign(): ReignRef | null {
     return this.present
   }
 
+  /** Includes the last state of each blocked room, unless it is unreadable. */
   get rooms(): ReadonlyMap<RoomId, Room.RoomState> {
     return this.states
+  }
+
+  get blocked(): ReadonlyMap<RoomId, Blockage> {
+    return this.blockages
+  }
+
+  get unreadable(): ReadonlyArray<Unreadable> {
+    return [...this.blockages.values()].flatMap(({ cause }) => cause instanceof Failed ? [] : cause)
   }
 
   get hasVerdicts(): boolean {
     return this.format >= verdictFormat
   }
 
-  /** A copy on which commands can be tried. */
-  fork(policy: Policy, judged: (verdict: Verdict) => void): CommittedRooms {
-    const observer = { folded() {}, reigned() {}, ended() {}, judged }
-    const copy = new CommittedRooms(this.rules, this.isInput, observer, this.trial)
-    const { format, moderator, present } = this
-    return Object.assign(copy, { format, moderator, policy, present, states: new Map(this.states) })
+  get context(): Context {
+    return { rules: this.rules, isInput: this.isInput, needsProof: this.format >= provingFormat }
+  }
+
+  slotOf(room: RoomId): Slot {
+    return { room, state: this.states.get(room) ?? null, end: this.ends.get(room) ?? null }
+  }
+
+  /** A request as it would take effect now. The log must have a reign. */
+  stepOf(node: PeerId, wish: Wish): Step {
+    return { position: this.backlog.position, node, wish, reign: this.present!, moderator: this.moderator ?? null }
   }
 
   /** Applies a command and returns the outcome of each of its requests. */
-  apply(command: Command): ReadonlyArray<Outcome> {
-    const { format = 1, node, wishes } = this.command = command
+  apply({ format = 1, node, verdicts = [], wishes }: Command): ReadonlyArray<Outcome> {
     this.format = Math.max(this.format, format)
-    return wishes.map((wish) => this.carryOut(node, wish))
+    if (this.hasVerdicts) this.backlog.position++
+    const outcomes = wishes.map((wish) => this.admit(node, wish))
+    for (const [request, outcome] of verdicts.flatMap((verdict) => this.enforce(node, verdict))) {
+      if (request.position === this.backlog.position) outcomes[wishes.indexOf(request.wish)] = outcome
+      else this.observer.answered?.(request, outcome)
+    }
+    return outcomes
   }
 
-  /** Rooms are sorted, so equal states produce equal snapshots. */
+  /** Rooms are sorted, so equal states produce equal snapshots. Store the `unreadable` ones with it. */
   snapshot(): CommittedSnapshot {
     return {
       format: this.format,
       reign: this.present,
       ...(this.moderator !== undefined && { moderator: this.moderator }),
-      rooms: this.ids().map((room) => this.states.get(room)!),
-      ...(this.ends.size > 0 && { ended: [...this.ends.values()] })
+      rooms: this.ids().flatMap((room) => this.states.get(room) ?? []),
+      ...(this.ends.size > 0 && { ended: [...this.ends.values()] }),
+      ...(this.hasVerdicts && { backlog: this.backlog.snapshot() }),
+      ...(this.blockages.size > 0 && { missed: [...this.blockages].map(([room, { missed }]) => [room, [...missed]]) })
     }
   }
 
-  restore({ ended = [], format = 1, moderator, reign, rooms }: CommittedSnapshot): void {
+  restore(snapshot: CommittedSnapshot, unreadable: ReadonlyArray<Unreadable> = []): void {
+    const { backlog, ended = [], format = 1, missed = [], moderator, reign, rooms } = snapshot
     this.format = format
     this.ends = new Map(ended.map((end) => [end.room, end]))
     this.present = reign
     this.moderator = moderator
     this.states = new Map(rooms.map((state) => [state.room, state]))
+    this.backlog = new Backlog(backlog)
+    this.blockages.clear()
+    for (const one of unreadable) this.setAside(one)
+    for (const [room, steps] of missed) this.replay(room, steps)
   }
+
+  // -------------------------------------------------------------------- blocked rooms
+
+  setAside(cause: Unreadable): void {
+    this.states.delete(cause.room)
+    this.block(cause.room, { cause, since: this.backlog.position, missed: [] })
+  }
+
+  /** Continues a blocked room from the state that another node had at position `asOf`. */
+  supply({ end, room, state }: Slot, asOf: number): void {
+    const blockage = this.blockages.get(room)
+    if (blockage === undefined || asOf < blockage.since) return
+    this.blockages.delete(room)
+    if (state === null) this.states.delete(room)
+    else this.states.set(room, state)
+    if (end !== null && end.seq !== this.ends.get(room)?.seq) setBounded(this.ends, room, end, roomsMax)
+    this.replay(room, blockage.missed.filter(({ position }) => position > asOf))
+  }
+
+  /** A failure such as a stack overflow need not recur, and there may be no other node. */
+  retry(room: RoomId): void {
+    const { cause, missed = [] } = this.blockages.get(room) ?? {}
+    if (!(cause instanceof Failed) || cause.thrown instanceof RuleTimeout) return
+    this.blockages.delete(room)
+    this.replay(room, missed)
+  }
+
+  private block(room: RoomId, blockage: Blockage): void {
+    this.blockages.set(room, blockage)
+    this.observer.blocked?.(room)
+  }
+
+  private replay(room: RoomId, steps: ReadonlyArray<Step>): void {
+    for (const step of steps) this.run(room, step)
+  }
+
+  // -------------------------------------------------------------------- requests
 
   private ids(): ReadonlyArray<RoomId> {
-    return [...this.states.keys()].sort()
+    return [...new Set([...this.states.keys(), ...this.blockages.keys()])].sort()
   }
 
-  private carryOut(node: PeerId, wish: Wish): Outcome {
-    if (wish._tag === "reigns") return this.reigns(wish)
-    const reign = this.present
+  private get isFull(): boolean {
+    return this.states.size + [...this.blockages.keys()].filter((room) => !this.states.has(room)).length >= roomsMax
+  }
+
+  private admit(node: PeerId, wish: Wish): Outcome {
+    if (wish._tag === "reigns") return this.reigns(node, wish)
     // There has been no leader yet.
-    if (reign === null) return "nothing"
-    if ("reign" in wish && !equals(wish.reign, reign)) return "nothing"
-    if (wish._tag === "open") return this.open(wish)
-    if (wish._tag === "absent") return this.absent(wish.node)
-    const state = this.states.get(wish.room)
-    if (state === undefined) return "no-room"
-    switch (wish._tag) {
-      case "take":
-        return this.request(state, node, { ...wish, _tag: "take-seat", node })
-      case "inputs":
-        return this.tick(state, node, wish)
-      case "quit":
-        return this.request(state, node, { ...wish, _tag: "quit-seat" })
-      case "release":
-        return this.release(state, wish.seat)
-      case "close":
-        return this.close(state)
-      case "fault":
-        return this.fault(state, wish)
-      case "actions":
-        return this.request(state, node, wish, wish.failed)
-      case "moderate":
-      case "settle":
-      case "match":
-        return this.request(state, node, wish)
+    if (this.present === null) return "nothing"
+    if (wish._tag === "absent" && !this.hasVerdicts) return this.runEverywhere(this.stepOf(node, wish))
+    const room = roomOf(wish)
+    if (room === undefined || (wish._tag === "fault" && !this.hasVerdicts)) return "nothing"
+    if (wish._tag === "open" && (this.hasVerdicts || !(this.states.has(room) || this.isFull))) {
+      this.moderator ??= wish.moderator
     }
+    // One of the waiting requests may be the loop, which no other node must try.
+    if (isSuspension(wish)) this.backlog.drop(room)
+    if (isSuspension(wish) || !this.hasVerdicts) return this.run(room, this.stepOf(node, wish))
+    return this.backlog.add(room, { position: this.backlog.position, node, wish }) ? "waiting" : "nothing"
   }
 
-  /** Numbers and applies events. `state` is null for a room that is being opened. */
-  private append(
-    state: Room.RoomState | null,
-    drafts: ReadonlyArray<Room.Draft>,
-    before: EndedRoom | null = null
-  ): Outcome {
-    const verdict = this.hasVerdicts && drafts.length > 0 ? this.tried(state, drafts, before) : null
-    let now = state
-    for (const [at, draft] of (verdict?.events ?? drafts).entries()) {
-      const event = Room.numbered(draft, now ?? before)
-      if (event._tag === "ended" && (event.why === "rules" || event.why === "expired")) {
-        this.observer.ended({ room: now!.room, why: event.why, fault: null })
-      }
-      const next = verdict?.states[at] ?? Room.fold(this.rules, now, event, this.present!, (thrown) => {
-        if (now !== null) this.observer.ended({ room: now.room, why: "rules", fault: { event, thrown } })
-      })
-      if (typeof next === "string") break
-      now = next
-      if (now.ended) this.end(now)
-      else this.states.set(now.room, now)
-      this.observer.folded(now, event)
-    }
-    return now === state ? "nothing" : "done"
-  }
-
-  /** The request's node has tried it already, so it fails here only if another request has come in between. */
-  private tried(state: Room.RoomState | null, drafts: ReadonlyArray<Room.Draft>, end: EndedRoom | null): Verdict {
-    const { atMs = 0, node } = this.command!
-    const { room } = state ?? drafts.find((draft) => draft._tag === "opened")!
-    const policy = this.policy ?? { atMs, patience: "long", hasVerdicts: true, disposable: null }
-    const verdict = this.trial.decide({ room, state, end, drafts, reign: this.present! }, policy)
-    this.observer.judged?.(verdict, node)
-    return verdict
-  }
-
-  private fault(state: Room.RoomState, { event, ...attempt }: WishOf<"fault">): Outcome {
-    const isLate = !isAttempt(state, attempt) || (event._tag === "resumed" && state.suspended === undefined)
-    return this.hasVerdicts && !isLate ? this.append(state, [event]) : "nothing"
-  }
-
-  private end({ room, seed, seq, why }: Room.RoomState): void {
-    this.states.delete(room)
-    setBounded(this.ends, room, { room, seq, seed, ...(why !== undefined && { why }) }, roomsMax)
-  }
-
-  // -------------------------------------------------------------------- requests from the leader
-
-  private reigns({ cause, nonce, reign, salt }: WishOf<"reigns">): Outcome {
-    if (this.present !== null && compare(reign, this.present) <= 0) return "nothing"
-    this.present = reign
-    this.observer.reigned(reign, cause)
-    for (const room of this.ids()) {
-      // Each room numbers its own effects, so each needs its own salt.
-      const own = salt === undefined ? {} : { salt: digest(`${salt} ${room}`).slice(0, salt.length) }
-      this.append(this.states.get(room)!, [{
-        _tag: "reigned",
-        reign,
-        cause,
-        ...own,
-        ...(nonce !== undefined && { nonce })
-      }])
-    }
+  private reigns(node: PeerId, wish: WishOf<"reigns">): Outcome {
+    if (this.present !== null && compare(wish.reign, this.present) <= 0) return "nothing"
+    this.present = wish.reign
+    this.observer.reigned(wish.reign, wish.cause)
+    if (this.hasVerdicts) this.backlog.outdateVerdicts()
+    this.runEverywhere(this.stepOf(node, wish))
     return "done"
   }
 
-  private absent(node: PeerId): Outcome {
-    let outcome: Outcome = "nothing"
-    for (const room of this.ids()) {
-      const state = this.states.get(room)!
-      const here = state.seats.filter((record) => record.node === node && record.awaySince === null)
-      const came = this.append(state, here.map(({ seat }) => ({ _tag: "away", seat })))
-      if (came === "done") outcome = came
-    }
-    return outcome
+  private enforce(judge: PeerId, verdict: RoomVerdict): ReadonlyArray<readonly [Logged, Outcome]> {
+    const [requests, rulings] = [this.backlog.take(verdict), new Map(verdict.rulings)]
+    if (requests.length > 0) this.observer.judged?.(verdict.room, judge, requests.length)
+    return requests.map((request, at) => {
+      const [step, ruling] = [this.stepOf(request.node, request.wish), rulings.get(at)]
+      return [request, this.run(verdict.room, ruling === undefined ? step : { ...step, ruling })]
+    })
   }
 
-  private release(state: Room.RoomState, seat: SeatId): Outcome {
-    if (state.suspended !== undefined) return "nothing"
-    const record = state.seats.find((one) => one.seat === seat)
-    return record === undefined || record.awaySince === null ? "nothing" : this.append(state, [{ _tag: "left", seat }])
+  private runEverywhere(step: Step): Outcome {
+    return this.ids().map((room) => this.run(room, step)).includes("done") ? "done" : "nothing"
   }
 
-  private close(state: Room.RoomState): Outcome {
-    if (state.seats.length > 0 || Outbox.pendingIn(state).length > 0) return "nothing"
-    return this.append(state, [{ _tag: "ended" }])
-  }
-
-  // -------------------------------------------------------------------- requests from any node
-
-  private open({ moderator: opener, room, ...seeds }: WishOf<"open">): Outcome {
-    if (this.states.has(room)) {
-      this.observer.wanted?.(room)
+  private run(room: RoomId, step: Step): Outcome {
+    const [{ position, reign, ruling, wish }, blockage, slot] = [step, this.blockages.get(room), this.slotOf(room)]
+    if (blockage !== undefined) {
+      blockage.missed.push(step)
       return "nothing"
     }
-    if (this.states.size >= roomsMax) return "too-many-rooms"
-    const moderator = this.moderator ??= opener
-    const before = this.ends.get(room)
-    return this.append(null, [opening(room, seeds, undefined, moderator ?? null, before)], before)
+    if (wish._tag === "open" && slot.state !== null) this.observer.wanted?.(room)
+    else if (wish._tag === "open" && this.isFull) return "too-many-rooms"
+    const drafts = draftsOf(this.context, slot, step)
+    if (typeof drafts === "string") return drafts
+    if (ruling?.isRefused === true) return "refused"
+    const proposal = { ...slot, reign, drafts: ruling === undefined ? drafts : ruled(drafts, ruling) }
+    if (position === 0) this.foldUntried(proposal)
+    else this.follow(proposal, step)
+    return (this.states.get(room) ?? null) === slot.state ? "nothing" : "done"
   }
 
-  private request(state: Room.RoomState, node: PeerId, request: Request, failed: ReadonlyArray<number> = []): Outcome {
-    const decision = decide(this.rules, state, node, request, this.format >= provingFormat)
-    // A committed game has no matches, so none can have started.
-    if (typeof decision === "string") return decision === "started" ? "full" : decision
-    return this.append(
-      state,
-      decision.map((draft) => draft._tag === "actions" ? failed.reduce(withFailed, draft) : draft)
-    )
+  private follow(proposal: Proposal, step: Step): void {
+    const verdict = new Verdict(proposal)
+    const run = (): void => this.trial.run(verdict, following)
+    const cause = callsRules(proposal.drafts) ? attempt(run, following.patience) : run()
+    if (cause instanceof Failed) return this.block(proposal.room, { cause, since: step.position, missed: [step] })
+    verdict.events.forEach((event, at) => this.record(verdict.states[at]!, event))
   }
 
-  private tick(state: Room.RoomState, node: PeerId, wish: WishOf<"inputs">): Outcome {
-    if (Outbox.isPaused(state)) return "nothing"
-    const inputs = Inputs.committable(state, node, wish.inputs, this.isInput)
-    return inputs.length === 0 ? "nothing" : this.append(state, [{ _tag: "tick", inputs }])
+  /** Before the switch to verdicts, a rule that throws ends its room. */
+  private foldUntried({ drafts, end = null, reign, room, state }: Proposal): void {
+    let now = state
+    for (const draft of drafts) {
+      const event = Room.numbered(draft, now ?? end)
+      const next = Room.fold(this.rules, now, event, reign, (thrown) => {
+        if (now !== null) this.observer.ended({ room, why: "rules", fault: { event, thrown } })
+      })
+      if (typeof next === "string") return
+      this.record(now = next, event)
+    }
+  }
+
+  private record(state: Room.RoomState, event: Room.Event): void {
+    const { ended, room, seed, seq, why } = state
+    if (event._tag === "ended" && (event.why === "rules" || event.why === "expired")) {
+      this.observer.ended({ room, why: event.why, fault: null })
+    }
+    if (ended) {
+      this.states.delete(room)
+      setBounded(this.ends, room, { room, seq, seed, ...(why !== undefined && { why }) }, roomsMax)
+    } else this.states.set(room, state)
+    this.observer.folded(state, event)
   }
 }

@@ -20,8 +20,16 @@ import { Attempt, Cause } from "./Suspension.ts"
 /** The maximum number of requests in one command. */
 export const wishesMax = 256
 
-/** From the first command of this format on, the failure of a rule is contained (see `core/faults/Trial`). */
+/** From the first command of this format on, a request takes effect only with a `RoomVerdict`. */
 export const verdictFormat = 5
+
+/** Counts the commands from the switch to `verdictFormat` on. It is 0 for all earlier ones. */
+const Position = Count
+
+const Halt = Schema.Union(
+  Schema.TaggedStruct("suspended", { ...Cause.fields, atMs: Count }),
+  Schema.TaggedStruct("ended", { why: Schema.Literal("rules", "expired") })
+)
 
 export const Wish = Schema.Union(
   /** Inputs from the node's seats. Those that are next in sequence for their seat are applied as one tick. */
@@ -29,21 +37,20 @@ export const Wish = Schema.Union(
     room: RoomId,
     inputs: Schema.Array(AppliedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerTickMax))
   }),
-  /** A batch of game actions from a client of the node. `failed` lists those at which the node's rules have failed. */
-  Schema.TaggedStruct("actions", {
-    room: RoomId,
-    ...Action.Request.fields,
-    failed: optional(Schema.Array(Count).pipe(Schema.maxItems(Action.actionsPerBatchMax)))
-  }),
+  /** A batch of game actions from a client of the node. */
+  Schema.TaggedStruct("actions", { room: RoomId, ...Action.Request.fields }),
+  /** The node cannot continue the room, and asks another for its state. */
+  Schema.TaggedStruct("lacks", { room: RoomId, from: PeerId }),
+  /** Part of the answer: a snapshot of that one room at position `asOf`. */
+  Schema.TaggedStruct("part", { room: RoomId, asOf: Position, at: Count, of: Count, bytes: Schema.Uint8ArrayFromSelf }),
   /** What becomes of a room whose rules have failed. */
   Schema.TaggedStruct("fault", {
     room: RoomId,
     ...Attempt.fields,
     event: Schema.Union(
-      Schema.TaggedStruct("suspended", { ...Cause.fields, atMs: Count }),
+      ...Halt.members,
       Schema.TaggedStruct("resumed", { atMs: Count }),
-      Schema.TaggedStruct("restarted", { atMs: Count }),
-      Schema.TaggedStruct("ended", { why: Schema.Literal("rules", "expired") })
+      Schema.TaggedStruct("restarted", { atMs: Count })
     )
   }),
   /** A client of the node wants a new seat, or the seat that its token already holds. */
@@ -74,8 +81,8 @@ export const Wish = Schema.Union(
    * older reign.
    */
   Schema.TaggedStruct("reigns", { reign: ReignRef, cause: ReignCause, salt, nonce: Reigned.fields.nonce }),
-  /** From the leader: the node is not responding, so its players are marked as away. */
-  Schema.TaggedStruct("absent", { reign: ReignRef, node: PeerId }),
+  /** From the leader: the node is not responding, so its players are marked as away. With verdicts, it names a room. */
+  Schema.TaggedStruct("absent", { reign: ReignRef, node: PeerId, room: optional(RoomId) }),
   /** From the leader: frees a seat whose player has been away for too long. */
   Schema.TaggedStruct("release", { reign: ReignRef, room: RoomId, seat: SeatId }),
   /** From the leader: closes a room that has been empty for too long. */
@@ -84,22 +91,76 @@ export const Wish = Schema.Union(
 export type Wish = typeof Wish.Type
 export type WishOf<T extends Wish["_tag"]> = Extract<Wish, { readonly _tag: T }>
 
+/** What happens instead of a request's own events. */
+const Ruling = Schema.Struct({
+  /** A number is the index of one of those events. */
+  events: Schema.Array(Schema.Union(Count, Halt)).pipe(Schema.maxItems(1_024)),
+  /** The actions at which the rules have failed. */
+  failed: Schema.Array(Count).pipe(Schema.maxItems(Action.actionsPerBatchMax)),
+  /** The rules have failed to open the room or to seat the player. */
+  isRefused: Schema.Boolean
+})
+export type Ruling = typeof Ruling.Type
+
+/**
+ * The node has tried `count` requests on the room's state at `asOf`: those that were waiting then, followed by those in
+ * its own command. All have succeeded, except those whose index has a ruling.
+ */
+const RoomVerdict = Schema.Struct({
+  room: RoomId,
+  asOf: Position,
+  count: Count,
+  rulings: Schema.Array(Schema.Tuple(Count, Ruling)).pipe(Schema.maxItems(wishesMax))
+})
+export type RoomVerdict = typeof RoomVerdict.Type
+
 /** A batch of requests from one node, applied in order. */
 export const Command = Schema.Struct({
   format: formatUpTo(formats.committed),
-  /** From `verdictFormat` on: the node's clock, in milliseconds since 1970. */
-  atMs: optional(Count),
   node: PeerId,
-  wishes: Schema.Array(Wish).pipe(Schema.minItems(1), Schema.maxItems(wishesMax))
+  wishes: Schema.Array(Wish).pipe(Schema.maxItems(wishesMax)),
+  verdicts: optional(Schema.Array(RoomVerdict).pipe(Schema.maxItems(2 * roomsMax)))
 })
 export type Command = typeof Command.Type
 
-/** The result of a request. `nothing` means that it was already satisfied or is not allowed. */
-export const Outcome = Schema.Literal("done", "nothing", "full", "no-room", "too-many-rooms", "locked", "removed")
+/**
+ * The result of a request. `nothing` means that it was already satisfied or is not allowed, `waiting` that it has no
+ * verdict yet, and `refused` that the rules have failed at it.
+ */
+export const Outcome = Schema.Literal(
+  "done",
+  "nothing",
+  "full",
+  "no-room",
+  "too-many-rooms",
+  "locked",
+  "removed",
+  "waiting",
+  "refused"
+)
 export type Outcome = typeof Outcome.Type
 
 /** One outcome per request. Empty if the entry was not a valid command. */
 export const Outcomes = Schema.Array(Outcome).pipe(Schema.maxItems(wishesMax))
+
+/** A request, with the position and the node of its command. */
+const Logged = Schema.Struct({ position: Position, node: PeerId, wish: Wish })
+export type Logged = typeof Logged.Type
+
+/** A request that takes effect at `position`, with everything outside its room that the result depends on. */
+const Step = Schema.Struct({
+  ...Logged.fields,
+  reign: ReignRef,
+  moderator: Schema.NullOr(TokenHash),
+  ruling: optional(Ruling)
+})
+export type Step = typeof Step.Type
+
+const EndedRoom = Schema.Struct({ room: RoomId, seq: Seq, ...Predecessor.fields })
+export type EndedRoom = typeof EndedRoom.Type
+
+const byRoom = <A, I>(value: Schema.Schema<A, I>) =>
+  Schema.Array(Schema.Tuple(RoomId, value)).pipe(Schema.maxItems(2 * roomsMax))
 
 /** The state that results from applying a log's commands. */
 export const CommittedSnapshot = Schema.Struct({
@@ -109,8 +170,15 @@ export const CommittedSnapshot = Schema.Struct({
   moderator: optional(TokenHash),
   rooms: Schema.Array(RoomSnapshot).pipe(Schema.maxItems(roomsMax)),
   /** The most recently ended rooms, oldest first, each with the number of its last event. */
-  ended: optional(
-    Schema.Array(Schema.Struct({ room: RoomId, seq: Seq, ...Predecessor.fields })).pipe(Schema.maxItems(roomsMax))
-  )
+  ended: optional(Schema.Array(EndedRoom).pipe(Schema.maxItems(roomsMax))),
+  /** See `core/committed/Backlog`. */
+  backlog: optional(Schema.Struct({
+    position: Position,
+    waiting: byRoom(Schema.Array(Logged).pipe(Schema.maxItems(wishesMax))),
+    changedAt: byRoom(Position),
+    allChangedAt: Position
+  })),
+  /** The steps that the snapshot's node could not apply. They follow the state in `rooms`. */
+  missed: optional(byRoom(Schema.Array(Step)))
 })
 export type CommittedSnapshot = typeof CommittedSnapshot.Type

@@ -1,5 +1,6 @@
 /** The mutants of all suites. This imports none of the code under test. */
 import { mutants as effects } from "../backend/mutants.ts"
+import { mutants as verdicts } from "../committed/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
@@ -27,6 +28,7 @@ const suites = {
   idle,
   lab,
   raft,
+  verdicts,
   effects,
   sleep,
   ledger,

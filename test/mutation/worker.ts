@@ -1,5 +1,6 @@
 /** The entry point of the bundle that contains all mutants. It judges one mutant for each message from `main.ts`. */
 import { writeFileSync } from "node:fs"
+import { play as verdicts } from "../committed/verdicts.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
@@ -37,6 +38,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   idle,
   lab,
   raft,
+  verdicts,
   effects: cluster,
   sleep,
   ledger,

@@ -6,9 +6,9 @@ import { check, inputBytesMax, valueDepthMax } from "../../src/core/ClientValues
 import { weightOf } from "../../src/core/codec/Weight.ts"
 import { InputBuffer } from "../../src/core/InputBuffer.ts"
 import * as Boundary from "../../src/core/sequencer/Boundary.ts"
-import { ProposalQueue } from "../../src/layers/committed/ProposalQueue.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, Profile } from "../../src/protocol/Ids.ts"
+import { nodeOf } from "../committed/machines.ts"
 import { FastCheck as fc } from "../setup/chance.ts"
 import { often } from "../setup/often.ts"
 import { anything, nested, text } from "./values.ts"
@@ -89,7 +89,7 @@ it("seats with large inputs fill a tick only up to its limit, and the others com
 })
 
 it("the largest inputs of several seats all reach a committed log, one command at a time", () => {
-  const queue = new ProposalQueue("0".repeat(32) as never, 4)
+  const { queue } = nodeOf(1)
   const { value } = Boundary.input(Schema.String, "y".repeat(inputBytesMax - 8)) as { value: string }
   for (const seat of [1, 2, 3]) {
     queue.input({ room: mainRoom } as never, seat as never, 0 as never, [[1 as never, value]])

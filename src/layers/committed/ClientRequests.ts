@@ -16,8 +16,8 @@ import { faultsOf } from "./Vetting.ts"
 
 type MessageOf<T> = Extract<InputMessage, { readonly _tag: T }>
 
-const refusalOf = (outcome: Outcome | null): SeatRefused["reason"] | null =>
-  outcome === null || outcome === "done" || outcome === "nothing" ? null : outcome
+const refusalOf = (outcome: Exclude<Outcome, "refused"> | null): SeatRefused["reason"] | null =>
+  outcome === null || outcome === "done" || outcome === "nothing" || outcome === "waiting" ? null : outcome
 
 export class ClientRequests {
   readonly counters = { inputsDuplicate: 0, inputsInvalid: 0 }
@@ -73,7 +73,9 @@ export class ClientRequests {
   /** Returns false at the room limit. Applying the log cannot check that, because each node has its own setting. */
   private open(room: RoomId, opening: Opening, failed?: () => void): boolean {
     const { proposed, queue, rooms, roomsMax } = this
-    const taken = new Set([mainRoom, ...rooms.present().keys(), ...proposed])
+    const backlog = rooms.log()?.backlog
+    const waiting = backlog?.rooms.filter((one) => backlog.of(one).some(({ wish }) => wish._tag === "open")) ?? []
+    const taken = new Set([mainRoom, ...rooms.present().keys(), ...proposed, ...waiting])
     if (!taken.has(room) && !hasSlot(taken.size, () => suspendedIn(rooms.present().values()), roomsMax)) return false
     const settled: Settled = (outcome) => {
       proposed.delete(room)
@@ -110,10 +112,11 @@ export class ClientRequests {
     const record = state && seatOf(state, this.self, seat)
     if (state === undefined || record === undefined) return
     const { counters } = this
+    const logged = this.rooms.log()!.backlog.of(room).flatMap(({ wish }) => wish._tag === "inputs" ? wish.inputs : [])
     counters.inputsDuplicate += this.queue.input(
       state,
       seat,
-      record.lastInput,
+      logged.reduce((last, [by, number]) => by === seat && number === last + 1 ? number : last, record.lastInput),
       Inputs.valid(inputs, this.game.Input, counters)
     )
   }

@@ -24,6 +24,7 @@ import { ClientRequests } from "./ClientRequests.ts"
 import { Housekeeping, type Opening } from "./Housekeeping.ts"
 import { ProposalQueue } from "./ProposalQueue.ts"
 import { decodeOutcomes, Rooms } from "./Rooms.ts"
+import { RoomSupply } from "./RoomSupply.ts"
 import { Vetting } from "./Vetting.ts"
 
 /** A follower may lag by this many entries and still be chosen as successor. */
@@ -52,7 +53,8 @@ const startProposer = Effect.fnUntraced(function*(queue: ProposalQueue) {
     const result = yield* Effect.either(place.log.propose(gathered.bytes))
     if (Either.isLeft(result)) yield* Effect.logDebug(`proposal failed: ${result.left.detail}`)
     queue.settle(gathered, Either.isRight(result) ? decodeOutcomes(result.right) : null)
-    yield* work.open
+    // A command without requests would otherwise be repeated without a pause.
+    if (Either.isRight(result) || gathered.waiting.length > 0) yield* work.open
   })
 
   yield* organ(
@@ -73,6 +75,7 @@ const startHousekeeping = Effect.fnUntraced(
   function*(
     housekeeping: Housekeeping,
     vetting: Vetting,
+    supply: RoomSupply,
     queue: ProposalQueue,
     work: Effect.Latch,
     nowMs: () => number
@@ -99,7 +102,8 @@ const startHousekeeping = Effect.fnUntraced(
         health,
         nowMs: nowMs(),
         opening: yield* opening,
-        isSuperseded: update.isSuperseded
+        isSuperseded: update.isSuperseded,
+        hasVerdicts: rooms.log()?.hasVerdicts === true
       })
       for (const wish of wanted) queue.add(wish)
       if (wanted.length > 0) yield* work.open
@@ -113,7 +117,8 @@ const startHousekeeping = Effect.fnUntraced(
           const { reign, role } = election.now()
           if (role === "host") changed.unsafeOpen()
           if (reign === null || !equals(reign, rooms.reign())) return
-          for (const wish of vetting.due(role === "host")) if (queue.add(wish)) work.unsafeOpen()
+          if (supply.poll() || vetting.isNeeded) work.unsafeOpen()
+          for (const wish of vetting.due()) if (queue.add(wish)) work.unsafeOpen()
         })
       )
     )
@@ -125,12 +130,14 @@ const startHousekeeping = Effect.fnUntraced(
 const makeVetting = Effect.gen(function*() {
   const [game, group, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, RaftGroup, Rooms, NodeIdentity])
   const { peers, supervisor } = yield* Supervision.ofHost
-  rooms.watch({ judged: (verdict, node) => node === self && verdict.failures.length > 0 && supervisor.record(verdict) })
-  return new Vetting(self, game, rooms, supervisor, () => {
+  const election = yield* Election
+  const isSupported = (): boolean => {
     const { learners = [], voters = [] } = group.now() ?? {}
     return supervisor.olderPeers.size === 0 && voters.length > 0 &&
       [...voters, ...learners].every((one) => one === self || peers.has(one))
-  })
+  }
+  const isLeader = (): boolean => election.now().role === "host"
+  return { peers, vetting: new Vetting({ self, isLeader, isSupported }, game, rooms, supervisor) }
 })
 
 export const layer = Layer.scoped(
@@ -146,7 +153,7 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
-    const vetting = yield* makeVetting
+    const { peers, vetting } = yield* makeVetting
     const queue = new ProposalQueue(self, config.inputsPerTick, vetting)
     const housekeeping = new Housekeeping(game, config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
@@ -163,7 +170,9 @@ export const layer = Layer.scoped(
 
     const work = yield* startProposer(queue)
     rooms.watch({
-      begun: () => queue.forgetInputs(),
+      begun: () => queue.forgetLog(),
+      applied: () => vetting.isNeeded && work.unsafeOpen(),
+      answered: (request, outcome) => queue.answer(request, outcome),
       restored: () => work.unsafeOpen(),
       wanted: (room) => housekeeping.keepOpen(room)
     })
@@ -177,7 +186,14 @@ export const layer = Layer.scoped(
         return work.open
       })
 
-    yield* startHousekeeping(housekeeping, vetting, queue, work, nowMs)
+    yield* startHousekeeping(
+      housekeeping,
+      vetting,
+      new RoomSupply(self, peers, rooms, queue, nowMs),
+      queue,
+      work,
+      nowMs
+    )
     yield* errand("handover offers", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
 
     /** Lag only matters for speed here: Raft never elects a node that lacks a committed entry. */

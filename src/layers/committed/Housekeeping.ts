@@ -28,6 +28,7 @@ export interface LeaderView {
   readonly opening: Opening
   /** Whether some nodes have restarted with a newer version, and wait there for this match. */
   readonly isSuperseded: boolean
+  readonly hasVerdicts: boolean
 }
 
 type Operation = Exclude<Wish, { readonly _tag: "inputs" }>
@@ -73,15 +74,23 @@ export class Housekeeping {
     this.since.clear()
   }
 
-  private absent({ health, reign, rooms, self }: LeaderView, age: (what: string) => number): ReadonlyArray<Operation> {
-    const nodes = new Set<PeerId>()
-    for (const { seats } of rooms.values()) {
-      for (const { awaySince, node } of seats) if (awaySince === null) nodes.add(node)
+  private absent(
+    { hasVerdicts, health, reign, rooms, self }: LeaderView,
+    age: (what: string) => number
+  ): ReadonlyArray<Operation> {
+    const nodes = new Map<PeerId, Set<RoomId>>()
+    for (const { room, seats } of rooms.values()) {
+      for (const { awaySince, node } of seats) {
+        if (awaySince === null) nodes.set(node, (nodes.get(node) ?? new Set<RoomId>()).add(room))
+      }
     }
-    return [...nodes].filter((node) => {
+    return [...nodes].filter(([node]) => {
       const missing = node === self ? null : missingBy(health.get(node))
       return missing !== null && age(`absent ${node}`) >= absentAfterMs(missing)
-    }).map((node) => ({ _tag: "absent", reign, node }))
+    }).flatMap(([node, used]) => {
+      const wish = { _tag: "absent", reign, node } as const
+      return hasVerdicts ? [...used].map((room) => ({ ...wish, room })) : [wish]
+    })
   }
 
   private over(

@@ -53,10 +53,27 @@ const stateOf = (game: AnyGame, { place, stored, version }: EarlierLog): Uint8Ar
       + "saved: an earlier release of hostless stored it, or the node was killed just after a move. It was left "
       + `untouched. Start version ${version} once with this release of hostless, and then version ${game.version}.`
   }
+  const { backlog, missed = [], unreadable, ...rest } = old
+  const behind = missed.find(([, steps]) => steps.some(({ wish }) => wish._tag !== "reigns"))?.[0]
+  if (behind !== undefined) {
+    return `Room "${behind}" cannot be migrated, because version ${version} has failed to apply its last moves on this node. `
+      + `The match was left untouched in ${place}. Start version ${version} once with rules that can apply them.`
+  }
+  if (unreadable.length > 0) {
+    return `Room "${
+      unreadable[0]!.room
+    }" cannot be migrated, because it cannot be decoded. The match was left untouched `
+      + `in ${place}. Start version ${version} again.`
+  }
   const rooms = old.rooms.map((room) => migrate(game, version, room))
   const problem = rooms.find((room) => typeof room === "string")
   return problem === undefined
-    ? encodeSnapshot({ ...old, rooms: rooms as Array<RoomState> })
+    // Waiting requests have the old version's form, and have not been acknowledged.
+    ? encodeSnapshot({
+      ...rest,
+      ...(backlog && { backlog: { ...backlog, waiting: [] } }),
+      rooms: rooms as Array<RoomState>
+    })
     : `${problem} The match was left untouched in ${place}. Correct the migration, or start version ${version} again.`
 }
 

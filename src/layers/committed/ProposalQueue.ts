@@ -2,18 +2,19 @@
  * Queues the operations (`Wish`) that this node will propose. Only one command is in flight at a time, which keeps
  * operations in order; anything that arrives meanwhile is batched into the next. Synchronous.
  */
+import { setBounded } from "../../core/BoundedMap.ts"
 import { InputBuffer } from "../../core/InputBuffer.ts"
 import type { RoomState } from "../../core/Room.ts"
-import { type Command, type Outcome, type Wish, wishesMax } from "../../protocol/Committed.ts"
+import { type Logged, type Outcome, type Wish, wishesMax } from "../../protocol/Committed.ts"
 import type { AppliedInput } from "../../protocol/Event.ts"
 import type { InputNumber, PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"
-import { encodeCommand } from "./Rooms.ts"
+import { encodeCommand, readCommand } from "./Rooms.ts"
 import type { Vetting } from "./Vetting.ts"
 
-/** Receives an operation's outcome, or null if it is unknown. `refused` means that the rules have failed at it. */
-export type Settled = (outcome: Outcome | "refused" | null) => void
+/** Receives an operation's outcome, or null if it is unknown. */
+export type Settled = (outcome: Outcome | null) => void
 
 interface Waiting {
   readonly wish: Wish
@@ -24,6 +25,9 @@ export interface Gathered {
   readonly bytes: Uint8Array
   readonly waiting: ReadonlyArray<Waiting>
 }
+
+/** Leaves space for what `Vetting` adds to a command besides verdicts. */
+const [countMax, bytesMax] = [wishesMax - 1, commandBytesMax - 1_024]
 
 /** An operation replaces a queued one with the same key. */
 const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
@@ -38,6 +42,8 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
     case "moderate":
       return `${wish.room} ${JSON.stringify(wish.measure)}`
     case "fault":
+    case "lacks":
+    case "part":
     case "open":
     case "close":
       return `${wish.room} ${wish._tag}`
@@ -46,14 +52,20 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
     case "match":
       return `${wish.request._tag === "reserve" ? wish.request.id : wish.request.room} match`
     case "absent":
-      return wish.node
+      return `${wish.room} ${wish.node} absent`
     case "reigns":
       return "reigns"
   }
 }
 
+/** Drops the operations that fail the test. */
+const keeping = (all: ReadonlyArray<Waiting>, test: (one: Waiting) => boolean): ReadonlyArray<Waiting> =>
+  all.filter((one) => test(one) || void one.settled?.(null))
+
 export class ProposalQueue {
   private readonly waiting = new Map<string, Waiting>()
+  /** The operations that are in the log, where they wait for a verdict. */
+  private readonly unanswered = new Map<string, Settled>()
   private readonly buffers = new Map<RoomId, InputBuffer>()
   /** The number of each seat's last input in flight. */
   private inFlight = new Map<string, InputNumber>()
@@ -61,7 +73,7 @@ export class ProposalQueue {
   constructor(
     private readonly self: PeerId,
     private readonly inputsPerSeat: number,
-    private readonly vetting?: Vetting
+    private readonly vetting: Vetting
   ) {}
 
   /** Queues an operation, replacing an older one with the same key. Returns false if the queue is full. */
@@ -80,8 +92,12 @@ export class ProposalQueue {
     return buffer.offer(seat, Math.max(last, this.inFlight.get(`${room} ${seat}`) ?? 0) as InputNumber, inputs)
   }
 
-  /** Drops all buffered inputs. Call it when the node switches logs, because seat ids then mean something else. */
-  forgetInputs(): void {
+  /** Call it when the node switches logs, because seat ids and positions then mean something else. */
+  forgetLog(): void {
+    for (const [key, { settled, wish }] of this.waiting) {
+      if (wish._tag === "part" && this.waiting.delete(key)) settled?.(null)
+    }
+    this.unanswered.clear()
     this.buffers.clear()
     this.inFlight.clear()
   }
@@ -96,52 +112,52 @@ export class ProposalQueue {
       // A buffer is kept until it is empty; the rest goes into the next command.
       else this.buffers.delete(room)
     }
-    const vetted = all.length === 0 ? all : this.vetted(all)
-    return vetted.length === 0 ? null : this.fitting(vetted)
+    const allowed = keeping(all, ({ wish }) => this.vetting.allows(wish))
+    return allowed.length === 0 && !this.vetting.isNeeded ? null : this.fitting(allowed)
   }
 
   /** Reports the outcomes of the command in flight. */
   settle({ waiting }: Gathered, outcomes: ReadonlyArray<Outcome> | null): void {
     this.inFlight.clear()
-    for (const [at, { settled }] of waiting.entries()) settled?.(outcomes?.[at] ?? null)
+    for (const [at, { settled, wish }] of waiting.entries()) {
+      if (settled === undefined || wish._tag === "inputs") continue
+      if (outcomes?.[at] === "waiting") setBounded(this.unanswered, keyOf(wish), settled, wishesMax)
+      settled(outcomes?.[at] ?? null)
+    }
   }
 
-  private vetted(all: ReadonlyArray<Waiting>): ReadonlyArray<Waiting> {
-    const vet = this.vetting?.begin()
-    return vet === undefined ?
-      all :
-      all.flatMap(({ settled, wish: given }) =>
-        vet(given).flatMap(({ halt, wish }): ReadonlyArray<Waiting> => {
-          const before = halt === undefined ? [] : [{ wish: halt, settled: undefined }]
-          if (wish !== null && wish !== "refused") return [...before, { wish, settled }]
-          settled?.(wish)
-          return before
-        })
-      )
+  /** Reports the outcome of an operation that was `waiting`. */
+  answer({ node, wish }: Logged, outcome: Outcome): void {
+    if (node !== this.self || wish._tag === "inputs") return
+    this.unanswered.get(keyOf(wish))?.(outcome)
+    this.unanswered.delete(keyOf(wish))
   }
 
   /** Takes as many operations as fit in one command. The rest are queued again, except inputs, which clients resend. */
   private fitting(all: ReadonlyArray<Waiting>): Gathered | null {
-    let some = all.slice(0, wishesMax)
+    let some = all.slice(0, countMax)
     let bytes = this.encode(some)
-    while (bytes.length > commandBytesMax && some.length > 1) {
+    while (bytes.length > bytesMax && some.length > 1) {
       some = some.slice(0, some.length >> 1)
       bytes = this.encode(some)
     }
-    for (const { settled, wish } of all.slice(some.length)) if (wish._tag !== "inputs") this.add(wish, settled)
+    for (const { settled, wish } of all.slice(some.length)) {
+      if (wish._tag !== "inputs" && !this.add(wish, settled)) settled?.(null)
+    }
     // Cannot happen: a batch of actions and a room's inputs are both smaller than this.
-    if (bytes.length > commandBytesMax) return null
+    if (bytes.length > bytesMax) return null
+    // The rules must be tried with the values that the log will hold, and an entry that nobody can read stops every node.
+    const decoded = readCommand(bytes)
+    if (decoded === null) {
+      const readable = keeping(some, (one) => readCommand(this.encode([one])) !== null)
+      return readable.length === 0 || readable.length === some.length ? null : this.fitting(readable)
+    }
     for (const { wish } of some) if (wish._tag === "inputs") this.note(wish.room, wish.inputs)
-    return { bytes, waiting: some }
+    return { bytes: encodeCommand(this.vetting.command(decoded.wishes, bytesMax - bytes.length)), waiting: some }
   }
 
   private encode(some: ReadonlyArray<Waiting>): Uint8Array {
-    const command: Command = {
-      ...this.vetting?.header(),
-      node: this.self,
-      wishes: some.map(({ wish }) => wish) as never
-    }
-    return encodeCommand(command)
+    return encodeCommand({ node: this.self, wishes: some.map(({ wish }) => wish) })
   }
 
   private note(room: RoomId, inputs: ReadonlyArray<AppliedInput>): void {

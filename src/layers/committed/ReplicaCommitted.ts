@@ -17,6 +17,7 @@ import { RaftGroup } from "../../services/RaftGroup.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
+import * as BlockedRooms from "./BlockedRooms.ts"
 import { Rooms } from "./Rooms.ts"
 
 /** A match that waits for its migration must not lose against one that a newcomer has just begun. */
@@ -41,7 +42,8 @@ export const layer = Layer.scoped(
      * up with the new one.
      */
     const shown = new Map<RoomId, Room.RoomState>()
-    const screens = new ShownRooms((room) => shown.get(room))
+    // A blocked room lacks moves that a new client may have seen elsewhere.
+    const screens = new ShownRooms((room) => rooms.log()?.blocked.has(room) ? undefined : shown.get(room))
     /** Whether any published state has been undone since the last host change. */
     let parted = false
 
@@ -76,7 +78,7 @@ export const layer = Layer.scoped(
       },
       restored: (all) => {
         for (const room of shown.keys()) if (!all.has(room)) shown.delete(room)
-        for (const state of all.values()) show(state)
+        for (const state of all.values()) if (!rooms.log()!.blocked.has(state.room)) show(state)
       },
       reigned: (reign, cause) => {
         const change = reigns.began(reign, cause, nowMs())
@@ -112,6 +114,7 @@ export const layer = Layer.scoped(
       now: (room) => rooms.present().get(room) ?? null,
       shown: (room) => screens.stream(room),
       follow: (room, listener) => screens.follow(room, listener),
+      barred: yield* BlockedRooms.make(nowMs),
       notices: Stream.fromPubSub(notices),
       reigns: Effect.sync(() => reigns.statuses),
       counters: Effect.sync(() => ({ ...counters }))

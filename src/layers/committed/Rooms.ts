@@ -3,23 +3,26 @@
  * with no rooms and applies that group's log.
  */
 import { Context, Effect, Layer } from "effect"
-import { CommittedRooms, type Observer } from "../../core/CommittedRooms.ts"
+import { CommittedRooms, type Observer, type Unreadable } from "../../core/CommittedRooms.ts"
 import * as Carryover from "../../core/group/Carryover.ts"
 import type { RoomState } from "../../core/Room.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { load } from "../../games/Load.ts"
 import { contentCheck } from "../../games/StateProblems.ts"
-import type { Awaiting, CarryoverRecord } from "../../protocol/Carryover.ts"
-import { Command, type Outcome, Outcomes } from "../../protocol/Committed.ts"
+import type { Awaiting } from "../../protocol/Carryover.ts"
+import { Command, type Outcome, Outcomes, verdictFormat, type WishOf } from "../../protocol/Committed.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
-import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
+import { formatOfBody, formats, refusingNewer } from "../../protocol/StoredFormat.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
+import { RoomParts } from "./RoomParts.ts"
 import { encodeCarryover, encodeSnapshot, readCarryover, readSnapshot } from "./Snapshots.ts"
 
-const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", formats.committed)
+export const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", formats.committed)
 const readOutcomes = bodyReader(Outcomes)
 
 /** A command has the oldest format that can hold it, so that nodes of 0.3.0 play along until it needs more. */
@@ -39,6 +42,13 @@ export interface RoomsWatcher extends Observer {
   readonly begun: () => void
   /** The log continues that of an earlier version, whose match has not been migrated yet. */
   readonly awaiting: () => void
+  /** A whole command has been applied. */
+  readonly applied: () => void
+  readonly lacks: (wish: WishOf<"lacks">) => void
+  /** A blocked room's state is arriving in several parts. */
+  readonly receiving: (room: RoomId) => void
+  /** An entry from before the switch to verdicts cannot be decoded. */
+  readonly skipped: () => void
 }
 
 export interface RoomsService {
@@ -50,7 +60,9 @@ export interface RoomsService {
   readonly awaiting: () => Awaiting | null
   readonly present: () => ReadonlyMap<RoomId, RoomState>
   /** The current rooms, for trying requests. Null before this node has a log. */
-  readonly log: () => Pick<CommittedRooms, "fork" | "hasVerdicts"> | null
+  readonly log: () => CommittedRooms | null
+  /** Whether an entry of the current log has been `skipped`. */
+  readonly hasSkipped: () => boolean
   /** The newest committed `Reign`. */
   readonly reign: () => ReignRef | null
   /** Registers a watcher for the lifetime of the layer. */
@@ -62,9 +74,47 @@ export class Rooms extends Context.Tag("hostless/committed/Rooms")<Rooms, RoomsS
 interface Held {
   readonly rooms: CommittedRooms
   awaiting: Awaiting | null
+  hasSkipped: boolean
 }
 
 const none: ReadonlyMap<RoomId, RoomState> = new Map()
+
+const misfitsIn = (game: AnyGame, states: Iterable<RoomState>): ReadonlyArray<Unreadable> =>
+  [...states].flatMap((stored) => {
+    const loaded = load(game, stored)
+    return loaded._tag === "blocked" ? { room: stored.room, stored, reason: loaded.reason } : []
+  })
+
+type Notify = (what: (watcher: Partial<RoomsWatcher>) => void) => void
+
+/** Returns a function that applies a command, including its requests about blocked rooms. */
+const applying = (game: AnyGame, rooms: CommittedRooms, notify: Notify): CommittedRooms["apply"] => {
+  const parts = new RoomParts()
+  const receive = (node: PeerId, part: WishOf<"part">): void => {
+    const { asOf, room } = part
+    if (!rooms.blocked.has(room)) return parts.forget(room)
+    const bytes = parts.add(node, part)
+    if (bytes === null) return notify((watcher) => watcher.receiving?.(room))
+    const copy = readSnapshot(bytes)
+    if (copy === null || copy.unreadable.length > 0 || misfitsIn(game, copy.rooms).length > 0) return
+    rooms.supply({ room, state: copy.rooms[0] ?? null, end: copy.ended?.[0] ?? null }, asOf)
+    notify((watcher) => watcher.restored?.(rooms.rooms))
+  }
+  return (command) => {
+    // From the switch on, a node that applies the log blocks the same rooms as one that restores a snapshot.
+    const isSwitch = !rooms.hasVerdicts && (command.format ?? 1) >= verdictFormat
+    for (const misfit of isSwitch ? misfitsIn(game, rooms.rooms.values()) : []) rooms.setAside(misfit)
+    const outcomes = rooms.apply(command)
+    for (const wish of command.wishes) {
+      if (wish._tag === "part") receive(command.node, wish)
+      if (wish._tag !== "lacks") continue
+      rooms.retry(wish.room)
+      notify((watcher) => watcher.lacks?.(wish))
+    }
+    notify((watcher) => watcher.applied?.())
+    return outcomes
+  }
+}
 
 export const layer = Layer.effect(
   Rooms,
@@ -75,17 +125,19 @@ export const layer = Layer.effect(
     let present: Held | null = null
 
     const machineOf = (isSeen: boolean): StateMachineService => {
-      const notify = (what: (watcher: Partial<RoomsWatcher>) => void): void => {
+      const notify: Notify = (what) => {
         if (present === held) { for (const watcher of watchers) what(watcher) }
       }
       const rooms = new CommittedRooms(game, isInput, {
         folded: (state, event) => notify((watcher) => watcher.folded?.(state, event)),
         reigned: (reign, cause) => notify((watcher) => watcher.reigned?.(reign, cause)),
         ended: (end) => notify((watcher) => watcher.ended?.(end)),
-        judged: (verdict, node) => notify((watcher) => watcher.judged?.(verdict, node)),
+        judged: (room, node, count) => notify((watcher) => watcher.judged?.(room, node, count)),
+        answered: (request, outcome) => notify((watcher) => watcher.answered?.(request, outcome)),
+        blocked: (room) => notify((watcher) => watcher.blocked?.(room)),
         wanted: (room) => notify((watcher) => watcher.wanted?.(room))
       })
-      const held: Held = { rooms, awaiting: null }
+      const held: Held = { rooms, awaiting: null, hasSkipped: false }
       if (isSeen) present = held
       notify((watcher) => watcher.begun?.())
 
@@ -99,18 +151,31 @@ export const layer = Layer.effect(
         const snapshot = readSnapshot(bytes)
         const record = snapshot === null ? readCarryover(bytes) : null
         if (record?._tag === "awaiting") return wait(record)
-        // If only some rooms are invalid, the rules made them so, and applying the log would give the same states.
-        if (snapshot === null || (snapshot.rooms.length > 0 && !snapshot.rooms.some((room) => isState(room.game)))) {
+        // Earlier formats did not check states, so the nodes that have applied the log play on with an invalid one.
+        const isChecked = (snapshot?.format ?? 1) >= verdictFormat
+        const unchecked = isChecked ? [] : snapshot?.rooms ?? []
+        if (snapshot === null || (unchecked.length > 0 && !unchecked.some((room) => isState(room.game)))) {
           const problem = snapshot?.rooms.map((room) => contentCheck(game)(room.game)).find(Boolean)
           const because = problem == null ? "" : `, because ${problem}`
           throw new Error(`The Raft snapshot does not contain valid rooms of ${game.name}${because}.`)
         }
         held.awaiting = null
-        rooms.restore(snapshot)
+        rooms.restore(snapshot, [...snapshot.unreadable, ...isChecked ? misfitsIn(game, snapshot.rooms) : []])
         notify((watcher) => watcher.restored?.(rooms.rooms))
       }
-      const carryOver = (record: CarryoverRecord | null): void => {
-        if (record === null || rooms.reign !== null) return
+      const skip = (bytes: Uint8Array): void => {
+        // Its node could read it, and so may others. It does not even say which rooms would differ from theirs.
+        if (rooms.hasVerdicts || formatOfBody(bytes) >= verdictFormat) {
+          throw new Error("An entry of the Raft log cannot be decoded. The log was left untouched.")
+        }
+        held.hasSkipped = true
+        notify((watcher) => watcher.skipped?.())
+      }
+      const apply = applying(game, rooms, notify)
+      const carryOver = (bytes: Uint8Array): void => {
+        const record = readCarryover(bytes)
+        if (record === null) return skip(bytes)
+        if (rooms.reign !== null) return
         if (record._tag === "awaiting") return wait(held.awaiting ?? Carryover.begun)
         const next = held.awaiting && Carryover.step(held.awaiting, record)
         if (next instanceof Uint8Array) restore(next)
@@ -119,10 +184,11 @@ export const layer = Layer.effect(
       return {
         apply: (bytes) => {
           const command = readCommand(bytes)
-          if (command === null) carryOver(readCarryover(bytes))
-          return encodeBody(command === null || held.awaiting !== null ? [] : rooms.apply(command), "msgpack")
+          if (command === null) carryOver(bytes)
+          return encodeBody(command === null || held.awaiting !== null ? [] : apply(command), "msgpack")
         },
-        snapshot: () => held.awaiting === null ? encodeSnapshot(rooms.snapshot()) : encodeCarryover(held.awaiting),
+        snapshot: () =>
+          held.awaiting === null ? encodeSnapshot(rooms.snapshot(), rooms.unreadable) : encodeCarryover(held.awaiting),
         restore
       }
     }
@@ -131,6 +197,7 @@ export const layer = Layer.effect(
       unseen: () => machineOf(false),
       present: () => present?.rooms.rooms ?? none,
       log: () => present?.rooms ?? null,
+      hasSkipped: () => present?.hasSkipped === true,
       reign: () => present?.rooms.reign ?? null,
       awaiting: () => present?.awaiting ?? null,
       watch: (watcher) => void watchers.push(watcher)

@@ -67,7 +67,8 @@ export class TipMachine {
     const before = ageOf(this)
     if (keepTo < (this.ahead?.applied.index ?? 0)) this.ahead = null
     if (snapshot !== null) {
-      if (snapshot.index > (this.ahead?.applied.index ?? 0)) this.ahead = null
+      // Nobody would supply a room that is blocked only in the second state machine.
+      this.ahead = null
       this.snapshot = snapshot
       this.entries = this.entries.filter(({ index }) => index > snapshot.index)
     }

@@ -198,8 +198,8 @@ describe("the stored log of a committed game", () => {
 
   it("from a newer release is refused and left untouched", () =>
     inDirectory(async (directory) => {
-      await store(directory, taps(1, 1), { ...tap("tap"), format: 5 })
-      for (const subject of [/^The match in .* has format 5/, /group\.json has format 4/]) {
+      await store(directory, taps(1, 1), { ...tap("tap"), format: 6 })
+      for (const subject of [/^The match in .* has format 6/, /group\.json has format 4/]) {
         const before = contentsOf(directory)
         const refusal = String(await load(directory, taps(1, 1)))
         assert.match(refusal, subject)
@@ -213,9 +213,9 @@ describe("the stored log of a committed game", () => {
 it("a newer entry or snapshot from a peer stops the node instead of being skipped", () => {
   const layer = Layer.provide(Rooms.layer, CurrentGame.layer(taps(1, 1)))
   const machine = Effect.runSync(Effect.provide(Rooms.Rooms, layer)).machine()
-  const newer = encodeBody({ format: 5 }, "msgpack")
-  assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 5/)
-  assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 5/)
+  const newer = encodeBody({ format: 6 }, "msgpack")
+  assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 6/)
+  assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 6/)
   assert.deepStrictEqual(Rooms.decodeOutcomes(machine.apply(encodeBody(tap("tap"), "msgpack"))), ["nothing"])
 })
 

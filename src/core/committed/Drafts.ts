@@ -1,0 +1,108 @@
+/** The events that a request in a committed log gives one room. Stored logs are replayed through this. */
+import type { EndedRoom, Outcome, Ruling, Step, WishOf } from "../../protocol/Committed.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { equals } from "../../protocol/Reign.ts"
+import { withFailed } from "../Actions.ts"
+import { isAttempt } from "../faults/Suspended.ts"
+import type { Verdict } from "../faults/Trial.ts"
+import * as Outbox from "../Outbox.ts"
+import type { Draft, RoomState } from "../Room.ts"
+import { digest } from "../SeatTokens.ts"
+import * as Inputs from "../sequencer/Inputs.ts"
+import { opening } from "../sequencer/Opening.ts"
+import { decide, type OrderedRules, type Request } from "../sequencer/Requests.ts"
+
+/** What a log holds under a room's name: the open room, and the end of the previous one. */
+export interface Slot {
+  readonly room: RoomId
+  readonly state: RoomState | null
+  readonly end: EndedRoom | null
+}
+
+export interface Context {
+  readonly rules: OrderedRules
+  readonly isInput: (input: unknown) => boolean
+  /** Whether moving a seat needs its token. */
+  readonly needsProof: boolean
+}
+
+type Drafted = ReadonlyArray<Draft> | Outcome
+
+const reigned = (room: RoomId, { cause, nonce, reign, salt }: WishOf<"reigns">): Draft => ({
+  _tag: "reigned",
+  reign,
+  cause,
+  // Each room numbers its own effects, so each needs its own salt.
+  ...(salt !== undefined && { salt: digest(`${salt} ${room}`).slice(0, salt.length) }),
+  ...(nonce !== undefined && { nonce })
+})
+
+export const draftsOf = (
+  { isInput, needsProof, rules }: Context,
+  { end, room, state }: Slot,
+  { moderator, node, reign, wish }: Step
+): Drafted => {
+  if ("reign" in wish && !equals(wish.reign, reign)) return []
+  if (state === null) {
+    return wish._tag === "open" ? [opening(room, wish, undefined, moderator, end ?? undefined)] : "no-room"
+  }
+  const requested = (request: Request): Drafted => {
+    const decision = decide(rules, state, node, request, needsProof)
+    // A committed game has no matches, so none can have started.
+    return decision === "started" ? "full" : decision
+  }
+  switch (wish._tag) {
+    case "reigns":
+      return [reigned(room, wish)]
+    case "absent":
+      return state.seats.filter((record) => record.node === wish.node && record.awaySince === null)
+        .map(({ seat }) => ({ _tag: "away", seat }))
+    case "release": {
+      const isAway = state.seats.some(({ awaySince, seat }) => seat === wish.seat && awaySince !== null)
+      return isAway && state.suspended === undefined ? [{ _tag: "left", seat: wish.seat }] : []
+    }
+    case "close":
+      return state.seats.length > 0 || Outbox.pendingIn(state).length > 0 ? [] : [{ _tag: "ended" }]
+    case "fault": {
+      const { event } = wish
+      const needsSuspension = event._tag === "resumed" || (event._tag === "ended" && event.why === "expired")
+      return !isAttempt(state, wish) || (needsSuspension && state.suspended === undefined) ? [] : [event]
+    }
+    case "inputs": {
+      const inputs = Outbox.isPaused(state) ? [] : Inputs.committable(state, node, wish.inputs, isInput)
+      return inputs.length === 0 ? [] : [{ _tag: "tick", inputs }]
+    }
+    case "take":
+      return requested({ ...wish, _tag: "take-seat", node })
+    case "quit":
+      return requested({ ...wish, _tag: "quit-seat" })
+    case "actions":
+    case "moderate":
+    case "settle":
+    case "match":
+      return requested(wish)
+    case "open":
+    case "lacks":
+    case "part":
+      return []
+  }
+}
+
+/** Describes how a trial has changed the proposed events. */
+export const rulingOf = ({ events, isSeatRefused, proposal }: Verdict): Ruling => {
+  let last = -1
+  return {
+    events: events.map(({ seq: _, ...event }) => {
+      if (event._tag === "suspended") return event
+      if (event._tag === "ended" && event.why === "rules") return { _tag: "ended", why: "rules" }
+      return last = proposal.drafts.findIndex(({ _tag }, at) => at > last && _tag === event._tag)
+    }),
+    failed: events.find((event) => event._tag === "actions")?.failed?.map(([index]) => index) ?? [],
+    isRefused: isSeatRefused
+  }
+}
+
+/** The inverse of `rulingOf`. */
+export const ruled = (drafts: ReadonlyArray<Draft>, { events, failed }: Ruling): ReadonlyArray<Draft> =>
+  events.flatMap((event): Draft | [] => typeof event === "number" ? drafts[event] ?? [] : event)
+    .map((draft) => draft._tag === "actions" ? failed.reduce(withFailed, draft) : draft)

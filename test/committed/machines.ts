@@ -1,0 +1,118 @@
+/** The state machines and proposers of a committed game, with a log whose order the test decides. */
+import { Effect, Schema } from "effect"
+import { Supervisor } from "../../src/core/faults/Supervisor.ts"
+import type { Failure } from "../../src/core/faults/Trial.ts"
+import { type AnyGame, define } from "../../src/games/Game.ts"
+import { ProposalQueue } from "../../src/layers/committed/ProposalQueue.ts"
+import * as Rooms from "../../src/layers/committed/Rooms.ts"
+import { RoomSupply } from "../../src/layers/committed/RoomSupply.ts"
+import { Vetting } from "../../src/layers/committed/Vetting.ts"
+import type { PeerId, RoomId } from "../../src/protocol/Ids.ts"
+import { CurrentGame } from "../../src/services/CurrentGame.ts"
+
+type Words = ReadonlyArray<string>
+type Bug = (words: Words, word: string) => unknown
+
+const idOf = (n: number) => `0000000${n}-0000-4000-8000-000000000000` as PeerId
+const ignore = (): void => {}
+
+/** Collects words. A word for which `bug` holds makes the rules throw. */
+const gameWith = (bug: Bug): AnyGame => {
+  const onAction = (words: Words, word: string): Words => {
+    if (bug(words, word)) throw new Error("no rule for that")
+    return [...words, word === "long" ? "x".repeat(40_000) : word === "invalid" ? 7 as never : word]
+  }
+  return define({
+    name: "words",
+    version: 1,
+    tickRate: 20,
+    ordering: "committed",
+    seats: { min: 1, max: 8 },
+    State: Schema.Array(Schema.String),
+    Input: Schema.String,
+    Action: Schema.String,
+    initial: (): Words => [],
+    join: (words) => words,
+    leave: (words) => words,
+    step: (words) => words,
+    onAction,
+    onSpectatorAction: onAction,
+    view: () => null,
+    outcome: () => ({ standings: [], winner: null, over: false })
+  })
+}
+
+/** Node 1 leads, and is the one that the others ask for a room. */
+export const nodeOf = (n: number, bug: Bug = ignore) => {
+  const [self, game, failures, group] = [idOf(n), gameWith(bug), [] as Array<Failure>, { isSupported: false }]
+  const rooms = Effect.runSync(Rooms.Rooms.pipe(Effect.provide(Rooms.layer), Effect.provideService(CurrentGame, game)))
+  const supervisor = new Supervisor(game, {
+    self,
+    hasOperator: true,
+    isStored: true,
+    nowMs: () => 0,
+    wallMs: () => 0,
+    failed: (failure) => failures.push(failure),
+    failedAlone: ignore,
+    looped: ignore,
+    resumed: ignore
+  })
+  const membership = { self, isLeader: () => n === 1, isSupported: () => group.isSupported }
+  const queue = new ProposalQueue(self, 4, new Vetting(membership, game, rooms, supervisor))
+  const propose = (...wishes: ReadonlyArray<object>) => {
+    for (const wish of wishes) queue.add(wish as never)
+    const gathered = queue.gather()
+    return gathered && { gathered, queue }
+  }
+  const state = (room = "a") => rooms.present().get(room as RoomId)
+  let number = 0
+  return {
+    failures,
+    group,
+    machine: rooms.machine(),
+    propose,
+    queue,
+    rooms,
+    state,
+    supply: new RoomSupply(self, new Set([idOf(1)]), rooms, queue, () => 0),
+    words: (room = "a") => (state(room)?.game as Words | undefined)?.join(" "),
+    say: (word: string, room = "a") =>
+      propose({
+        _tag: "actions",
+        room,
+        sender: String(n).repeat(64),
+        by: "Ada",
+        number: ++number,
+        since: 1,
+        actions: [word]
+      })
+  }
+}
+export type Node = ReturnType<typeof nodeOf>
+
+/** A log with the rooms `a` and `b`. The first node must be node 1. */
+export const logOf = (nodes: ReadonlyArray<Node>, isSupported = true) => {
+  const entries: Array<Uint8Array> = []
+  const commit = (...proposals: ReadonlyArray<ReturnType<Node["propose"]>>): void => {
+    for (const { gathered, queue } of proposals.filter((one) => one !== null)) {
+      entries.push(gathered.bytes)
+      queue.settle(gathered, Rooms.decodeOutcomes(nodes.map(({ machine }) => machine.apply(gathered.bytes))[0]!))
+    }
+  }
+  /** Commits whatever the nodes propose by themselves. */
+  const settle = (): void => {
+    for (let round = 0; round < 6; round++) {
+      for (const node of nodes) node.supply.poll()
+      for (const node of nodes) commit(node.propose())
+    }
+  }
+  const replayedBy = (node: Node): Node => {
+    for (const entry of entries) node.machine.apply(entry)
+    return node
+  }
+  nodes[0]!.group.isSupported = isSupported
+  const openings = ["a", "b"].map((room) => ({ _tag: "open", room, seed: 1 }))
+  commit(nodes[0]!.propose({ _tag: "reigns", reign: { epoch: 1, host: idOf(1) }, cause: "start" }, ...openings))
+  settle()
+  return { commit, replayedBy, settle }
+}

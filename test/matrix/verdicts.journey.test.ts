@@ -1,0 +1,126 @@
+/** The nodes of a committed game agree, although its rules fail on only some of them. */
+import { Effect, Struct } from "effect"
+import { assert, describe, it, onTestFinished, vi } from "vitest"
+import type { AnyGame } from "../../src/games/index.ts"
+import * as Rooms from "../../src/layers/committed/Rooms.ts"
+import * as OwnIntroduction from "../../src/layers/links/OwnIntroduction.ts"
+import { formatOfBody } from "../../src/protocol/StoredFormat.ts"
+import { buggy, deploy, empty, failures, found, statusIs, until } from "./bugs.ts"
+import type { Action, State } from "./ledger/game.ts"
+import { audited, type Stage } from "./ways.ts"
+
+const servers = { Ada: "A", Bo: "B", Cy: "C" }
+
+/** Seats each player on a node of their own, and returns those nodes. */
+const seated = async (stage: Stage, game: AnyGame): Promise<ReadonlyArray<string>> => {
+  await found(stage, game)
+  for (const [player, through] of Object.entries(servers)) await stage.running.join(player, { through })
+  await stage.running.settle()
+  return stage.running.nodes
+}
+
+/** Kills all nodes, so that these rules replay the log. */
+const replayWith = async ({ running, world }: Stage, game: AnyGame): Promise<void> => {
+  await world.sleep(1_000)
+  const all = running.nodes
+  running.kill(...all)
+  running.release = { ...running.release, game }
+  await running.start(...all)
+}
+
+describe.each(["committed", "committed tabs"] as const)("%s", (way) => {
+  it.each(Object.entries(failures))(
+    "during a rolling fix, a move that %s on the other nodes is kept",
+    (_, fail) =>
+      audited(way, async (stage) => {
+        const { ledger, logs, mode, running } = stage
+        const [first] = await seated(stage, buggy(mode, fail))
+        await running.redeploy({ game: buggy(mode, null) }, [first!])
+        await running.settle()
+        await running.join("Ada")
+        await stage.world.sleep(1_000)
+        assert.isNull(await ledger.move("Ada", { note: "fail" }))
+        await ledger.play()
+        await stage.world.sleep(1_000)
+        assert.equal(await ledger.move("Bo", { note: "fail" }), "refused")
+        if (way === "committed") assert.isTrue(logs.some((line) => line.includes("asks another node")))
+        await ledger.during(async () => {
+          for (const player of ["Ada", "Bo", "Ada"]) await ledger.move(player, { note: "fail" })
+        })
+        await replayWith(stage, buggy(mode, fail))
+      }, empty)
+  )
+
+  it("one corrected node resumes a room, although that fails on the others", () =>
+    audited(way, async (stage) => {
+      const { ledger, mode, running } = stage
+      const [first] = await seated(stage, buggy(mode, failures.throws))
+      await ledger.move("Cy", { note: "leave" })
+      await (await running.roomOf("Cy")).watch()
+      await statusIs(stage, "Bo", "suspended")
+      await running.redeploy({ game: buggy(mode, null) }, [first!])
+      await statusIs(stage, "Bo", "connected")
+      assert.isNull(await ledger.move("Bo", { note: "none" }))
+      assert.lengthOf((await running.roomOf("Bo")).players, 2)
+    }, empty))
+
+  it("moves that fail because another came first stay refused under corrected rules", () =>
+    audited(way, async (stage) => {
+      const game = buggy(stage.mode, null)
+      const onAction = (state: State, action: Action) =>
+        action.note === state.armedBy ? failures.throws() : game.onAction!(state, action, 1 as never)
+      await seated(stage, { ...game, onAction })
+      const moves = Object.keys(servers).map((player) => stage.ledger.move(player, { note: "once" }))
+      assert.sameMembers(await Promise.all(moves), [null, "refused", "refused"])
+      await replayWith(stage, game)
+    }, empty))
+})
+
+it("a room that no node can replay is refused and kept, while other rooms play", () =>
+  audited("committed", async (stage) => {
+    const { ledger, mode, running } = stage
+    await found(stage, buggy(mode, null))
+    await running.join("Ada")
+    await running.join("Bo", { room: "other" })
+    assert.isNull(await ledger.move("Ada", { note: "fail" }))
+    await ledger.play()
+    running.close("Ada")
+    await replayWith(stage, buggy(mode, failures.throws))
+    await ledger.play(["Bo"])
+    const error = await running.join("Ada").catch((thrown) => thrown)
+    assert.equal(error.reason, "migration")
+    assert.notInclude(error.message, "the ace")
+    await ledger.play(["Bo"])
+    await deploy(stage, buggy(mode, null))
+    await running.join("Ada")
+  }, empty))
+
+it("the log switches to verdicts only once every member supports them", () => {
+  const { make } = OwnIntroduction
+  let older = ["A", "B", "C"]
+  onTestFinished(() => void vi.restoreAllMocks())
+  vi.spyOn(OwnIntroduction, "make").mockImplementation((nonce) =>
+    Effect.map(make(nonce), (me) => older.includes(me.name) ? Struct.omit(me, "eventFormat") : me)
+  )
+  const { mock } = vi.spyOn(Rooms, "encodeCommand")
+  const format = () => Math.max(...mock.results.map(({ value }) => formatOfBody(value)))
+  return audited("committed", async (stage) => {
+    const { ledger, running, world } = stage
+    // Only its introduction makes a node older, so it is killed before it can lead the newer ones.
+    older = []
+    running.kill("A", "B", "C")
+    await running.start("A", "B")
+    await ledger.play()
+    await world.sleep(1_000)
+    assert.isBelow(format(), 5, "while a member is away")
+    older = ["C"]
+    await running.start("C")
+    await running.settle()
+    await ledger.play()
+    assert.isBelow(format(), 5, "while a member is older")
+    older = []
+    running.kill("C")
+    await running.start("C")
+    await until(stage, "the log switches", () => format() === 5)
+  }, { limitMs: 120_000 })
+})

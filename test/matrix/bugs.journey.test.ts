@@ -73,7 +73,9 @@ describe.each(Object.entries(failures))("a rule that %s", (_, fail) => {
           await running.join(rule)
         }
         await statusIs(stage, rule, "suspended")
-        assert.equal(await ledger.move(rule), rule === "leave" ? "cancelled" : "refused")
+        // The reloaded tab is a new process, whose retry succeeds because its player is back.
+        if (way === "committed tabs" && rule === "away") await statusIs(stage, rule, "connected")
+        else assert.equal(await ledger.move(rule), rule === "leave" ? "cancelled" : "refused")
         await ledger.play(["Bo"])
         if (rule === "step") await running.start("D").then(() => running.settle())
         if (rule === "step" || rule === rules.at(-1)) await failOver(stage, rule.toLowerCase())
@@ -169,7 +171,7 @@ it.each(["LAN", "committed", "tabs", "committed tabs"] as const)(
       await ada.send({ move: "", note: "leave" })
       const bo = await running.join("Bo")
       await bo.watch()
-      await statusIs(stage, "Ada", "suspended")
+      for (const player of ["Ada", "Bo"]) await statusIs(stage, player, "suspended")
       assert.isFalse(bo.connection.fault!.canRestart)
       const cy = await running.join("Cy")
       assert.deepEqual([cy.seat, cy.connection.status], [null, "suspended"])

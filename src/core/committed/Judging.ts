@@ -38,7 +38,7 @@ export const judge = (
     if (trial === null) continue
     trials.push([at, trial])
     if (trial.isUndecided || trial.state?.ended === true || loopIn(trial) !== undefined) break
-    slot = { ...slot, state: trial.state }
+    slot = { ...first, state: trial.state }
   }
   return { count, rulings, trials }
 }

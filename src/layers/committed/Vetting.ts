@@ -110,9 +110,9 @@ export class Vetting {
   private roomsToJudge({ backlog, blocked, reign }: CommittedRooms, wishes: ReadonlyArray<Wish>): Array<RoomId> {
     if (reign === null || wishes.some(({ _tag }) => _tag === "reigns")) return []
     const own = wishes.flatMap((wish) => roomOf(wish) ?? []).filter((room) => backlog.of(room).length === 0)
-    const halted = wishes.filter(isSuspension).map(roomOf)
+    const halted = new Set(wishes.filter(isSuspension).map(roomOf))
     return [...new Set([...this.group.isLeader() ? backlog.rooms : [], ...own])]
-      .filter((room) => !blocked.has(room) && !halted.includes(room))
+      .filter((room) => !blocked.has(room) && !halted.has(room))
   }
 
   private decide({ trial }: CommittedRooms, proposal: Proposal): Verdict | null {

@@ -42,7 +42,9 @@ export const ShardMessage = Schema.Union(
     epoch: Epoch,
     turn: Count,
     step: Count,
-    rooms: upTo(roomsMax, RoomSnapshot)
+    rooms: upTo(roomsMax, RoomSnapshot),
+    /** The rooms that do not fit into the message. The next owner loads them from the journal. */
+    omitted: optional(upTo(roomsMax, RoomId))
   }),
   // Standby to owner: `[shard, epoch, step, turn]`, where `turn` identifies the copy that the standby started from.
   Schema.TaggedStruct("held", { by: Count, shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)) }),

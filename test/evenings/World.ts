@@ -17,6 +17,8 @@ import type { Clock } from "../../src/webrtc/Clock.ts"
 const settled = () => new Promise<void>((resolve) => process.nextTick(resolve))
 
 export class World {
+  /** How far the wall clocks of the matrix's servers and runners are ahead, by name. */
+  readonly aheadMs = new Map<string, number>()
   readonly time = new VirtualClock()
   readonly chance: Chance
   readonly scheduler: VirtualScheduler
@@ -109,6 +111,8 @@ export class World {
 /** A page or a Worker, with its clock. It can be frozen and ended. */
 export class Thread extends AnyClock {
   readonly process: VirtualProcess
+  /** How far the wall clock is ahead of the true time. */
+  aheadMs = (): number => 0
   private sleptMs = 0
   private asleepAtMs: number | null = null
 
@@ -122,7 +126,7 @@ export class Thread extends AnyClock {
   }
 
   unsafeCurrentTimeMillis() {
-    return this.world.time.unsafeCurrentTimeMillis()
+    return this.world.time.unsafeCurrentTimeMillis() + this.aheadMs()
   }
 
   unsafeCurrentTimeNanos() {

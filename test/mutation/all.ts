@@ -6,6 +6,7 @@ import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
+import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as members } from "../members/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
@@ -30,6 +31,7 @@ const suites = {
   raft,
   verdicts,
   effects,
+  clocks,
   sleep,
   ledger,
   webrtc,

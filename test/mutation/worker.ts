@@ -6,6 +6,7 @@ import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
+import { play as clocks } from "../matrix/clocks.ts"
 import { play as ledger } from "../matrix/stories.ts"
 import { play as members } from "../members/scenarios.ts"
 import { play as privacy } from "../private/scenarios.ts"
@@ -40,6 +41,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   raft,
   verdicts,
   effects: cluster,
+  clocks,
   sleep,
   ledger,
   webrtc,

@@ -5,9 +5,12 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, onTestFinished, test } from "vitest"
 import { apply } from "../../src/core/standby/Registry.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
 import * as ClusterStoragePostgres from "../../src/layers/postgres/ClusterStoragePostgres.ts"
+import { listingAt } from "../../src/layers/runner/RoomJournal.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
-import { type Epoch, mainRoom, Seq } from "../../src/protocol/Ids.ts"
+import { copiesListedFromMs } from "../../src/protocol/ExpiredCopy.ts"
+import { type Epoch, mainRoom, RoomId, Seq } from "../../src/protocol/Ids.ts"
 import type { Applicant } from "../../src/protocol/Registry.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { ClusterStorage, type ClusterStorageError } from "../../src/services/ClusterStorage.ts"
@@ -20,14 +23,14 @@ import { asUser, hasPostgres, postgres, session } from "./postgres.ts"
 type Request<A> = Effect.Effect<A, ClusterStorageError>
 
 const group = "v1-1"
-const layerOf = (url: string) =>
-  Layer.provide(ClusterStoragePostgres.layer({ url }), [ClusterConfig.layer(), CurrentGame.layer(game)])
+const layerOf = (url: string, rules: AnyGame = game) =>
+  Layer.provide(ClusterStoragePostgres.layer({ url }), [ClusterConfig.layer(), CurrentGame.layer(rules)])
 
-const open = async (url: string, log: Array<string> = []) => {
+const open = async (url: string, log: Array<string> = [], rules: AnyGame = game) => {
   const scope = Effect.runSync(Scope.make())
   onTestFinished(() => Effect.runPromise(Scope.close(scope, Exit.void)))
   const logger = Logger.replace(Logger.defaultLogger, Logger.map(Logger.logfmtLogger, (line) => void log.push(line)))
-  const built = Effect.provide(Layer.buildWithScope(layerOf(url), scope), logger)
+  const built = Effect.provide(Layer.buildWithScope(layerOf(url, rules), scope), logger)
   return Context.get(await Effect.runPromise(built), ClusterStorage)
 }
 
@@ -217,6 +220,28 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     await open(url)
     await eventually("the cleanup", async () => (await sql("TABLE hostless_journal")).length === 1 || null)
     assert.lengthOf(await works(first.journal(group, mainRoom)), 1)
+  })
+
+  test("deletes no listed room, whatever the database's clock says", async () => {
+    const { url } = await postgres()
+    const [sql, timeless] = [await session(url), await open(url)]
+    const epoch = await takeOver(timeless)
+    const listed = (name: string, atMs: number) => ({
+      ...row(epoch, 1),
+      room: RoomId.make(name),
+      listing: listingAt(atMs)
+    })
+    await works(timeless.append(group, [listed("timeless", 1)]))
+    const lasting = { ...game, version: 1, lifetime: { roomMs: 60_000 } }
+    await works(
+      (await open(url, [], lasting)).append(group, [listed("suspended", 1), listed("copy", copiesListedFromMs)])
+    )
+    await sql("UPDATE hostless_journal SET written = written - interval '10 years'")
+    await open(url, [], lasting)
+    await eventually("the cleanup", async () => (await sql("TABLE hostless_journal")).length < 3 || null)
+    assert.deepEqual(await sql("SELECT room FROM hostless_journal ORDER BY 1"), [{ room: "copy" }, {
+      room: "suspended"
+    }])
   })
 
   test.skipIf(bouncerAt === undefined)("works behind PgBouncer in transaction mode (skipped without it)", async () => {

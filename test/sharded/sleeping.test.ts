@@ -86,8 +86,41 @@ slow(it)(
       yield* Effect.sleep(30 * dayMs)
       const third = yield* pool(game)
       yield* until(Effect.succeed(lines), (all) => all.some((line) => /room expired.*room=north/.test(line)))
-      assert.strictEqual(database.store.listings.size, 0)
+      assert.match([...database.store.listings.keys()].join(), /^[^,]+\/Øld-\w+$/, "only its copy is listed")
       assert.deepInclude(yield* third.run(visit("north", "Bo", { points: 1 })), { points: { 1: 1 } })
     })
   )
+)
+
+slow(it)(
+  "the copy of an expired room is deleted after a week",
+  withPools(Effect.fnUntraced(function*({ database, pool }) {
+    const first = yield* pool(game)
+    yield* first.run(visit("north", "Ada", { points: 3 }))
+    yield* until(first.rooms, isEmpty)
+    yield* first.kill
+    yield* Effect.sleep(61 * dayMs)
+    const second = yield* pool(game)
+    yield* Effect.sleep(5_000)
+    yield* second.kill
+    yield* Effect.sleep(7 * dayMs)
+    yield* (yield* pool(game)).gateway.end
+    for (const copies of [1, 0]) {
+      yield* Effect.sleep(3_610_000)
+      assert.strictEqual(database.store.listings.size, copies)
+    }
+  }))
+)
+
+it(
+  "a deadline does not wait behind thousands of overdue rooms",
+  withPools(Effect.fnUntraced(function*({ database, effects, pool }) {
+    const { run } = yield* pool(game)
+    yield* run(visit("north", "Ada", { points: 1, afterMs: 20_000 }))
+    yield* Effect.sleep(16_000)
+    const [[key, listing]] = database.store.listings
+    for (let at = 0; at < 10_000; at++) database.store.listings.set(`${key}-${at}`, { ...listing, wakeAtMs: at })
+    yield* Effect.sleep(6_000)
+    assert.lengthOf(effects, 1)
+  }))
 )

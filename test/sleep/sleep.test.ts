@@ -1,8 +1,11 @@
 /** The pure parts of sleeping rooms. `stories.ts` tests them on whole servers. */
+import { Effect, TestClock, TestContext } from "effect"
 import { assert, test } from "vitest"
 import { outranksIn } from "../../src/core/sleep/Marks.ts"
 import { SleeperIndex } from "../../src/core/sleep/SleeperIndex.ts"
+import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
+import * as SleepStore from "../../src/layers/sleeping/SleepStore.ts"
 import { bucketCount, type Mark, type Sleeper } from "../../src/protocol/Sleeper.ts"
 import { post } from "./post.ts"
 
@@ -74,3 +77,23 @@ test("no part of a file is mistaken for a whole one", () => {
     assert.isString(SleeperFile.decode(bytes.map((byte, index) => index === at ? byte ^ 1 : byte)))
   }
 })
+
+test("suspended rooms wake after those with a deadline", () => {
+  const index = new SleeperIndex()
+  for (const room of "abcdefgh") index.set({ ...sleeper(room, 10), savedAtMs: 20 })
+  index.set(sleeper("due", 30))
+  const rooms = [...index.due(40)].map(({ room }) => room)
+  assert.deepEqual([rooms[0], rooms.length], ["due", 9])
+})
+
+test("the copy of an expired room is deleted once two successive checks find it a week old", () =>
+  Effect.gen(function*() {
+    const disk = new MemoryDisk()
+    const store = yield* SleepStore.open(disk, post, outranksIn(10, false), { rooms: [], ends: [] } as never)
+    yield* store.keepExpired({ version: 1, usedAtMs: 0, dueAtMs: 0, expiredAtMs: 0, state: mark(1, 1) as never })
+    for (const day of [6, 3_650, 6, 7, 8, 8]) {
+      assert.equal(disk.files.size, 1)
+      yield* Effect.zipRight(TestClock.setTime(day * 86_400_000), store.tidy)
+    }
+    assert.equal(disk.files.size, 0)
+  }).pipe(Effect.provide(TestContext.TestContext), Effect.runPromise))

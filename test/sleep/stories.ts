@@ -150,11 +150,11 @@ export const alone = {
       await down(2.5)
       logged(servers, /room a has ended: no player came/)
       check("log", servers.logs.filter((line) => line.includes("room main has ended")), [])
-      const [name] = servers.at(1).files
+      const [name, copy] = [".room", ".expired"].map((end) => servers.at(1).files.find((one) => one.endsWith(end)))
       const left = await servers.run(servers.at(1).sleeping.read(name!))
-      check("files", [servers.at(1).files.length, Buffer.from(left).includes("moves")], [1, false])
+      check("files", [servers.at(1).files.length, Buffer.from(left).includes("moves")], [2, false])
       await down(91)
-      check("files", servers.at(1).files, [])
+      check("files", servers.at(1).files, [copy])
       await hasMoves(servers, "a", [])
     }
   ),

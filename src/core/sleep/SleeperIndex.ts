@@ -64,13 +64,19 @@ export class SleeperIndex {
     return [...this.buckets[bucket]!.keys()]
   }
 
-  /** The entries whose time to wake has come. */
+  /** The entries whose time to wake has come. Suspended rooms, which were due when they were saved, come last. */
   *due(wallMs: number): Generator<Sleeper> {
-    if (wallMs >= this.laterMs) {
+    const isSetBack = wallMs < this.nearMs - 2 * soonMs
+    if (wallMs >= this.laterMs || isSetBack) {
+      this.soon.clear()
       ;[this.nearMs, this.laterMs] = [wallMs + soonMs, Infinity]
       for (const sleeper of this.all()) this.schedule(sleeper)
     }
-    for (const sleeper of this.soon) if (wakeAtMs(sleeper) <= wallMs) yield sleeper
+    for (const wasDue of [false, true]) {
+      for (const sleeper of this.soon) {
+        if (wakeAtMs(sleeper) <= wallMs && (wakeAtMs(sleeper) <= sleeper.savedAtMs) === wasDue) yield sleeper
+      }
+    }
   }
 
   /** Leaves an entry out of `due` until the next pass, which is at `untilMs` at the latest. */

@@ -17,6 +17,8 @@ export interface Copy {
   readonly turn: number
   step: number
   readonly rooms: Map<RoomId, Room.RoomState>
+  /** The rooms that were too large to send, or are invalid here. After a takeover, they come from the journal. */
+  readonly omitted?: ReadonlySet<RoomId>
   /** The events that led to each room's state. After a takeover, a gateway that lacks them needs no snapshot. */
   recent?: Map<RoomId, Array<Event>>
 }
@@ -47,6 +49,10 @@ export class Copies {
    */
   follow(shard: number, epoch: number, step: number, { digest, events, room }: LogEvents): "held" | "gap" | "differs" {
     const copy = this.byShard.get(shard)
+    if (copy?.omitted?.has(room) === true && copy.epoch === epoch && copy.step === step - 1) {
+      copy.step = step
+      return "held"
+    }
     let state = copy?.rooms.get(room)
     if (state === undefined || copy!.epoch !== epoch || copy!.step !== step - 1) return "gap"
     for (const event of events) {

@@ -61,3 +61,9 @@ export const failedOpening = new PlacementError({
   reason: "no-room",
   detail: "The game's rules failed to open this room."
 })
+
+/** Players see this, so the cause goes only to the log. Every released client knows the reason `migration`. */
+export const unloadable = new PlacementError({
+  reason: "migration",
+  detail: "The server cannot load this room. The saved match has been kept, and the server's log says why."
+})

@@ -12,6 +12,7 @@ import { headOf } from "../../core/RoomStore.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { load } from "../../games/Load.ts"
 import { type Epoch, mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Registry } from "../../protocol/Registry.ts"
@@ -51,17 +52,17 @@ interface Dependencies extends Omit<Observer, "folded"> {
   readonly measure: Measure
   readonly registry: () => Registry
   readonly hostChanged: (change: ReignChange) => void
-  readonly reject: (peer: PeerId, detail: string, snapshots?: ReadonlyArray<Room.RoomState>) => void
+  readonly reject: (peer: PeerId, detail: string) => void
+  /** Called with a snapshot that is invalid under these rules. */
+  readonly refused: (state: Room.RoomState) => void
 }
 
 export class AttachedRooms {
   readonly all = new Map<RoomId, Attached>()
   readonly folding: Folding
-  private readonly isState: (state: unknown) => boolean
 
   constructor(private readonly deps: Dependencies) {
     const { ended, game, shown } = deps
-    this.isState = guard(game.State)
     const lost: Observer["lost"] = (room, what, seen) => {
       const { last } = this.all.get(room)!
       if (last !== null) last.isLost = true
@@ -164,7 +165,7 @@ export class AttachedRooms {
 
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
     if (!this.isOwner(from, state.room, epoch)) return
-    if (!this.isState(state.game) || wear(state) > wornMax) return this.deps.reject(from, "an invalid room", [state])
+    if (load(this.deps.game, state)._tag !== "ready" || wear(state) > wornMax) return this.deps.refused(state)
     const before = this.stateOf(state.room)
     if (before !== null && Room.compareHeads(state, before) < 0) return
     if (this.folding.adopt(state, state.reign)) this.show(state, this.deps.post.nowMs())

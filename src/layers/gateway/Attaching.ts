@@ -17,7 +17,7 @@ import type { RequestTarget, Rooms } from "../clients/SeatsHeld.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
-import { failedOpening } from "../cluster/RoomEntity.ts"
+import { failedOpening, unloadable } from "../cluster/RoomEntity.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
@@ -78,6 +78,7 @@ export const make = Effect.fnUntraced(
     const run = yield* runner("room wake-ups")
     const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
     const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
+    const logRefusal = StateAudit.refusals(game)
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({
       game,
@@ -93,7 +94,11 @@ export const make = Effect.fnUntraced(
       lost: (room, lost) => changes.unsafeOffer({ _tag: "lost", room, lost }),
       ended: yield* RoomEnds.make(notices),
       hostChanged: (change) => changes.unsafeOffer({ _tag: "host-changed", change }),
-      reject: StateAudit.rejecting(game, links, post.run)
+      reject: StateAudit.rejecting(game, links, post.run),
+      refused: (state) => {
+        post.run(logRefusal(state))
+        barred.refused(rooms.all.get(state.room)!, unloadable)
+      }
     })
     yield* handleEach(
       "refusals",

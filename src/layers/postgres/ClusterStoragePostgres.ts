@@ -94,6 +94,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
       const { lane, quote } = yield* PostgresDatabase.make(url, keepsTime(game))
       const lifetimeMs = keepsTime(game) ? game.lifetime?.roomMs ?? 0 : null
       const sql = statementsOf(quote, `${game.name}/${cluster}`, nonce(), lifetimeMs)
+      const versions = [game.version, ...Object.keys(game.migrations ?? {}).map(Number)]
       // Each operation has its own lane, so one that is blocked cannot hold up the others.
       const run = {
         registry: lane("read", 2),
@@ -114,7 +115,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
       yield* Effect.catchIf(registry, ({ reason }) => reason === "away", () => Effect.void)
       yield* organ(
         "expired room cleanup",
-        cleanUp(registry, Effect.map(run.cleanUp(sql.cleanUp), ([row]) => Number(row!["count"])))
+        cleanUp(registry, Effect.map(run.cleanUp(sql.cleanUp(versions)), ([row]) => Number(row!["count"])))
       )
 
       return {
@@ -138,7 +139,8 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         rooms: {
           groups: Effect.flatMap(run.journal(sql.groups), (rows) => asGroups(rows.map(({ name }) => name))),
           transfer: (transfer) => Effect.map(run.append(sql.transfer(transfer)), ([row]) => row!["count"] === 1),
-          due: (query) => Effect.flatMap(run.listings(sql.due(query)), asDue),
+          due: (query) =>
+            lifetimeMs === null ? Effect.succeed([]) : Effect.flatMap(run.listings(sql.due(query)), asDue),
           names: (query) =>
             Effect.flatMap(run.listings(sql.names(query)), (rows) => asNames(rows.map(({ room }) => room))),
           listed: (accountId) =>

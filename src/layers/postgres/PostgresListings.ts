@@ -58,6 +58,13 @@ export const listingStatementsOf = (quote: (text: string) => string, cluster: st
       )`
   },
 
+  /** Whether the room `own` is listed by one of these versions of the game. */
+  isListed: (versions: ReadonlyArray<number>): string => `
+    EXISTS (
+      SELECT FROM hostless_rooms WHERE (cluster, shard_group, room) = (${cluster}, own.shard_group, own.room)
+        AND split_part(shard_group, '-', 1) IN (${versions.map((version) => `'v${version}'`)})
+    )`,
+
   due: ({ after, group, untilMs }: DueQuery): string => `
     SELECT wake_at::float8 AS "wakeAtMs", room FROM hostless_rooms
     WHERE (cluster, shard_group) = (${cluster}, ${quote(group)}) AND wake_at <= ${untilMs}

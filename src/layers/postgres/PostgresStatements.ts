@@ -10,6 +10,7 @@
  * publish data that the replica lacks. Instead, each runner's journal writes queue behind its own lock, and registry changes
  * behind their row. Only the first is stuck, and the rest time out.
  */
+import { copiesListedFromMs } from "../../protocol/ExpiredCopy.ts"
 import {
   duePerPage,
   type JournalRow,
@@ -56,7 +57,7 @@ const appendingOf = (
 ) => {
   // A room counts as written at the end of its lifetime, so that no runner of any release deletes it in its sleep.
   const writtenOf = ({ listing }: JournalRow): string =>
-    lifetimeMs === null || listing?.wakeAtMs === null
+    lifetimeMs === null || listing?.wakeAtMs === null || (listing?.wakeAtMs ?? 0) >= copiesListedFromMs
       ? "now()"
       : `greatest(now() + interval '${lifetimeMs} ms', to_timestamp(${(listing?.wakeAtMs ?? 0) / 1_000}))`
 
@@ -91,6 +92,23 @@ const appendingOf = (
   }
 }
 
+/** `isSpared` is a condition on the room `own`, or null if the game has no listings. */
+const cleaningUp = (cluster: string, isSpared: string | null): string => `
+  WITH expired AS MATERIALIZED (
+    SELECT shard_group, room FROM hostless_journal AS own
+    WHERE cluster = ${cluster} AND (SELECT pg_try_advisory_xact_lock(hashtext(${cluster}), -1))
+    GROUP BY 1, 2 HAVING max(written) < now() - interval '${keptDays} days'
+      ${isSpared !== null ? `AND NOT ${isSpared}` : ""}
+    LIMIT ${roomsPerCleanup}
+  ),
+  deleted AS (DELETE FROM hostless_journal WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))
+  ${
+  isSpared !== null
+    ? `, unlisted AS (DELETE FROM hostless_rooms WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))`
+    : ""
+}
+  SELECT count(*)::integer FROM expired`
+
 /**
  * The statements of one runner. `quote` makes a string literal, and `runner` is unique to this process. `lifetimeMs` is
  * null if the game keeps no time, and so has no listings.
@@ -109,7 +127,7 @@ export const statementsOf = (
     LOCK hostless_journal IN ROW EXCLUSIVE MODE;
     LOCK hostless_registry IN SHARE MODE;`
   const listings = listingStatementsOf(quote, cluster)
-  const appending = appendingOf(quote, cluster, lifetimeMs, listings.written)
+  const appending = appendingOf(quote, cluster, lifetimeMs, hasListings ? listings.written : () => "")
 
   return {
     /** The registry, or null in its place if it still has this version. */
@@ -196,19 +214,11 @@ export const statementsOf = (
       INSERT INTO hostless_journal VALUES (${cluster}, '', ${quote(runner)}, 0, 0, false, 0, '');
       DELETE FROM hostless_journal WHERE (cluster, shard_group, room) = (${cluster}, '', ${quote(runner)})`,
 
-    /** Deletes some expired rooms and returns their `count`. Does nothing while another runner is doing so. */
-    cleanUp: `
-      WITH expired AS MATERIALIZED (
-        SELECT shard_group, room FROM hostless_journal
-        WHERE cluster = ${cluster} AND (SELECT pg_try_advisory_xact_lock(hashtext(${cluster}), -1))
-        GROUP BY 1, 2 HAVING max(written) < now() - interval '${keptDays} days' LIMIT ${roomsPerCleanup}
-      ),
-      deleted AS (DELETE FROM hostless_journal WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))
-      ${
-      hasListings
-        ? `, unlisted AS (DELETE FROM hostless_rooms WHERE cluster = ${cluster} AND (shard_group, room) IN (TABLE expired))`
-        : ""
-    }
-      SELECT count(*)::integer FROM expired`
+    /**
+     * Deletes some expired rooms and returns their `count`. Does nothing while another runner is doing so. The database's
+     * clock may be wrong, so it spares the listed rooms of `versions`, which runners end in a way that can be undone.
+     */
+    cleanUp: (versions: ReadonlyArray<number>): string =>
+      cleaningUp(cluster, hasListings ? listings.isListed(versions) : null)
   }
 }

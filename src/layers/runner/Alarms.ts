@@ -4,7 +4,7 @@
  */
 import { Effect } from "effect"
 import { keepsTime } from "../../core/RoomTime.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { duePerPage, type DueRoom } from "../../protocol/Registry.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
@@ -17,6 +17,8 @@ export const everyMs = 1_000
 /** Rooms wake this early, so that their ticks reach the deadline on time. It must be less than `Sleep.restMs`. */
 const aheadMs = 2_000
 const pagesPerLook = 8
+/** Rooms that fell due within this time do not wait behind a backlog, such as thousands of suspended rooms. */
+const recentMs = 10_000
 const wakesAtOnce = 3
 /** Delay for a room that was refused for a lasting reason, such as a failed migration. */
 const retryAfterMs = 30_000
@@ -53,19 +55,24 @@ export const make = (
       { concurrency: wakesAtOnce, discard: true }
     )
 
+  /** Returns where the next page begins: null after the last one, and undefined if the storage does not answer. */
+  const wakePage = Effect.fnUntraced(function*(from: string, after: DueRoom | null) {
+    const query = { group: from, untilMs: Math.round(wallMs()) + aheadMs, after }
+    const due = yield* storing.rooms("journal", (all) => all.due(query))
+    if (due === null) return undefined
+    const wanted = due.filter(({ room, wakeAtMs }) => supervisor.retries.asleepUntilMs(room, wakeAtMs) <= wallMs())
+    yield* ring(wanted.map(({ room }) => room))
+    return due[duePerPage - 1] ?? null
+  })
+
   const wakeDue = Effect.fnUntraced(function*(from: string) {
-    for (let page = 0; page < pagesPerLook; page++) {
-      const query = { group: from, untilMs: Math.round(wallMs()) + aheadMs, after: cursors.get(from) ?? null }
-      const due = yield* storing.rooms("journal", (all) => all.due(query))
-      if (due === null) return
-      cursors.set(from, due[duePerPage - 1] ?? null)
-      yield* ring(
-        due.filter(({ room, wakeAtMs }) => supervisor.retries.asleepUntilMs(room, wakeAtMs) <= wallMs()).map((
-          { room }
-        ) => room)
-      )
-      if (due.length < duePerPage) return
+    const [sinceMs, beganMs] = [Math.round(wallMs()) - recentMs, nowMs()]
+    for (let page = 0; page < pagesPerLook && nowMs() - beganMs < everyMs; page++) {
+      const next = yield* wakePage(from, cursors.get(from) ?? null)
+      if (next !== undefined) cursors.set(from, next)
+      if (next == null) return
     }
+    if (cursors.get(from)!.wakeAtMs < sinceMs) yield* wakePage(from, { wakeAtMs: sinceMs, room: mainRoom })
   })
 
   const wakeOrphans = Effect.fnUntraced(function*(from: string, lists: OutboxIndex) {

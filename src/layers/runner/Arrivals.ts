@@ -30,7 +30,7 @@ export const outdated = new PlacementError({
   detail: "This room has moved to a newer version of the game."
 })
 
-const answered = <A>(request: Effect.Effect<A | null>): Effect.Effect<A, PlacementError> =>
+export const answered = <A>(request: Effect.Effect<A | null>): Effect.Effect<A, PlacementError> =>
   Effect.filterOrFail(request, (found): found is A => found !== null, () => away)
 
 /** The extra number makes gateways replace the sealed state that they hold. */

@@ -8,12 +8,13 @@ import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as RoomCalling from "../cluster/RoomCalling.ts"
+import { unloadable } from "../cluster/RoomEntity.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 import type { Versions } from "./Versions.ts"
-import { unloadable, type Wake } from "./Waking.ts"
+import type { Wake } from "./Waking.ts"
 
 const offerWithinMs = 500
 const askStandbyEveryMs = 2

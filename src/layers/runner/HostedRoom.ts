@@ -9,6 +9,7 @@ import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../core/sequencer/Lifecy
 import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import * as Sleep from "../../core/sequencer/Sleep.ts"
+import { isExpiring } from "../../core/sleep/Expiry.ts"
 import { Audience } from "../../core/standby/Audience.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -41,6 +42,10 @@ export class HostedRoom {
   isPaused = false
   /** The event at which the room was restored from the journal after it had lost its owner and standby. */
   restoredAtSeq: number | undefined
+  /** Set while the room is expiring, once its stored state has been copied (see `ExpiredRows`). */
+  isCopied = false
+  /** Set once a copy of the shard has left the room out. Its events then wait for the journal. */
+  isOmitted = false
   private readonly sequencer: Sequencer
   private readonly hostedAtMs: number
 
@@ -62,7 +67,12 @@ export class HostedRoom {
    */
   get needsWrite(): boolean {
     const { journal, shard, state } = this
+    if (this.needsCopy) return false
     return journal.lacks(state) && (state.sealed === undefined || shard.isReplicated(state.room))
+  }
+
+  get needsCopy(): boolean {
+    return !this.isCopied && isExpiring(this.context.game, this.state)
   }
 
   /** Whether the room has stopped ticking, to be unloaded. Call it on every tick. */
@@ -94,6 +104,7 @@ export class HostedRoom {
     // A step without events announces a new room.
     if (events.length === 0 && proposal.drafts.length > 0 && this.shard.rooms.has(proposal.room)) return
     this.state = state!
+    this.isCopied &&= isExpiring(this.context.game, this.state)
     for (const event of events) {
       if (event._tag === "tick") this.context.counters.inputsApplied += event.inputs.length
       this.journal.push(event)

@@ -11,16 +11,16 @@ import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId, type Seq } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { type JournalRow, shardCount } from "../../protocol/Registry.ts"
-import { hasMoved, restore } from "./RoomJournal.ts"
+import { duePerPage, type JournalRow, type NamesQuery, shardCount } from "../../protocol/Registry.ts"
+import { shardOf } from "../cluster/Ring.ts"
+import { hasMoved, isReserved, reservedName, restore } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 const readRooms = bodyReader(Schema.Array(RoomId))
 const readsAtOnce = 4
 
-/** Typed names are lower-cased, which turns this letter into another, so no room has this name. */
-const nameOf = ({ shard }: Pick<OwnedShard, "shard">): RoomId => `\u00d8utbox-${shard}` as RoomId
+const nameOf = ({ shard }: Pick<OwnedShard, "shard">): RoomId => reservedName(`utbox-${shard}`)
 
 interface List {
   /** The listed rooms that this runner cannot load. */
@@ -106,10 +106,30 @@ export class OutboxIndex {
   }
 
   private stored(group: string, shard: number): Effect.Effect<ReadonlyArray<RoomId> | null> {
-    return Effect.map(
-      this.storing.journal(group, nameOf({ shard })),
-      (rows) => rows && (rows.length === 0 ? [] : readRooms(rows.at(-1)!.bytes) ?? [])
-    )
+    return Effect.flatMap(this.storing.journal(group, nameOf({ shard })), (rows) => {
+      const rooms = rows && (rows.length === 0 ? [] : readRooms(rows.at(-1)!.bytes))
+      return rows !== null && rooms === null ? this.rebuilt(group, shard) : Effect.succeed(rooms)
+    })
+  }
+
+  /** Replaces a damaged list with all of the shard's rooms, since any of them may have waiting effects. */
+  private rebuilt(group: string, shard: number): Effect.Effect<ReadonlyArray<RoomId> | null> {
+    return Effect.gen(this, function*() {
+      const { hasRooms, rooms: ask } = this.storing
+      const rooms: Array<RoomId> = []
+      for (let after: RoomId | null | undefined = hasRooms ? null : undefined; after !== undefined;) {
+        const query: NamesQuery = { group, isUnfinished: false, after }
+        const names: ReadonlyArray<RoomId> | null = yield* ask("journal", (all) => all.names(query))
+        if (names === null) return null
+        rooms.push(...names.filter((name) => !isReserved(name) && shardOf(group, name) === shard))
+        after = names[duePerPage - 1]
+      }
+      const result = hasRooms
+        ? "every room of the shard is checked"
+        : "its effects wait until a client opens their room"
+      yield* Effect.annotateLogs(Effect.logError("a list of waiting effects is damaged"), { group, shard, result })
+      return rooms
+    })
   }
 
   private read(shard: OwnedShard): Effect.Effect<List | undefined> {

@@ -2,14 +2,16 @@
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvent } from "../../core/codec/Weight.ts"
+import { attempt, Failed } from "../../core/faults/TimeLimit.ts"
 import { after } from "../../core/journal/Recorded.ts"
-import type { RoomState } from "../../core/Room.ts"
+import { apply, type RoomState } from "../../core/Room.ts"
 import { listingOf } from "../../core/sequencer/Sleep.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { blocked, load, type Loaded } from "../../games/Load.ts"
 import { type Event, RoomSnapshot } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import type { Epoch } from "../../protocol/Ids.ts"
+import type { Epoch, RoomId } from "../../protocol/Ids.ts"
+import type { Listing } from "../../protocol/Listing.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { type JournalRow, movedEpoch } from "../../protocol/Registry.ts"
 
@@ -18,23 +20,40 @@ const snapshotEvery = 600
 
 const readSnapshot = bodyReader(RoomSnapshot)
 
+/** Typed names are lower-cased, which turns this letter into another, so no room's name begins with it. */
+const reserved = "\u00d8"
+/** A name for rows that are not a room's. */
+export const reservedName = (rest: string): RoomId => `${reserved}${rest}` as RoomId
+export const isReserved = (name: RoomId): boolean => name.startsWith(reserved)
+
+/** Throws if the event succeeded on its host but fails here. In a log of an earlier release, a failure ends the room. */
+const replayed = (game: AnyGame, state: RoomState, event: Event): RoomState => {
+  if (event.seq !== state.seq + 1) return state
+  const next = state.isTried === true ? apply(game, state, event, state.reign) : after(game, state, event)
+  return typeof next === "string" ? { ...state, seq: event.seq } : next
+}
+
 /** Rebuilds a room from its last snapshot and the consecutive events after it. */
 export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded => {
   if (rows.length === 0) return { _tag: "absent" }
   const [first, ...rest] = rows.slice(rows.findLastIndex(({ isSnapshot }) => isSnapshot))
-  let state = first!.isSnapshot ? readSnapshot(first!.bytes) : null
+  const state = first!.isSnapshot ? readSnapshot(first!.bytes) : null
   if (state === null) return blocked(first!.isSnapshot ? "its snapshot cannot be decoded" : "its snapshot is missing")
   const snapshot = load(game, state)
   if (snapshot._tag !== "ready" || rest.length === 0) return snapshot
+  const events: Array<Event> = []
   for (const { bytes, epoch, seq } of rest) {
     if (epoch !== first!.epoch) break
     const read = logsCodec(game.Input).unpack(bytes)
     if (read instanceof Unreadable) {
       return blocked(`its events up to ${seq} are damaged or do not match the Input schema`)
     }
-    for (const event of read.logs[0]!.events) if (event.seq === state.seq + 1) state = after(game, state, event)
+    events.push(...read.logs[0]!.events)
   }
-  return load(game, state)
+  const last = attempt(() => events.reduce((now, event) => replayed(game, now, event), state), "long")
+  if (!(last instanceof Failed)) return load(game, last)
+  const cause = last.thrown instanceof Error ? `: ${last.thrown.message}` : ""
+  return blocked(`these rules fail to replay its events after ${state.seq}${cause}`)
 }
 
 /** Whether the room has moved to another version. The rows before the mark are its last ones in this version. */
@@ -46,9 +65,21 @@ export const wholeState = (rows: ReadonlyArray<JournalRow>): RoomState | null =>
   return last?.isSnapshot ? readSnapshot(last.bytes) : null
 }
 
-/** The listing to store with a state. A sealed room keeps its last one until it moves. */
+export const listingAt = (wakeAtMs: number | null): Listing => ({
+  wakeAtMs,
+  deadlineAtMs: null,
+  stage: null,
+  players: []
+})
+
+/**
+ * The listing to store with a state. A sealed room keeps its last one until it moves. A room that keeps no time is listed
+ * only while it is suspended, so that the Raft storage does not evict it.
+ */
 const listed = (game: AnyGame, state: RoomState): Pick<JournalRow, "listing"> =>
-  state.time === undefined || state.sealed !== undefined ? {} : { listing: listingOf(game, state) }
+  state.sealed !== undefined
+    ? {}
+    : { listing: state.time ? listingOf(game, state) : listingAt(state.ended ? null : state.suspended?.atMs ?? null) }
 
 export const snapshotRow = (game: AnyGame, shard: number, epoch: Epoch, state: RoomState): JournalRow => ({
   room: state.room,

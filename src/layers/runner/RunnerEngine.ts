@@ -3,9 +3,9 @@ import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import { Membership } from "../../core/standby/Membership.ts"
+import { load } from "../../games/Load.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
-import { guard } from "../../protocol/Validation.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -71,6 +71,7 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
   const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
   const [group, handler] = [groupOf(game), yield* EffectHandler]
   const { address, port } = links.place
+  const logRefusal = StateAudit.refusals(game)
   const measure = yield* ClusterMetrics.make
   return {
     game,
@@ -91,9 +92,10 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
     counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
     nowMs: post.nowMs,
     wallMs: post.wallMs,
-    isState: guard(game.State),
+    isValid: (state) => load(game, state)._tag === "ready",
     isThere: (peer) => post.health.get(peer) === "up",
     reject: StateAudit.rejecting(game, links, post.run),
+    refused: (state) => post.run(logRefusal(state)),
     unloaded: ({ ended, room, sealed, why }) => {
       if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
       else if (!ended && sealed === undefined) measure("passivations", 1)

@@ -11,6 +11,7 @@ import { logsCodec } from "../../core/codec/Logs.ts"
 import type { Proposal } from "../../core/faults/Trial.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
 import { Copies } from "../../core/standby/Copies.ts"
+import { oversized } from "../../core/standby/CopySize.ts"
 import type { Membership } from "../../core/standby/Membership.ts"
 import { MoveTiming } from "../../core/standby/MoveTiming.ts"
 import { OwnedShard } from "../../core/standby/OwnedShard.ts"
@@ -41,7 +42,7 @@ export interface RunnerContext extends RoomContext {
   /** The linked gateways that run this game version. */
   readonly gateways: Set<PeerId>
   readonly measure: Measure
-  readonly isState: (state: unknown) => boolean
+  readonly isValid: (state: RoomState) => boolean
   /** The event with which this runner continues a room. */
   readonly reigned: (state: RoomState, reign: ReignRef, cause: ReignCause) => Draft
   /** Whether an event must be in the journal before clients see it. */
@@ -50,7 +51,9 @@ export interface RunnerContext extends RoomContext {
   readonly released: (state: RoomState, ageMs: number) => void
   /** Called with a room's last state when it leaves memory. */
   readonly unloaded: (state: RoomState) => void
-  readonly reject: (peer: PeerId, detail: string, snapshots?: ReadonlyArray<RoomState>) => void
+  readonly reject: (peer: PeerId, detail: string) => void
+  /** Logs why a snapshot is invalid. */
+  readonly refused: (state: RoomState) => void
 }
 
 export class Shards {
@@ -222,16 +225,20 @@ export class Shards {
 
   // ---------------------------------------------------------------- other runners
 
-  copy(from: PeerId, { epoch, rooms, shard, step, to, turn }: ShardMessageOf<"copy">): void {
-    const { group, isState, reject } = this.context
+  copy(from: PeerId, { epoch, omitted = [], rooms, shard, step, to, turn }: ShardMessageOf<"copy">): void {
+    const { group, isValid, refused, reject } = this.context
     if (to !== this.self || !this.follows(from, shard, epoch)) return
-    if (
-      !rooms.every((state) => isState(state.game) && wear(state) <= wornMax && shardOf(group, state.room) === shard)
-    ) {
-      return reject(from, "an invalid room", rooms)
+    if (rooms.some(({ room }) => shardOf(group, room) !== shard)) return reject(from, "a room of another shard")
+    const copy = { epoch, turn, step, rooms: new Map<RoomId, RoomState>(), omitted: new Set(omitted) }
+    for (const state of rooms) {
+      if (isValid(state) && wear(state) <= wornMax) copy.rooms.set(state.room, state)
+      else {
+        copy.omitted.add(state.room)
+        refused(state)
+      }
     }
     if (rooms.length > 0) this.context.membership.isUsed = true
-    this.copies.keep(shard, { epoch, turn, step, rooms: new Map(rooms.map((state) => [state.room, state])) })
+    this.copies.keep(shard, copy)
     this.unconfirmed.add(shard)
   }
 
@@ -335,7 +342,7 @@ export class Shards {
   }
 
   private readonly isKept = ({ room, seq }: RoomState): boolean =>
-    !this.context.waitsForJournal || this.rooms.get(room)!.journal.kept >= seq
+    (!this.context.waitsForJournal && !this.rooms.get(room)!.isOmitted) || this.rooms.get(room)!.journal.kept >= seq
 
   private replicate(owned: OwnedShard, nowMs: number): void {
     const { membership, post, released } = this.context
@@ -343,6 +350,8 @@ export class Shards {
     owned.send(nowMs, (to, next) => {
       if (next !== null) this.toStandbys.add(to, epoch, next.events, next.state, next.step)
       else if (post.health.get(this.peerOf(to)) === "up") {
+        const omitted = oversized([...rooms.values()])
+        for (const room of omitted) this.rooms.get(room)!.isOmitted = true
         post.send(this.peerOf(to), {
           _tag: "copy",
           to,
@@ -350,7 +359,8 @@ export class Shards {
           epoch,
           turn,
           step: owned.step,
-          rooms: [...rooms.values()]
+          rooms: [...rooms.values()].filter(({ room }) => !omitted.includes(room)),
+          ...(omitted.length > 0 && { omitted })
         })
       }
     })

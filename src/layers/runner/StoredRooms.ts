@@ -15,7 +15,9 @@ import type { Answering } from "../cluster/RoomList.ts"
 import * as Alarms from "./Alarms.ts"
 import * as Arrivals from "./Arrivals.ts"
 import * as Departures from "./Departures.ts"
+import * as ExpiredRows from "./ExpiredRows.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
+import * as Retention from "./Retention.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 import * as Sweeping from "./Sweeping.ts"
@@ -79,7 +81,9 @@ export const start = Effect.fnUntraced(
     const { game, group, undoVersion } = context
     const versions = yield* Versions.make(context, storing)
     const arrivals = yield* Arrivals.make(context, storing, versions, index)
-    const wake = yield* Waking.make(context, shards, storing, arrivals)
+    const expired = ExpiredRows.make(context, shards, storing, index)
+    const wake = yield* Waking.make(context, shards, storing, arrivals, expired)
+    yield* Retention.start(context, shards, { expired, versions, wake })
     const sweeping = yield* Sweeping.make(context, shards, storing, versions, arrivals)
     yield* organ("room sweep", paced(Sweeping.everyMs, Sweeping.everyMs, sweeping.look))
     const departures = yield* Departures.make(context, shards, storing, { index, versions, wake })

@@ -11,7 +11,7 @@ import { duePerPage } from "../../protocol/Registry.ts"
 import { ClusterStorage } from "../../services/ClusterStorage.ts"
 import { shardOf, versionOf } from "../cluster/Ring.ts"
 import type { Arrivals } from "./Arrivals.ts"
-import { hasMoved, restore, snapshotRow, wholeState } from "./RoomJournal.ts"
+import { hasMoved, isReserved, restore, snapshotRow, wholeState } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 import type { Versions } from "./Versions.ts"
@@ -58,7 +58,7 @@ export const make = Effect.fnUntraced(
       const each = (room: RoomId): Effect.Effect<boolean, unknown> => {
         const shard = fresh.find((one) => one.shard === shardOf(group, room))
         const isDue = (): boolean => shards.owned.get(shard!.shard) === shard && !shards.rooms.has(room)
-        return shard === undefined
+        return shard === undefined || isReserved(room)
           ? Effect.succeed(false)
           : shards.roomLocks.hold(room, Effect.suspend(() => isDue() ? visit(shard, room) : Effect.succeed(false)))
       }

@@ -15,9 +15,10 @@ import { Capacity } from "../../services/Capacity.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { shardOf, versionOf } from "../cluster/Ring.ts"
-import { away, failedOpening } from "../cluster/RoomEntity.ts"
+import { away, failedOpening, unloadable } from "../cluster/RoomEntity.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import { type Arrivals, outdated } from "./Arrivals.ts"
+import type { ExpiredRows } from "./ExpiredRows.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import { hasMoved, restore, wholeState } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
@@ -34,12 +35,6 @@ const storageFull = new PlacementError({
   detail: "The Raft storage is full of sleeping rooms. Close some, or use PostgreSQL."
 })
 
-/** Players see this, so the cause goes only to the log. Every released client knows the reason `migration`. */
-export const unloadable = new PlacementError({
-  reason: "migration",
-  detail: "The server cannot load this room. The saved match has been kept, and the server's log says why."
-})
-
 /**
  * Opens a new room if there is none, unless `options` is undefined. Null means the game's defaults. To `close` a room
  * that cannot be loaded, it opens an empty one in its place.
@@ -51,7 +46,7 @@ export type Wake = (
 ) => Effect.Effect<HostedRoom, PlacementError>
 
 export const make = Effect.fnUntraced(
-  function*(context: RunnerContext, shards: Shards, storing: Storing, arrivals: Arrivals) {
+  function*(context: RunnerContext, shards: Shards, storing: Storing, arrivals: Arrivals, expired: ExpiredRows) {
     const { game, group, measure, nowMs, supervisor } = context
     const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
@@ -126,6 +121,9 @@ export const make = Effect.fnUntraced(
         }
         const own = stored._tag === "ready" ? stored.state : null
         const isHere = own !== null && !own.ended && !isMoved
+        const recover = Effect.filterOrFail(expired.recover(shard, room, own), mayHost, () => away)
+        const followsExpiry = isHere && own.sealed === undefined && own.predecessor?.why === "expired"
+        if (followsExpiry) return shards.resume(shard, (yield* recover) ?? own)
         if (isHere && own.sealed === undefined) return shards.resume(shard, own)
         const arrived = yield* isHere
           ? arrivals.reclaim(shard, rows, own)
@@ -136,6 +134,9 @@ export const make = Effect.fnUntraced(
             : yield* away
         }
         if (isMoved) return yield* Effect.zipRight(isNewest() ? warnOfMove : Effect.void, outdated)
+        const mayHaveExpired = keepsTime(game) || (own?.why ?? own?.predecessor?.why) === "expired"
+        const recovered = mayHaveExpired ? yield* recover : null
+        if (recovered !== null) return shards.resume(shard, recovered)
         if (options === undefined) return yield* refuse("no-room")
         const isFull = keepsTime(game) && (yield* storing.rooms("journal", (all) => all.isFull))
         if (isFull === null || !mayHost()) return yield* away

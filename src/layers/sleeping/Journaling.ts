@@ -1,6 +1,7 @@
 /** Keeps a node's journal and its sleeping rooms consistent: at start-up, and when a room ends. */
 import { Effect, Schedule } from "effect"
 import type { RoomState } from "../../core/Room.ts"
+import * as Expiry from "../../core/sleep/Expiry.ts"
 import { markOf, wasPlayed } from "../../core/sleep/Marks.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -21,7 +22,7 @@ export const make = Effect.fnUntraced(
   function*(stored: SleepStore, mayBeStale: boolean, onEnd: (room: RoomId) => void) {
     const [game, journal, clock] = yield* Effect.all([CurrentGame, Journal, Effect.clock])
     const run = yield* runner("ends of sleeping rooms")
-    const { index, outranks } = stored
+    const { index, outranks, unexpired } = stored
 
     const end = (mark: Mark): void => {
       const file = stored.end(mark)
@@ -37,6 +38,17 @@ export const make = Effect.fnUntraced(
       end({ room, reign, seq, seed, ...(why && { why }), version, openedAtMs, isSuccessor })
     }
 
+    /** Stores the room's previous state if it has begun to expire. */
+    const track = (state: RoomState): void => {
+      const isExpiring = Expiry.isExpiring(game, state)
+      if (!isExpiring && !state.ended) return void unexpired.set(state.room, state)
+      const before = unexpired.get(state.room)
+      unexpired.delete(state.room)
+      if (!isExpiring || before?.seed !== state.seed) return
+      const copy = Expiry.copyOf(game, game.version, before, Expiry.latestMs(state, clock.unsafeCurrentTimeMillis()))
+      if (copy !== null) run(Effect.retry(stored.keepExpired(copy), Schedule.spaced(retryEveryMs)))
+    }
+
     journal.found.ends.forEach(ended)
     const rooms: Array<RoomState> = []
     for (const state of journal.found.rooms) {
@@ -46,15 +58,18 @@ export const make = Effect.fnUntraced(
       if (latest === undefined || outranks(markOf(game.version, state), latest)) rooms.push(state)
       else journal.release?.(state.room)
     }
+    rooms.forEach(track)
 
     const replicas: JournalService = {
       ...journal,
       found: { ...journal.found, rooms, isWhole: journal.found.isWhole && stored.isWhole },
       append: (state, event) => {
+        track(state)
         journal.append(state, event)
         if (state.ended && wasPlayed(state)) end(markOf(game.version, state))
       },
       conclude: (head) => {
+        unexpired.delete(head.room)
         journal.conclude(head)
         ended(head)
       }

@@ -32,7 +32,8 @@ export const received = (game: AnyGame, bytes: Uint8Array): Effect.Effect<Sleepe
 export const headOf = ({ reign, room, seed, seq, why }: Mark) => ({ room, reign, seq, seed, ...(why && { why }) })
 
 /** Takes a room out of memory and out of the journal. */
-export const evict = ({ context }: Host, room: RoomId): void => {
+export const evict = ({ context, stored }: Parts, room: RoomId): void => {
+  stored.unexpired.delete(room)
   context.rooms.evict!(room)
   context.journal.release?.(room)
   context.buffers.delete(room)

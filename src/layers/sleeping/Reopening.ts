@@ -2,8 +2,8 @@
 import type { RoomState } from "../../core/Room.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { load } from "../../games/Load.ts"
 import { migrate } from "../../games/Migrate.ts"
-import { contentCheck } from "../../games/StateProblems.ts"
 
 /** Why a sleeping room stays closed. `detail` names the room. Players get it only up to its first colon. */
 export interface Barred {
@@ -23,6 +23,8 @@ export const reopened = (game: AnyGame, version: number, state: RoomState): Room
     const migrated = migrate(game, version, state)
     return typeof migrated === "string" ? barred(migrated) : migrated
   }
-  const problem = contentCheck(game)(state.game)
-  return problem === null ? state : barred(`${saved}, whose State has changed without a new version: ${problem}.`)
+  const loaded = load(game, state)
+  return loaded._tag !== "blocked"
+    ? state
+    : barred(`${saved}, whose State has changed without a new version: ${loaded.reason}.`)
 }

@@ -3,14 +3,18 @@
  * outranks it, so copies may arrive from any node, in any order and any number of times.
  */
 import { Effect } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import * as Expiry from "../../core/sleep/Expiry.ts"
 import { eventsLost, type Outranks } from "../../core/sleep/Marks.ts"
 import { SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Mark, Sleeper } from "../../protocol/Sleeper.ts"
 import type { JournalError, JournalService } from "../../services/Journal.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
+import * as ExpiredFiles from "./ExpiredFiles.ts"
 import type { Barred } from "./Reopening.ts"
 import * as Scanning from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
@@ -42,6 +46,19 @@ const retiring = (disk: Disk, game: AnyGame) =>
     return stays
   })
 
+/** The copy to keep before an expired room's end replaces its file: the one that came with the end, or else that file. */
+const copyFor = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, end: File, before?: Scanning.Files) {
+  const { room, savedAtMs, seed } = end.sleeper
+  const sent = SleeperFile.copyIn(end.bytes, 1)
+  if (sent?.state.room === room && sent.state.seed === seed) return sent
+  const old = before?.sleeper?.seed === seed ? SleeperFile.decode(yield* disk.read(before.name)) : "none"
+  return typeof old === "string" ? null : old.state && Expiry.copyOf(game, old.sleeper.version, old.state, savedAtMs)
+})
+
+/** Whether the file shows that its room has outlived the copy. */
+const supersedes = (game: AnyGame, { sleeper, state }: File, copy: ExpiredFiles.Entry): boolean =>
+  sleeper.seq > copy.seq && sleeper.why !== "expired" && (state === null || !Expiry.isExpiring(game, state))
+
 export const open = Effect.fnUntraced(
   function*(disk: Disk, game: AnyGame, outranks: Outranks, journal: JournalService["found"]) {
     const clock = yield* Effect.clock
@@ -57,6 +74,7 @@ export const open = Effect.fnUntraced(
     const waiting = Waiting.make(game, index, journal.unmigrated ?? [])
     const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
     const retire = retiring(disk, game)
+    const expired = yield* ExpiredFiles.open(disk, game, names)
     let number = found.lastNumber
 
     const withFiles = <A>(room: RoomId, use: (key: string) => Effect.Effect<A, JournalError>) => {
@@ -68,20 +86,29 @@ export const open = Effect.fnUntraced(
     const write = Effect.fnUntraced(function*(key: string, file: File) {
       const { sleeper } = file
       const before = files.get(key)
+      const isExpiry = sleeper.ended && sleeper.why === "expired" && !outranks(before?.sleeper ?? sleeper, sleeper)
+      const copy = isExpiry ? yield* copyFor(disk, game, file, before) : null
+      if (copy !== null) yield* expired.keep(copy)
       if (!wins(sleeper, before?.sleeper)) return
+      const { bytes } = isExpiry ? SleeperFile.ofEnd(sleeper) : file
       const { name } = SleeperFile.named(key, sleeper.version, ++number)
-      yield* Effect.tapError(appendSynced(disk, name, file.bytes), () => Effect.ignore(disk.remove(name)))
+      yield* Effect.tapError(appendSynced(disk, name, bytes), () => Effect.ignore(disk.remove(name)))
       const others = before?.others ?? []
       files.set(key, { sleeper, name, others })
       if (wins(sleeper, index.get(sleeper.room))) index.set(sleeper)
       if (before !== undefined && (yield* retire(before, file))) {
         files.set(key, { sleeper, name, others: [...others, before.name] })
       }
+      const kept = expired.find(sleeper)
+      if (kept !== undefined && supersedes(game, file, kept)) yield* expired.remove(kept)
     })
 
     const read = Effect.fnUntraced(function*(room: RoomId, key: string) {
       const [sleeper, stored] = [index.get(room), files.get(key)]
-      if (sleeper?.ended === true) return SleeperFile.ofEnd(sleeper)
+      if (sleeper?.ended === true) {
+        const kept = expired.find(sleeper)
+        return SleeperFile.ofEnd(sleeper, kept && (yield* expired.read(kept.name)))
+      }
       if (sleeper === undefined || stored === undefined) return null
       const file = SleeperFile.decode(yield* disk.read(stored.name))
       if (typeof file !== "string") return { ...file, sleeper }
@@ -103,6 +130,10 @@ export const open = Effect.fnUntraced(
     return {
       index,
       outranks,
+      expired,
+      /** The latest state of each awake room that is not expiring. */
+      unexpired: new Map<RoomId, RoomState>(),
+      keepExpired: (copy: ExpiredCopy) => withFiles(copy.state.room, () => expired.keep(copy)),
       /** The names of the directory's other files at start-up. */
       strays: names.filter((name) => SleeperFile.parseName(name) === null),
       isWhole: [...files.values()].every(({ sleeper }) => sleeper !== null),
@@ -128,13 +159,11 @@ export const open = Effect.fnUntraced(
         return SleeperFile.ofEnd(sleeper)
       },
       /** Removes what is left of the rooms that ended long ago. */
-      tidy: Effect.suspend(() =>
-        Effect.forEach(
-          index.forgotten(clock.unsafeCurrentTimeMillis()),
-          (sleeper) => withFiles(sleeper.room, (key) => forget(sleeper, key)),
-          { discard: true }
-        )
-      )
+      tidy: Effect.gen(function*() {
+        const wallMs = clock.unsafeCurrentTimeMillis()
+        for (const copy of expired.outdated(wallMs)) yield* withFiles(copy.room, () => expired.remove(copy))
+        for (const sleeper of index.forgotten(wallMs)) yield* withFiles(sleeper.room, (key) => forget(sleeper, key))
+      })
     }
   }
 )

@@ -7,6 +7,7 @@ import { markOf } from "../../core/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { RoomSnapshot } from "../../protocol/Event.ts"
+import { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -20,9 +21,9 @@ export interface SleeperFile {
   readonly bytes: Uint8Array
 }
 
-const [readSleeper, readState] = [bodyReader(Sleeper), bodyReader(RoomSnapshot)]
+const [readSleeper, readState, readCopy] = [bodyReader(Sleeper), bodyReader(RoomSnapshot), bodyReader(ExpiredCopy)]
 
-const encode = (...records: ReadonlyArray<unknown>): Uint8Array =>
+export const encode = (...records: ReadonlyArray<unknown>): Uint8Array =>
   new FrameWriter().write(records.map((record) => ({ kind: 1, body: encodeBody(record, "msgpack") })))
 
 /** `torn`: the file is incomplete, as after a crash during its write. */
@@ -64,7 +65,17 @@ export const ofState = (game: AnyGame, state: RoomState, wallMs: number): Sleepe
 export const endOf = (game: AnyGame, mark: Mark, wallMs: number): Sleeper =>
   sleeperOf(game, { ...mark, ended: true, version: game.version }, wallMs, null)
 
-export const ofEnd = (sleeper: Sleeper): SleeperFile => ({ sleeper, state: null, bytes: encode(sleeper) })
+/** Between nodes, the end of an expired room carries the room's copy as a second record, which 0.4.0 ignores. */
+export const ofEnd = (sleeper: Sleeper, copy: ExpiredCopy | null = null): SleeperFile => {
+  const both = copy && encode(sleeper, copy)
+  return { sleeper, state: null, bytes: both !== null && both.length <= fileBytesMax ? both : encode(sleeper) }
+}
+
+/** Null unless the record at this position is a valid copy. */
+export const copyIn = (bytes: Uint8Array, position: number): ExpiredCopy | null => {
+  const frame = readFrames(bytes).frames[position]
+  return frame === undefined ? null : readCopy(frame.body)
+}
 
 /** Whether a migration leads from the file's version to the game's, or back. Other versions have separate rooms. */
 export const isRelated = (game: AnyGame, { oldestVersion, version }: Pick<Sleeper, "oldestVersion" | "version">) =>

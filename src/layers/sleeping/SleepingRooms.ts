@@ -3,6 +3,7 @@
  * is awake. A room's log is then the newer of its file and its copy in memory.
  */
 import { Array as Arr, Context, Effect, Layer, Schedule } from "effect"
+import { checkEveryMs } from "../../core/sleep/Expiry.ts"
 import { markOf } from "../../core/sleep/Marks.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
@@ -29,7 +30,6 @@ import * as Waking from "./Waking.ts"
 import { Watchers } from "./Watchers.ts"
 
 const announceEveryMs = 1_000
-const tidyEveryMs = 3_600_000
 const decode = bodyReader(SleepMessage)
 
 const hooksOf = Effect.fnUntraced(
@@ -100,7 +100,7 @@ const make = Effect.gen(function*() {
   let copying: Copying.Copying | null = null
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
   const { ended, journal } = yield* Journaling.make(stored, mayBeStale, (room) => copying?.changed(room))
-  yield* organ("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(tidyEveryMs)))
+  yield* organ("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(checkEveryMs)))
 
   return Context.make(Decorated, { journal, replica: (replica) => watchers.replica(replica) }).pipe(
     Context.add(Sleeping, {

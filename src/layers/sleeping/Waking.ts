@@ -11,6 +11,7 @@ import type { Copying } from "./Copying.ts"
 import { headOf, type Parts } from "./Parts.ts"
 import { reopened } from "./Reopening.ts"
 import type { Resting } from "./Resting.ts"
+import * as Restoring from "./Restoring.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 
 const readsAtOnce = 64
@@ -43,6 +44,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   const { game, rooms, sequencer, store, wallMs } = context
   const { index } = stored
   const resume = resuming(parts)
+  const restoring = Restoring.make(parts, copying, resume)
   const reading = new Set<RoomId>()
   /** The entries that this version cannot open. */
   const closed = new WeakSet<Sleeper>()
@@ -100,6 +102,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
 
   /** A client needs the room. */
   const want = (mine: Hosting, room: RoomId): void => {
+    if (restoring.want(mine, room)) return
     const sleeper = index.get(room)
     if (store.get(room) !== undefined) resting.used(mine, room)
     else if (sleeper !== undefined && sleeper.ended !== true && hasSlot() && !copying.isBehind(mine)) {
@@ -112,6 +115,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
 
     wakeDue: (mine: Hosting): void => {
       if (known.areAwaited() || copying.isBehind(mine)) return
+      restoring.look(mine)
       for (const sleeper of index.due(wallMs())) {
         if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return
         const untilMs = context.supervisor.retries.asleepUntilMs(sleeper.room, sleeper.listing!.wakeAtMs!)
@@ -123,6 +127,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
 
     prepare: (mine: Hosting, { _tag, room }: InputMessage): Effect.Effect<boolean> => {
       if (_tag === "settle" || _tag === "quit-seat") return Effect.succeed(true)
+      if (restoring.want(mine, room)) return Effect.succeed(false)
       want(mine, room)
       const [state, sleeper] = [store.get(room)?.state, index.get(room)]
       if (state !== undefined) {

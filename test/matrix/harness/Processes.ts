@@ -62,6 +62,7 @@ export class Processes {
     const { hooks, layerOf, peerId, roomsMax = ofPlayer.rooms, servesClients } = program
     const [thread, scope] = [new Thread(this.world), Effect.runSync(Scope.make())]
     const process: Process = { ...program, thread, scope, services: null, onExit: new Set() }
+    thread.aheadMs = () => this.world.aheadMs.get(node) ?? 0
     this.running.set(node, process)
     this.names.set(peerId, node)
     if (servesClients) this.servers.add(node)

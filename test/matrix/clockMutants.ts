@@ -1,0 +1,32 @@
+/** Mutants of the return of expired rooms. */
+import { edit, type Mutant } from "../mutation/Mutant.ts"
+import type { Scenario } from "./clocks.ts"
+
+const policy = "core/sleep/Expiry.ts"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "sparing a successor that has been played",
+    edits: [edit(policy, "hasMoves(latest) || ", "")],
+    scenario: { way: "servers", title: "a match that has been played since stays" },
+    caughtBy: /^moves/
+  },
+  {
+    lacks: "new keys for a restored room's effects",
+    edits: [edit(policy, "}, salt)", "}, undefined)")],
+    scenario: { way: "servers", title: "a room without moves makes way" },
+    caughtBy: /^keys/
+  },
+  {
+    lacks: "distrusting a clock that is far behind",
+    edits: [edit(policy, "wallMs > usedAtMs - dayMs && ", "")],
+    scenario: { way: "servers", title: "a clock that is far behind restores nothing" },
+    caughtBy: /^moves/
+  },
+  {
+    lacks: "sending an expired room's copy with its end",
+    edits: [edit("layers/sleeping/SleepStore.ts", "SleeperFile.copyIn(end.bytes, 1)", "null")],
+    scenario: { way: "servers", title: "only a node that was added after the expiry remains" },
+    caughtBy: /^stuck: room restored/
+  }
+]

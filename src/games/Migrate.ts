@@ -5,6 +5,7 @@
 import { noReceipts } from "../core/Actions.ts"
 import { forgotten } from "../core/Announcing.ts"
 import { commandsOf } from "../core/Commands.ts"
+import { attempt, orThrow } from "../core/faults/TimeLimit.ts"
 import { faultOf, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
 import * as Boundary from "../core/sequencer/Boundary.ts"
@@ -114,8 +115,8 @@ const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
  */
 export const migrate = (game: AnyGame, from: number, old: RoomState): RoomState | string => {
   try {
-    const state = copyOf(converted(game, from, copyOf(old)))
-    const [fault, bytes] = [faultOf(game, state), sizeOf(state)]
+    const state = copyOf(orThrow(attempt(() => converted(game, from, copyOf(old)))))
+    const [fault, bytes] = [attempt(() => faultOf(game, state)), sizeOf(state)]
     if (fault !== null) throw new Unfit(`view, privateView or outcome threw ${fault.thrown}`)
     if (bytes > snapshotBytesMax) throw new Unfit(`the new state has ${againstLimit(bytes)}`)
     return state

@@ -35,10 +35,16 @@ const endOf = (view: DataView, from: number): number => {
   return at
 }
 
-/** The value that these keys lead to, or undefined. Throws if that value, or what precedes it, is malformed. */
+const pair = 0x92
+
+/**
+ * The value that these keys lead to, or undefined. "1" leads to the second item of a pair. Throws if that value, or what
+ * precedes it, is malformed.
+ */
 export const fieldOf = (bytes: Uint8Array, [key, ...rest]: ReadonlyArray<string>): unknown => {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   if (key === undefined) return unpack(bytes.subarray(0, endOf(view, 0)))
+  if (view.getUint8(0) === pair && key === "1") return fieldOf(bytes.subarray(endOf(view, 1)), rest)
   const isRecord = view.getUint8(0) >> 4 === 8 || view.getUint8(0) >> 1 === 0xde >> 1
   if (!isRecord) return undefined
   let [at, left] = headOf(view, 0)
@@ -48,4 +54,18 @@ export const fieldOf = (bytes: Uint8Array, [key, ...rest]: ReadonlyArray<string>
     at = endOf(view, valueAt)
   }
   return undefined
+}
+
+/** These fields of the record at `path`. Null if one of them is unreadable, or the bytes are not exactly one value. */
+export const fieldsOf = (
+  bytes: Uint8Array,
+  path: ReadonlyArray<string>,
+  keys: ReadonlyArray<string>
+): { readonly [key: string]: unknown } | null => {
+  try {
+    if (endOf(new DataView(bytes.buffer, bytes.byteOffset, bytes.length), 0) !== bytes.length) return null
+    return Object.fromEntries(keys.map((key) => [key, fieldOf(bytes, [...path, key])]))
+  } catch {
+    return null
+  }
 }

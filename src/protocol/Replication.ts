@@ -19,6 +19,8 @@ export const SyncFetch = Schema.TaggedStruct("sync-fetch", { reign: ReignRef, ro
 export const SyncMessage = Schema.Union(SyncRequest, SyncFetch)
 export type SyncMessage = typeof SyncMessage.Type
 
+const Heads = Schema.Array(Head).pipe(Schema.maxItems(roomsMax))
+
 /** The last event of a log, and the reign that ordered it. */
 const LogEnd = Schema.Struct({ reign: ReignRef, seq: Seq })
 
@@ -37,7 +39,9 @@ export const SyncAnswer = Schema.TaggedStruct("sync-answer", {
   codec: optional(Count),
   /** Set if the node stores sleeping rooms, which `heads` does not list. */
   sleeps: optional(Schema.Literal(true)),
-  heads: Schema.Array(Head).pipe(Schema.maxItems(roomsMax))
+  /** The rooms that the node knows of, but cannot open. */
+  blocked: optional(Heads),
+  heads: Heads
 })
 
 /** The answer to `sync-fetch`. */
@@ -73,7 +77,23 @@ export const Differs = Schema.TaggedStruct("differs", {
 /** An encoded `SleepMessage`, between a host and a peer that both store sleeping rooms. */
 const Sleep = Schema.TaggedStruct("sleep", { reign: ReignRef, body: bytesUpTo(bodyBytesMax) })
 
-export const ProgressMessage = Schema.Union(SyncAnswer, SyncState, Held, Holds, Missing, Differs, Sleep)
+/** These logs exist, but their states cannot be had. It also stands in for a `snapshot` or `sync-state` that is unreadable. */
+const Blocked = Schema.TaggedStruct("blocked", { reign: ReignRef, heads: Heads })
+
+/** The follower cannot hold this room, and has stored its head instead. */
+const Declined = Schema.TaggedStruct("declined", { reign: ReignRef, room: RoomId })
+
+export const ProgressMessage = Schema.Union(
+  SyncAnswer,
+  SyncState,
+  Held,
+  Holds,
+  Missing,
+  Differs,
+  Sleep,
+  Blocked,
+  Declined
+)
 export type ProgressMessage = typeof ProgressMessage.Type
 
 /** The hash of a room's state after event `seq`, sent periodically. */
@@ -115,6 +135,8 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
 /** Advances what clients may see without sending new events. Used with a quorum. */
 export const Shown = Schema.TaggedStruct("shown", { reign: ReignRef, logs: Reached })
 
-export const ReplicationMessage: Schema.Union<[typeof Events, typeof Packed, typeof Shown, typeof Snapshot]> = Schema
-  .Union(Events, Packed, Shown, Snapshot)
+export const ReplicationMessage: Schema.Union<
+  [typeof Events, typeof Packed, typeof Shown, typeof Snapshot, typeof Blocked]
+> = Schema
+  .Union(Events, Packed, Shown, Snapshot, Blocked)
 export type ReplicationMessage = typeof ReplicationMessage.Type

@@ -30,7 +30,11 @@ export interface JournalService {
     readonly isUndo?: true
     /** @internal */
     readonly peers?: ReadonlyArray<RecentPeer>
+    /** The rooms that exist, but cannot be loaded. @internal */
+    readonly blocked?: ReadonlyArray<Head>
   }
+  /** Durably stores the head that `current` returns for a blocked room, or that the room is no longer blocked. @internal */
+  readonly keepBlocked?: (room: RoomId, current: () => Head | undefined) => Effect.Effect<void>
   /** Sets the peers that the journal stores when it closes, and that the next start finds. @internal */
   readonly keepPeers?: (peers: ReadonlyArray<RecentPeer>) => void
   /**

@@ -3,6 +3,7 @@
  * rooms change only through this service and through replication from the host.
  */
 import { Context, type Effect } from "effect"
+import type { BlockedRooms } from "../core/replica/BlockedRooms.ts"
 import type { Draft, RoomState } from "../core/Room.ts"
 import type { HeldRooms } from "../core/RoomStore.ts"
 import type { Restart } from "../core/sync/ColdStart.ts"
@@ -10,7 +11,20 @@ import type { Cut, Event, Head } from "../protocol/Event.ts"
 import type { Epoch, RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 
+/** The rooms that this node cannot open. @internal */
+interface Blocking {
+  readonly rooms: Pick<BlockedRooms, "heads" | "isClosed" | "outranks" | "takeTurn">
+  /** Takes an outdated copy of the room out of memory. With a quorum, it completes once the head is stored. */
+  readonly block: (head: Head, reason: string) => Effect.Effect<void>
+  /** This node has the room again, or its end. */
+  readonly lift: (room: RoomId) => void
+  /** Completes when the room's clients should be refused. */
+  readonly untilBlocked: (room: RoomId) => Effect.Effect<void>
+}
+
 export interface RoomOrderingService {
+  /** @internal */
+  readonly blocking?: Blocking
   /** Null if no room was restored from a journal. */
   readonly restart: Restart | null
   /** The rooms, for reading only. */

@@ -328,7 +328,8 @@ describe("a follower", () => {
       })
       yield* give(puppet, [{ _tag: "tick", seq: 3 as Seq, inputs: [[1 as never, 1 as never, { add: "x" }]] }])
       assert.strictEqual(yield* clockOf(cluster), 1)
-      assert.strictEqual((yield* statusOf(node)).counters.framesRejected, 2)
+      assert.strictEqual((yield* statusOf(node)).counters.framesRejected, 1, "only the input counts against the link")
+      assert.lengthOf(Puppet.ofKind(puppet.heard.progress, "declined"), 1)
     }))
 
   inTime("ignores frames from an older reign or from a node that is not the host", () =>

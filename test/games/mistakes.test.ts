@@ -114,16 +114,19 @@ it("a follower logs once why it refuses a snapshot", () => {
   const lines: Array<string> = []
   VirtualTime.runSync(
     Effect.gen(function*() {
-      const cluster = yield* makeCluster({ game: { ...tally, step: (state) => ({ ...state, mark: 0.5 }) } })
-      yield* cluster.start(2, { bots: 1 })
+      const upTo = (ticksMax: number): AnyGame => (
+        { ...tally, State: tally.State.pipe(Schema.filter(({ ticks }) => ticks <= ticksMax || "too many ticks")) }
+      )
+      const cluster = yield* makeCluster({ game: upTo(1) })
+      yield* cluster.start(2, { bots: 1, rules: upTo(Infinity) })
       yield* advance(3_000)
       yield* cluster.start(1)
       yield* advance(5_000)
     }).pipe(logTo(lines))
   )
-  const refusals = lines.filter((line) => line.startsWith("Refused a snapshot"))
+  const refusals = lines.filter((line) => line.includes("is blocked on this node"))
   assert.lengthOf(refusals, 1)
-  assert.match(refusals[0]!, /room "main".*mark: Expected an integer, actual 0\.5/)
+  assert.match(refusals[0]!, /Room "main".*too many ticks/)
 })
 
 describe("during development", () => {

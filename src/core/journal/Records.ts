@@ -3,16 +3,17 @@
  * against the game's schema.
  */
 import { deflateSync, inflateSync } from "fflate"
-import type { Head, RoomSnapshot } from "../../protocol/Event.ts"
+import { Head, type RoomSnapshot } from "../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion, type Header, PlainRecord } from "../../protocol/Journal.ts"
-import { fieldOf } from "../../protocol/MsgpackField.ts"
+import { fieldOf, fieldsOf } from "../../protocol/MsgpackField.ts"
 import { guardOf } from "../../protocol/PlainForm.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { type BitReader, BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { logsCodec, type Run } from "../codec/Logs.ts"
 import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
+import { type Outline, outlineOf } from "./Outlines.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Segment from "./Segment.ts"
 
@@ -21,7 +22,7 @@ export type Record =
   | { readonly _tag: "runs"; readonly runs: ReadonlyArray<Run> }
   | { readonly _tag: "segment"; readonly segment: Segment.Segment }
   /** In a write-ahead log: a room's snapshot or events that cannot be used. `isMisfit`: the game's schema rejects its state. */
-  | { readonly _tag: "unreadable"; readonly room: RoomId; readonly isMisfit?: true }
+  | { readonly _tag: "unreadable"; readonly room: RoomId; readonly isMisfit?: true; readonly outline?: Outline }
 
 const kinds = { plain: 1, deflated: 2, runs: 3, segment: 4 }
 const out = new BitWriter()
@@ -143,6 +144,32 @@ const roomIn = (body: Uint8Array): RoomId | undefined => {
   }
 }
 
+const isHead = guardOf(Head.ast)
+
+/** The outline of a snapshot that is otherwise unreadable. */
+const outlineIn = (body: Uint8Array): { readonly outline: Outline } | null => {
+  const state = fieldsOf(body.subarray(1), ["state"], ["room", "reign", "seq", "seed", "nextSeat", "ended"])
+  const outline = state && outlineOf(state as RoomSnapshot)
+  const problem = "its state cannot be decoded, for example because it has the key __proto__ or is nested too deeply"
+  return outline !== null && isHead(outline.head) ? { outline: { ...outline, problem } } : null
+}
+
+/** A filter of the schema may throw. */
+const passes = (isState: (state: unknown) => boolean, state: unknown): boolean => {
+  try {
+    return isState(state)
+  } catch {
+    return false
+  }
+}
+
+const misfit = (state: RoomSnapshot): Record => ({
+  _tag: "unreadable",
+  room: state.room,
+  isMisfit: true,
+  outline: { ...outlineOf(state), problem: "its state does not match the State schema" }
+})
+
 /** The record of a write-ahead log, with any room that is unreadable by itself marked as such. */
 const ofLog = (game: RecordedGame, { body, kind }: Frame): ReadonlyArray<Record> | null => {
   if (kind === kinds.runs) {
@@ -153,7 +180,7 @@ const ofLog = (game: RecordedGame, { body, kind }: Frame): ReadonlyArray<Record>
   if (record !== null) return [record]
   // The checksum is intact, so this is what was written, such as a state that is nested too deeply.
   const room = kind === kinds.plain ? roomIn(body) : undefined
-  return room === undefined ? null : [{ _tag: "unreadable", room }]
+  return room === undefined ? null : [{ _tag: "unreadable", room, ...outlineIn(body) }]
 }
 
 const ofSegments = (frame: Frame): ReadonlyArray<Record> | null => {
@@ -251,8 +278,8 @@ export const read = (
     const found = of === "log" ? ofLog(game, frame) : ofSegments(frame)
     if (found === null) return { records, ending: "damaged" }
     for (const record of found) {
-      if (record._tag !== "snapshot" || isState(record.state.game)) records.push(record)
-      else if (of === "log") records.push({ _tag: "unreadable", room: record.state.room, isMisfit: true })
+      if (record._tag !== "snapshot" || passes(isState, record.state.game)) records.push(record)
+      else if (of === "log") records.push(record.state.ended ? record : misfit(record.state))
       else return { records, ending: "damaged" }
     }
   }

@@ -12,7 +12,8 @@ import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { isWornOut } from "../Wear.ts"
 import { EventBatch } from "./EventBatch.ts"
-import { after, type RecordedGame } from "./Recorded.ts"
+import { Reapplying } from "./Reapplying.ts"
+import type { RecordedGame } from "./Recorded.ts"
 import type { Record } from "./Records.ts"
 
 type Changes = Map<RoomId, Array<EventBatch | Head>>
@@ -48,6 +49,12 @@ export class WriteAhead {
   /** Rooms that leave the log once their waiting changes have been taken. */
   private readonly released = new Set<RoomId>()
   private unarchived = new Map<RoomId, Array<EventBatch>>()
+  private readonly reapplying = new Reapplying()
+
+  /** What the rules threw in the rooms that `replay` could not bring to their last event. */
+  get failures(): ReadonlyMap<RoomId, unknown> {
+    return this.reapplying.failures
+  }
 
   get hasWaiting(): boolean {
     return this.waiting.size > 0
@@ -169,8 +176,12 @@ export class WriteAhead {
       if (record._tag === "snapshot") this.append(record.state, null)
       if (record._tag === "end") this.conclude(record.head)
       if (record._tag === "unreadable") stop(record.room)
-      for (const run of record._tag === "runs" ? record.runs : []) {
-        if (run.room === (only ?? run.room) && !this.fold(game, run)) stop(run.room)
+      if (record._tag === "snapshot" || record._tag === "end") {
+        this.reapplying.failures.delete(record._tag === "end" ? record.head.room : record.state.room)
+      }
+      const runs = record._tag === "runs" ? record.runs.filter(({ room }) => room === (only ?? room)) : []
+      for (const { events, room, states } of this.reapplying.apply(game, runs, (one) => this.newest.get(one))) {
+        if (!this.appendAll(events, states)) stop(room)
       }
       this.take()
       this.kept()
@@ -179,14 +190,10 @@ export class WriteAhead {
     return cut
   }
 
-  private fold(game: RecordedGame, { events, room }: Run): boolean {
+  private appendAll(events: ReadonlyArray<Event>, states: ReadonlyArray<RoomState>): boolean {
     try {
-      return events.every((event) => {
-        const state = this.newest.get(room)
-        if (state === undefined || event.seq !== state.seq + 1) return false
-        this.append(after(game, state, event), event)
-        return true
-      })
+      states.forEach((state, at) => this.append(state, events[at]!))
+      return states.length === events.length
     } catch {
       // The state cannot be hashed, for example because it is nested too deeply.
       return false

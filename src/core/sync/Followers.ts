@@ -23,6 +23,12 @@ const inTurnsFrom = 4
  */
 export type Audience = Readonly<Record<"plain" | "asked" | "unasked", Array<PeerId>>>
 
+/**
+ * - `declined`: the follower has stored the room's head instead, and would keep the room closed (see `BlockedRooms`).
+ * - `unprotected`: as a host it might replace the room, so it is neither a holder nor a successor.
+ */
+type Lack = "declined" | "unprotected"
+
 export class Followers {
   private readonly held = new Map<PeerId, Map<RoomId, Seq>>()
   /** Each room's first event in this reign. A follower that holds it holds everything shown earlier. */
@@ -32,6 +38,8 @@ export class Followers {
   private readonly readers = new Set<PeerId>()
   /** The ends that each follower is about to acknowledge for rooms that the host no longer has. */
   private readonly closing = new Map<PeerId, Array<Cut>>()
+  /** For each room, the followers that cannot hold it. */
+  private readonly lacking = new Map<RoomId, Map<PeerId, Lack>>()
   private turn = 0
   /** Until when a host without followers shows nothing, because it may have lost its own network. */
   cutOffUntilMs = -Infinity
@@ -94,6 +102,20 @@ export class Followers {
     this.expected.delete(peer)
     this.readers.delete(peer)
     this.closing.delete(peer)
+    for (const peers of this.lacking.values()) peers.delete(peer)
+  }
+
+  /** The follower cannot hold the room, until it acknowledges it. */
+  lacks(peer: PeerId, room: RoomId, why: Lack): void {
+    if (this.has(peer)) this.lacking.set(room, (this.lacking.get(room) ?? new Map<PeerId, Lack>()).set(peer, why))
+  }
+
+  hasDeclined(peer: PeerId, room: RoomId): boolean {
+    return this.lacking.get(room)?.get(peer) === "declined"
+  }
+
+  isLacked(room: RoomId): boolean {
+    return (this.lacking.get(room)?.size ?? 0) > 0
   }
 
   /**
@@ -115,6 +137,7 @@ export class Followers {
 
   /** Records that the follower holds the room's log at least up to `seq`. */
   holds(peer: PeerId, room: RoomId, seq: Seq): void {
+    this.lacking.get(room)?.delete(peer)
     const rooms = this.held.get(peer)
     if (rooms !== undefined && seq > (rooms.get(room) ?? 0)) rooms.set(room, seq)
   }
@@ -122,6 +145,7 @@ export class Followers {
   /** The room has left the host's memory. */
   forget(room: RoomId): void {
     this.beganWith.delete(room)
+    this.lacking.delete(room)
     for (const rooms of this.held.values()) rooms.delete(room)
   }
 
@@ -142,6 +166,7 @@ export class Followers {
     }
     const held = new Map<PeerId, Seq>()
     for (const [peer, rooms] of this.held) held.set(peer, rooms.get(room) ?? (0 as Seq))
+    this.lacking.get(room)?.forEach((_, peer) => held.delete(peer))
     return Held.shown(tip, held, this.quorum)
   }
 
@@ -155,11 +180,11 @@ export class Followers {
     return rooms.length > 0 && rooms.every((room) => heldOf(room) >= (this.beganWith.get(room) ?? 1))
   }
 
-  /** The followers that hold everything shown before this reign. */
+  /** The followers that hold everything shown before this reign, or keep a room closed where they cannot. */
   holders(rooms: ReadonlyArray<RoomId>): ReadonlyArray<PeerId> {
-    return [...this.held].filter(([, held]) => this.isHolder(rooms, (room) => held.get(room) ?? 0)).map(([peer]) =>
-      peer
-    )
+    return [...this.held].filter(([peer, held]) =>
+      this.isHolder(rooms, (room) => this.hasDeclined(peer, room) ? Infinity : held.get(room) ?? 0)
+    ).map(([peer]) => peer)
   }
 
   /** For each follower, how many of the room's events it has not acknowledged. */
@@ -170,7 +195,9 @@ export class Followers {
   /** Followers that lack only events that are in flight. */
   inStep(store: Pick<RoomStore, "ids" | "get">): ReadonlyArray<PeerId> {
     const tips = store.ids().map((room) => [room, store.get(room)!.state.seq] as const)
-    return [...this.held].filter(([, held]) => tips.every(([room, seq]) => seq - (held.get(room) ?? 0) <= inStepEvents))
+    return [...this.held].filter(([peer, held]) =>
+      tips.every(([room, seq]) => this.hasDeclined(peer, room) || seq - (held.get(room) ?? 0) <= inStepEvents)
+    )
       .map(([peer]) => peer)
   }
 }

@@ -90,7 +90,7 @@ export type Input =
    * it.
    */
   | { readonly _tag: "taken"; readonly from: PeerId; readonly head: Head }
-  /** The peer sent a room that the game's schema rejects. */
+  /** The peer sent a room that is forged or outdated. */
   | { readonly _tag: "unusable"; readonly from: PeerId }
   /** This node stops ordering events for a handover, and resumes if the handover fails. */
   | { readonly _tag: "suspended" }
@@ -117,6 +117,8 @@ export interface Context {
   >
   /** The head of this node's own log of a room. */
   readonly head: (room: RoomId) => Head | undefined
+  /** Whether a peer's copy cannot be continued. The driver then keeps its room closed, unless another copy is as new. */
+  readonly isUnusable?: (peer: PeerId, head: Head) => boolean
   /** Set if this node restarted from its journal. */
   readonly restart?: ColdStart.Restart | null
   /** After an update, the peers that may have the newest log. They are awaited even if they are slow, silent or gone. */
@@ -263,6 +265,10 @@ const counts = ({ forgetful, mute, quorum }: State, peer: PeerId): boolean => {
   return members.includes(peer) || (peer === removed?.peer ? 2 * lost : lost) >= members.length
 }
 
+/** Like `counts`, for a decision that cannot wait until the others have answered. */
+export const mayCount = (state: State, peer: PeerId): boolean =>
+  counts(state, peer) || peer === state.quorum?.removed?.peer
+
 /**
  * With a quorum, whether a majority of the members, including this node, has reported its heads. Members that lost
  * their logs do not count, unless there is nobody left to ask. Always true without a quorum.
@@ -316,7 +322,7 @@ export const blocked = (state: State): Blocked | null => {
  * The first room in which a peer's log is ahead of this node's, with the peer that is furthest ahead. A room that any
  * peer has seen end is over, even if others missed its end.
  */
-const ahead = (state: State, { head: own, restart }: Context): Ahead | Over | null => {
+const ahead = (state: State, { head: own, isUnusable, restart }: Context): Ahead | Over | null => {
   const told = [...state.answers].flatMap(([peer, heads]) =>
     counts(state, peer) ? heads.map((head) => ({ peer, head })) : []
   )
@@ -331,6 +337,7 @@ const ahead = (state: State, { head: own, restart }: Context): Ahead | Over | nu
     if (mine !== undefined && isEndOf(mine, head)) continue
     if (state.quorum === null && restart?.prevailsOver?.(head) === true) continue
     if (ends.some((end) => end.head.room === head.room && isEndOf(end.head, head))) continue
+    if (isUnusable?.(peer, head) === true) continue
     const before = furthest.get(head.room)?.head ?? mine
     if (before === undefined || compareHeads(head, before) > 0) furthest.set(head.room, { peer, head })
   }

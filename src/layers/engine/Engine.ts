@@ -11,6 +11,7 @@ import * as ElectionBully from "../election/ElectionBully.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as SleepingRooms from "../sleeping/SleepingRooms.ts"
+import * as Blocking from "../ticking/Blocking.ts"
 import * as GameServerSequencing from "../ticking/GameServerSequencing.ts"
 import * as ReplicaFolding from "../ticking/ReplicaFolding.ts"
 import { backend } from "./EngineBackend.ts"
@@ -23,7 +24,7 @@ export { around, health } from "./EngineParts.ts"
 /** `EngineBully.game`, with a backend and sleeping rooms. */
 const game = backend.pipe(
   Layer.provideMerge(NodeStatusLive.layer),
-  Layer.provideMerge(Layer.provide(GameClientLocal.layer, SleepingRooms.replica)),
+  Layer.provideMerge(Layer.provide(GameClientLocal.layer, Layer.provide(Blocking.replica, SleepingRooms.replica))),
   Layer.provideMerge(GameServerSequencing.layer),
   Layer.provideMerge(Layer.provide(ReplicaFolding.layer, SleepingRooms.journal)),
   Layer.provideMerge(SleepingRooms.layer),

@@ -3,6 +3,7 @@ import { Layer } from "effect"
 import { labelled } from "../../services/NodeLabels.ts"
 import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as BullyDriver from "../election/BullyDriver.ts"
+import * as Blocking from "../ticking/Blocking.ts"
 import * as GameServerSequencing from "../ticking/GameServerSequencing.ts"
 import * as ReplicaFolding from "../ticking/ReplicaFolding.ts"
 import { aroundPlaced, health } from "./EngineParts.ts"
@@ -10,7 +11,7 @@ import * as NodeStatusLive from "./NodeStatusLive.ts"
 
 /** The services that order and replicate rooms, with either kind of election. */
 const game = NodeStatusLive.layer.pipe(
-  Layer.provideMerge(GameClientLocal.layer),
+  Layer.provideMerge(Layer.provide(GameClientLocal.layer, Blocking.replica)),
   Layer.provideMerge(GameServerSequencing.layer),
   Layer.provideMerge(ReplicaFolding.layer)
 )

@@ -13,8 +13,10 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { apart, errand, repeatedly } from "../../services/Organs.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import type { Keep } from "./Archive.ts"
+import * as BlockedFiles from "./BlockedFiles.ts"
 import { type Disk, idOf, undoneIdOf, wholeName } from "./Disk.ts"
 import * as LogFiles from "./LogFiles.ts"
+import { tagOf } from "./Owner.ts"
 import * as PeersFile from "./PeersFile.ts"
 import * as Reading from "./Reading.ts"
 import * as Recovery from "./Recovery.ts"
@@ -63,14 +65,15 @@ type Task = Effect.Effect<unknown, JournalError>
 
 const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshStates | null) {
   const game = yield* CurrentGame
-  const { cluster, guest, invitation } = yield* ClusterConfig
+  const { cluster, guest, invitation, quorum } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
-  const { before, beginsUndo, files: present, isWhole, log, plan, unmigrated } = yield* Recovery.recover(
+  const { before, beginsUndo, blocked, files: present, isWhole, log, plan, unmigrated } = yield* Recovery.recover(
     disk,
     game,
     owner,
-    guest
+    guest,
+    quorum
   )
   const files = LogFiles.make(disk, game, keep, present, plan, states)
   const peers = yield* PeersFile.open(disk)
@@ -87,10 +90,12 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
     files,
     peers,
     restart,
+    keepBlocked: BlockedFiles.keeper(disk, blocked, game.version, tagOf(owner)),
     found: {
       ...log.held,
       isWhole,
       ...(before && { before }),
+      ...(blocked.length > 0 && { blocked: blocked.map(({ head }) => head) }),
       ...(isUndo && { isUndo }),
       ...(unmigrated.length > 0 && { unmigrated }),
       ...(peers.found.length > 0 && { peers: peers.found })
@@ -122,7 +127,7 @@ export const make = Effect.fnUntraced(function*(
   { keep = usualKeep, sync = "100ms" }: Options,
   states: FreshStates | null = null
 ) {
-  const { files, found, game, log, peers, restart } = yield* open(disk, keep, states)
+  const { files, found, game, keepBlocked, log, peers, restart } = yield* open(disk, keep, states)
   const isStrict = sync === "ack" || (yield* ClusterConfig).quorum
   const clock = yield* Effect.clock
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -201,6 +206,7 @@ export const make = Effect.fnUntraced(function*(
 
   return {
     found,
+    keepBlocked,
     keepPeers: peers.keep,
     append: (state, event) => {
       hasApplied ||= event !== null

@@ -5,11 +5,13 @@
  */
 import { Effect } from "effect"
 import * as Carrying from "../../core/journal/Carrying.ts"
+import { outlineOf, unstored } from "../../core/journal/Outlines.ts"
 import * as Records from "../../core/journal/Records.ts"
 import { recordsOf, type WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migrate, migratesFrom } from "../../games/Migrate.ts"
 import type { Event } from "../../protocol/Event.ts"
+import { mainRoom } from "../../protocol/Ids.ts"
 import type { Disk } from "./Disk.ts"
 import type * as Reading from "./Reading.ts"
 import * as RoomLists from "./RoomLists.ts"
@@ -65,6 +67,18 @@ const unmigratedIn = (game: AnyGame, source: Source, open: ReadonlyArray<Carryin
       : { old: one.old, events: events?.get(one.old.room) ?? null }
   )
 }
+
+/** The rooms that cannot be migrated, with their logs. A failure in the main room has a wait of its own (see `Update`). */
+const blockedIn = (sources: ReadonlyArray<Source>, decisions: ReadonlyArray<Carrying.Decision<Source>>) =>
+  [
+    ...decisions.flatMap(({ _tag, old, source }) =>
+      _tag === "failed" ? [{ ...outlineOf(old), log: source.name, reason: "its migration has failed" }] : []
+    ),
+    ...sources.flatMap(({ decided, name, unreadable }) =>
+      unreadable.filter((room) => !decided.has(room))
+        .map((room) => ({ ...unstored(room), log: name, reason: "its stored state cannot be read" }))
+    )
+  ].filter(({ head }) => head.room !== mainRoom)
 
 export const named = (rooms: ReadonlyArray<string>): string =>
   `${rooms.length === 1 ? "room" : "rooms"} ${rooms.slice(0, 8).map((room) => `"${room}"`).join(", ")}`
@@ -137,6 +151,7 @@ export const into = Effect.fnUntraced(
     return {
       notes,
       unmigrated,
+      blocked: blockedIn(sources, decisions),
       /** The logs that still have rooms to migrate. */
       spared: open.map(({ source }) => source.name),
       /** The rooms of the running version that a migrated one has replaced. */

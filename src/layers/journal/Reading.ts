@@ -58,17 +58,19 @@ export const checkFormat = (disk: Disk, { isOtherFormat, misfit, name }: File): 
 export const replay = (game: RecordedGame, files: ReadonlyArray<File>, only?: RoomId) => {
   const log = new WriteAhead()
   const damaged = new Map(files.filter(({ isDamaged }) => isDamaged).map((file) => [file, [] as Array<RoomId>]))
+  const applied: Array<File> = []
   let hasCheckpoint = false
   for (const file of files) {
     const isComplete = file.records.some(({ _tag }) => _tag === "checkpoint")
     // A partial checkpoint may hold the end of an earlier room but not the snapshot of its successor of the same name.
     if (hasCheckpoint && !isComplete) continue
     hasCheckpoint = isComplete
+    applied.push(file)
     const cut = [...log.replay(game, file.records, only), ...only === undefined ? rewind(game, log, file) : []]
       .filter((room) => !file.misfits.includes(room))
     if (cut.length > 0) damaged.set(file, [...new Set(cut)])
   }
-  return { log, damaged, hasCheckpoint }
+  return { log, applied, damaged, hasCheckpoint }
 }
 
 /**
@@ -76,7 +78,7 @@ export const replay = (game: RecordedGame, files: ReadonlyArray<File>, only?: Ro
  * last snapshot. Returns these rooms.
  */
 const rewind = (game: RecordedGame, log: WriteAhead, { records }: File): ReadonlyArray<RoomId> =>
-  log.held.rooms.filter((state) => !Records.readsBack(game, state)).map(({ room }) => {
+  log.held.rooms.filter((state) => state.isTried !== true && !Records.readsBack(game, state)).map(({ room }) => {
     log.replay(game, records.filter((one) => one._tag === "snapshot" && one.state.room === room).slice(-1))
     return room
   })
@@ -111,10 +113,17 @@ export const read = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, 
   const match = matchOf(id)
   const readAll = (wanted: (file: Numbered) => boolean) =>
     Effect.flatMap(disk.list, (all) => Effect.forEach(numbered(all).filter(wanted), (one) => readFile(disk, game, one)))
-  const segmentsOf = (logs: ReadonlyArray<File>) =>
-    replay(game, logs, roomOf(id)).log.checkpoint().stretches
+  const segmentsOf = Effect.fnUntraced(function*(logs: ReadonlyArray<File>) {
+    const [{ log }, room] = [replay(game, logs, roomOf(id)), roomOf(id)]
+    if (log.failures.has(room) && idOf(log.newestOf(room)!) === id) {
+      yield* Effect.logWarning(
+        `The rules fail at events of ${id} in ${logs.at(-1)!.name} with ${log.failures.get(room)}`
+      )
+    }
+    return log.checkpoint().stretches
       .filter(({ length, to }) => length > 0 && idOf(to) === id)
       .map((stretch) => Segment.of(game, stretch, true))
+  })
 
   // Read the log first: any event that leaves it meanwhile is then already in the archive.
   const logs = yield* readAll(({ kind }) => kind === "log")
@@ -126,11 +135,11 @@ export const read = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, 
     if (misfit !== null) yield* Effect.logWarning(`${name} in ${disk.place} ${misfit}, so it was skipped.`)
     if (isDamaged) yield* Effect.logWarning(`${name} in ${disk.place} is damaged after ${records.length} records.`)
   }
-  const segments = [...own.flatMap(({ records }) => Records.segmentsIn(records)), ...segmentsOf(logs)]
+  const segments = [...own.flatMap(({ records }) => Records.segmentsIn(records)), ...yield* segmentsOf(logs)]
   // A moved log holds the last seconds of its matches, unless they were continued.
   for (const file of yield* readAll(isMoved)) {
     const last = segments.at(-1)?.last ?? 0
-    segments.push(...segmentsOf([file]).filter(({ first }) => first > last))
+    segments.push(...(yield* segmentsOf([file])).filter(({ first }) => first > last))
   }
   return Segment.joined(segments)
 })

@@ -9,7 +9,9 @@ import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import { headerIn } from "../../core/journal/Records.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { type Disk, idOf, type Moved, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
+import * as BlockedFiles from "./BlockedFiles.ts"
+import { type Disk, type FileInfo, idOf, type Moved, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
+import * as Loading from "./Loading.ts"
 import * as Migrating from "./Migrating.ts"
 import * as Misfits from "./Misfits.ts"
 import * as Owner from "./Owner.ts"
@@ -75,8 +77,22 @@ const matchesIn = ({ snapshots }: Reading.File): string =>
 
 const exportIt = "\"hostless replay list\" shows it, and \"hostless replay export\" saves what is readable."
 
+const damageOf = ({ isDamaged, records }: Reading.File, rooms: ReadonlyArray<string> = []): Unusable => ({
+  why: isDamaged || rooms.length === 0
+    ? `is damaged after its first ${records.length} records`
+    : `is damaged in ${named(rooms)}, but not in any other room`,
+  remedy: `Other nodes fill in the rest if they can. ${exportIt}`
+})
+
+/** The lists of rooms whose logs are gone. */
+const orphansIn = (all: ReadonlyArray<FileInfo>, files: ReadonlyArray<Numbered>): ReadonlyArray<FileInfo> =>
+  all.filter(({ name }) => {
+    const noted = RoomLists.logOf(name)
+    return noted !== null && !files.some(({ number }) => number === noted)
+  })
+
 export const recover = Effect.fnUntraced(
-  function*(disk: Disk, game: AnyGame, owner: Owner.Owner, isGuest: boolean = false) {
+  function*(disk: Disk, game: AnyGame, owner: Owner.Owner, isGuest: boolean = false, hasQuorum: boolean = false) {
     const all = yield* disk.list
     const files = numbered(all)
     const stored = yield* Owner.read(disk)
@@ -108,6 +124,7 @@ export const recover = Effect.fnUntraced(
     const { closedBeside, lists, reject } = yield* Misfits.make(disk, game, aside, storedTag)
     /** The moves of the logs that are migrated. */
     const kept: typeof writes = []
+    const unloadable: Array<Loading.Unloadable> = []
     const lastRun = yield* read(({ kind }) => kind === "log")
     for (const file of lastRun) {
       yield* Reading.checkFormat(disk, file)
@@ -122,12 +139,15 @@ export const recover = Effect.fnUntraced(
       else {
         const remedy = foreign === null ? reject(file) : undefined
         yield* move(file, "aside", { ...unusable, ...(remedy && { remedy }) })
+        const cause = { log: movedName(file.number, "aside", storedTag), reason: `its log ${unusable.why}` }
+        if (remedy) unloadable.push(...Loading.outlinesOfMisfit(game, file).map((one) => ({ ...one, ...cause })))
       }
     }
     const waiting = aside.filter(({ misfit }) => misfit === null)
 
     // Both can fit if the game's schema changed but its version did not. The longer match then continues.
     const [latest, earlier] = [Reading.replay(game, current), Reading.replay(game, waiting)]
+    const removed = [earlier, latest].flatMap(({ applied, log }) => Loading.removeBlocked(game, log, applied))
     const isBack = lengthOf(earlier.log) > lengthOf(latest.log)
     const [used, unused] = isBack ? [waiting, current] : [current, waiting]
     const { damaged, hasCheckpoint, log } = isBack ? earlier : latest
@@ -147,12 +167,13 @@ export const recover = Effect.fnUntraced(
     // Only a power cut during the very first start leaves no complete checkpoint, and then there is no marker either.
     const isMarked = all.some(({ name }) => name === wholeName)
     const flawed = used.filter((file) => damaged.has(file) || (!hasCheckpoint && (isMarked || file.bytes > 0)))
-    for (const file of flawed) {
-      const rooms = file.isDamaged ? [] : damaged.get(file) ?? []
-      const why = rooms.length === 0
-        ? `is damaged after its first ${file.records.length} records`
-        : `is damaged in ${named(rooms)}, but not in any other room`
-      yield* move(file, "damaged", { why, remedy: `Other nodes fill in the rest if they can. ${exportIt}` }, true)
+    for (const file of flawed) yield* move(file, "damaged", damageOf(file, damaged.get(file)), true)
+
+    for (const { file, ...room } of removed) {
+      // A log that is set aside returns as a whole, but here the other rooms move on.
+      const name = movedName(file.number, file.misfits.includes(room.head.room) ? "aside" : "damaged", storedTag)
+      if (!writes.some((one) => one.name === name)) writes.unshift({ name, bytes: file.content })
+      unloadable.push({ ...room, log: name })
     }
 
     const sources = older.filter((source) => source !== null)
@@ -165,25 +186,26 @@ export const recover = Effect.fnUntraced(
       yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
     }
 
+    unloadable.push(...migration.blocked)
+    const known = yield* BlockedFiles.read(disk, all, game, ownTag)
+    const blocked = yield* Loading.settle(disk, game, log, { earlier: known, unloadable, ownTag, hasQuorum })
+
     const isIntact = migration.before === undefined ? hasCheckpoint && !migration.hasMigrated : migration.isExact
     const isWhole = isMarked && isIntact && writes.length === 0 && !isBack
     // Remove the marker before the next checkpoint makes the log look intact.
     if (isMarked && !isWhole) yield* disk.remove(wholeName)
     if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
-    const orphans = all.filter(({ name }) => {
-      const noted = RoomLists.logOf(name)
-      return noted !== null && !files.some(({ number }) => number === noted)
-    })
     const { before, notes } = migration
     const closed = closedBeside(log)
-    const spared = [...migration.spared, ...closed.logs, ...lists.map(({ name }) => name)]
-    const logs = [...orphans, ...empty, ...used].map(({ name }) => name)
+    const spared = [...migration.spared, ...closed.logs, ...lists.map(({ name }) => name), ...blocked.spared]
+    const logs = [...orphansIn(all, files), ...empty, ...used, ...blocked.lifted].map(({ name }) => name)
     return {
       log,
       isWhole,
-      plan: { writes: [...lists, ...kept, ...writes], logs, notes, spared } satisfies Plan,
+      plan: { writes: [...blocked.writes, ...lists, ...kept, ...writes], logs, notes, spared } satisfies Plan,
       files,
       before,
+      blocked: blocked.entries,
       beginsUndo: isBack && lastRun.some(({ content }) => (headerIn(content)?.version ?? 0) > game.version),
       unmigrated: [...closed.rooms, ...migration.unmigrated]
     }

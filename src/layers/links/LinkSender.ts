@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { type Conversation, deliveryOf, type MessageOf } from "../../protocol/Conversation.ts"
 import { bodyBytesMax, type Format } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { encodeMessage } from "../../protocol/LinkBody.ts"
+import { encodeMessage, withoutRoom } from "../../protocol/LinkBody.ts"
 import type { Tap } from "../../services/Tracing.ts"
 import type { Link } from "./Link.ts"
 
@@ -21,7 +21,9 @@ export class LinkSender {
     const link = this.links.get(to)
     if (link === undefined) return false
     const frame = this.frame(conversation, message)
-    return frame !== null && this.put(link, frame, conversation, message)
+    if (frame !== null) return this.put(link, frame, conversation, message)
+    const substitute = link.peer?.eventFormat === 1 ? null : withoutRoom(message)
+    return substitute !== null && this.send(to, ...substitute)
   }
 
   broadcast<C extends Conversation>(to: Iterable<PeerId>, conversation: C, message: MessageOf<C>): void {
@@ -50,9 +52,16 @@ export class LinkSender {
     return isSent
   }
 
-  /** Encodes a message. Logs an error and returns null if it exceeds the frame size limit. */
+  /** Encodes a message. Logs an error and returns null if it exceeds the frame size limit, or its room cannot be encoded. */
   private frame<C extends Conversation>(conversation: C, message: MessageOf<C>): Uint8Array | null {
-    const frame = encodeMessage(conversation, message, this.options.format)
+    let frame: Uint8Array
+    try {
+      frame = encodeMessage(conversation, message, this.options.format)
+    } catch (error) {
+      if (withoutRoom(message) === null) throw error
+      this.fork(Effect.logError("room cannot be encoded", { conversation, error: String(error) }))
+      return null
+    }
     if (frame.length <= bodyBytesMax) return frame
     this.fork(
       Effect.logError("message too large to send", { conversation, bytes: frame.length, bytesMax: bodyBytesMax })

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { unpackHeld } from "../../core/codec/Logs.ts"
+import { staysClosed } from "../../core/replica/BlockedRooms.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Held, Holds } from "../../protocol/Replication.ts"
@@ -46,6 +47,13 @@ export const make = (
      */
     showEnds: (mine: Hosting): Effect.Effect<unknown> =>
       showMore(mine, store.ids().filter((room) => store.get(room)!.state.ended)),
+
+    /** A follower cannot hold the room. */
+    declined: (mine: Hosting, from: PeerId, room: RoomId): Effect.Effect<unknown> => {
+      if (store.get(room) === undefined) return Effect.void
+      mine.followers.lacks(from, room, staysClosed(room, mine.sync.quorum !== null) ? "declined" : "unprotected")
+      return showMore(mine, [room])
+    },
 
     /** The journal has written more events. */
     kept: (mine: Hosting): Effect.Effect<unknown> => mine.running ? showMore(mine, store.ids()) : Effect.void

@@ -6,8 +6,8 @@ import { Effect } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { weightOfEvents } from "../../core/codec/Weight.ts"
 import * as Nonces from "../../core/Nonces.ts"
-import { isEndOf } from "../../core/RoomStore.ts"
-import { snapshotBytesMax } from "../../games/StateProblems.ts"
+import { isEndOf, type StoredRoom } from "../../core/RoomStore.ts"
+import { contentCheck, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { Cut, Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
@@ -15,12 +15,28 @@ import type { ProgressMessage } from "../../protocol/Replication.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
+import { announce } from "./UnusableCopies.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
 /** Null if the events might not fit into one message, in which case a snapshot replaces them. */
 const sendable = (events: ReadonlyArray<Event> | null): ReadonlyArray<Event> | null =>
   events !== null && weightOfEvents(events) <= snapshotBytesMax ? events : null
+
+/** Whether release 0.4.0 cannot apply the event. */
+const isVerdict = (event: Event): boolean =>
+  event._tag === "actions" ? event.failed !== undefined : ["suspended", "resumed", "restarted"].includes(event._tag)
+
+/** Release 0.4.0 would run the rules of a suspended room and end it, and an invalid state would cost its link. */
+const isWithheld = ({ game, supervisor }: HostContext, peer: PeerId, state: RoomSnapshot): boolean =>
+  supervisor.olderPeers.has(peer) && (state.suspended !== undefined || contentCheck(game)(state.game) !== null)
+
+/** The events that the peer lacks after this head, or null if it needs a snapshot. */
+const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head: Pick<Head, "reign" | "seq">) => {
+  const events = sendable(stored.recent.after(head))
+  const isOlder = context.supervisor.olderPeers.has(peer)
+  return isOlder && (stored.state.suspended !== undefined || events?.some(isVerdict)) ? null : events
+}
 
 export const make = (context: HostContext, { compared }: Ordering) => {
   const { links, nowMs, store } = context
@@ -53,6 +69,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
   ) => {
     const state = store.get(room)?.state
     if (state === undefined) return Effect.void
+    if (isWithheld(context, peer, state)) return Effect.sync(() => mine.followers.lacks(peer, room, "unprotected"))
     counters.snapshotsSent += 1
     compared.add(state)
     return links.send(peer, "replication", {
@@ -69,7 +86,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     const stored = store.get(room)
     if (stored === undefined) return Effect.void
     if (head === undefined) return sendSnapshot(mine, peer, room, "join")
-    const events = Nonces.differs(stored.state, head.reign, head.nonce) ? null : sendable(stored.recent.after(head))
+    const events = Nonces.differs(stored.state, head.reign, head.nonce) ? null : eventsFor(context, peer, stored, head)
     if (events === null) return sendSnapshot(mine, peer, room, "lag")
     mine.followers.holds(peer, room, head.seq)
     if (events.length === 0) return Effect.void
@@ -122,13 +139,17 @@ export const make = (context: HostContext, { compared }: Ordering) => {
           Effect.suspend(() => catchUp(mine, peer, room, kept.find((one) => one.room === room)))
         )
         const others = heads.filter(({ room }) => store.get(room) === undefined)
-        return Effect.all([...each, ...others.map((head) => settle(mine, peer, head))], { discard: true })
+        // The follower stores the blocked rooms first, so it has them by the time that it counts as a holder.
+        return Effect.all(
+          [announce(context, mine, [peer]), ...each, ...others.map((head) => settle(mine, peer, head))],
+          { discard: true }
+        )
       }),
 
     /** A follower received events that do not continue its log. */
     missing: (mine: Hosting, peer: PeerId, { head, room }: MessageOf<"missing">) => {
       const stored = store.get(room)
-      const events = head === null ? null : sendable(stored?.recent.after(head) ?? null)
+      const events = head === null || stored === undefined ? null : eventsFor(context, peer, stored, head)
       if (head === null || events === null || events.length === 0) return sendSnapshot(mine, peer, room, "lag")
       return resend(mine, peer, room, head, { events, shown: stored?.shown?.seq ?? head.seq })
     }

@@ -1,21 +1,21 @@
 /** A follower's handling of replicated events: it applies them, shows them, and acknowledges them. */
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec, packHeld } from "../../core/codec/Logs.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
+import { headOf } from "../../core/RoomStore.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import type { Cut } from "../../protocol/Event.ts"
+import { load } from "../../games/Load.ts"
+import type { Cut, Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
-import { equals, type ReignRef } from "../../protocol/Reign.ts"
+import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { LogEvents, ProgressMessage, ReplicationMessage } from "../../protocol/Replication.ts"
-import { guard } from "../../protocol/Validation.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
 import type { Desyncs } from "./Desyncs.ts"
 import type { ReplicaJournal } from "./ReplicaJournal.ts"
-import * as StateAudit from "./StateAudit.ts"
 
 type MessageOf<T> = Extract<ReplicationMessage, { readonly _tag: T }>
 
@@ -26,6 +26,7 @@ export interface Dependencies {
   readonly folding: Folding
   readonly stored: ReplicaJournal
   readonly desyncs: Desyncs
+  readonly olderPeers: ReadonlySet<PeerId>
   /** A snapshot from this reign has replaced the room. */
   readonly restored: (state: Room.RoomState, reign: ReignRef) => void
   /** A message from another reign was ignored. */
@@ -37,20 +38,31 @@ const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: Readonly
     ? { _tag, bits: packHeld(reign.epoch, held) }
     : { _tag, reign, logs: held.map(({ room, seq }) => ({ room, seq })) }
 
+/** A follower's answers about rooms that it lacks. */
+const lacking = ({ folding: { rooms }, links, olderPeers, stored: { blocking, vouch } }: Dependencies) => ({
+  reportMissing: Effect.fnUntraced(function*(from: PeerId, reign: ReignRef, room: RoomId, needsSnapshot = false) {
+    if (!blocking.rooms.takeTurn(room, Number(yield* Clock.currentTimeNanos) / 1e6)) return
+    const state = rooms.get(room)?.state
+    const head = state === undefined || needsSnapshot ? null : { reign: state.reign, seq: state.seq }
+    yield* links.send(from, "progress", { _tag: "missing", reign, room, head })
+  }),
+
+  decline: Effect.fnUntraced(function*(from: PeerId, reign: ReignRef, heads: ReadonlyArray<Head>, reason: string) {
+    for (const head of heads.filter((one) => compare(one.reign, reign) <= 0)) {
+      yield* blocking.block(head, reason)
+      if (!olderPeers.has(from)) {
+        yield* vouch(links.send(from, "progress", { _tag: "declined", reign, room: head.room }))
+      }
+    }
+  })
+})
+
 /** Returns the handler for the host's messages. */
-export const make = (
-  { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch }, links, restored }: Dependencies
-): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
+export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
+  const { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch }, links, restored } = deps
   const { rooms } = folding
   const codec = logsCodec(game.Input)
-  const isState = guard(game.State)
-  const logRefusal = StateAudit.refusals(game)
-
-  const reportMissing = (from: PeerId, reign: ReignRef, room: RoomId) => {
-    const state = rooms.get(room)?.state
-    const head = state === undefined ? null : { reign: state.reign, seq: state.seq }
-    return links.send(from, "progress", { _tag: "missing", reign, room, head })
-  }
+  const { decline, reportMissing } = lacking(deps)
 
   const onEvents = Effect.fnUntraced(
     function*(from: PeerId, reign: ReignRef, logs: ReadonlyArray<LogEvents>, answer: "held" | "holds" | null) {
@@ -60,9 +72,8 @@ export const make = (
         const { digest, room, shown } = log
         const followed = folding.follow(reign, log)
         if (followed === "missing") yield* reportMissing(from, reign, room)
-        else if (followed === "failed") {
-          yield* links.send(from, "progress", { _tag: "missing", reign, room, head: null })
-        } else if (followed === "invalid") yield* links.reject(from, "an input does not match the game's schema")
+        else if (followed === "failed") yield* reportMissing(from, reign, room, true)
+        else if (followed === "invalid") yield* links.reject(from, "an input does not match the game's schema")
         const state = rooms.get(room)?.state
         if (followed !== "held" || state === undefined) continue
         const { seq } = state
@@ -85,10 +96,9 @@ export const make = (
     from: PeerId,
     { compared, reign, shown, snapshot }: MessageOf<"snapshot">
   ) {
-    if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
-      yield* logRefusal(snapshot)
-      return yield* links.reject(from, "invalid room state")
-    }
+    if (wear(snapshot) > wornMax) return yield* links.reject(from, "invalid room state")
+    const loaded = load(game, snapshot)
+    if (loaded._tag === "blocked") return yield* decline(from, reign, [headOf(snapshot)], loaded.reason)
     const { room, seq } = snapshot
     if (compared !== undefined) yield* desyncs.answered(compared)
     if (!adopt(snapshot, reign)) return
@@ -122,12 +132,23 @@ export const make = (
 
   return (from, message) => {
     if (message._tag === "packed") return onPacked(from, message)
+    // Unlike a snapshot, this is not requested again, so it also counts while the node doubts its host.
+    if (message._tag === "blocked" && from === message.reign.host && equals(election.now().reign, message.reign)) {
+      return decline(
+        from,
+        message.reign,
+        message.heads,
+        "the host cannot load its state, or it is too large or not plain data"
+      )
+    }
     if (!isFollowed(from, message.reign)) return Effect.sync(() => fenced(message, message.reign))
     switch (message._tag) {
       case "events":
         return onEvents(from, message.reign, message.logs, "held")
       case "snapshot":
         return onSnapshot(from, message)
+      case "blocked":
+        return Effect.void
       case "shown":
         return Effect.sync(() => onShown(message))
     }

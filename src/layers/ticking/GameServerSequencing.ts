@@ -138,7 +138,8 @@ export const layer = Layer.scoped(
     yield* detector.tellHeld(() => {
       const { role } = election.now()
       const isIdle = role === "electing" || (role === "host" && context.hosting?.hasBegun === false)
-      return isIdle ? 0 : held(store.ids().map((room) => store.get(room)!.state))
+      const shared = store.ids().filter((room) => context.hosting?.followers.isLacked(room) !== true)
+      return isIdle ? 0 : held(shared.map((room) => store.get(room)!.state))
     })
     yield* election.holders((reign) =>
       context.hosting !== null && equals(context.hosting.reign, reign) ? context.holders(context.hosting) : new Set()

@@ -24,7 +24,10 @@ export const handOverTo = (
     if (mine === null || !mine.running || !mine.followers.inStep(store).includes(to)) return false
     if (context.sleep?.owes(mine, to)) return false
     yield* step(mine, { _tag: "suspended" })
-    const cuts = store.ids().map((room) => ({ room, seq: store.get(room)!.state.seq }))
+    const cuts = store.ids().filter((room) => !mine.followers.hasDeclined(to, room)).map((room) => ({
+      room,
+      seq: store.get(room)!.state.seq
+    }))
     if (!(yield* election.handOver(to, cuts))) {
       yield* step(mine, { _tag: "resumed" })
       return yield* Effect.as(running.open, false)

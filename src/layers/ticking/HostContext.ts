@@ -109,7 +109,11 @@ export class HostContext {
 
   /** See `Hosting.holders`. */
   holders(mine: Hosting): ReadonlySet<PeerId> {
-    return mine.holders(this.store.ids(), (room) => this.tipOf(this.store.get(room)!.state))
+    const all = mine.holders(this.store.ids(), (room) => this.tipOf(this.store.get(room)!.state))
+    // An earlier release does not store the heads of blocked rooms.
+    return this.rooms.blocking?.rooms.heads.length
+      ? new Set([...all].filter((peer) => !this.supervisor.olderPeers.has(peer)))
+      : all
   }
 }
 

@@ -32,6 +32,8 @@ export class Hosting {
   readonly followers: Followers
   /** The rooms requested from peers whose journals arrived late (see `LateLogs`). */
   readonly late = new Map<PeerId, Set<RoomId>>()
+  /** The copies that the sync could not fetch, as "peer room". */
+  readonly skipped = new Set<string>()
   /** Whether the log has said what blocks the sync. */
   hasReportedBlock = false
   /** Whether every room has got this reign's first event. */

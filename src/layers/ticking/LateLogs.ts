@@ -37,7 +37,7 @@ export const make = (context: HostContext, activate: Activate) => ({
     prevails(context, mine, headOf(snapshot)),
 
   /** The snapshot was handled. After its last room, the peer becomes a follower. */
-  came: (mine: Hosting, from: PeerId, { room }: RoomState): Effect.Effect<unknown> => {
+  came: (mine: Hosting, from: PeerId, { room }: Pick<Head, "room">): Effect.Effect<unknown> => {
     const awaited = mine.late.get(from)
     if (awaited?.delete(room) !== true || awaited.size > 0) return Effect.void
     mine.late.delete(from)

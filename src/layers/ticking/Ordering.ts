@@ -2,7 +2,7 @@
  * Drives the sequencer at the host: numbers the next events of each room, replicates them, and shows those that another
  * node holds too.
  */
-import { Effect } from "effect"
+import { Array as Arr, Effect } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { longestOf } from "../../core/health/Path.ts"
@@ -25,12 +25,21 @@ const reopenAfterMs = 1_000
 
 /** Sends the events to all followers, each in the encoding that it reads. */
 const send = (
-  { game, links }: HostContext,
+  { game, links, store, supervisor: { olderPeers } }: HostContext,
   { followers, reign }: Hosting,
   logs: ReadonlyArray<LogEvents>,
   isTick: boolean
 ): Effect.Effect<void> => {
   const whole = { _tag: "events", reign, logs } as const
+  // An earlier release gets nothing of a suspended room (see `CatchingUp`).
+  const running = olderPeers.size === 0
+    ? logs
+    : logs.filter(({ room }) => store.get(room)?.state.suspended === undefined)
+  if (running.length < logs.length) {
+    const [newer, older] = Arr.partition(followers.peers, (peer) => olderPeers.has(peer))
+    const toOlder = links.broadcast(running.length === 0 ? [] : older, "replication", { ...whole, logs: running })
+    return Effect.zipRight(links.broadcast(newer, "replication", whole), toOlder)
+  }
   if (!isPackable(logs)) return links.broadcast(followers.peers, "replication", whole)
   const { asked, plain, unasked } = followers.audience(isTick)
   const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
@@ -113,6 +122,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const currentModerator = () => moderator = store.get(mainRoom)?.state.moderation?.moderator ?? moderator
 
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
+    if (rooms.blocking?.rooms.isClosed(room)) return null
     const options = given && config.isInternet === true ? { ...game.match?.internetDefaults, ...given } : given
     const seeds = yield* freshSeeds(game)
     // Inputs buffered for an earlier room of this name belong to other players, or their numbering restarts.

@@ -78,6 +78,7 @@ export const layer = Layer.scopedContext(
       reached.look(rooms)
     }
     const undone = yield* UndonePlay.make(notices)
+    const { applier, olderPeers } = (yield* Supervision.ofNode).supervisor
     const folding: Folding = new Folding(game, guard(game.Input), {
       folded: (state, reign, event) => {
         stored.folded(state, event)
@@ -92,7 +93,7 @@ export const layer = Layer.scopedContext(
         undone.shown(shown, lost, rooms.get(room)!.state.seed)
       },
       ended: yield* RoomEnds.make(notices)
-    }, (yield* Supervision.ofNode).supervisor.applier)
+    }, applier)
     const { rooms } = folding
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
     const stored = yield* ReplicaJournal.make(folding, undone)
@@ -106,6 +107,7 @@ export const layer = Layer.scopedContext(
       folding,
       stored,
       desyncs,
+      olderPeers,
       restored: folded,
       fenced: (message, sent) => {
         fenced()
@@ -113,7 +115,7 @@ export const layer = Layer.scopedContext(
       }
     })
     const [codec, sleeps] = [logsCodec(game.Input).hash, (yield* SleepHooks) !== null]
-    const answers = SyncAnswers.make({ rooms, election, links, stored, fenced, codec, sleeps })
+    const answers = SyncAnswers.make({ rooms, election, links, stored, fenced, codec, sleeps, olderPeers })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(
       "sync requests",
@@ -156,7 +158,7 @@ export const layer = Layer.scopedContext(
         stored.folded(state, event)
         folded(state, reign)
       },
-      ...Struct.pick(stored, "adopt", "conclude", "forgot", "restart", "show"),
+      ...Struct.pick(stored, "adopt", "blocking", "conclude", "forgot", "restart", "show"),
       evict: (room) => folding.evict(room),
       lastTickAt: () => interregna.lastTickAt,
       reached: (cuts) => reached.wait(rooms, cuts)

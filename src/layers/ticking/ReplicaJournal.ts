@@ -19,6 +19,7 @@ import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
+import * as Blocking from "./Blocking.ts"
 import type { UndonePlay } from "./UndonePlay.ts"
 
 export type ReplicaJournal = Effect.Effect.Success<ReturnType<typeof make>>
@@ -46,7 +47,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   let isAsFound = true
   let isIdle = true
   for (const end of ends.filter(isOwn)) folding.conclude(end)
-  for (const state of rooms) folding.adopt(state, state.reign)
+  const blocking = yield* Blocking.make(folding, quorum)
+  for (const state of rooms) if (!blocking.rooms.outranks(state)) folding.adopt(state, state.reign)
   const others = [...acceptedBefore?.members ?? [], ...rooms.flatMap(({ seats }) => seats.map(({ node }) => node))]
   const clock = yield* Effect.clock
   const { ranMs } = Option.getOrElse(
@@ -80,6 +82,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   journal.watch(Effect.sync(() => owed.forEach(({ epoch, seq }, room) => show(room, seq, epoch))))
 
   return {
+    blocking,
     restart,
     show,
     trouble: journal.trouble,
@@ -109,8 +112,10 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
       isAsFound = isIdle = false
       update.unsynced = null
       journal.append(state, event._tag === "opened" ? null : event)
+      blocking.lift(state.room)
     },
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {
+      if (reign.host === peerId && blocking.rooms.outranks(snapshot)) return false
       if (!folding.adopt(snapshot, reign)) return false
       const now = election.now().reign
       // A recovery gives up what only the missing members held.
@@ -122,12 +127,14 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
       isAsFound &&= update.unsynced !== null && reign.host === peerId
       owed.delete(snapshot.room)
       journal.append(snapshot, null)
+      blocking.lift(snapshot.room)
       return true
     },
     conclude: (end: Head): void => {
       restored.release(end.room)
       folding.conclude(end)
       journal.conclude(end)
+      if (!blocking.rooms.outranks(end)) blocking.lift(end.room)
     }
   }
 })

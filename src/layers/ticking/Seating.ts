@@ -55,6 +55,8 @@ export const make = (
     if (!counts(message) || mine === null || !mine.running || !(yield* isSure(mine))) return
     if (context.sleep !== null && !(yield* context.sleep.prepare(mine, message))) return
     const { room } = message
+    // The client's own node refuses it.
+    if (context.rooms.blocking?.rooms.isClosed(room)) return
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
     const opened = wantsSeat ? yield* open(mine, room, message.options ?? game.match?.defaults) : null

@@ -102,7 +102,7 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
 const refusalEveryMs = 60_000
 
 /** Returns a function that logs why the game's `State` schema refuses a snapshot. */
-export const refusals = (game: AnyGame) => {
+const refusals = (game: AnyGame) => {
   const problemOf = contentCheck(game)
   let loggedAtMs = -Infinity
   return ({ game: state, room }: RoomState): Effect.Effect<void> =>

@@ -17,23 +17,28 @@ export interface Dependencies {
   readonly stored: ReplicaJournal
   /** Whether this node stores sleeping rooms. */
   readonly sleeps: boolean
+  readonly olderPeers: ReadonlySet<PeerId>
   /** A message from another reign was ignored. */
   readonly fenced: () => void
 }
 
-export const make = ({ codec, election, fenced, stored, links, rooms, sleeps }: Dependencies) => {
+export const make = ({ codec, election, fenced, stored, links, olderPeers, rooms, sleeps }: Dependencies) => {
   /** Sync requests of reigns that this node has not accepted yet, the newest per peer. */
   const early = new Map<PeerId, ReignRef>()
 
-  const answer = (from: PeerId, reign: ReignRef) =>
-    stored.vouch(links.send(from, "progress", {
+  const answer = (from: PeerId, reign: ReignRef) => {
+    const blocked = stored.blocking.rooms.heads
+    return stored.vouch(links.send(from, "progress", {
       _tag: "sync-answer",
       reign,
-      forgot: stored.forgot(),
+      // An earlier release ignores `blocked`, and must not take the heads for complete.
+      forgot: stored.forgot() || (blocked.length > 0 && olderPeers.has(from)),
+      ...(blocked.length > 0 && { blocked }),
       heads: stored.heads(),
       ...(sleeps && { sleeps }),
       ...(links.isReadable !== true && { codec })
     }))
+  }
 
   return {
     onSync: Effect.fnUntraced(function*(from: PeerId, message: SyncMessage) {

@@ -2,13 +2,15 @@
 import { Effect } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import * as Room from "../../core/Room.ts"
+import { headOf } from "../../core/RoomStore.ts"
 import * as ColdStart from "../../core/sync/ColdStart.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
+import { load } from "../../games/Load.ts"
+import type { Head } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
-import { guard } from "../../protocol/Validation.ts"
 import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
 import * as Acknowledgements from "./Acknowledgements.ts"
 import * as CatchingUp from "./CatchingUp.ts"
@@ -17,8 +19,8 @@ import type { Hosting, IsSure } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
 import { freshNonce, saltOf } from "./Seeds.ts"
-import * as StateAudit from "./StateAudit.ts"
 import { reportBlock, reportUnread } from "./SyncWarnings.ts"
+import * as UnusableCopies from "./UnusableCopies.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
@@ -57,15 +59,9 @@ const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: Is
   })
 
 /** Returns null if a peer's snapshot may be adopted, and otherwise the effect that reports why not. */
-const refusing = (context: HostContext) => {
-  const isState = guard(context.game.State)
-  const logRefusal = StateAudit.refusals(context.game)
-  return (from: PeerId, snapshot: Room.RoomState): Effect.Effect<unknown> | null => {
-    if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
-      return Effect.zipRight(logRefusal(snapshot), context.links.reject(from, "invalid room state"))
-    }
-    return context.sleep?.outranks(snapshot) ? Effect.void : null
-  }
+const refusing = (context: HostContext) => (from: PeerId, snapshot: Room.RoomState): Effect.Effect<unknown> | null => {
+  if (wear(snapshot) > wornMax) return context.links.reject(from, "invalid room state")
+  return context.sleep?.outranks(snapshot) ? Effect.void : null
 }
 
 /** Records that the sync is complete, and schedules the first tick. */
@@ -83,15 +79,66 @@ const whileHostingIn =
   (context: HostContext) => (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
     Effect.suspend(() => context.hosting === null ? Effect.void : each(context.hosting))
 
+/** Handles the answers to the host's fetches. */
+const receiving = (
+  context: HostContext,
+  ordering: Ordering,
+  late: ReturnType<typeof LateLogs.make>,
+  unusable: ReturnType<typeof UnusableCopies.make>,
+  step: (mine: Hosting, input: Sync.Input) => Effect.Effect<void>
+) => {
+  const { game, rooms, store } = context
+  const [refusal, continueRoom] = [refusing(context), continuing(context, ordering)]
+
+  const onBlocked = Effect.fnUntraced(
+    function*(mine: Hosting, from: PeerId, heads: ReadonlyArray<Head>, reason: string) {
+      for (const head of heads) {
+        yield* unusable.skip(mine, from, head, reason)
+        yield* late.came(mine, from, head)
+      }
+      yield* step(mine, { _tag: "ask" })
+    }
+  )
+
+  const onSyncState = Effect.fnUntraced(function*(
+    mine: Hosting,
+    from: PeerId,
+    { snapshot }: MessageOf<"sync-state">
+  ) {
+    // A running host only adopts rooms from the other side of a partition, or from a late journal.
+    const wins = mine.running && late.wins(mine, from, snapshot)
+    if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
+    const refused = refusal(from, snapshot)
+    if (refused !== null) return yield* Effect.zipRight(refused, step(mine, { _tag: "unusable", from }))
+    const loaded = load(game, snapshot)
+    if (loaded._tag === "blocked") return yield* onBlocked(mine, from, [headOf(snapshot)], loaded.reason)
+    if (rooms.blocking?.rooms.outranks(snapshot) && mine.running) return
+    const { reign, room, seq } = snapshot
+    const own = store.head(room)
+    if (wins || own === undefined || Room.compareHeads(snapshot, own) > 0) {
+      rooms.adopt(snapshot, mine.reign)
+      if (wins) context.buffers.delete(room)
+      yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
+    }
+    if (mine.running) {
+      mine.followers.holds(from, room, seq)
+      return yield* store.get(room) === undefined ? Effect.void : continueRoom(mine, room)
+    }
+    yield* step(mine, { _tag: "taken", from, head: { room, reign, seq } })
+  })
+
+  return { onBlocked, onSyncState }
+}
+
 export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch, isSure: IsSure) => {
   const { open, order } = ordering
   const drop = dropping(context, ordering, isSure)
   const { detector, game, links, nowMs, rooms, store } = context
-  const refusal = refusing(context)
   const { activate, askAgain, counters, differs, missing } = CatchingUp.make(context, ordering)
-  const { held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
+  const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
   const continueRoom = continuing(context, ordering)
   const late = LateLogs.make(context, activate)
+  const unusable = UnusableCopies.make(context)
   const whileHosting = whileHostingIn(context)
 
   const step = (mine: Hosting, input: Sync.Input): Effect.Effect<void> =>
@@ -101,6 +148,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
         health,
         restart: rooms.restart,
         required: context.update.required(mine.sync.sinceMs, nowMs()).map(({ peerId }) => peerId),
+        isUnusable: (peer, head) => unusable.isUnusable(mine, peer, head),
         head: (room) => store.head(room)
       })
       mine.sync = state
@@ -139,29 +187,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     yield* running.open
   })
 
-  const onSyncState = Effect.fnUntraced(function*(
-    mine: Hosting,
-    from: PeerId,
-    { snapshot }: MessageOf<"sync-state">
-  ) {
-    // A running host only adopts rooms from the other side of a partition, or from a late journal.
-    const wins = mine.running && late.wins(mine, from, snapshot)
-    if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
-    const refused = refusal(from, snapshot)
-    if (refused !== null) return yield* Effect.zipRight(refused, step(mine, { _tag: "unusable", from }))
-    const { reign, room, seq } = snapshot
-    const own = store.head(room)
-    if (wins || own === undefined || Room.compareHeads(snapshot, own) > 0) {
-      rooms.adopt(snapshot, mine.reign)
-      if (wins) context.buffers.delete(room)
-      yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
-    }
-    if (mine.running) {
-      mine.followers.holds(from, room, seq)
-      return yield* store.get(room) === undefined ? Effect.void : continueRoom(mine, room)
-    }
-    yield* step(mine, { _tag: "taken", from, head: { room, reign, seq } })
-  })
+  const { onBlocked, onSyncState } = receiving(context, ordering, late, unusable, step)
 
   return {
     counters,
@@ -178,7 +204,14 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
             case "sync-answer":
               if (context.sleep?.admits(mine, from, message) === false) return Effect.void
               mine.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
-              return step(mine, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })
+              return Effect.zipRight(
+                unusable.answered(mine, from, message),
+                step(mine, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })
+              )
+            case "blocked":
+              return onBlocked(mine, from, message.heads, `its state on node ${from} is too large or not plain data`)
+            case "declined":
+              return declined(mine, from, message.room)
             case "sync-state":
               return Effect.flatMap(onSyncState(mine, from, message), () => late.came(mine, from, message.snapshot))
             case "held":
@@ -197,6 +230,11 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     peerThere: (peer: PeerId) => whileHosting((mine) => step(mine, { _tag: "there", peer })),
 
     /** Repeats the request to peers that have not answered. */
-    askAgain: whileHosting((mine) => Effect.flatMap(step(mine, { _tag: "ask" }), () => reportBlock(context, mine)))
+    askAgain: whileHosting((mine) =>
+      unusable.skipOverdue(mine).pipe(
+        Effect.zipRight(step(mine, { _tag: "ask" })),
+        Effect.flatMap(() => reportBlock(context, mine))
+      )
+    )
   }
 }

@@ -18,6 +18,14 @@ interface Line {
   readonly what: string
 }
 
+function* suspensionsOf(game: AnyGame, { segments }: Replay.Replay): Generator<Line> {
+  for (const { event, state: { clock: tick } } of Replay.folded(game, segments)) {
+    if (event._tag === "suspended") yield { tick, what: `The room was suspended, because ${event.rule} failed` }
+    if (event._tag === "resumed") yield { tick, what: "The room resumed" }
+    if (event._tag === "restarted") yield { tick, what: "The game was started again" }
+  }
+}
+
 const summary = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
   const end = new ReplayCursor(game, replay).seek(Infinity)
   const marks = [...marksOf(game, replay)].filter((mark) => mark !== null).filter(({ kind }) => kind !== "point")
@@ -27,7 +35,10 @@ const summary = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
   )
   return [
     { tick: replay.segments[0]!.from!.clock, what: `${game.name}, version ${game.version}, in room ${end.room}` },
-    ...marks.map(({ clock, kind, who }) => ({ tick: clock, what: english.replay.marks[kind](who) })),
+    ...[
+      ...marks.map(({ clock, kind, who }) => ({ tick: clock, what: english.replay.marks[kind](who) })),
+      ...suspensionsOf(game, replay)
+    ].sort((a, b) => a.tick - b.tick),
     { tick: end.clock, what: `The end: ${standings.join(", ") || "no players"}` }
   ]
 }
@@ -39,8 +50,16 @@ function* actionsOf(game: AnyGame, { segments }: Replay.Replay, player: string):
     if (own === undefined) continue
     const tick = state.clock
     if ("seat" in event && event.seat === own) yield { tick, what: event._tag === "acted" ? event.act : event._tag }
-    for (const action of event._tag === "actions" && event.by === own ? event.actions : []) {
-      yield { tick, what: `action: ${JSON.stringify(action)}` }
+    if (event._tag === "actions" && event.by === own) {
+      const failed = new Map(event.failed)
+      for (const [at, action] of event.actions.entries()) {
+        yield {
+          tick,
+          what: failed.has(at)
+            ? `failed action: ${JSON.stringify(failed.get(at))}`
+            : `action: ${JSON.stringify(action)}`
+        }
+      }
     }
     for (const [seat, number, input] of event._tag === "tick" ? event.inputs : []) {
       if (seat === own) {

@@ -2,13 +2,18 @@
 import { Effect, Layer, Logger, LogLevel, Schema } from "effect"
 import type { YieldWrap } from "effect/Utils"
 import { assert, describe, it } from "vitest"
+import { withFailed } from "../../../src/core/Actions.ts"
+import { install } from "../../../src/core/faults/TimeLimit.ts"
 import { after } from "../../../src/core/journal/Recorded.ts"
+import { marksOf } from "../../../src/core/replay/Marks.ts"
 import * as Replay from "../../../src/core/replay/Replay.ts"
 import { verify } from "../../../src/core/replay/Verify.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { type AnyGame, define } from "../../../src/games/Game.ts"
+import { migrate } from "../../../src/games/Migrate.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import * as JournalOver from "../../../src/layers/journal/JournalOver.ts"
+import * as RuleTimeouts from "../../../src/layers/node/RuleTimeouts.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../../src/services/CurrentGame.ts"
@@ -36,9 +41,9 @@ const game = define({
 const reign = reignOf(1)
 const nested = (depth: number): unknown => depth === 0 ? 0 : [nested(depth - 1)]
 
-const open = Effect.fnUntraced(function*(disk: MemoryDisk, rules: AnyGame = game) {
+const open = Effect.fnUntraced(function*(disk: MemoryDisk, rules: AnyGame = game, options: JournalOver.Options = {}) {
   const warnings: Array<string> = []
-  const journal = yield* JournalOver.make(disk, {}).pipe(Effect.provide([
+  const journal = yield* JournalOver.make(disk, options).pipe(Effect.provide([
     ClusterConfig.layer(),
     CurrentGame.layer(rules),
     Layer.merge(
@@ -47,8 +52,8 @@ const open = Effect.fnUntraced(function*(disk: MemoryDisk, rules: AnyGame = game
     )
   ]))
   /** Appends events without the boundary's checks, as earlier releases did. */
-  const room = (name: string) => {
-    const opened = Room.numbered({ _tag: "opened", room: name as RoomId, seed: 1 }, null)
+  const room = (name: string, marks: object = {}) => {
+    const opened = Room.numbered({ _tag: "opened", room: name as RoomId, seed: 1, ...marks }, null)
     const one = {
       state: Room.apply(game, null, opened, reign) as Room.RoomState,
       append: (draft: object) => {
@@ -73,13 +78,14 @@ const open = Effect.fnUntraced(function*(disk: MemoryDisk, rules: AnyGame = game
     return copy
   }
   const found = (name: string) => journal.found.rooms.find(({ room }) => room === name)
-  return { journal, room, left, found, warnings }
+  const blocked = (journal.found.blocked ?? []).map(({ room, seq }) => [room, seq])
+  return { blocked, journal, room, left, found, warnings }
 })
 
 /** Plays three rooms for this many ticks, with these inputs in the middle room, and restarts after a crash. */
 const play = Effect.fnUntraced(function*(ticks: number, inputs: (tick: number) => Array<unknown>) {
   const node = yield* open(new MemoryDisk())
-  const [before, spoilt, behind] = ["before", "spoilt", "behind"].map(node.room)
+  const [before, spoilt, behind] = ["before", "spoilt", "behind"].map((name) => node.room(name))
   for (let tick = 0; tick < ticks; tick++) {
     before!.tick({ text: `a${tick}` })
     spoilt!.tick(...inputs(tick))
@@ -104,8 +110,9 @@ describe("the other rooms keep their matches", () => {
   for (const [what, input] of Object.entries(faults)) {
     for (const [when, ticks] of [["before", 20], ["after", 120]] as const) {
       test(`if a room's input ${what}, in a crash ${when} the next checkpoint`, function*() {
-        const { found, left, warnings } = yield* play(ticks, once(input))
+        const { blocked, found, left, spoilt, warnings } = yield* play(ticks, once(input))
         assert.match(warnings.join(), /is damaged in room "spoilt", but not in any other room/)
+        assert.deepEqual(blocked, when === "after" ? [["spoilt", spoilt.seq]] : [])
         assert.notProperty(found("spoilt")?.game ?? {}, "pad")
         assert.isEmpty((yield* open(left())).warnings)
       })
@@ -122,7 +129,7 @@ describe("the other rooms keep their matches", () => {
   for (const [when, ticks] of [["before", 20], ["after", 120]] as const) {
     test(`if a room's input cannot be encoded, in a crash ${when} the next checkpoint`, function*() {
       const node = yield* open(new MemoryDisk())
-      const [spoilt, other] = ["spoilt", "other"].map(node.room)
+      const [spoilt, other] = ["spoilt", "other"].map((name) => node.room(name))
       // The rules would throw on this input, so the state comes from one that they accept.
       const eventWith = (input: unknown) =>
         Room.numbered({ _tag: "tick", inputs: [[1, 1, input]] } as object as Room.Draft, spoilt!.state)
@@ -154,10 +161,12 @@ describe("the other rooms keep their matches", () => {
     assert.isUndefined(found("spoilt"))
     const second = yield* open(left())
     assert.isEmpty(second.warnings)
+    assert.deepEqual(second.blocked, [["spoilt", spoilt.seq]])
     second.room("later").tick()
     yield* Effect.sleep(100)
     const third = yield* open(second.left(), { ...game, State: Schema.Struct({ last: Note, score: Schema.Number }) })
     assert.deepEqual(third.found("spoilt"), spoilt)
+    assert.isEmpty(third.blocked)
     assert.sameMembers(third.journal.found.rooms.map(({ room }) => room), ["before", "spoilt", "behind", "later"])
   })
 })
@@ -176,4 +185,95 @@ test("inputs that an earlier release logged with extra fields are applied and ve
   assert.propertyVal(spoilt.game, "score", 129)
   const file = Replay.encode(game, Replay.seal(game, yield* journal.read("spoilt-00000001")))
   assert.isNull(verify(game, Replay.decode(game, file) as Replay.Replay))
+})
+
+describe("rules that have been edited since a crash", () => {
+  const throws = (): never => {
+    throw new Error("a typo")
+  }
+  const loops = (): never => {
+    for (;;) continue
+  }
+  const edited = (fail: () => never): AnyGame => (
+    { ...game, step: (state, inputs) => state.last.text === "trap" ? fail() : game.step(state, inputs) }
+  )
+  const limited = Effect.acquireRelease(Effect.sync(() => install(RuleTimeouts.make(100))), Effect.sync)
+  const crash = Effect.fnUntraced(function*(name = "spoilt", marks: object = { isTried: true }) {
+    const node = yield* open(new MemoryDisk())
+    const [spoilt, other] = [node.room(name, marks), node.room("other", marks)]
+    for (const text of ["a", "trap", "b", "c"]) {
+      spoilt.tick({ text })
+      other.tick({ text: "x" })
+      yield* Effect.sleep(100)
+    }
+    return { disk: node.left(), spoilt: spoilt.state, other: other.state }
+  })
+
+  for (const [what, fail] of Object.entries({ throws, loops })) {
+    test(`block a room in which a rule ${what}, and it returns whole after a fix`, function*() {
+      yield* limited
+      const { disk, other, spoilt } = yield* crash()
+      const first = yield* open(disk, edited(fail))
+      assert.match(first.warnings.join(), /Room "spoilt" cannot be continued: .*(a typo|did not return).*To give up/)
+      const second = yield* open(first.left(), edited(fail), { keep: { bytes: 1 } })
+      for (const { blocked, journal: { found } } of [first, second]) {
+        assert.deepEqual([blocked, found.rooms, found.ends], [[["spoilt", spoilt.seq]], [other], []])
+      }
+      const fixed = yield* open(second.left())
+      assert.deepEqual([fixed.blocked, fixed.found("spoilt"), fixed.found("other")], [[], spoilt, other])
+      assert.notMatch([...fixed.left().files.keys()].join(), /blocked/)
+      assert.isNull(verify(game, Replay.seal(game, yield* fixed.journal.read("spoilt-00000001"))))
+    })
+  }
+
+  test("end the room in the log of an earlier release", function*() {
+    const { blocked, journal } = yield* open((yield* crash("spoilt", {})).disk, edited(throws))
+    assert.deepEqual([blocked, journal.found.ends.map(({ why }) => why)], [[], ["rules"]])
+  })
+
+  test("free the name if its file is deleted, and in a version without a migration", function*() {
+    const { left, warnings } = yield* open((yield* crash()).disk, edited(throws))
+    assert.isEmpty((yield* open(left(), { ...game, version: 2 })).blocked)
+    const blockedAfter = (migration: (old: Record<string, unknown>) => unknown) =>
+      Effect.map(
+        open(left(), { ...game, version: 2, migrations: { 1: migration } }),
+        ({ blocked }) => blocked.map(([room]) => room)
+      )
+    assert.deepEqual(yield* blockedAfter(({ last, score }) => ({ last, score })), ["spoilt"])
+    assert.deepEqual(yield* blockedAfter(throws), ["spoilt", "other"])
+    const disk = left()
+    assert.isTrue(disk.files.delete(/move (\S+)/.exec(warnings.join())![1]!))
+    assert.isEmpty((yield* open(disk, edited(throws))).blocked)
+  })
+
+  test("bring the main room back in place of a shorter stand-in", function*() {
+    const { disk, spoilt } = yield* crash("main")
+    const broken = yield* open(disk, edited(throws))
+    broken.room("main", { seed: 2 })
+    yield* Effect.sleep(100)
+    assert.deepEqual((yield* open(broken.left())).found("main"), spoilt)
+  })
+
+  test("fail a migration that loops", function*() {
+    yield* limited
+    const result = migrate({ ...game, version: 2, migrations: { 1: loops } }, 1, (yield* crash()).spoilt)
+    assert.match(String(result), /cannot be migrated.*did not return/)
+  })
+})
+
+test("a log with verdicts is restored, exported and verified", function*() {
+  const node = yield* open(new MemoryDisk())
+  const room = node.room("table", { isTried: true })
+  const suspended = { _tag: "suspended", rule: "step", atMs: 1 }
+  const failed = withFailed({ _tag: "actions", by: 1, actions: ["x"] }, 0)
+  for (const draft of [failed, suspended, { _tag: "resumed", atMs: 2 }, suspended, { _tag: "restarted", atMs: 3 }]) {
+    room.append(draft)
+    room.tick({ text: draft._tag })
+    yield* Effect.sleep(100)
+  }
+  const { found, journal } = yield* open(node.left())
+  assert.deepEqual([found("table"), room.state.restarts], [room.state, 1])
+  const replay = Replay.seal(game, yield* journal.read("table-00000001"))
+  assert.isNull(verify(game, Replay.encode(game, replay), { twice: true }))
+  assert.deepEqual([...marksOf(game, replay)].flatMap((mark) => mark?.kind ?? []), ["joined"])
 })

@@ -1,6 +1,7 @@
 /** A host without followers orders events in a room that replaces another. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
+import { Supervisor } from "../../../src/core/faults/Supervisor.ts"
 import { InputBuffer } from "../../../src/core/InputBuffer.ts"
 import { Folding } from "../../../src/core/replica/Folding.ts"
 import type { RoomState } from "../../../src/core/Room.ts"
@@ -24,7 +25,10 @@ const host = () => {
     shown: (one) => shown.push(one)
   })
   const buffers = new Map<RoomId, InputBuffer>()
-  const context = { buffers, config: {}, game: rules, nowMs: () => 0, rooms, store: rooms.rooms, tipOf }
+  const reports = { failed: idle, failedAlone: idle, looped: idle, resumed: idle }
+  const node = { self: mine.reign.host, hasOperator: false, isStored: false, nowMs: () => 0, wallMs: () => 0 }
+  const supervisor = new Supervisor(rules, { ...node, ...reports })
+  const context = { buffers, config: {}, game: rules, nowMs: () => 0, rooms, store: rooms.rooms, supervisor, tipOf }
   return { buffers, ordering: Ordering.make(context as unknown as HostContext, null), rooms, shown }
 }
 

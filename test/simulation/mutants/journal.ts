@@ -36,7 +36,8 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit("core/journal/Frames.ts", "chain ^ kind", "kind"),
       // Event numbers are a second guard against a missing write.
-      edit("core/journal/WriteAhead.ts", " || event.seq !== state.seq + 1", "")
+      edit("core/journal/Reapplying.ts", " || event.seq !== state.seq + 1", ""),
+      edit("core/journal/Reapplying.ts", "state.isTried === true", "false")
     ],
     scenario: {
       nodes: 1,

@@ -127,6 +127,24 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     caughtBy: /^seen:/
   },
   {
+    lacks: "learning of a member's blocked rooms",
+    edits: [edit("layers/ticking/UnusableCopies.ts", "const head of blocked)", "const head of [])")],
+    scenario: { rule: "blocked" },
+    caughtBy: /^lost:/
+  },
+  {
+    lacks: "ignoring outdated copies of blocked rooms",
+    edits: [edit("core/replica/BlockedRooms.ts", "compareHeads(this.get(copy.room)!, copy) > 0", "false")],
+    scenario: { rule: "blocked" },
+    caughtBy: /^lost:/
+  },
+  {
+    lacks: "blocked rooms where a replay fails",
+    edits: [edit("core/journal/Reapplying.ts", "state.isTried === true", "false")],
+    scenario: { rule: "replay" },
+    caughtBy: /^lost:/
+  },
+  {
     lacks: "discounting members that lost their logs (quorum)",
     edits: [
       edit(

@@ -3,9 +3,16 @@ import { Effect, Logger, LogLevel } from "effect"
 import { Electing } from "../../../src/core/group/Electing.ts"
 import { mayChange } from "../../../src/core/group/Membership.ts"
 import { accepts } from "../../../src/core/group/Regrouping.ts"
+import { WriteAhead } from "../../../src/core/journal/WriteAhead.ts"
+import { BlockedRooms } from "../../../src/core/replica/BlockedRooms.ts"
+import * as Room from "../../../src/core/Room.ts"
+import { RoomStore } from "../../../src/core/RoomStore.ts"
 import * as Sync from "../../../src/core/sync/Sync.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import * as Following from "../../../src/layers/ticking/Following.ts"
+import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
+import { Hosting } from "../../../src/layers/ticking/Hosting.ts"
+import * as UnusableCopies from "../../../src/layers/ticking/UnusableCopies.ts"
 import { type Epoch, mainRoom, type PeerId, type Seq } from "../../../src/protocol/Ids.ts"
 import type { Reign } from "../../../src/protocol/Reign.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
@@ -103,6 +110,42 @@ export const rules: Record<Rule["rule"], () => string | null> = {
     } as unknown as Following.Dependencies)
     Effect.runSync(follow(self, { _tag: "shown", reign, logs: [{ room: mainRoom, seq: 9 as Seq }] }))
     return shown.length > 0 ? "seen: a follower shows events that no majority holds" : null
+  },
+
+  /** A member cannot load event 9 of a room. The new host has no copy, and another member's ends at event 8. */
+  blocked: () => {
+    const [reign, rooms] = [reignOf(2, three), new BlockedRooms(true)]
+    const head = { room: mainRoom, reign: reignOf(1, three), seq: 9 as Seq }
+    const context = {
+      rooms: { blocking: { rooms, block: () => Effect.sync(() => rooms.add(head)) } },
+      store: new RoomStore(Gather),
+      links: { broadcast: () => Effect.void }
+    } as unknown as HostContext
+    const mine = new Hosting({
+      self,
+      reign,
+      cause: "start",
+      needsQuorum: true,
+      deposed: null,
+      forgot: false,
+      knownStall: 0,
+      sinceMs: 0
+    })
+    const { answered, isUnusable } = UnusableCopies.make(context)
+    Effect.runSync(answered(mine, other, { _tag: "sync-answer", reign, forgot: false, heads: [], blocked: [head] }))
+    if (!rooms.isClosed(mainRoom)) return "lost: a new room may replace a blocked one"
+    return isUnusable(mine, idOf(3), { ...head, seq: 8 as Seq }) ? null : "lost: an outdated copy continues"
+  },
+
+  replay: () => {
+    const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, isTried: true }, null)
+    const state = Room.apply(Gather, null, opened, reignOf(1, three)) as Room.RoomState
+    const [log, events] = [new WriteAhead(), [Room.numbered({ _tag: "tick", inputs: [] }, state)]]
+    log.replay({ ...Gather, step: () => JSON.parse("") }, [{ _tag: "snapshot", state }, {
+      _tag: "runs",
+      runs: [{ room: mainRoom, events }]
+    }])
+    return log.held.ends.length > 0 ? "lost: edited rules end a stored match" : null
   },
 
   restart: () =>

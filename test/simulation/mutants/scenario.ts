@@ -21,7 +21,17 @@ export interface CatchUp {
 
 /** One of the scenarios in `rules.ts`. */
 export interface Rule {
-  readonly rule: "changes" | "sync" | "removal" | "handover" | "offer" | "invitation" | "restart" | "shown"
+  readonly rule:
+    | "changes"
+    | "sync"
+    | "removal"
+    | "handover"
+    | "offer"
+    | "invitation"
+    | "restart"
+    | "shown"
+    | "blocked"
+    | "replay"
 }
 
 /** The slots of the nodes. Thin clients take the slots after the last node. */

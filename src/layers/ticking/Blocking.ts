@@ -1,0 +1,72 @@
+/** Connects a node's `BlockedRooms` to its journal, its log and its clients. */
+import { Effect, Layer } from "effect"
+import { BlockedRooms, staysClosed } from "../../core/replica/BlockedRooms.ts"
+import type { Folding } from "../../core/replica/Folding.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { type Client, SeatError } from "../../services/GameClient.ts"
+import { Journal } from "../../services/Journal.ts"
+import { runner } from "../../services/Organs.ts"
+import { Replica, type ReplicaService } from "../../services/Replica.ts"
+import { RoomOrdering } from "../../services/RoomOrdering.ts"
+
+type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
+
+/** A peer may be about to supply the room. This outlasts a restarted node's wait for its peers. */
+const refuseAfterMs = 3_000
+
+export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boolean) {
+  const [journal, run, rooms] = [yield* Journal, yield* runner("blocked rooms"), new BlockedRooms(hasQuorum)]
+  for (const head of journal.found.blocked ?? []) if (staysClosed(head.room, hasQuorum)) rooms.add(head)
+  const added = Effect.unsafeMakeLatch(false)
+  const keep = (room: RoomId): Effect.Effect<void> =>
+    (staysClosed(room, hasQuorum) ? journal.keepBlocked?.(room, () => rooms.get(room)) : null) ?? Effect.void
+
+  return {
+    rooms,
+    block: Effect.fnUntraced(function*(head, reason) {
+      const { room } = head
+      const isFirst = rooms.get(room) === undefined
+      if (!rooms.add(head)) return
+      const own = folding.rooms.get(room)?.state
+      if (own !== undefined && rooms.outranks(own)) folding.evict(room)
+      if (isFirst) {
+        const message = `Room "${room}" is blocked on this node, because ${reason}. The other rooms continue. `
+          + "Fix the rules or the schema, and restart the nodes."
+        yield* Effect.annotateLogs(Effect.logError(message), { room, epoch: head.reign.epoch, seq: head.seq })
+        yield* added.release
+      }
+      if (hasQuorum) yield* keep(room)
+      else run(keep(room))
+    }),
+    lift: (room) => void (rooms.delete(room) && run(journal.onceKept(Effect.sync(() => run(keep(room)))))),
+    untilBlocked: Effect.fnUntraced(function*(room) {
+      do {
+        while (rooms.get(room) === undefined) yield* added.await
+        yield* Effect.sleep(refuseAfterMs)
+      } while (rooms.get(room) === undefined)
+    })
+  } satisfies Blocking as Blocking
+})
+
+type ClientReplica = ReplicaService & Pick<Client, "barred">
+
+/** The replica that refuses the clients of blocked rooms. Provide it to the game client alone. */
+export const replica = Layer.effect(
+  Replica,
+  Effect.zipWith(
+    Replica,
+    RoomOrdering,
+    (own: ClientReplica, { blocking }): ClientReplica =>
+      blocking === undefined ? own : {
+        ...own,
+        barred: (room) => {
+          const explanation = `Room "${room}" is kept, but this version of the game cannot load it.`
+          const refusal = Effect.map(
+            blocking.untilBlocked(room),
+            () => new SeatError({ reason: "migration", explanation })
+          )
+          return own.barred === undefined ? refusal : Effect.raceFirst(own.barred(room), refusal)
+        }
+      }
+  )
+)

@@ -1,0 +1,76 @@
+/** A host's handling of rooms that a peer has, but that cannot reach the host. The sync completes without them. */
+import { Effect } from "effect"
+import { compareHeads } from "../../core/Room.ts"
+import { isEndOf } from "../../core/RoomStore.ts"
+import * as Sync from "../../core/sync/Sync.ts"
+import type { Head } from "../../protocol/Event.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { compare } from "../../protocol/Reign.ts"
+import type { SyncAnswer } from "../../protocol/Replication.ts"
+import type { HostContext } from "./HostContext.ts"
+import type { Hosting } from "./Hosting.ts"
+
+/** Tells followers which rooms are closed, so that they refuse those rooms' clients and keep them closed as hosts. */
+export const announce = (
+  { links, rooms, store, supervisor }: HostContext,
+  { reign }: Hosting,
+  peers: Iterable<PeerId>,
+  heads: ReadonlyArray<Head> = rooms.blocking?.rooms.heads.filter(({ room }) => store.get(room) === undefined) ?? []
+): Effect.Effect<unknown> => {
+  if (heads.length === 0) return Effect.void
+  const readers = [...peers].filter((peer) => !supervisor.olderPeers.has(peer))
+  return links.broadcast(readers, "replication", { _tag: "blocked", reign, heads })
+}
+
+export const make = (context: HostContext) => {
+  const { nowMs, rooms: { blocking }, store, supervisor } = context
+
+  /** Whether the host would have continued from this log, had it been usable. */
+  const prevails = (mine: Hosting, from: PeerId, head: Head): boolean => {
+    const own = store.head(head.room)
+    if (compare(head.reign, mine.reign) > 0 || (own !== undefined && compareHeads(own, head) >= 0)) return false
+    if (store.get(head.room) === undefined) return true
+    return !mine.hasBegun && (mine.sync.quorum === null ? own!.seed === head.seed : Sync.mayCount(mine.sync, from))
+  }
+
+  const block = Effect.fnUntraced(function*(mine: Hosting, from: PeerId, head: Head, reason: string) {
+    if (blocking === undefined || !prevails(mine, from, head)) return
+    yield* blocking.block(head, reason)
+    if (blocking.rooms.isClosed(head.room)) yield* announce(context, mine, mine.followers.peers, [head])
+  })
+
+  /** The peer's copy is not requested again in this sync. */
+  const skip = (mine: Hosting, from: PeerId, head: Head, reason: string): Effect.Effect<void> => {
+    if (mine.sync.answers.get(from)?.some(({ room }) => room === head.room)) mine.skipped.add(`${from} ${head.room}`)
+    return block(mine, from, head, reason)
+  }
+
+  return {
+    skip,
+
+    isUnusable: (mine: Hosting, peer: PeerId, head: Head): boolean =>
+      mine.skipped.has(`${peer} ${head.room}`) || blocking?.rooms.outranks(head) === true,
+
+    /** Call it before the sync gets the answer. */
+    answered: Effect.fnUntraced(
+      function*(mine: Hosting, from: PeerId, { blocked = [], heads }: typeof SyncAnswer.Type) {
+        for (const head of blocked) yield* block(mine, from, head, `node ${from} cannot load its latest state`)
+        for (const head of blocking?.rooms.heads ?? []) {
+          const end = [heads, ...mine.sync.answers.values()].flat().find((one) =>
+            one.room === head.room && isEndOf(one, head)
+          )
+          if (end !== undefined && store.get(head.room) === undefined) context.rooms.conclude(end)
+        }
+      }
+    ),
+
+    /** An earlier release does not answer at all if the room is too large to send. The room is adopted if it still arrives. */
+    skipOverdue: (mine: Hosting): Effect.Effect<void> => {
+      const { answers, fetching } = mine.sync
+      if (fetching === null || !supervisor.olderPeers.has(fetching.peer)) return Effect.void
+      const { peer, room, sinceMs } = fetching
+      const head = answers.get(peer)!.find((one) => one.room === room)!
+      return nowMs() - sinceMs < Sync.patienceMs ? Effect.void : skip(mine, peer, head, `node ${peer} does not send it`)
+    }
+  }
+}

@@ -1,0 +1,147 @@
+/** A room that a node cannot load stays closed, and costs no other room anything. */
+import { Effect, Schema } from "effect"
+import { assert, it } from "vitest"
+import * as Supervision from "../../src/layers/faults/Supervision.ts"
+import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import type { PeerId, RoomId } from "../../src/protocol/Ids.ts"
+import { NodeIdentity } from "../../src/services/NodeIdentity.ts"
+import { Replica } from "../../src/services/Replica.ts"
+import { buggy, deploy, empty, failures, statusIs } from "./bugs.ts"
+import { type Action, rulesFor, type State } from "./ledger/game.ts"
+import { type Mode, modes } from "./modes.ts"
+import { audited, type Stage, story } from "./ways.ts"
+
+type Running = Stage["running"]
+
+const olderPeersOf = (running: Running, node: string): Set<PeerId> => {
+  const known = Effect.provideService(Supervision.ofNode, NodeIdentity, running.service(node, NodeIdentity))
+  return Effect.runSync(known as Effect.Effect<Supervision.Supervision>).supervisor.olderPeers
+}
+
+const isClosed = async (running: Running, through: string): Promise<void> => {
+  const result = await running.join("Eve", { room: "spoilt", through }).then(() => "joined", ({ reason }) => reason)
+  assert.equal(result, "migration")
+}
+
+const strict = (mode: Mode) =>
+  rulesFor(mode, { State: rulesFor(mode).State.pipe(Schema.filter(({ moves }) => !moves.includes("Bo-2"))) })
+
+const throwing = (mode: Mode) =>
+  rulesFor(mode, { step: (state: State) => state.moves.includes("Bo-2") ? failures.throws() : state })
+
+it.each(
+  [
+    ["servers", "State rejects", strict],
+    ["quorum", "the rules cannot replay", throwing],
+    ["tabs", "State rejects", strict]
+  ] as const
+)("%s: a stored room that %s stays closed until a fix", (way, _, broken) =>
+  audited(way, async (stage) => {
+    const { ledger, mode, running, world } = stage
+    await running.join("Bo", { room: "spoilt" })
+    await ledger.play()
+    await running.join("Bo", {})
+    await world.sleep(1_000)
+    const nodes = running.nodes
+    running.kill(...nodes)
+    running.release = { ...running.release, game: broken(mode) }
+    await running.start(...nodes)
+    await ledger.play(["Ada"])
+    await running.start("D")
+    await running.settle()
+    await isClosed(running, "D")
+    await ledger.play(["Ada"])
+    if (mode.engine === "tabs") await running.join("Eve", {})
+    await deploy(stage, rulesFor(mode))
+    await running.join("Bo", { room: "spoilt" })
+  }, { players: ["Ada"], limitMs: 60_000 }))
+
+it("a peer supplies a room that one node cannot replay", () =>
+  audited("quorum", async ({ ledger, logs, mode, running, world }) => {
+    await ledger.play()
+    await world.sleep(500)
+    running.kill("C")
+    const { onAction } = rulesFor(mode)
+    const game = rulesFor(mode, {
+      onAction: (state, action, seat) => action.move === "Bo-2" ? failures.throws() : onAction!(state, action, seat)
+    })
+    running.release = { ...running.release, game }
+    await running.start("C")
+    await running.settle()
+    assert.match(logs.join("\n"), /table.* cannot be continued/)
+    running.kill("A")
+    await running.join("Cy", { through: "C" })
+    await world.sleep(4_000)
+  }, { limitMs: 60_000 }))
+
+const poisons = {
+  "has the key __proto__": () => ({ extra: JSON.parse("{\"__proto__\":1}") }),
+  "is too large": () => ({ extra: new Uint8Array(4_300_000) }),
+  "does not match State": () => ({ version: 0.5 })
+}
+
+it.each(
+  [
+    ["servers", "has the key __proto__"],
+    ["LAN", "is too large"],
+    ["quorum", "has the key __proto__"],
+    ["quorum", "does not match State"]
+  ] as const
+)("%s: all nodes are replaced beside a room that %s", (way, poison) => {
+  const onAction = (state: State, { move }: Action) => ({
+    ...state,
+    moves: [...state.moves, move],
+    ...move === "poison" && poisons[poison]()
+  })
+  const game = rulesFor(modes[way], { onAction, view: ({ moves }: State) => moves })
+  return story(way, game, null, async (running, world, logs) => {
+    const [ada, bo] = [await running.join("Ada"), await running.join("Bo", { room: "spoilt" })]
+    // Beside a node of release 0.4.0, a host does not check its states.
+    const older = olderPeersOf(running, await running.host()).add(peerIdOf(99))
+    await bo.send({ move: "poison" })
+    older.clear()
+    running.close("Bo")
+    for (const [added, removed] of [["D", "C"], ["E", "B"], ["F", "A"]] as const) {
+      await running.start(added)
+      await running.settle()
+      await ada.send({ move: added })
+      await running.stop(removed)
+      await running.settle()
+    }
+    await running.killHost()
+    await ada.send({ move: "failover" })
+    if (way !== "LAN") {
+      await world.sleep(200)
+      running.kill(...running.nodes)
+      await running.start("D", "E", "F")
+    }
+    await running.settle()
+    await isClosed(running, running.nodes[0]!)
+    await ada.send({ move: "last" })
+    await world.sleep(500)
+    assert.deepEqual(ada.view, ["D", "E", "F", "failover", "last"])
+    assert.isFalse(await running.isAwake("spoilt"))
+    assert.notMatch(logs.join("\n"), /acknowledged play was undone/)
+  })
+})
+
+it("a follower of release 0.4.0 gets nothing of a suspended room", () =>
+  audited("servers", async (stage) => {
+    const { ledger, mode, running, world } = stage
+    running.release = { ...running.release, game: buggy(mode, failures.throws) }
+    await running.start("A", "B")
+    await running.settle()
+    await running.join("Ada")
+    await running.join("Bo", { room: "spoilt" })
+    await running.stop("A")
+    await ledger.move("Bo", { note: "step" })
+    await statusIs(stage, "Bo", "suspended")
+    olderPeersOf(running, "B").add(peerIdOf(0))
+    await running.start("A")
+    await running.settle()
+    await ledger.play(["Ada"])
+    await world.sleep(1_000)
+    assert.notProperty(running.service("A", Replica).now("spoilt" as RoomId), "suspended")
+    assert.equal(await running.host(), "B")
+    await deploy(stage, buggy(mode, null))
+  }, empty))

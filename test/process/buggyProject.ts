@@ -63,17 +63,18 @@ export const buggyServers = async (kind: Kind, count: number) => {
     return new Machine(() => new RealNode(ip, ip, args, keptSeats))
   })
   const nodes = () => machines.map(({ node }) => node)
-  const start = async () => {
-    await Promise.all(machines.map((machine) => machine.start()))
+  const ready = async () => {
     await untilAll("a whole cluster", nodes(), (status, all) =>
       kind === "runners"
         ? status.sharding!.isReady && status.sharding!.runners.length === count
         : agreed(status, all) && (kind === "bully" || status.election.voters.length === count), patiently)
   }
+  const start = () => Promise.all(machines.map((machine) => machine.start())).then(ready)
   await start()
   const { default: game } = await import(pathToFileURL(file).href)
   return {
     nodes,
+    ready,
     lines: (pattern: RegExp) => nodes().flatMap(({ stderr }) => stderr.match(pattern) ?? []),
     enter: async (room: string, spectate = false) => {
       const url = () => nodes().filter(({ running }) => running).map(({ page }) => page)
@@ -91,7 +92,7 @@ export const buggyServers = async (kind: Kind, count: number) => {
 
 /** One player's move loops, while another plays in a second room. */
 export const survivesLoop = async (kind: Kind, move: "draw" | "hoard"): Promise<void> => {
-  const { deployFix, enter, lines, nodes } = await buggyServers(kind, 3)
+  const { deployFix, enter, lines, nodes, ready } = await buggyServers(kind, 3)
   const [ada, bo] = [await enter("a"), await enter("b")]
   await ada.send("first")
   let result: string | undefined
@@ -106,7 +107,7 @@ export const survivesLoop = async (kind: Kind, move: "draw" | "hoard"): Promise<
     "the verdict",
     () => play().then(() => result && ada.connection.status === "suspended" && lines(/^onError/gm)[0])
   )
-  await play()
+  await ready().then(play)
   assert.equal(result, "refused")
   assert.deepEqual(bo.view, waits.map((_, at) => `${at}`))
   assert.include(lines(/^onError.*/gm), "onError a onAction suspended RuleTimeout")

@@ -1,5 +1,6 @@
 /** A game that uses everything a server file and a lobby offer. */
 import { Schema } from "effect"
+import { fatal } from "../../src/core/faults/Revision.ts"
 import { type AnyGame, define, emit, lockRoom, refuse, removePlayer, setOptions } from "../../src/games/index.ts"
 
 const Strings = Schema.Record({ key: Schema.String, value: Schema.String })
@@ -75,7 +76,7 @@ export const shop = define({
       case "win":
         return { ...state, winner: seat }
       case "throw":
-        throw new Error("a mistake in the rules")
+        throw fatal("a mistake that ends the room")
       default:
         return refuse("The match has begun.")
     }

@@ -2,6 +2,7 @@
 import { Context, Effect, Stream } from "effect"
 import { assert, it, vi } from "vitest"
 import type { Room } from "../../src/client/index.ts"
+import { fatal } from "../../src/core/faults/Revision.ts"
 import { Gather } from "../../src/games/index.ts"
 import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
@@ -78,8 +79,10 @@ story("after a rollback, a client gets the events of the play that continues", a
 })
 
 story("a new room of the same name begins with a gap", async (world) => {
-  const onAction: typeof Bells.onAction = (state, action, seat) =>
-    action.text === "boom" ? assert.fail("boom") : Bells.onAction(state, action, seat)
+  const onAction: typeof Bells.onAction = (state, action, seat) => {
+    if (action.text === "boom") throw fatal("boom")
+    return Bells.onAction(state, action, seat)
+  }
   const table = await tableOf(world, { ...Bells, onAction })
   const { room } = await table.join(0)
   const heard = listen(room)

@@ -125,7 +125,7 @@ describe("a project that installs the package", () => {
     assert.deepEqual([role, cause], ["host", "handover"])
   })
 
-  test("sees a failing game end its room on all nodes and pages, and plays in a new one", async () => {
+  test("sees a failing game suspend its room on all pages, and starts again", async () => {
     const file = join(project, "failing-node.js")
     writeFileSync(file, failingNode)
     const lan = new Lan()
@@ -138,19 +138,15 @@ describe("a project that installs the package", () => {
     await take(pages[0]!)
     // Its bot taps until the rules fail, however long pages take to open.
     nodes.push(start(1))
-    for (const page of pages) await page.getByText("closed by an error in the game's rules").waitFor()
-    const told =
-      /room main has ended: the rules of taps, version 1, failed\n +RangeError: Nobody taps so often\.\n +at /
-    for (const node of nodes) {
-      // This program uses Effect's default logger, which writes to standard output.
-      assert.match(node.stdout, told)
-      assert.match(node.stdout, /event: \{"_tag":"tick","inputs":\[\[\d,100,"tap"\]\]/)
-      assert.ok(node.running)
-    }
-    await take(pages[1]!, "Dan")
-    for (const page of pages) {
-      await eventually("a new room", async () => (await known(page, players)).join() === "Dan" || null)
-    }
+    const again = (page: typeof pages[number]) => page.getByRole("button", { name: "Start again" })
+    for (const page of pages) await page.getByText("because of an error").first().waitFor()
+    // This program uses Effect's default logger, which writes to standard output.
+    const logs = nodes.map(({ stdout }) => stdout).join("")
+    assert.match(logs, /reason: RangeError: Nobody taps so often\. at /)
+    assert.match(logs, /event: \{"_tag":"tick","inputs":\[\[\d,100,"tap"\]\]/)
+    assert.ok(nodes.every(({ running }) => running))
+    await again(pages[0]!).click()
+    await again(pages[0]!).waitFor({ state: "hidden" })
   })
 
   test("counts on a Raft log across node kills, without skipping or repeating a number", async () => {

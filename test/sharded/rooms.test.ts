@@ -113,14 +113,15 @@ test(
 )
 
 test(
-  "rules that throw end their room but do not stop the runner",
+  "rules that throw suspend their room but do not stop the runner",
   Effect.fnUntraced(function*({ gateway, runner }) {
     const failing: typeof game = {
       ...game,
       step: (state, inputs) => state.ticks === 20 ? assert.fail("a mistake") : game.step(state, inputs)
     }
     const [runners, door] = [yield* Effect.replicateEffect(runner(failing), 2), yield* gateway(failing)]
-    for (const _time of [1, 2]) assert.propertyVal(yield* Effect.flip(door.run(bot("north"))), "reason", "ended")
+    yield* Effect.fork(door.run(bot("north")))
+    yield* until(door.status, ({ rooms }) => rooms[0]?.suspended?.rule === "step")
     yield* settle(runners)
   })
 )

@@ -4,6 +4,7 @@ import { setBounded } from "../BoundedMap.ts"
 import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, Draft, RoomState } from "../Room.ts"
 import { hasPlayers, suspendedMax, suspensionEndMs } from "../sequencer/Lifecycle.ts"
+import { keptMs } from "../sleep/Expiry.ts"
 import { revisionOf } from "./Revision.ts"
 
 /** As many as can sleep. */
@@ -11,14 +12,26 @@ const rememberedMax = 100_000
 
 export class Retries {
   /** The suspensions that this process has caused or has tried to end. */
-  private readonly tried = new Map<RoomId, { readonly atMs: number; readonly revision: string }>()
+  private readonly tried = new Map<
+    RoomId,
+    { readonly atMs: number; readonly revision: string; readonly sinceMs: number }
+  >()
   private surplus: ReadonlySet<RoomId> = new Set()
 
-  constructor(private readonly rules: AnyRules, private readonly wallMs: () => number) {}
+  constructor(
+    private readonly rules: AnyRules,
+    private readonly wallMs: () => number,
+    private readonly nowMs: () => number
+  ) {}
 
   record({ room, suspended }: RoomState): void {
-    if (suspended === undefined) return
-    setBounded(this.tried, room, { atMs: suspended.atMs, revision: revisionOf(this.rules) }, rememberedMax)
+    if (suspended === undefined || this.hasTried(room, suspended.atMs)) return
+    setBounded(
+      this.tried,
+      room,
+      { atMs: suspended.atMs, revision: revisionOf(this.rules), sinceMs: this.nowMs() },
+      rememberedMax
+    )
   }
 
   /** The event that a suspended room needs now, if any. */
@@ -32,6 +45,8 @@ export class Retries {
     }
     if (hasPlayers(state)) return null
     if (this.surplus.has(room)) return { _tag: "ended", why: "rules" }
+    // Without a lifetime, nothing could bring back a room that a wrong clock has ended, so the monotonic one must agree.
+    if (this.rules.lifetime === undefined && this.nowMs() - this.tried.get(room)!.sinceMs < keptMs) return null
     return atMs >= suspensionEndMs(this.rules, suspended.atMs) ? { _tag: "ended", why: "expired" } : null
   }
 

@@ -58,7 +58,7 @@ export class Supervisor {
 
   constructor(private readonly game: CheckedRules, private readonly deps: Dependencies) {
     this.trial = new Trial(game, stateBytesMax)
-    this.retries = new Retries(game, deps.wallMs)
+    this.retries = new Retries(game, deps.wallMs, deps.nowMs)
     this.views = new ViewCache(game, deps.self, { failed: this.viewFailed, loops: this.isLooping })
     this.applier = new Applier(game, this.views, deps.failedAlone)
   }

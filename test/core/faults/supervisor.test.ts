@@ -152,6 +152,13 @@ describe("a suspended room", () => {
     }
   )
 
+  it("outlasts a wrong clock, although no storage keeps a copy of it", () => {
+    const host = new Host(gameWith({ away: fail }), seated(), { nowMs: () => 0 })
+    host.order({ _tag: "away", seat: 1 })
+    host.ms += 1_000 * day
+    assert.isFalse(host.tick().state.ended)
+  })
+
   it("makes way for newer ones at the bound, if it has neither players nor a lifetime", () => {
     const host = seated({ away: fail })
     const { state } = host.order({ _tag: "away", seat: 1 })

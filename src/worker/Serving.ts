@@ -24,10 +24,14 @@ export interface Surroundings {
   readonly post: (message: FromWorker) => void
   readonly ask: (question: Question) => Effect.Effect<unknown>
   readonly openDatabase: (name: string) => SavedStore.Options["open"]
+  /** Interrupts the rules that `hostless build` has compiled, if they run for longer than this. */
+  readonly limitRules?: (limitMs: number) => void
 }
 
 /** Gives the client's last message, such as giving up its seat, time to reach the host. */
 const lingerMs = 200
+
+const usualRuleTimeoutMs = 2_000
 
 const noFacts: Facts = {
   party: { people: [], isLocked: false },
@@ -52,8 +56,10 @@ const factsOf = ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterVi
 })
 
 const run = Effect.fnUntraced(
-  function*(engine: TabEngine, game: AnyGame, { ask, inbox, openDatabase, post }: Surroundings) {
+  function*(engine: TabEngine, game: AnyGame, { ask, inbox, limitRules, openDatabase, post }: Surroundings) {
     const start = (yield* inbox.take) as Start
+    const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
+    if (start.fingerprint !== undefined) limitRules?.(ruleTimeoutMs)
     let [{ tab, visitor }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
     const learn = (news: Partial<Facts>): void => {
       facts = { ...facts, ...news }

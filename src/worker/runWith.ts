@@ -1,10 +1,13 @@
 /** Connects a tab's node to the Worker in which it runs. */
 import { Effect, Logger, LogLevel, Mailbox } from "effect"
 import { type FromWorker, listen, type Question, type ToWorker } from "../client/tab/Messages.ts"
+import { install } from "../core/faults/TimeLimit.ts"
+import * as LoopTimer from "../core/tab/LoopTimer.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
 import type { TabEngine } from "../layers/tab/TabEngines.ts"
+import { systemClock } from "../webrtc/Clock.ts"
 import { serve } from "./Serving.ts"
 
 const post = (message: FromWorker): void => postMessage(message, {})
@@ -19,10 +22,16 @@ const ask = (question: Question): Effect.Effect<unknown> =>
     postMessage({ ...question, port } satisfies FromWorker, { transfer: [port] })
   })
 
+const limitRules = (limitMs: number): void => {
+  const timer = LoopTimer.make(limitMs, systemClock.nowMs)
+  Reflect.set(globalThis, LoopTimer.loopHook, timer.onIteration)
+  install(timer)
+}
+
 export const runWith = (engine: TabEngine, game: AnyGame | Promise<AnyGame>): void => {
   const inbox = Effect.runSync(Mailbox.make<ToWorker>())
   addEventListener("message", ({ data }: MessageEvent<ToWorker>) => inbox.unsafeOffer(data))
   const rules = Effect.tap(Effect.promise(async () => game), (loaded) => Effect.promise(() => prepare(loaded)))
-  const program = serve(engine, rules, { inbox, post, ask, openDatabase: StoreIndexedDb.open })
+  const program = serve(engine, rules, { inbox, post, ask, limitRules, openDatabase: StoreIndexedDb.open })
   Effect.runFork(Logger.withMinimumLogLevel(program, LogLevel.Warning))
 }

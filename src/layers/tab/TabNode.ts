@@ -1,5 +1,6 @@
 /** A complete node for a browser tab's Worker. Nothing that it imports needs Node. */
 import { Effect, Layer } from "effect"
+import { withSource } from "../../core/faults/Revision.ts"
 import { FreshStates } from "../../core/journal/FreshStates.ts"
 import { tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -69,7 +70,7 @@ export const layer = <E>(
         election: isCommitted ? "raft" : "bully",
         quorum: isCommitted
       }),
-      CurrentGame.layer(game),
+      CurrentGame.layer(fingerprint === undefined ? game : withSource(game, () => ({ digest: fingerprint }))),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
       Layer.succeed(Affiliation, {

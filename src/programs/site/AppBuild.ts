@@ -8,6 +8,7 @@ import { join, resolve } from "node:path"
 import type * as Vite from "vite"
 import type { AnyGame } from "../../games/Game.ts"
 import { browsers } from "../../vite/Rules.ts"
+import { withLoopGuards } from "./LoopGuards.ts"
 
 /** The paths of the entries in the site, and the `code` of the rules' modules without that of packages. */
 export type Entries = Readonly<Record<"shell" | "worker" | "rules", string>> & { readonly code: ReadonlyArray<string> }
@@ -19,11 +20,27 @@ export const isApp = ({ build, root }: Vite.ResolvedConfig): boolean =>
 const canShare = ({ build: { rollupOptions: { output = {} } } }: Vite.ResolvedConfig): boolean =>
   !Array.isArray(output) && !Object.keys(output).some((name) => /Chunks$|^(?:inline|format|codeSplitting)/.test(name))
 
+/** The entry and the modules that it imports, directly or through others that are wanted. */
+const modulesFrom = (
+  context: Vite.Rollup.PluginContext,
+  entry: string,
+  isWanted: (id: string) => boolean
+): ReadonlyArray<string> => {
+  const ids = new Set([entry])
+  for (const id of ids) {
+    const { dynamicallyImportedIds = [], importedIds = [] } = context.getModuleInfo(id) ?? {}
+    for (const other of [...importedIds, ...dynamicallyImportedIds].filter(isWanted)) ids.add(other)
+  }
+  return [...ids]
+}
+
 const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: Entries) => void): Vite.Plugin => {
   const library = join(createRequire(file).resolve("hostless"), "..")
   const worker = join(library, "worker", game.ordering === "committed" ? "ownCommitted.js" : "ownTick.js")
   const modules = { shell: join(library, "web/shell/main.js"), worker, rules: file }
   const code: Array<string> = []
+  /** The rules and their packages, except those on which the node itself runs. */
+  let guarded: ReadonlySet<string> = new Set()
   let references: ReadonlyArray<readonly [name: string, reference: string]> = []
   return {
     name: "hostless:site",
@@ -45,13 +62,19 @@ const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: E
       id === "qrcode" && importer?.includes("/web/shell/") ? join(prebuilt, "qr", "qrcode.js") : null,
     async buildEnd(error) {
       if (error !== undefined) return
-      const ids = new Set([(await this.resolve(file))?.id ?? file])
+      const entry = (await this.resolve(file))?.id ?? file
       const isOwn = (id: string): boolean =>
         !id.includes("/node_modules/") && !id.startsWith("\0") && !resolve(id).startsWith(library)
-      for (const id of ids) {
-        const { code: text, dynamicallyImportedIds = [], importedIds = [] } = this.getModuleInfo(id) ?? {}
-        code.push(text ?? "")
-        for (const other of [...importedIds, ...dynamicallyImportedIds].filter(isOwn)) ids.add(other)
+      code.push(...modulesFrom(this, entry, isOwn).map((id) => this.getModuleInfo(id)?.code ?? ""))
+      const mayLoop = (id: string): boolean => !id.includes("/node_modules/effect/") && !resolve(id).startsWith(library)
+      guarded = new Set(modulesFrom(this, entry, mayLoop).filter((id) => !id.startsWith("\0")))
+    },
+    renderChunk: {
+      order: "post",
+      handler: async (chunk, { moduleIds }, { sourcemap }) => {
+        if (!moduleIds.some((id) => guarded.has(id))) return null
+        const text = await withLoopGuards(chunk)
+        return { code: String(text), map: sourcemap ? text.generateMap({ hires: "boundary" }) : null }
       }
     },
     generateBundle() {

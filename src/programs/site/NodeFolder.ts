@@ -8,6 +8,7 @@ import { forBrowser } from "../../vite/Rules.ts"
 import * as RulesModules from "../rules/RulesModules.ts"
 import { hashOf } from "../rules/Stamp.ts"
 import type { Entries } from "./AppBuild.ts"
+import { withLoopGuards } from "./LoopGuards.ts"
 
 export interface NodeFolder {
   /** Contains a hash of the files, so that a cache never mixes two builds. */
@@ -101,7 +102,10 @@ export const make = async (game: AnyGame, file: string | undefined, prebuilt: st
   const { entry, sources } = await rulesOf(file, prebuilt)
   const node = ownEntry(game, `./run-${game.ordering}.js`, `./${entry}`)
   const files = withChunks(prebuilt, [`run-${game.ordering}`, ...RulesFiles.libraries.values()])
-  return folderOf(prebuilt, [...files, ...sources, ["node.js", node]], entry, sources.values())
+  const guarded: Files = await Promise.all(
+    Array.from(sources, async ([name, text]) => [name, String(await withLoopGuards(text))] as const)
+  )
+  return folderOf(prebuilt, [...files, ...guarded, ["node.js", node]], entry, sources.values())
 }
 
 /** The folder of a site whose app was built with the shell, the Worker and the rules. */

@@ -86,7 +86,16 @@ export const useReload = <G extends AnyGame>({ error, room }: RoomResult<G>): Re
 export interface BasicRoom<G extends AnyGame> extends
   Omit<
     Room<G>,
-    "connection" | "link" | "lock" | "moderation" | "offerCode" | "onEvent" | "onRollback" | "recover" | "remove"
+    | "connection"
+    | "link"
+    | "lock"
+    | "moderation"
+    | "offerCode"
+    | "onEvent"
+    | "onRollback"
+    | "recover"
+    | "remove"
+    | "restart"
   >
 {
   readonly connection: Omit<ConnectionState, "isSaved" | "majority">

@@ -243,3 +243,14 @@ describe("the text around the field", () => {
     assert.include(shown.join("\n"), "Enter: ready")
   })
 })
+
+describe("a suspended room in a terminal", () => {
+  it.each([true, false])("has a card, which offers to start again: %s", (canRestart) => {
+    const texts: Array<string> = []
+    const cells = { columns: 80, rows: 24, text: (_column: number, _row: number, text: string) => texts.push(text) }
+    const fault = { kind: "suspended", canRestart } as const
+    draw(cells as unknown as Cells, { title: "", lines: [], match: null, fault, banner: null, keys: "", place: "" })
+    assert.include(texts, "The game is paused")
+    assert.equal(texts.some((text) => text.startsWith("r: start again")), canRestart)
+  })
+})

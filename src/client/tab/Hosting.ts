@@ -12,7 +12,7 @@ import { type CodePlace, offerWhile } from "./CodeOffer.ts"
 import * as Link from "./Link.ts"
 import { browserPage, type Page } from "./Page.ts"
 import * as PlainPrompt from "./PlainPrompt.ts"
-import { loadShell } from "./SiteFolder.ts"
+import { loadShell, withFaultNotice } from "./SiteFolder.ts"
 import { readSite, type SiteSettings, siteWorker } from "./SiteSettings.ts"
 import * as Tabs from "./Tabs.ts"
 import type { Absence } from "./TabStatus.ts"
@@ -99,5 +99,5 @@ export const hostInBrowser = async <G extends AnyGame>(
       onAbsence: (absence) => void loadShell(folder).then(({ ask }) => ask(absence), () => PlainPrompt.ask(absence)),
       announce: (rollback) => void loadShell(folder).then(({ announce }) => announce(rollback))
     }
-  return hostIn(browserPage(), options, site)
+  return withFaultNotice(await hostIn(browserPage(), options, site))
 }

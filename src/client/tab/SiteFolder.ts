@@ -1,4 +1,5 @@
 /** Finds the files that `hostless build` adds to a page. */
+import type { Room } from "../Room.ts"
 import type { Announce } from "../RoomNotices.ts"
 import type { CodeOffer } from "./CodeOffer.ts"
 import type { NodeInTab } from "./NodeInTab.ts"
@@ -18,6 +19,8 @@ export interface Entry {
   readonly signal?: AbortSignal | undefined
 }
 
+export type FaultSource = Pick<Room, "connection" | "restart" | "subscribe">
+
 /** The module that shows the start screen, the invitation and the progress of joining (src/web/shell). */
 export interface Shell {
   /**
@@ -35,9 +38,25 @@ export interface Shell {
   readonly invitedRoom: () => string | null
   /** Shows a notice about a rollback or a change of host. */
   readonly announce: Announce
+  /** Shows a notice whenever the room has a fault. */
+  readonly showFaults: (room: FaultSource) => void
   /** Asks whether to wait for absent players, or with null takes the question back. */
   readonly ask: (absence: Absence | null) => void
 }
 
 export const loadShell = (folder: string): Promise<Shell> =>
   import(/* @vite-ignore */ /* webpackIgnore: true */ `${folder}shell.js`)
+
+/** In a built site, has the shell show the room's faults, unless the page declares that its app does. */
+export const withFaultNotice = <R extends FaultSource>(room: R): R => {
+  const folder = siteFolder()
+  if (folder === null || document.querySelector("meta[name=hostless-faults][content=app]") !== null) return room
+  const check = (): void => {
+    if (room.connection.fault === undefined) return
+    stop()
+    void loadShell(folder).then(({ showFaults }) => showFaults(room))
+  }
+  const stop = room.subscribe(check)
+  check()
+  return room
+}

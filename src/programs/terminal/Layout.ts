@@ -1,6 +1,7 @@
 /** The text around the field: players and scores above, the match card in the middle, the keys below. */
+import type { Fault } from "../../core/screen/State.ts"
 import type { MatchShown } from "../../web/app/play/MatchShown.ts"
-import { listed } from "../../web/app/words/words.ts"
+import { listed, words } from "../../web/app/words/words.ts"
 import { type Cells, type Rgb, rgb } from "./Cells.ts"
 
 export interface Line {
@@ -14,6 +15,8 @@ export interface Page {
   readonly title: string
   readonly lines: ReadonlyArray<Line>
   readonly match: MatchShown | null
+  /** Its card takes the place of the match's. */
+  readonly fault?: Fault | null
   /** A recent notice, or null. */
   readonly banner: string | null
   readonly keys: string
@@ -94,6 +97,13 @@ const cards: Readonly<Record<MatchShown["stage"], (match: MatchShown) => Readonl
 /** The card in the middle, or null during play. */
 export const cardOf = (match: MatchShown): ReadonlyArray<Row> | null => cards[match.stage](match)
 
+const faultCard = ({ canRestart, kind }: Fault): ReadonlyArray<Row> => [
+  title(words.fault[kind]),
+  note(words.fault.because),
+  note(words.fault.wait),
+  ...canRestart ? [{ text: "r: start again, which resets the game for everyone", color: gold }] : []
+]
+
 const centered = (cells: Cells, rows: ReadonlyArray<Row>): void => {
   const inner = Math.max(...rows.map(({ text }) => width(text))) + 4
   const left = Math.floor((cells.columns - inner) / 2)
@@ -105,13 +115,13 @@ const centered = (cells: Cells, rows: ReadonlyArray<Row>): void => {
   })
 }
 
-export const draw = (cells: Cells, { banner, keys, lines, match, place, title }: Page): void => {
+export const draw = (cells: Cells, { banner, fault, keys, lines, match, place, title }: Page): void => {
   cells.text(1, 0, title, ink)
   scores(cells, lines, 1, 1)
   const bottom = cells.rows - 1
   cells.text(1, bottom, keys, quiet)
   cells.text(cells.columns - width(place) - 1, bottom, place, quiet)
   if (banner !== null) cells.text(Math.max(1, cells.columns - width(banner) - 1), 0, banner, gold)
-  const rows = match === null ? null : cardOf(match)
+  const rows = fault ? faultCard(fault) : match === null ? null : cardOf(match)
   if (rows !== null) centered(cells, rows)
 }

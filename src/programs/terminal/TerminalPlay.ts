@@ -2,7 +2,7 @@
 import { Deferred, Effect, Runtime, Schedule, type Scope, Stream } from "effect"
 import { Play } from "../../client/Play.ts"
 import * as Acts from "../../core/screen/Acts.ts"
-import type { Player } from "../../core/screen/State.ts"
+import type { Fault, Player } from "../../core/screen/State.ts"
 import { afterMatch } from "../../layers/clients/LateJoin.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Inputs, Lost } from "../../protocol/Session.ts"
@@ -20,6 +20,7 @@ import * as Terminal from "./Terminal.ts"
 import type { TerminalScene } from "./TerminalScene.ts"
 
 const frameMs = 1_000 / 60
+const restartAgainMs = 250
 
 /** The colour of a seat whose player has left. */
 const nobody = "#a0a6be"
@@ -33,6 +34,8 @@ class TerminalPlayer {
   lost: { readonly notice: Lost; readonly atMs: number } | null = null
   held: HeldSeat | null = null
   note = ""
+  fault: Fault | null = null
+  wantsRestart = false
   private readonly measures = new Measures()
   private acts = Acts.initial
   private painting: Painting | null = null
@@ -47,6 +50,11 @@ class TerminalPlayer {
   ) {
     this.play = new Play(tickRate, (message) => this.send(message))
     this.play.use(scene.description, tickRate)
+  }
+
+  /** A player who was refused a seat may not give up the game of others. */
+  private get canRestart(): boolean {
+    return this.fault?.canRestart === true && this.note === ""
   }
 
   private send({ inputs }: typeof Inputs.Type): boolean {
@@ -70,6 +78,7 @@ class TerminalPlayer {
   /** Returns true if the key quits. */
   key(key: Key): boolean {
     if (key.name === "interrupt" || (key.name === "q" && key.action === "press")) return true
+    if (key.name === "r" && key.action === "press" && this.canRestart) this.wantsRestart = true
     if (key.name === "enter" && key.action === "press" && this.scene.press !== undefined) {
       this.play.want(this.scene.press(this.direction), this.nowMs())
     } else if (key.name === "enter" && key.action === "press") {
@@ -161,6 +170,7 @@ class TerminalPlayer {
         seatsMin: summary?.seatsMin ?? summary?.seatsMax ?? 2,
         winner: description.winner?.(view.game) ?? null
       }),
+      fault: this.fault && { ...this.fault, canRestart: this.canRestart },
       banner: halt !== null
         ? `${halt.title}. ${halt.because}`
         : banner === null
@@ -204,6 +214,12 @@ export const play = Effect.fnUntraced(function*(
   })
 
   yield* Effect.forkScoped(forEach(client.watch(room), (shown) => player.viewed(shown)))
+  yield* client.follow(room, () => {}, (fault) => {
+    player.fault = fault
+    player.wantsRestart = false
+  })
+  const restart = Effect.when(client.restart?.(room) ?? Effect.void, () => player.wantsRestart)
+  yield* Effect.forkScoped(Effect.repeat(restart, Schedule.spaced(restartAgainMs)))
   yield* Effect.forkScoped(forEach(client.cluster, (cluster) => {
     player.cluster = cluster
   }))
@@ -231,10 +247,10 @@ export const play = Effect.fnUntraced(function*(
     Effect.scoped(seated),
     watching("a match is in progress: you will play in the next one")
   )
-  yield* Effect.forkScoped(Effect.catchAll(playing, ({ detail, reason }) =>
+  yield* Effect.forkScoped(Effect.catchAll(playing, ({ detail, explanation, reason }) =>
     watching(
       reason === "ended"
-        ? "the room has ended because the game's rules failed"
+        ? explanation ?? "the room has ended because the game's rules failed"
         : reason === "full"
         ? "no seat is free: you are watching"
         : detail

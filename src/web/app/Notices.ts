@@ -131,12 +131,20 @@ export class Notices {
     this.moved = { from: node, to: this.registry.get(state.node)?.name ?? words.halt.thisNode, atMs }
   }
 
+  /** A room that is only shown behind the lobby must not keep the player from choosing another. */
+  private fault(): Halt.Halt | null {
+    const { room, stance } = this.registry.get(state.presence)
+    const fault = this.session.room?.id === room ? this.session.room.connection.fault : undefined
+    if (fault === undefined || stance === "lobby" || stance === "elsewhere") return null
+    return Halt.ofFault(fault, stance === "joining")
+  }
+
   private halt(nowMs: number): Halt.Halt | null {
     if (this.reload !== null) return Halt.ofUpdate(this.reload)
     const { link } = this.session.details
     const cluster = this.registry.get(state.cluster)
     const node = this.registry.get(state.node)
-    if (link.standing._tag === "open") return cluster === null ? null : Halt.ofCluster(cluster, this.display.nameOf)
+    if (link.standing._tag === "open") return (cluster && Halt.ofCluster(cluster, this.display.nameOf)) ?? this.fault()
     return Halt.ofLink({
       link,
       node: node?.name ?? null,

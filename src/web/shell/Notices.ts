@@ -1,6 +1,7 @@
-/** Short notices that float over the game: undone play, a new host, a tab that is reconnecting or cannot save. */
+/** Short notices that float over the game: undone play, a new host, failed rules, a tab that is reconnecting or cannot save. */
 import type { Rollback } from "../../client/Room.ts"
 import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
+import type { FaultSource } from "../../client/tab/SiteFolder.ts"
 import type { TabStatus } from "../../client/tab/TabStatus.ts"
 import { reload } from "./cards.ts"
 import { button, type Child, element } from "./elements.ts"
@@ -10,6 +11,7 @@ import { words } from "./words.ts"
 type Name =
   | "rollback"
   | "host"
+  | "fault"
   | "reconnecting"
   | "unsaved"
   | "updated"
@@ -44,6 +46,25 @@ export class Notices {
     }
     const notice = this.show("host", words.newHost)
     setTimeout(() => notice.remove(), hostShownMs)
+  }
+
+  showFaults(room: FaultSource): void {
+    let shown: string | undefined
+    const draw = (hasFailed: boolean): void => {
+      const { fault } = room.connection
+      if (fault === undefined) return this.hide("fault")
+      const advice = hasFailed ? "notRestarted" : fault.canRestart ? "waitOrRestart" : "wait"
+      const restart = fault.canRestart && button("primary", words.fault.restart, (pressed) => {
+        pressed.disabled = true
+        room.restart().catch(() => draw(true))
+      })
+      this.show("fault", `${words.fault[fault.kind]} ${words.fault[advice]}`, false, restart)
+    }
+    const update = (): void => {
+      if (shown !== (shown = JSON.stringify(room.connection.fault))) draw(false)
+    }
+    room.subscribe(update)
+    update()
   }
 
   /** On a site that is not shareable, a second tab is the only way to a second player, and needs no notice. */

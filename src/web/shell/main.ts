@@ -36,6 +36,7 @@ const parts = () =>
   }))
 
 export const announce: Shell["announce"] = (rollback) => void parts().then(({ notices }) => notices.announce(rollback))
+export const showFaults: Shell["showFaults"] = (room) => void parts().then(({ notices }) => notices.showFaults(room))
 export const ask: Shell["ask"] = (absence) =>
   void parts().then(({ overlay }) => overlay.showFirst(absence && cards.absent(absence)))
 

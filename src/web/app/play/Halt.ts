@@ -2,7 +2,7 @@
  * Explains why play is blocked and what to do about it. A halt lasts until someone acts or something comes back online.
  * Interruptions of a few seconds are shown as a `Banner` instead.
  */
-import type { Reload, SessionDetails } from "../../../client/index.ts"
+import type { ConnectionState, Reload, SessionDetails } from "../../../client/index.ts"
 import { explain } from "../../../core/diagnosis/Explain.ts"
 import { majority } from "../../../core/raft/Quorum.ts"
 import type { Cluster } from "../../../protocol/Session.ts"
@@ -22,6 +22,8 @@ export interface Halt {
     readonly needed: number
     readonly of: number
   } | null
+  /** Set if the game's rules have failed, which blocks only this room. */
+  readonly fault?: { readonly canRestart: boolean }
 }
 
 /** What the page knows about its node and the rest of the cluster. */
@@ -132,6 +134,12 @@ export const ofLink = (around: NodeContext, nowMs: number): Halt | null =>
 
 export const ofUpdate = (reload: Reload): Halt =>
   halt(words.halt.updated, words.halt.updatedBecause, words.halt.updatedTodo[reload])
+
+export const ofFault = ({ canRestart, kind }: NonNullable<ConnectionState["fault"]>, awaitsSeat: boolean): Halt =>
+  halt(words.fault[kind], words.fault.because, canRestart ? words.fault.waitOrRestart : words.fault.wait, {
+    seat: awaitsSeat ? words.fault.seatLater : null,
+    fault: { canRestart }
+  })
 
 /** The halt for a cluster that cannot make progress. Null if it can, or has only been waiting briefly. */
 export const ofCluster = (

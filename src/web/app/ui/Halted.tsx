@@ -41,8 +41,30 @@ const Recover = ({ ask, isAsked }: {
     )
 }
 
+const FaultActions = ({ canRestart }: NonNullable<Halt["fault"]>): JSX.Element => {
+  const controller = useController()
+  const [request, setRequest] = useState<"pending" | "failed" | null>(null)
+  const restart = (): void => {
+    setRequest("pending")
+    controller.session.restart().then(() => setRequest(null), () => setRequest("failed"))
+  }
+  return (
+    <>
+      {request === "failed" && <p className="halt-seat">{words.fault.notRestarted}</p>}
+      <div className="card-actions">
+        {canRestart && (
+          <button type="button" className="primary" disabled={request === "pending"} onClick={restart}>
+            {words.fault.restart}
+          </button>
+        )}
+        <button type="button" className="secondary" onClick={() => controller.leave()}>{words.fault.leave}</button>
+      </div>
+    </>
+  )
+}
+
 export const Halted = (
-  { halt: { because, majority, seat, title, todo } }: { readonly halt: Halt }
+  { halt: { because, fault, majority, seat, title, todo } }: { readonly halt: Halt }
 ): JSX.Element => {
   const [isAsked, ask] = useState(false)
   const mayDecide = majority !== null && isAtThisMachine
@@ -60,6 +82,7 @@ export const Halted = (
       </p>
       {seat !== null && <p className="halt-seat">{seat}</p>}
       {mayDecide && <Recover isAsked={isAsked} ask={ask} />}
+      {fault !== undefined && <FaultActions {...fault} />}
     </section>
   )
 }

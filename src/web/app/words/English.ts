@@ -108,6 +108,7 @@ export const english = {
     "started": "A match is in progress. You'll join the next one if a seat is free.",
     "ended":
       "This room was closed by an error in the game's rules. See the node's log for details, or start a new room.",
+    "refused": "You cannot join this room because of an error in the game.",
     "closed": "The moderator closed this room.",
     "expired": "This room has expired, because nobody played in it for too long.",
     "migration":
@@ -313,6 +314,17 @@ export const english = {
     moved: (from: string, to: string) => `${from} went offline. You are now connected to ${to}.`
   },
 
+  fault: {
+    suspended: "The game is paused",
+    view: "The game cannot be shown",
+    because: "There is an error in the game itself. You did nothing wrong.",
+    wait: "Play continues from here once the error is fixed.",
+    waitOrRestart: "You can wait for a fix, or start again. Starting again resets the game for everyone.",
+    restart: "Start again",
+    notRestarted: "The game could not be started again.",
+    seatLater: "You can join as soon as the game continues.",
+    leave: "Leave the room"
+  },
   halt: {
     program: "hostless",
     thisNode: "This node",

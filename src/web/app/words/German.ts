@@ -106,6 +106,7 @@ export const german: Words = {
     "started": "Gerade läuft ein Match. Du bist beim nächsten dabei, wenn ein Platz frei ist.",
     "ended":
       "Dieser Raum wurde wegen eines Fehlers in den Spielregeln geschlossen. Sieh im Log des Knotens nach oder erstelle einen neuen Raum.",
+    "refused": "Wegen eines Fehlers im Spiel kannst du diesem Raum nicht beitreten.",
     "closed": "Die Spielleitung hat diesen Raum geschlossen.",
     "expired": "Dieser Raum ist abgelaufen, weil zu lange niemand darin gespielt hat.",
     "migration":
@@ -319,6 +320,18 @@ export const german: Words = {
     moved: (from, to) => `${from} ist ausgefallen. Du bist jetzt mit ${to} verbunden.`
   },
 
+  fault: {
+    suspended: "Das Spiel ist pausiert",
+    view: "Das Spiel kann nicht angezeigt werden",
+    because: "Das Spiel selbst hat einen Fehler. Du hast nichts falsch gemacht.",
+    wait: "Sobald der Fehler behoben ist, geht es an dieser Stelle weiter.",
+    waitOrRestart:
+      "Du kannst auf eine Korrektur warten oder neu anfangen. Ein Neuanfang setzt das Spiel für alle zurück.",
+    restart: "Neu anfangen",
+    notRestarted: "Das Spiel konnte nicht neu gestartet werden.",
+    seatLater: "Du kannst mitspielen, sobald das Spiel weitergeht.",
+    leave: "Raum verlassen"
+  },
   halt: {
     program: "hostless",
     thisNode: "Dieser Knoten",

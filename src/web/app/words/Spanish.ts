@@ -105,6 +105,7 @@ export const spanish: Words = {
     "started": "Hay una partida en curso. Entrarás en la próxima si queda un puesto libre.",
     "ended":
       "Esta sala se cerró por un error en las reglas del juego. Consulta el registro del nodo o crea una sala nueva.",
+    "refused": "No puedes entrar en esta sala por un error del juego.",
     "closed": "El moderador ha cerrado esta sala.",
     "expired": "Esta sala ha caducado porque nadie ha jugado en ella durante demasiado tiempo.",
     "migration":
@@ -315,6 +316,18 @@ export const spanish: Words = {
     moved: (from, to) => `${from} se desconectó. Ahora tu conexión pasa por ${to}.`
   },
 
+  fault: {
+    suspended: "La partida está en pausa",
+    view: "No se puede mostrar la partida",
+    because: "Hay un error en el propio juego. No has hecho nada mal.",
+    wait: "Continuará desde aquí cuando se corrija el error.",
+    waitOrRestart:
+      "Puedes esperar a que se corrija o empezar de nuevo. Si empiezas de nuevo, la partida se reinicia para todos.",
+    restart: "Empezar de nuevo",
+    notRestarted: "No se ha podido reiniciar la partida.",
+    seatLater: "Podrás unirte en cuanto continúe la partida.",
+    leave: "Salir de la sala"
+  },
   halt: {
     program: "hostless",
     thisNode: "Este nodo",

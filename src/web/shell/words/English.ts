@@ -30,6 +30,14 @@ export const english = {
       ? "The last moment of play was undone."
       : `The last ${Math.round(seconds)} seconds of play were undone.`,
   undoneBecause: "Other players continued the game separately, and their version was kept.",
+  fault: {
+    suspended: "The game is paused because of an error.",
+    view: "The game cannot be shown because of an error.",
+    wait: "Play continues from here once the error is fixed.",
+    waitOrRestart: "You can wait for a fix, or start again. Starting again resets the game for everyone.",
+    restart: "Start again",
+    notRestarted: "The game could not be started again."
+  },
   founding: "Starting the game",
   returning: "Returning to the game",
   joining: "Joining the game",

@@ -33,6 +33,15 @@ export const german: Words = {
       ? "Der letzte Moment des Spiels wurde rückgängig gemacht."
       : `Die letzten ${Math.round(seconds)} Sekunden des Spiels wurden rückgängig gemacht.`,
   undoneBecause: "Andere haben getrennt weitergespielt, und ihr Spielstand gilt.",
+  fault: {
+    suspended: "Das Spiel ist wegen eines Fehlers pausiert.",
+    view: "Das Spiel kann wegen eines Fehlers nicht angezeigt werden.",
+    wait: "Sobald der Fehler behoben ist, geht es an dieser Stelle weiter.",
+    waitOrRestart:
+      "Du kannst auf eine Korrektur warten oder neu anfangen. Ein Neuanfang setzt das Spiel für alle zurück.",
+    restart: "Neu anfangen",
+    notRestarted: "Das Spiel konnte nicht neu gestartet werden."
+  },
   founding: "Das Spiel startet",
   returning: "Zurück ins Spiel",
   joining: "Du trittst dem Spiel bei",

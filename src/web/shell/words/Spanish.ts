@@ -33,6 +33,15 @@ export const spanish: Words = {
       ? "Se ha deshecho el último instante de la partida."
       : `Se han deshecho los últimos ${Math.round(seconds)} segundos de la partida.`,
   undoneBecause: "Otros jugadores siguieron por separado y se ha conservado su partida.",
+  fault: {
+    suspended: "La partida está en pausa por un error.",
+    view: "No se puede mostrar la partida por un error.",
+    wait: "Continuará desde aquí cuando se corrija el error.",
+    waitOrRestart:
+      "Puedes esperar a que se corrija o empezar de nuevo. Si empiezas de nuevo, la partida se reinicia para todos.",
+    restart: "Empezar de nuevo",
+    notRestarted: "No se ha podido reiniciar la partida."
+  },
   founding: "Iniciando la partida",
   returning: "Volviendo a la partida",
   joining: "Entrando en la partida",

@@ -28,6 +28,14 @@ export const timeouts = process.env["TAB_TIMEOUTS"] === "usual"
     beatEveryMs: 100
   }
 
+/** For tests in which no tab falls silent. Added to `timeouts`, it lets a starved tab keep its role and its players. */
+export const noSuspicion = {
+  suspectAfterMs: 60_000,
+  stallMs: 60_000,
+  stalledAfterMs: 120_000,
+  abandonAfterMs: 120_000
+}
+
 /** Changes a built site's `hostless.json`. */
 export const configure = (site: string, settings: object): void => {
   const file = join(site, "hostless.json")
@@ -43,7 +51,12 @@ export const buildSite = async (...args: ReadonlyArray<string>): Promise<string>
   return site
 }
 
-const types: Readonly<Record<string, string>> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" }
+const types: Readonly<Record<string, string>> = {
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".mjs": "text/javascript",
+  ".css": "text/css"
+}
 
 /** A name for 127.0.0.1 that is not a secure context, like a plain HTTP server on a LAN. */
 export const insecureHost = "lan.test"

@@ -3,6 +3,7 @@ import { clients } from "./clients.ts"
 import { elections } from "./elections.ts"
 import { events } from "./events.ts"
 import { journal } from "./journal.ts"
+import { loops } from "./loops.ts"
 import { majority } from "./majority.ts"
 import { network } from "./network.ts"
 import { paths } from "./paths.ts"
@@ -22,6 +23,7 @@ export const mutants = [
   ...events,
   ...prediction,
   ...journal,
+  ...loops,
   ...stored,
   ...upgrades,
   ...paths

@@ -1,5 +1,6 @@
-/** Small scenarios for the majority protocol, in states that the simulator's faults seldom arrange. Each returns its finding. */
+/** Small scenarios for single rules, in states that the simulator's faults seldom arrange. Each returns its finding. */
 import { Effect, Logger, LogLevel } from "effect"
+import { attempt } from "../../../src/core/faults/TimeLimit.ts"
 import { Electing } from "../../../src/core/group/Electing.ts"
 import { mayChange } from "../../../src/core/group/Membership.ts"
 import { accepts } from "../../../src/core/group/Regrouping.ts"
@@ -8,6 +9,7 @@ import { BlockedRooms } from "../../../src/core/replica/BlockedRooms.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { RoomStore } from "../../../src/core/RoomStore.ts"
 import * as Sync from "../../../src/core/sync/Sync.ts"
+import * as LoopTimer from "../../../src/core/tab/LoopTimer.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import * as Following from "../../../src/layers/ticking/Following.ts"
 import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
@@ -146,6 +148,21 @@ export const rules: Record<Rule["rule"], () => string | null> = {
       runs: [{ room: mainRoom, events }]
     }])
     return log.held.ends.length > 0 ? "lost: edited rules end a stored match" : null
+  },
+
+  frozen: () => {
+    let nowMs = 0
+    const { onIteration, single } = LoopTimer.make(2_000, () => nowMs += 60_000)
+    return single(() => attempt(() => Array.from({ length: 5 }, onIteration)), "usual")
+      && "loops: a frozen tab suspends its room"
+  },
+
+  caught: () => {
+    let nowMs = 0
+    const { onIteration, single } = LoopTimer.make(2_000, () => nowMs += 100)
+    return single(() => attempt(() => Array.from({ length: 99 }, onIteration)), "usual") === null
+      ? "loops: the result of an interrupted rule counts"
+      : null
   },
 
   restart: () =>

@@ -32,6 +32,8 @@ export interface Rule {
     | "shown"
     | "blocked"
     | "replay"
+    | "frozen"
+    | "caught"
 }
 
 /** The slots of the nodes. Thin clients take the slots after the last node. */

@@ -47,7 +47,8 @@ const play = (room: Arena) => {
   room.onError(showError)
 
   const update = () => {
-    form.hidden = room.seat !== null
+    // A player who joins a suspended room gets a seat only when the game continues, but can start it again.
+    form.hidden = room.seat !== null || room.connection.fault?.canRestart === true
     showScores(room)
     if (banner.textContent !== bannerOf(room)) banner.textContent = bannerOf(room)
   }

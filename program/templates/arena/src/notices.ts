@@ -1,7 +1,11 @@
-/** Tells the player what the network has done to the match. */
+/** Tells the player what the network, or an error in the rules, has done to the match. */
 import { type ClientError, type ConnectionState, type Reload, reloadForUpdate, type Room } from "hostless/client"
 
-const statusTexts: Record<string, string> = { waiting: "Waiting for a host…", reconnecting: "Reconnecting…" }
+const statusTexts: Record<string, string> = {
+  waiting: "Waiting for a host…",
+  reconnecting: "Reconnecting…",
+  suspended: "Paused"
+}
 
 const updates: Record<Reload, string> = {
   reloading: "The game was updated. Reloading…",
@@ -22,6 +26,18 @@ const statusOf = ({ error, host, hostPlayer, isSaved, majority, status }: Connec
     : statusTexts[status] ?? "Disconnected"
 }
 
+/** Where no server hosts the game, a player can give up a game whose rules have failed. */
+const showFaults = (room: Room, panel: HTMLElement) => {
+  const [text, button] = [panel.querySelector("p")!, panel.querySelector("button")!]
+  button.addEventListener("click", () => room.restart().catch((error) => text.textContent = error.message))
+  let message = ""
+  room.subscribe(({ connection: { fault } }) => {
+    panel.hidden = fault === undefined
+    button.hidden = !fault?.canRestart
+    if (message !== (fault?.message ?? "")) text.textContent = message = fault?.message ?? ""
+  })
+}
+
 export const showNotices = (room: Room, status: HTMLElement, notice: HTMLElement) => {
   let connection: ConnectionState | null = null
   const update = () => {
@@ -32,6 +48,7 @@ export const showNotices = (room: Room, status: HTMLElement, notice: HTMLElement
   }
   room.subscribe(update)
   update()
+  showFaults(room, document.getElementById("fault")!)
 
   let timer: ReturnType<typeof setTimeout> | undefined
   room.onRollback(({ seconds }) => {

@@ -1,4 +1,4 @@
-/** Tells the player what the network has done to the match. */
+/** Tells the player what the network, or an error in the rules, has done to the match. */
 import type { Reload } from "hostless/client"
 import { useConnection, useRollback } from "hostless/react"
 import { useState } from "react"
@@ -17,18 +17,32 @@ export const Status = ({ room }: RoomProps) => {
   const texts: Record<string, string> = {
     connected: `Host: ${hostPlayer ?? host}`,
     waiting: "Waiting for a host…",
-    reconnecting: "Reconnecting…"
+    reconnecting: "Reconnecting…",
+    suspended: "Paused"
   }
   return <p id="status" role="status" data-state={status}>{error?.message ?? texts[status] ?? "Disconnected"}</p>
 }
 
+/** Where no server hosts the game, a player can give up a game whose rules have failed. */
+const Fault = ({ canRestart, message, room }: RoomProps & { canRestart: boolean; message: string }) => {
+  const [problem, setProblem] = useState<string | null>(null)
+  const restart = () => room.restart().catch((error) => setProblem(error.message))
+  return (
+    <p id="fault">
+      {problem ?? message}
+      {canRestart && <button onClick={restart}>Start again</button>}
+    </p>
+  )
+}
+
 export const Notices = ({ room }: RoomProps) => {
-  const { isSaved, majority } = useConnection(room)
+  const { fault, isSaved, majority } = useConnection(room)
   const [rollback, dismiss] = useRollback(room)
   const [problem, setProblem] = useState<string | null>(null)
   const recover = () => room.recover().catch((error) => setProblem(error.message))
   return (
     <div className="notices" role="status">
+      {fault && <Fault room={room} {...fault} />}
       {rollback && (
         <p id="rollback">
           The last {Math.ceil(rollback.seconds)} s of play were undone, because the game also went on without you.

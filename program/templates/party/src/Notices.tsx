@@ -1,12 +1,12 @@
-/** Tells players what the network has done to their game, in their words. */
+/** Tells players what the network, or an error in the rules, has done to their game, in their words. */
 import type { ClientError, ClientErrorReason, Reload } from "hostless/client"
 import { useConnection, useRollback } from "hostless/react"
+import { useState } from "react"
 import type { RoomProps } from "./props.ts"
 
 const problems: Partial<Record<ClientErrorReason, string>> = {
   "no-room": "There is no game with that code. Check the TV and try again.",
   key: "That did not get you in. Check the code, or scan the QR code on the TV.",
-  refused: "You were not let in.",
   removed: "You were removed from this game.",
   full: "This game is full.",
   locked: "This game is closed to new players.",
@@ -27,12 +27,25 @@ export const updating = "The game is being updated. Your match is saved, and con
 
 export const explain = (error: ClientError): string => problems[error.reason] ?? error.message
 
+/** Where no server hosts the game, a player can give up a game whose rules have failed. */
+const Fault = ({ canRestart, message, room }: RoomProps & { canRestart: boolean; message: string }) => {
+  const [problem, setProblem] = useState<string | null>(null)
+  const restart = () => room.restart().catch((error) => setProblem(error.message))
+  return (
+    <p id="fault">
+      {problem ?? message}
+      {canRestart && <button onClick={restart}>Start again</button>}
+    </p>
+  )
+}
+
 export const Notices = ({ room }: RoomProps) => {
-  const { host, hostPlayer, status } = useConnection(room)
+  const { fault, host, hostPlayer, status } = useConnection(room)
   const [rollback, dismiss] = useRollback(room)
   return (
     <div id="status" role="status" data-state={status} data-host={hostPlayer ?? host}>
-      {status !== "connected" && <p>Reconnecting…</p>}
+      {status !== "connected" && status !== "suspended" && <p>Reconnecting…</p>}
+      {fault && <Fault room={room} {...fault} />}
       {rollback && (
         <p>
           The connection dropped, and the game went back {Math.ceil(rollback.seconds)} s.

@@ -18,6 +18,9 @@ export interface CheckedRules extends AnyRules {
 /** A snapshot must fit into one message. The margin is for the seats and receipts that a room gains without its rules. */
 export const stateBytesMax = bodyBytesMax - 64 * 1024
 
+/** A shard's copy wraps a state in two more levels than a file does. */
+const depthMax = stateDepthMax - 2
+
 type Parts = { readonly [key: string]: unknown }
 
 const none: Parts = Object.create(null)
@@ -81,9 +84,9 @@ export class StateCheck {
   }
 
   private checkGame(game: unknown, before: unknown): number {
-    const growth = growthOf(game, before, stateDepthMax)
+    const growth = growthOf(game, before, depthMax)
     if (Number.isNaN(growth)) {
-      const { path, what } = findNotPlain(game)!
+      const { path, what } = findNotPlain(game) ?? { path: [], what: `nested more than ${depthMax} deep` }
       throw new TypeError(`${statePath(path)} is ${what}, which is not plain data.`)
     }
     const State = sourceOf(this.rules)?.State ?? this.rules.State

@@ -1,5 +1,5 @@
 /** `RoomFinder` on a node, and the part of it that a gateway shares. */
-import { Duration, Effect, Layer, Schedule } from "effect"
+import { Duration, Effect, Layer, Option, Schedule } from "effect"
 import { emptyRoomMs } from "../../core/sequencer/Lifecycle.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { createCode, isQuickRoom, roomOfCode } from "../../protocol/Unlisted.ts"
@@ -9,7 +9,9 @@ import { GameServer } from "../../services/GameServer.ts"
 import { errand } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
 import { RoomFinder, type RoomFinderService } from "../../services/RoomFinder.ts"
+import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
+import { Rooms as CommittedRooms } from "../committed/Rooms.ts"
 import * as QuickMatching from "./QuickMatching.ts"
 import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
@@ -44,13 +46,19 @@ export const layer = Layer.scoped(
     const [client, election, server] = yield* Effect.all([GameClient, Election, GameServer])
     const replica = ServiceDefaults.ofReplica(yield* Replica)
     const sleeping = yield* Sleeping
-    const isThere = (room: RoomId): boolean => replica.now(room)?.ended === false || sleeping?.has(room) === true
+    const ticking = Option.getOrNull(yield* Effect.serviceOption(RoomOrdering))
+    const committed = Option.getOrNull(yield* Effect.serviceOption(CommittedRooms))
+    const isBlocked = (room: RoomId): boolean =>
+      ticking?.blocking?.rooms.isClosed(room) ?? committed?.log()?.blocked.has(room) ?? false
+    const isThere = (room: RoomId): boolean =>
+      isBlocked(room) || replica.now(room)?.ended === false || sleeping?.has(room) === true
     const pause = Effect.sleep(Duration.millis(lookEveryMs))
 
     const exists = Effect.fnUntraced(function*(room: RoomId) {
       for (let waitedMs = 0; !isThere(room); yield* pause) {
         const { reign, role } = election.now()
-        const isCurrent = role !== "electing" && replica.now(mainRoom)?.reign.epoch === reign?.epoch
+        const isCurrent = role !== "electing" &&
+          (isBlocked(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
         waitedMs = isCurrent ? waitedMs + lookEveryMs : 0
         if (waitedMs > appearsWithinMs) return false
       }

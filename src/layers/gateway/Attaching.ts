@@ -94,7 +94,7 @@ export const make = Effect.fnUntraced(
       lost: (room, lost) => changes.unsafeOffer({ _tag: "lost", room, lost }),
       ended: yield* RoomEnds.make(notices),
       hostChanged: (change) => changes.unsafeOffer({ _tag: "host-changed", change }),
-      reject: StateAudit.rejecting(game, links, post.run),
+      reject: (peer, detail) => void post.run(links.reject(peer, detail)),
       refused: (state) => {
         post.run(logRefusal(state))
         barred.refused(rooms.all.get(state.room)!, unloadable)

@@ -94,7 +94,7 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
     wallMs: post.wallMs,
     isValid: (state) => load(game, state)._tag === "ready",
     isThere: (peer) => post.health.get(peer) === "up",
-    reject: StateAudit.rejecting(game, links, post.run),
+    reject: (peer, detail) => void post.run(links.reject(peer, detail)),
     refused: (state) => post.run(logRefusal(state)),
     unloaded: ({ ended, room, sealed, why }) => {
       if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))

@@ -48,6 +48,8 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   const reading = new Set<RoomId>()
   /** The entries that this version cannot open. */
   const closed = new WeakSet<Sleeper>()
+  const isClosed = (sleeper: Sleeper): boolean =>
+    closed.has(sleeper) || rooms.blocking?.rooms.outranks(sleeper) === true
 
   const close = (sleeper: Sleeper, detail: string): Effect.Effect<null> => {
     closed.add(sleeper)
@@ -76,7 +78,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
 
   const wake = (mine: Hosting, sleeper: Sleeper, isWanted: boolean): void => {
     const { room } = sleeper
-    if (reading.has(room) || reading.size >= readsAtOnce || closed.has(sleeper)) return
+    if (reading.has(room) || reading.size >= readsAtOnce || isClosed(sleeper)) return
     if (stored.gapIn(room) !== null) return
     // A later host has stored it, so this one is about to be replaced.
     if (compare(sleeper.reign, mine.reign) > 0) return
@@ -119,7 +121,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
       for (const sleeper of index.due(wallMs())) {
         if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return
         const untilMs = context.supervisor.retries.asleepUntilMs(sleeper.room, sleeper.listing!.wakeAtMs!)
-        if (closed.has(sleeper)) index.postpone(sleeper)
+        if (isClosed(sleeper)) index.postpone(sleeper)
         else if (untilMs > wallMs()) index.postpone(sleeper, untilMs)
         else if (store.get(sleeper.room) === undefined) wake(mine, sleeper, false)
       }

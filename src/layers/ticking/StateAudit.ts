@@ -4,8 +4,7 @@ import type { RoomState } from "../../core/Room.ts"
 import { hash } from "../../core/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
-import type { Links } from "../../services/PeerLinks.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 
 /**
  * How much state one call checks on average. Rooms take turns, and a large room uses up several turns, so the cost
@@ -102,7 +101,7 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
 const refusalEveryMs = 60_000
 
 /** Returns a function that logs why the game's `State` schema refuses a snapshot. */
-const refusals = (game: AnyGame) => {
+export const refusals = (game: AnyGame) => {
   const problemOf = contentCheck(game)
   let loggedAtMs = -Infinity
   return ({ game: state, room }: RoomState): Effect.Effect<void> =>
@@ -116,11 +115,4 @@ const refusals = (game: AnyGame) => {
         { game: game.name, room }
       )
     })
-}
-
-/** Returns a callback that rejects a peer's message, and logs what is wrong with any snapshots that it contained. */
-export const rejecting = (game: AnyGame, links: Links, run: (effect: Effect.Effect<void>) => unknown) => {
-  const logRefusal = refusals(game)
-  return (peer: PeerId, detail: string, snapshots: ReadonlyArray<RoomState> = []): void =>
-    void run(Effect.zipRight(Effect.forEach(snapshots, logRefusal), links.reject(peer, detail)))
 }

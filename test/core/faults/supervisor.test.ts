@@ -64,6 +64,7 @@ it.each<[string, () => unknown, RegExp]>([
   ["adds undefined", () => [{ winner: undefined }], /state\.0\.winner is undefined/],
   ["adds an inherited function", () => [{ constructor: Object }], /is a function/],
   ["adds __proto__", () => [{ ["__proto__"]: 1 }], /reserved key/],
+  ["nests too deeply for a link", () => JSON.parse("[".repeat(61) + "]".repeat(61)), /more than 60 deep/],
   ["adds a cycle", () => circular, /circular/],
   ["adds too much", () => ["x".repeat(4 << 20)], /too large/],
   ["emits an invalid effect", () => emit([], 7), /effect/]

@@ -8,6 +8,7 @@ import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
 import type { JoinOptions, Room, ViewOf } from "./Room.ts"
 import type { Token } from "./SignIn.ts"
+import { withFaultNotice } from "./tab/SiteFolder.ts"
 import type { StorageLike } from "./TabStore.ts"
 import type { Transport } from "./Transport.ts"
 import type { WebOptions } from "./WebTransport.ts"
@@ -117,7 +118,7 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
   if (!import.meta.env?.PROD) warnOfUnknown(options)
   await prepare(options.game)
-  return connectIn(options, await Opening.tabOfSite(options), systemClock)
+  return withFaultNotice(await connectIn(options, await Opening.tabOfSite(options), systemClock))
 }
 
 const whyLate = ({ client: { cluster } }: ConnectedRoom): string =>

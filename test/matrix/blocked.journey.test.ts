@@ -19,7 +19,10 @@ const olderPeersOf = (running: Running, node: string): Set<PeerId> => {
 }
 
 const isClosed = async (running: Running, through: string): Promise<void> => {
-  const result = await running.join("Eve", { room: "spoilt", through }).then(() => "joined", ({ reason }) => reason)
+  const result = await running.join("Eve", { room: "spoilt", through, create: through !== "A" }).then(
+    () => "joined",
+    ({ reason }) => reason
+  )
   assert.equal(result, "migration")
 }
 

@@ -153,7 +153,10 @@ export class SessionDriver {
 
   private refused({ detail, reason }: Extract<Session.Output, { readonly _tag: "refused" }>): void {
     const { holder } = this
-    const error = new SeatError({ reason, ...(reason === "migration" && { explanation: detail }) })
+    const error = new SeatError({
+      reason,
+      ...((reason === "migration" || reason === "ended") && { explanation: detail })
+    })
     if (reason === "outdated") {
       this.outdated = error
       this.deps.outdated(detail)

@@ -12,7 +12,7 @@ import type { Epoch, RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 
 /** The rooms that this node cannot open. @internal */
-interface Blocking {
+type Blocking = {
   readonly rooms: Pick<BlockedRooms, "heads" | "isClosed" | "outranks" | "takeTurn">
   /** Takes an outdated copy of the room out of memory. With a quorum, it completes once the head is stored. */
   readonly block: (head: Head, reason: string) => Effect.Effect<void>

@@ -12,6 +12,7 @@ import type { HandshakeMessage, Introduction } from "../protocol/Handshake.ts"
 import { PeerId } from "../protocol/Ids.ts"
 import type { Invitation } from "../protocol/Invitation.ts"
 import { encodeMessage } from "../protocol/LinkBody.ts"
+import { eventFormat } from "../protocol/Suspension.ts"
 import { Application } from "../services/Application.ts"
 import type { BeatChannel } from "../services/BeatChannel.ts"
 import { ClusterConfig } from "../services/ClusterConfig.ts"
@@ -156,6 +157,7 @@ export const introductionOf = (n: number, other: Partial<Introduction> = {}): In
   preempts: true,
   nonce,
   auth: "none",
+  eventFormat,
   ...other
 })
 

@@ -11,7 +11,7 @@ const served = (bytes: number) => {
     let taken = ""
     const logs = turns.tick(rooms as never, (room, takesInputs) => {
       if (takesInputs) taken += room
-      return { room, events: [{ _tag: "tick", inputs: takesInputs ? [[1, 1, new Uint8Array(bytes)]] : [] }] } as never
+      return { room, drafts: [{ _tag: "tick", inputs: takesInputs ? [[1, 1, new Uint8Array(bytes)]] : [] }] } as never
     })
     assert.sameMembers(logs.map(({ room }) => `${room}`), rooms, "every room ticks")
     return taken

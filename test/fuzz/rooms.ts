@@ -94,7 +94,7 @@ export const followed: Target = {
     const { rooms } = folding
     for (const body of bodiesOf(input)) {
       const message = unpacked(readReplication(body))
-      if (message === null) continue
+      if (message === null || message._tag === "blocked") continue
       if (message._tag === "events") {
         for (const log of message.logs) {
           if (folding.follow(message.reign, log) !== "held") continue

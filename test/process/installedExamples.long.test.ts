@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, test } from "vitest"
-import { browsing, join as take, known } from "../browser/browsing.ts"
+import { browsing, join as take } from "../browser/browsing.ts"
 import { pack, sharedDirectory, succeed } from "./commands.ts"
 import { eventually, Lan, Run } from "./nodes.ts"
 import { compile, install, makeProject } from "./packedProject.ts"
@@ -31,10 +31,6 @@ const program = Effect.gen(function*() {
 })
 NodeRuntime.runMain(Effect.provide(program, LanNode.layer({ ...options, scene: "./scene.js" })))
 `
-
-/** The players in the room that a page shows. */
-const players = ({ view }: NonNullable<Window["__hostless"]>): ReadonlyArray<string> =>
-  Object.values(view?.seats ?? {}).map(({ profile }) => profile.name)
 
 /** A program with its own web server and a node. It prints how many ports it listens on. */
 const embedder = `

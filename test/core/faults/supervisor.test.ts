@@ -164,9 +164,9 @@ describe("a suspended room", () => {
     const host = seated({ away: fail })
     const { state } = host.order({ _tag: "away", seat: 1 })
     const newer = { ...state!, room: "newer" as never, suspended: { ...state!.suspended!, atMs: host.ms + 1 } }
-    host.supervisor.retries.limit([...Array(suspendedMax - 1).fill(newer), state])
+    host.supervisor.retries.limit([...Array.from({ length: suspendedMax - 1 }, () => newer), state])
     assert.isFalse(host.tick().state.ended)
-    host.supervisor.retries.limit([...Array(suspendedMax).fill(newer), state])
+    host.supervisor.retries.limit([...Array.from({ length: suspendedMax }, () => newer), state])
     assert.isTrue(host.tick().state.ended)
   })
 

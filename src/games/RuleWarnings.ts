@@ -10,6 +10,13 @@ import { framesOf, type Rule, wrapRules } from "./Mutations.ts"
 
 const useTicks = "Count ticks in the state instead."
 
+/** An interrupted rule skips `finally`, so its traps are still set when the next rule runs. */
+const restores: Array<() => void> = []
+
+const removeTraps = (): void => {
+  while (restores.length > 0) restores.pop()!()
+}
+
 /** Returns a function that runs a rule, and calls `onCall` whenever that uses a clock or `Math.random`. */
 const trapping = (onCall: (source: string, advice: string) => void): (run: () => unknown) => unknown => {
   const calls = (source: string, advice: string): ProxyHandler<Rule> => ({
@@ -30,6 +37,7 @@ const trapping = (onCall: (source: string, advice: string) => void): (run: () =>
     calls("performance.now()", useTicks)
   ]
   return (run) => {
+    removeTraps()
     // They are looked up for each call, because a test may have replaced them since the last.
     const traps: ReadonlyArray<readonly [object, string, ProxyHandler<never>]> = [
       [Math, "random", random],
@@ -37,15 +45,15 @@ const trapping = (onCall: (source: string, advice: string) => void): (run: () =>
       [performance, "now", uptime],
       [globalThis, "Date", currentDate]
     ]
-    const restores = traps.map(([owner, key, handler]) => {
+    for (const [owner, key, handler] of traps) {
       const original = Reflect.get(owner, key)
+      restores.push(() => Reflect.set(owner, key, original))
       Reflect.set(owner, key, new Proxy(original, handler))
-      return () => Reflect.set(owner, key, original)
-    })
+    }
     try {
       return run()
     } finally {
-      for (const restore of restores) restore()
+      removeTraps()
     }
   }
 }
@@ -54,10 +62,11 @@ const trapping = (onCall: (source: string, advice: string) => void): (run: () =>
 export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame => {
   const reported = new Set<string>()
   const watched = (name: string, rule: Rule): Rule => {
-    const warnings: Array<string> = []
+    const warnings: Array<readonly [mistake: string, message: string]> = []
     const note = (mistake: string, rest: () => string): void => {
-      if (!reported.has(mistake)) warnings.push(mistake + rest())
-      reported.add(mistake)
+      if (!reported.has(mistake) && !warnings.some(([one]) => one === mistake)) {
+        warnings.push([mistake, mistake + rest()])
+      }
     }
     const trapped = trapping((source, advice) =>
       note(`${name} calls ${source}`, () => {
@@ -67,6 +76,7 @@ export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame
       })
     )
     return (...given) => {
+      warnings.length = 0
       const result = trapped(() => rule(...given))
       const [lost] = commandsOf(result).length > 0 ? Object.keys(result as object) : []
       if (lost !== undefined) {
@@ -76,7 +86,10 @@ export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame
         )
       }
       // Logging may read the clock, so it waits until the traps are gone.
-      for (const message of warnings.splice(0)) warn(message)
+      for (const [mistake, message] of warnings.splice(0)) {
+        reported.add(mistake)
+        warn(message)
+      }
       return result
     }
   }

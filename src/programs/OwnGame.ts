@@ -17,6 +17,7 @@ import * as Libraries from "./rules/Libraries.ts"
 import { misspellings } from "./rules/Misspellings.ts"
 import * as MutationWatch from "./rules/MutationWatch.ts"
 import * as Reloading from "./rules/Reloading.ts"
+import { addRuleFiles } from "./rules/RuleFiles.ts"
 import * as RulesModules from "./rules/RulesModules.ts"
 
 const isGame = (value: unknown): value is AnyGame =>
@@ -94,7 +95,8 @@ const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reload
   const problem = game.match && schemaProblem(game.match.Options, game.match.defaults, true)
   if (problem) console.error(`hostless: match.defaults in ${file} does not match match.Options: ${problem}`)
   for (const warning of misspellings(game)) console.error(`hostless: in ${file}, ${warning}`)
-  const source = { digest: await RulesModules.digestOf(compiled.module, ProjectVite.find(path).directory) }
+  const { files, ...source } = await RulesModules.digestOf(compiled.module, ProjectVite.find(path).directory)
+  addRuleFiles([path, ...files, ...compiled.sources ?? []])
   return { ...compiled, game: withSource(game, () => source) }
 }
 

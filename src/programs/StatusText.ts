@@ -97,6 +97,13 @@ const players = (status: Status, ink: Ink): ReadonlyArray<string> => {
 
 type RoomLine = Status["rooms"][number]
 
+const suspendedRooms = ({ rooms }: Status): ReadonlyArray<string> =>
+  rooms.flatMap(({ room, suspended }) =>
+    suspended === undefined
+      ? []
+      : `Room ${room} is suspended, because ${suspended.rule} failed. See the log, and deploy a fix.`
+  )
+
 const rooms = (status: Status, ink: Ink): ReadonlyArray<string> => {
   const behind = ({ lag }: RoomLine): number => Math.max(0, ...Object.values(lag))
   return Table.format<RoomLine>(
@@ -221,6 +228,7 @@ const sharded = (
     isReady ? ink.good("ready") : ink.odd(notReady === undefined ? "not ready" : `not ready: ${readable(notReady)}`)
   }`,
   ink.quiet(`rooms here: ${status.rooms.length}, with ${seat(status.players.length)}; up for ${span(status.uptimeMs)}`),
+  ...suspendedRooms(status),
   ...(status.waitsFor === null ? [] : [ink.odd(`waiting: ${readable(status.waitsFor)}`)]),
   ...otherProtocols(status, ink),
   "",
@@ -273,7 +281,7 @@ export const format = (status: Status, ink: Ink): string => {
       ? []
       : [ink.odd(`stalled: the host is reachable, but ${count(status.behind)} of its events have not arrived`)]),
     ...section("Nodes", nodes(status, ink)),
-    ...section("Rooms", status.rooms.length > 1 ? rooms(status, ink) : []),
+    ...section("Rooms", [...status.rooms.length > 1 ? rooms(status, ink) : [], ...suspendedRooms(status)]),
     ...section("Players", players(status, ink)),
     ...section(
       status.reigns.length > reignsShown ? `Epochs (latest ${reignsShown} of ${status.reigns.length})` : "Epochs",

@@ -4,6 +4,7 @@ import { inspect } from "node:util"
 import { describe } from "../core/text/Thrown.ts"
 import * as HookErrors from "../layers/backend/HookErrors.ts"
 import * as HookOrigins from "./HookOrigins.ts"
+import { isFromRules } from "./rules/RuleFiles.ts"
 
 /** Only the innermost scope's handler runs, because it has the node's logger and can hand over. */
 const handlers: Array<(thrown: unknown, origin: HookOrigins.Origin | undefined) => void> = []
@@ -18,13 +19,23 @@ const listen = (how: "on" | "off"): void => {
   process[how]("unhandledRejection", dispatch)
 }
 
-/** Until the scope closes, logs the errors of the server file and passes all others to `stop`. */
+/** Until the scope closes, logs the errors of the server file and the rules, and passes all others to `stop`. */
 export const handle = Effect.fnUntraced(
   function*(stop: (thrown: unknown) => Effect.Effect<void>): Effect.fn.Return<void, never, Scope.Scope> {
     const run = yield* FiberSet.makeRuntime<never>()
     const report = yield* HookErrors.reporter("uncaught", Effect.logError("uncaught error in the server file"))
+    const reportRules = yield* HookErrors.reporter(
+      "uncaught",
+      Effect.logError("uncaught error in the rules, which must not be async")
+    )
     const handler: typeof handlers[number] = (thrown, origin) =>
-      void run(origin === undefined ? stop(thrown) : report(origin.hook, describe(thrown), origin.tokens()))
+      void run(
+        origin !== undefined
+          ? report(origin.hook, describe(thrown), origin.tokens())
+          : isFromRules(thrown)
+          ? reportRules("rules", describe(thrown))
+          : stop(thrown)
+      )
     yield* Effect.acquireRelease(
       Effect.sync(() => handlers.push(handler) === 1 && listen("on")),
       () =>

@@ -71,8 +71,8 @@ const Settle = Schema.TaggedStruct("settle", { ...ofRoom, ...Settlement.fields }
 /** A request for quick match, to the main room. Repeated until the log shows it. */
 const FindMatch = Schema.TaggedStruct("match", { ...ofRoom, request: MatchRequest })
 
-/** A rule has not returned on the sender, so the room should be suspended. Repeated for a while. */
-const Looped = Schema.TaggedStruct("looped", { ...ofRoom, ...Attempt.fields, ...Cause.fields })
+/** A rule has not returned on the sender, or its players get no view, so the room should be suspended. Repeated for a while. */
+const Halt = Schema.TaggedStruct("halt", { ...ofRoom, ...Attempt.fields, ...Cause.fields })
 
 /** A player gives up a game whose rules have failed. Repeated until the log shows it. */
 const Restart = Schema.TaggedStruct("restart", { ...ofRoom, ...Attempt.fields })
@@ -102,7 +102,7 @@ export const InputMessage = Schema.Union(
   TakeActions,
   Settle,
   FindMatch,
-  Looped,
+  Halt,
   Restart
 )
 export type InputMessage = typeof InputMessage.Type

@@ -20,14 +20,14 @@ import {
 import { serveStatic, type Tab } from "./tabs.ts"
 
 /** WebRTC needs no mDNS, and may use loopback, which Firefox allows only to pages that may use the microphone. */
-const onLoopback = {
+const onHaltback = {
   "media.peerconnection.ice.loopback": true,
   "media.peerconnection.ice.obfuscate_host_addresses": false,
   "permissions.default.microphone": 1
 }
 
 const startFirefox = async () => {
-  const browser = await launchFirefox(onLoopback)
+  const browser = await launchFirefox(onHaltback)
   onTestFinished(() => browser.close())
   return async (url: string): Promise<Player> => {
     const page = await browser.newPage()

@@ -54,7 +54,7 @@ export const nodeOf = (n: number, bug: Bug = ignore) => {
     wallMs: () => 0,
     failed: (failure) => failures.push(failure),
     failedAlone: ignore,
-    looped: ignore,
+    requestHalt: ignore,
     resumed: ignore
   })
   const membership = { self, isLeader: () => n === 1, isSupported: () => group.isSupported }

@@ -29,6 +29,7 @@ export default define({
 
 const broken = `export const draw = (move) => {
   const hand = []
+  if (move === "first") Promise.reject(new Error("nobody awaits this"))
   while (move === "hoard") hand.push(0.5)
   while (move === "draw");
   return move

@@ -19,8 +19,8 @@ import { attempt, attemptEach, Failed, limitMs, RuleTimeout } from "./TimeLimit.
 import { callsRules, type Failure, haltOf, type Policy, type Proposal, Trial, Verdict } from "./Trial.ts"
 import { ViewCache } from "./ViewCache.ts"
 
-/** A rule that has not returned on some node. */
-export interface Loop extends Attempt, Cause {
+/** A node's reason to have a room suspended. */
+export interface Halt extends Attempt, Cause {
   readonly room: RoomId
 }
 
@@ -34,7 +34,7 @@ export interface Dependencies {
   readonly wallMs: () => number
   readonly failed: (failure: Failure) => void
   readonly failedAlone: (room: RoomId, thrown: unknown) => void
-  readonly looped: (loop: Loop) => void
+  readonly requestHalt: (loop: Halt) => void
   readonly resumed: (room: RoomId) => void
 }
 
@@ -49,7 +49,7 @@ export class Supervisor {
   /** The linked peers that cannot read a verdict. */
   readonly olderPeers = new Set<PeerId>()
   private readonly trial: Trial
-  private readonly loops = new Map<RoomId, Loop & { readonly isAtStart: boolean }>()
+  private readonly loops = new Map<RoomId, Halt & { readonly isAtStart: boolean }>()
   private readonly heldUntilMs = new Map<RoomId, number>()
   private readonly viewReportedAtMs = new Map<RoomId, number>()
   private waryUntilMs = -Infinity
@@ -137,11 +137,23 @@ export class Supervisor {
     return draft === null || (draft._tag === "resumed" && mustWait) ? [] : [draft]
   }
 
-  /** Decides on a node's report of a loop. Other rules than the reporter's may not loop, so they get their own trial. */
-  onLoop(state: RoomState, { loopsIn, rule, ...attempt }: Omit<Loop, "room">): ReadonlyArray<Draft> {
+  /** Decides on a node's request to suspend a room. That node may have other rules, whose failure says nothing about these. */
+  onHalt(state: RoomState, { loopsIn, rule, ...attempt }: Omit<Halt, "room">): ReadonlyArray<Draft> {
+    if (loopsIn === undefined) {
+      const view = state.suspended === undefined && this.olderPeers.size === 0 ? this.views.shared(state) : null
+      return view instanceof Failed ? this.halt(state, "view", view.thrown) : []
+    }
     const isNews = isAttempt(state, attempt) && loopsIn === revisionOf(this.game) &&
       state.suspended?.loopsIn !== loopsIn
     return isNews ? [haltOf(this.game, { room: state.room, rule, thrown: new RuleTimeout() }, this.policy())] : []
+  }
+
+  /** Call while this node has no view of a room. Its players cannot stay, so only a suspension keeps their seats. */
+  unviewable(state: RoomState): void {
+    const hasPlayer = state.seats.some(({ awaySince, node }) => awaySince === null && node === this.deps.self)
+    if (hasPlayer && state.suspended === undefined) {
+      this.deps.requestHalt({ room: state.room, rule: "view", ...attemptOf(state) })
+    }
   }
 
   /** Decides on a player's request to start again. */
@@ -217,7 +229,7 @@ export class Supervisor {
       { ...loop, isAtStart: state === null || failure.event?._tag === "restarted" },
       roomsMax
     )
-    if (state !== null) this.deps.looped(loop)
+    if (state !== null) this.deps.requestHalt(loop)
   }
 
   private readonly isLooping = (state: RoomState, rule: string): boolean => {

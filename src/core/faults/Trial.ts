@@ -7,6 +7,7 @@ import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { withFailed } from "../Actions.ts"
 import * as Room from "../Room.ts"
+import { sharedView } from "../Secrets.ts"
 import { isFatal, revisionOf } from "./Revision.ts"
 import { type CheckedRules, StateCheck } from "./StateCheck.ts"
 import { attempt, Failed, type Patience, RuleTimeout } from "./TimeLimit.ts"
@@ -99,6 +100,8 @@ export class Trial {
       const before = verdict.rule
       verdict.rule = name
       const result = rule.call(game, ...given)
+      // The state check refuses a promise, whose rejection would then stop the process.
+      if (result instanceof Promise) result.catch(() => {})
       if (name === "outcome") verdict.rule = before
       return result
     }
@@ -143,6 +146,7 @@ export class Trial {
     const next = Room.apply(this.rules, state, event, proposal.reign)
     if (typeof next !== "string" && policy.hasVerdicts && next.suspended === undefined) {
       this.states.check(next, state)
+      if (event._tag === "resumed" && state?.suspended?.rule === "view") sharedView(this.rules, next.game)
     }
     return next
   }

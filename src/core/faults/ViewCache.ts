@@ -6,7 +6,7 @@ import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { AnyRules } from "../Rules.ts"
 import * as Secrets from "../Secrets.ts"
-import { attempt, Failed, limitMs, RuleTimeout } from "./TimeLimit.ts"
+import { attempt, attemptEach, Failed, limitMs, RuleTimeout } from "./TimeLimit.ts"
 
 /** A state is shown within a few ticks. */
 const statesMax = 8
@@ -70,6 +70,18 @@ export class ViewCache {
   shared(state: RoomState): unknown {
     const views = this.prepared(state)
     return views ? views.shared : this.computed(state, "view", () => Secrets.sharedView(this.rules, state.game))
+  }
+
+  /** Those of the rooms whose view fails. */
+  failing(states: ReadonlyArray<RoomState>): ReadonlySet<RoomId> {
+    const { faults, rules } = this
+    const views = attemptEach(
+      states.map((state) => () => faults.loops(state, "view") ? skipped : Secrets.sharedView(rules, state.game))
+    )
+    views.forEach((view, at) =>
+      view instanceof Failed && view !== skipped && faults.failed(states[at]!, "view", view.thrown)
+    )
+    return new Set(states.filter((_, at) => views[at] instanceof Failed).map(({ room }) => room))
   }
 
   /** A seat's private view, or null if there is none or the rule fails. */

@@ -267,13 +267,14 @@ const refused = (
   { cause, detail, isFault, last, reason }: Omit<Message<"refused">, "_tag" | "subscription">
 ): void => {
   draft.set({ seat: null })
+  const why = isFault ? "refused" : cause ?? reason
   if (cause === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
   else if (reason === "ended" || reason === "closed") {
     reportRollback(draft, Infinity)
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none })
     draft.abandon("all", "the room ended")
-  } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${cause ?? reason})`)
-  draft.out({ _tag: "refused", reason: isFault ? "refused" : cause ?? reason, detail })
+  } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${why})`)
+  draft.out({ _tag: "refused", reason: why, detail })
 }
 
 /** Reports a rollback that is due by `byMs`. */

@@ -27,7 +27,7 @@ export interface SequencerSettings extends AbsenceTimes {
   readonly inputsPerTick: number
 }
 
-type FaultRequest = Extract<InputMessage, { readonly _tag: "looped" | "restart" }>
+type FaultRequest = Extract<InputMessage, { readonly _tag: "halt" | "restart" }>
 
 const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
 
@@ -86,9 +86,12 @@ export class Sequencer {
   /** Decides on a request. The driver must append the events immediately. */
   request(state: Room.RoomState, from: PeerId, request: Request | FaultRequest): Decision {
     if (state.sealed !== undefined) return []
-    if (request._tag === "looped") return this.supervisor.onLoop(state, request)
+    if (request._tag === "halt") return this.supervisor.onHalt(state, request)
     if (request._tag === "restart") return this.supervisor.onRestart(state, request)
     if (this.supervisor.isHeld(state) && request._tag !== "quit-seat") return []
+    // The first move after a deploy must not be refused because it has arrived before the retry.
+    const retry = state.suspended !== undefined && request._tag === "actions" ? this.supervisor.due(state) : []
+    if (retry.length > 0) return retry
     // A deadline that has passed comes before a move. The client repeats its request, unless it is leaving.
     const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.catchUp(state)
     if (timed.length > 0) return timed

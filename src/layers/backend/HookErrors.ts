@@ -10,8 +10,8 @@ export interface Failure {
   readonly detail: string
 }
 
-/** `file` is the server file's top level. */
-export type Hook = keyof ServerHooks | "file"
+/** `file` is the server file's top level, and `rules` a promise or timer that a rule has started. */
+export type Hook = keyof ServerHooks | "file" | "rules"
 
 /** `tokens` are removed from `detail`. */
 export type Report = (hook: Hook, detail: string, tokens?: ReadonlyArray<string>) => Effect.Effect<void>

@@ -36,6 +36,9 @@ class LocalView implements ShownView {
   static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
 }
 
+/** Shorter than the time after which a client without a view is refused. */
+const firstViewWithinMs = 1_500
+
 /** Maps states to views. While the game's own view fails, its last one stays, so that moves are still acknowledged. */
 const viewing = (
   game: Room.AnyRules,
@@ -111,10 +114,20 @@ export const make = Effect.fnUntraced(
           Effect.map(watching(room), () => Stream.filterMap(replica.shown(room), viewing(game, supervisor)))
         ),
       follow: (room, listener, onFault) =>
-        Effect.flatMap(watching(room), () => {
-          const viewOf = viewing(game, supervisor, onFault)
-          return replica.follow(room, (shown) => {
+        Effect.gen(function*() {
+          yield* watching(room)
+          let needsView = true
+          yield* Effect.addFinalizer(() => Effect.sync(() => needsView = false))
+          const checkForView = Effect.map(Effect.delay(replica.state(room), firstViewWithinMs), (state) => {
+            if (needsView && state !== null) supervisor.unviewable(state)
+          })
+          const viewOf = viewing(game, supervisor, (fault) => {
+            if (needsView && fault?.kind === "view") acting.run(checkForView)
+            onFault?.(fault)
+          })
+          yield* replica.follow(room, (shown) => {
             const view = viewOf(shown)
+            needsView &&= Option.isNone(view)
             if (Option.isSome(view)) listener(view.value)
           })
         }),

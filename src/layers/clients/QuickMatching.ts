@@ -10,21 +10,23 @@ import { createQuickRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { runner } from "../../services/Organs.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
 
-const [askAgainMs, lookEveryMs, reportEveryMs] = [200, 20, 100]
+const [askAgainMs, lookEveryMs, reportEveryMs, checkViewsEveryMs] = [200, 20, 100, 1_000]
 
 const idOf = (tokenHash: TokenHash): string => tokenHash.slice(0, 16)
 
-const reportOf = (game: AnyGame, state: RoomState, atMs: number): MatchRequest => ({
+const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolean): MatchRequest => ({
   _tag: "report",
   room: state.room,
   options: state.options ?? {},
   seq: state.seq,
   // Bots make way for a newcomer.
   seated: state.seats.filter(({ profile }) => !profile.bot).map(({ tokenHash }) => idOf(tokenHash)),
-  isOpen: Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended && !state.closing &&
+  isOpen: hasView && Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended &&
+    !state.closing &&
     !state.suspended,
   atMs
 })
@@ -38,11 +40,20 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: Pick<Req
   let shown: RoomState | null = null
   let isReporting = false
   let askedAtMs = -Infinity
+  const { views } = (yield* Supervision.ofNode).supervisor
+  let unviewable = { rooms: views.failing([]), atMs: -Infinity }
 
   const report = Effect.gen(function*() {
     const [atMs, main] = [yield* Clock.currentTimeMillis, replica.now(mainRoom)]
     const rooms = (yield* replica.rooms).filter(({ room }) => isQuickRoom(room))
-    for (const request of main === null ? [] : rooms.map((state) => reportOf(game, state, atMs))) {
+    if (Math.abs(atMs - unviewable.atMs) >= checkViewsEveryMs) {
+      unviewable = { rooms: views.failing(rooms.filter(({ nextSeat }) => nextSeat > 1)), atMs }
+    }
+    for (
+      const request of main === null
+        ? []
+        : rooms.map((state) => reportOf(game, state, atMs, !unviewable.rooms.has(state.room)))
+    ) {
       if (QuickMatch.matters(game, main!.fillings ?? [], request)) yield* submit(request)
     }
     return rooms.length > 0 || atMs - askedAtMs < QuickMatch.reservedForMs

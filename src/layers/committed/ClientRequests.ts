@@ -61,7 +61,7 @@ export class ClientRequests {
         const { reign: _, ...wish } = message
         return void this.queue.add(wish)
       }
-      case "looped":
+      case "halt":
       case "restart":
         return this.fault(message)
       case "act":
@@ -100,10 +100,10 @@ export class ClientRequests {
     })
   }
 
-  private fault(message: MessageOf<"looped" | "restart">): void {
+  private fault(message: MessageOf<"halt" | "restart">): void {
     const [{ supervisor }, state] = [this, this.rooms.present().get(message.room)]
     if (state === undefined) return
-    const drafts = message._tag === "looped" ? supervisor.onLoop(state, message) : supervisor.onRestart(state, message)
+    const drafts = message._tag === "halt" ? supervisor.onHalt(state, message) : supervisor.onRestart(state, message)
     for (const wish of faultsOf(state, drafts)) this.queue.add(wish)
   }
 

@@ -26,7 +26,7 @@ const lines: Readonly<Record<Failure["result"], string>> = {
   refused: "a rule failed, so the request was refused",
   suspended: "a rule failed, so the room is suspended until a fix is deployed",
   ended: "a rule failed, so the room has ended",
-  ignored: "a view failed, so it was not sent"
+  ignored: "a rule failed, so a view was not sent"
 }
 
 /** Without the secrets of the room and its seats. It is a copy, which the hook may change. */

@@ -1,6 +1,6 @@
 /** Connects a node's `Supervisor` to its clock, its log and its peers. */
 import { Effect, Schedule } from "effect"
-import { type Loop, Supervisor } from "../../core/faults/Supervisor.ts"
+import { type Halt, Supervisor } from "../../core/faults/Supervisor.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
@@ -15,7 +15,7 @@ import * as FailureReports from "./FailureReports.ts"
 export interface Supervision {
   readonly supervisor: Supervisor
   /** Sends a request to the room's host. The layer that knows how sets it. */
-  submit: (say: (reign: ReignRef) => InputMessage, loop: Loop) => Effect.Effect<unknown>
+  submit: (say: (reign: ReignRef) => InputMessage, halt: Halt) => Effect.Effect<unknown>
 }
 
 /** After a loop this node has to find the new host first, so it repeats its report for a while. */
@@ -30,8 +30,8 @@ export const ofNode = Effect.gen(function*() {
   if (known !== undefined) return known
   const [clock, run] = [yield* Effect.clock, yield* runner("rule failures")]
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const report = (loop: Loop): Effect.Effect<unknown> =>
-    Effect.suspend(() => supervision.submit((reign) => ({ _tag: "looped", reign, ...loop }), loop))
+  const report = (halt: Halt): Effect.Effect<unknown> =>
+    Effect.suspend(() => supervision.submit((reign) => ({ _tag: "halt", reign, ...halt }), halt))
   const supervision: Supervision = {
     submit: () => Effect.void,
     supervisor: new Supervisor(yield* CurrentGame, {
@@ -40,8 +40,8 @@ export const ofNode = Effect.gen(function*() {
       self: identity.peerId,
       nowMs,
       wallMs: () => clock.unsafeCurrentTimeMillis(),
-      looped: (loop) =>
-        void (supervision.supervisor.olderPeers.size > 0 || run(Effect.schedule(report(loop), reporting)))
+      requestHalt: (halt) =>
+        void (supervision.supervisor.olderPeers.size > 0 || run(Effect.schedule(report(halt), reporting)))
     })
   }
   byNode.set(identity, supervision)

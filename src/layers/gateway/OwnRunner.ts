@@ -44,7 +44,10 @@ export const including = (gateway: Required<StatusService>): Effect.Effect<Statu
         notReady: Effect.map(gateway.notReady, (reason) => isDraining() ? draining : reason),
         status: Effect.zipWith(gateway.status, status, (own, runner) => {
           const now = isDraining() ? whileDraining(own, runner) : own
-          return { ...now, sharding: { ...now.sharding!, runner: runner.peerId } }
+          const unwatched = runner.rooms.filter(({ room, suspended }) =>
+            suspended && !now.rooms.some((one) => one.room === room)
+          )
+          return { ...now, rooms: [...now.rooms, ...unwatched], sharding: { ...now.sharding!, runner: runner.peerId } }
         })
       })
     })

@@ -108,6 +108,7 @@ export const make = Effect.fnUntraced(function*(
     screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.knowsFaults = join.faults === true
     screen.hasSeat = () => seat !== null && client.hasSeat?.(room, seat.token) === true
+    screen.isReturning = join.had !== undefined
     screen.had = join.had ?? null
     // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.
     screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token, seat.renewal) ?? null

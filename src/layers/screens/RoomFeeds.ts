@@ -56,17 +56,16 @@ export const make = Effect.fnUntraced(
       const own = fault !== null && !screen.hasSeat() ? { ...fault, isSeatless: true as const } : fault
       if (screen.knowsFaults) screen.send(encode({ _tag: "room-fault", subscription: screen.subscription, fault: own }))
       else if (fault?.kind === "suspended") bar(screen, suspended)
+      const { feed, isReturning } = screen
+      if (fault === null || feed?.head != null || isReturning) return
+      run(Effect.map(Effect.sleep(firstViewWithinMs), () => {
+        if (screen.feed?.head === null && faults.get(screen.feed)) bar(screen, new SeatError({ reason: "refused" }))
+      }))
     }
 
     const onFault = (feed: RoomFeed, fault: Fault | null): void => {
       faults.set(feed, fault)
       for (const screen of screensOf(feed)) sendFault(screen, fault)
-      if (feed.head !== null) return
-      run(Effect.map(Effect.sleep(firstViewWithinMs), () => {
-        if (feed.head === null) {
-          for (const screen of screensOf(feed)) bar(screen, new SeatError({ reason: "refused" }))
-        }
-      }))
     }
 
     const follow = (room: RoomId, feed: RoomFeed) =>

@@ -15,6 +15,8 @@ export interface Compiled {
   readonly module: string
   /** The directories of its sources. */
   readonly directories: ReadonlyArray<string>
+  /** The files that a compiled module was made from. */
+  readonly sources?: ReadonlyArray<string>
 }
 
 const compiler = fileURLToPath(new URL("./compiler.cjs", import.meta.url))
@@ -61,5 +63,9 @@ export const of = async (file: string): Promise<Compiled> => {
     console.error(`hostless: HOSTLESS_MODE is ${mode}, but there is no .env.${mode}.`)
   }
   const directories = files.map(dirname).filter((one) => !one.includes("node_modules"))
-  return { module, directories: [...new Set([dirname(file), ...directories])] }
+  return {
+    module,
+    sources: files.filter((one) => /\.[cm]?[jt]sx?$/.test(one) && !one.includes("node_modules")),
+    directories: [...new Set([dirname(file), ...directories])]
+  }
 }

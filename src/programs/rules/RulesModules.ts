@@ -112,7 +112,10 @@ export const attach = async (game: AnyGame, file: string, isReloaded: boolean): 
   )
 
 /** A digest of the module, of the files that it imports, and of the versions of its project's packages. */
-export const digestOf = async (file: string, project: string): Promise<string> => {
+export const digestOf = async (
+  file: string,
+  project: string
+): Promise<{ readonly digest: string; readonly files: ReadonlyArray<string> }> => {
   const { init, parse } = await import("es-module-lexer")
   await init
   const hash = createHash("sha256")
@@ -125,5 +128,5 @@ export const digestOf = async (file: string, project: string): Promise<string> =
       if (/^\.\.?\//.test(name)) paths.add(join(path, "..", name))
     }
   }
-  return hash.digest("hex")
+  return { digest: hash.digest("hex"), files: [...paths] }
 }

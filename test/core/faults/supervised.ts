@@ -1,6 +1,6 @@
 /** One room at a host, with a clock that the test sets. */
 import { assert } from "vitest"
-import { type Dependencies, type Loop, Supervisor } from "../../../src/core/faults/Supervisor.ts"
+import { type Dependencies, type Halt, Supervisor } from "../../../src/core/faults/Supervisor.ts"
 import type { Failure } from "../../../src/core/faults/Trial.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { Sequencer } from "../../../src/core/sequencer/Sequencer.ts"
@@ -23,14 +23,14 @@ export const supervisorOf = (game: AnyGame, changes: Partial<Dependencies> = {})
     wallMs: () => 0,
     failed: ({ thrown }) => assert.fail(String(thrown)),
     failedAlone: () => {},
-    looped: () => {},
+    requestHalt: () => {},
     resumed: () => {},
     ...changes
   })
 
 export class Host {
   readonly failures: Array<Failure> = []
-  readonly loops: Array<Loop> = []
+  readonly loops: Array<Halt> = []
   readonly supervisor: Supervisor
   private readonly sequencer: Sequencer
   state: Room.RoomState
@@ -44,7 +44,7 @@ export class Host {
       nowMs: now,
       wallMs: now,
       failed: (failure) => this.failures.push(failure),
-      looped: (loop) => this.loops.push(loop),
+      requestHalt: (loop) => this.loops.push(loop),
       ...changes
     })
     this.sequencer = new Sequencer(game, ClusterConfig.defaults, now, this.supervisor)

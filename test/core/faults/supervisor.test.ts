@@ -1,4 +1,4 @@
-/** What a host does when a rule fails. The stories in `test/matrix/bugs.journey.test.ts` cover whole clusters. */
+/** What a host does when a rule fails. The stories in `test/matrix/bugStories.ts` cover whole clusters. */
 import { Schema } from "effect"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { Applier } from "../../../src/core/faults/Applier.ts"
@@ -58,7 +58,7 @@ circular.push(circular, circular)
 it.each<[string, () => unknown, RegExp]>([
   ["throws", fail, /a typo/],
   ["returns nothing", () => undefined, /must return/],
-  ["is async", async () => [], /instance of Promise/],
+  ["is async", async () => fail(), /instance of Promise/],
   ["breaks the schema", () => ({}), /State schema/],
   ["adds a Map", () => [new Map()], /state\.0 is an instance of Map/],
   ["adds undefined", () => [{ winner: undefined }], /state\.0\.winner is undefined/],
@@ -233,7 +233,7 @@ describe("a rule that does not return", () => {
     assert.isUndefined(next.act("draw"))
     assert.isTrue(next.supervisor.isHeld(next.state))
     host.act("draw")
-    next.request({ _tag: "looped", ...host.loops[0] })
+    next.request({ _tag: "halt", ...host.loops[0] })
     assert.deepEqual(next.act("draw"), [0])
     assert.isEmpty(next.failures)
   })

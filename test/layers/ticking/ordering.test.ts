@@ -25,7 +25,7 @@ const host = () => {
     shown: (one) => shown.push(one)
   })
   const buffers = new Map<RoomId, InputBuffer>()
-  const reports = { failed: idle, failedAlone: idle, looped: idle, resumed: idle }
+  const reports = { failed: idle, failedAlone: idle, requestHalt: idle, resumed: idle }
   const node = { self: mine.reign.host, hasOperator: false, isStored: false, nowMs: () => 0, wallMs: () => 0 }
   const supervisor = new Supervisor(rules, { ...node, ...reports })
   const context = { buffers, config: {}, game: rules, nowMs: () => 0, rooms, store: rooms.rooms, supervisor, tipOf }

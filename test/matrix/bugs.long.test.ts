@@ -1,0 +1,8 @@
+import { failureStories, inCi, otherStories } from "./bugStories.ts"
+import { ways } from "./modes.ts"
+
+const others = ways.filter((way) => !inCi.includes(way))
+
+failureStories("throws", others)
+failureStories("returns an invalid state", ways)
+otherStories(others)

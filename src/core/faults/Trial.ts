@@ -6,7 +6,9 @@ import type { Event, EventOf } from "../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { withFailed } from "../Actions.ts"
+import { stateOf } from "../Commands.ts"
 import * as Room from "../Room.ts"
+import { reasonOf } from "../Rules.ts"
 import { sharedView } from "../Secrets.ts"
 import { isFatal, revisionOf } from "./Revision.ts"
 import { type CheckedRules, StateCheck } from "./StateCheck.ts"
@@ -92,6 +94,8 @@ export class Trial {
   /** The game's rules, which record their names in the current verdict. */
   private readonly rules: Room.AnyRules
   private current: Verdict | null = null
+  /** What the rules have returned during the current event. */
+  private results: Array<readonly [rule: string, result: unknown]> = []
 
   constructor(private readonly game: CheckedRules, bytesMax: number) {
     this.states = new StateCheck(game, bytesMax)
@@ -103,6 +107,7 @@ export class Trial {
       // The state check refuses a promise, whose rejection would then stop the process.
       if (result instanceof Promise) result.catch(() => {})
       if (name === "outcome") verdict.rule = before
+      else if (name !== "view") this.results.push([name, result])
       return result
     }
     const members = Object.entries(game).filter(([name, member]) => typeof member === "function" && /^[a-z]/.test(name))
@@ -143,12 +148,26 @@ export class Trial {
 
   private applied(verdict: Verdict, event: Event, policy: Policy): Room.RoomState | Room.Refusal {
     const { proposal, state } = this.current = verdict
+    this.results = []
     const next = Room.apply(this.rules, state, event, proposal.reign)
     if (typeof next !== "string" && policy.hasVerdicts && next.suspended === undefined) {
-      this.states.check(next, state)
+      this.check(verdict, next)
       if (event._tag === "resumed" && state?.suspended?.rule === "view") sharedView(this.rules, next.game)
     }
     return next
+  }
+
+  /** An event may call several rules, and the first invalid result is to blame. */
+  private check(verdict: Verdict, next: Room.RoomState): void {
+    try {
+      this.states.check(next, verdict.state)
+    } catch (problem) {
+      for (const [rule, result] of this.results.filter(([, one]) => reasonOf(one) === null)) {
+        verdict.rule = rule
+        this.states.check({ ...next, game: stateOf(result) }, verdict.state)
+      }
+      throw problem
+    }
   }
 
   private add(verdict: Verdict, draft: Room.Draft, policy: Policy): Failed | null {

@@ -18,8 +18,14 @@ const expectPassing = async (suffix: string, ...runner: ReadonlyArray<string>): 
     .filter((path) => path.endsWith(suffix))
   writeFileSync(join(directory, `all${suffix}`), files.map((path) => `import "./${path}"\n`).join(""))
   // Vitest would otherwise transform the linked package.
-  const config = "export default { test: { testTimeout: 0, server: { deps: { external: [/dist/] } } } }"
+  const config =
+    "export default { test: { testTimeout: 0, setupFiles: ['yield.js'], server: { deps: { external: [/dist/] } } } }"
   writeFileSync(join(directory, "vitest.config.js"), config)
+  // The tests never yield by themselves, and Vitest gives up on a worker that is unresponsive for a minute.
+  writeFileSync(
+    join(directory, "yield.js"),
+    "import { afterEach } from 'vitest'\nafterEach(() => new Promise((done) => setTimeout(done, 50)))"
+  )
   const report = await complete(directory, node, ...runner, `all${suffix}`)
   assert.ok((report.match(/^ok /gm)?.length ?? 0) >= files.length, report)
 }

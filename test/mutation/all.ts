@@ -1,6 +1,7 @@
 /** The mutants of all suites. This imports none of the code under test. */
 import { mutants as effects } from "../backend/mutants.ts"
 import { mutants as verdicts } from "../committed/mutants.ts"
+import { mutants as faults } from "../core/faults/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
@@ -29,6 +30,7 @@ const suites = {
   idle,
   lab,
   raft,
+  faults,
   verdicts,
   effects,
   clocks,

@@ -1,6 +1,7 @@
 /** The entry point of the bundle that contains all mutants. It judges one mutant for each message from `main.ts`. */
 import { writeFileSync } from "node:fs"
 import { play as verdicts } from "../committed/verdicts.ts"
+import { play as faults } from "../core/faults/scenarios.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
@@ -39,6 +40,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   idle,
   lab,
   raft,
+  faults,
   verdicts,
   effects: cluster,
   clocks,

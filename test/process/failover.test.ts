@@ -52,11 +52,15 @@ describe("a host", () => {
     const watching = stopwatch()
     host.signal("SIGKILL")
     const after = await takenOver(others, hostStatus.epoch!, before)
-    await sleep(1_000)
+    await untilAll("a second of play", others, ({ clock }) => clock > before + 60)
+    await eventually(
+      "the watchers",
+      async () => eyes.every(({ latest }) => (latest()?.clock ?? 0) > before + 30) || null
+    )
     for (const [i, eye] of eyes.entries()) {
       const { regressions, seen } = await eye.stop()
       assert.deepEqual(regressions, [], others[i]!.name)
-      assert.ok(seen.at(-1)!.status.clock > before + 30)
+      assert.doesNotMatch(others[i]!.stderr, /held back/)
       const status = seen.at(-1)!.status
       assert.equal(reignOf(status)!.cause, "crash")
       assert.equal(status.peers.find((peer) => peer.peerId === hostStatus.peerId)?.state, "down")

@@ -417,7 +417,7 @@ export const watch = (node: RealNode, everyMs = 60) => {
   onTestFinished(async () => {
     await stop()
   })
-  return { stop }
+  return { stop, latest: () => seen.at(-1)?.status }
 }
 
 /** A directory that is removed after the test. */

@@ -35,6 +35,7 @@ export interface Dependencies {
   readonly failed: (failure: Failure) => void
   readonly failedAlone: (room: RoomId, thrown: unknown) => void
   readonly requestHalt: (loop: Halt) => void
+  readonly held?: (room: RoomId) => void
   readonly resumed: (room: RoomId) => void
 }
 
@@ -115,7 +116,10 @@ export class Supervisor {
   /** Reports a verdict's failures, and remembers what must not be tried again. */
   record(verdict: Verdict): void {
     const { failures, isUndecided, proposal: { drafts, room }, state } = verdict
-    if (isUndecided) return void this.heldUntilMs.set(room, this.waryUntilMs)
+    if (isUndecided) {
+      if (!this.heldUntilMs.has(room)) this.deps.held?.(room)
+      return void this.heldUntilMs.set(room, this.waryUntilMs)
+    }
     if (drafts[0]?._tag === "resumed" && failures.length === 0) this.deps.resumed(room)
     for (const failure of failures) this.report(state, failure)
     if (failures.length > 0 && state !== null) this.retries.record(state)

@@ -92,6 +92,13 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
       )
     },
     failedAlone: (room, thrown) => log("a rule failed only on this node, which takes a snapshot instead", room, thrown),
+    held: (room) =>
+      void run(
+        Effect.annotateLogs(
+          Effect.logWarning("room held back: a peer has fallen silent, and its slow rules may be the cause"),
+          { room }
+        )
+      ),
     resumed: (room) => void run(Effect.annotateLogs(Effect.logInfo("retrying a suspended room"), { room }))
   } satisfies Partial<Dependencies>
 })

@@ -1,10 +1,11 @@
 /** One room at a host, with a clock that the test sets. */
-import { assert } from "vitest"
+import { Schema } from "effect"
+import { strict as assert } from "node:assert"
 import { type Dependencies, type Halt, Supervisor } from "../../../src/core/faults/Supervisor.ts"
 import type { Failure } from "../../../src/core/faults/Trial.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { Sequencer } from "../../../src/core/sequencer/Sequencer.ts"
-import type { AnyGame } from "../../../src/games/index.ts"
+import { type AnyGame, emit } from "../../../src/games/index.ts"
 import { RoomSnapshot } from "../../../src/protocol/Event.ts"
 import { exactGuard } from "../../../src/protocol/Validation.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
@@ -60,7 +61,7 @@ export class Host {
       this.state
     )
     assert.equal(Room.hash(followed), Room.hash(this.state = verdict.state!))
-    assert.isTrue(isSnapshot(this.state))
+    assert.ok(isSnapshot(this.state))
     return verdict
   }
 
@@ -87,4 +88,37 @@ export class Host {
     }
     return this
   }
+}
+
+export type Notes = ReadonlyArray<unknown>
+
+export const note = (name: string) => (notes: Notes, seat?: number) => [...notes, `${name} ${seat ?? ""}`.trim()]
+export const fail = (): never => {
+  throw new Error("a typo")
+}
+
+export const gameWith = (changes: object = {}): AnyGame => ({
+  name: "notes",
+  version: 1,
+  tickRate: 10,
+  ordering: "tick",
+  seats: { min: 1, max: 2 },
+  State: Schema.Array(Schema.Unknown),
+  Input: Schema.Null,
+  Action: Schema.String,
+  Effect: Schema.String,
+  initial: () => [],
+  ...Object.fromEntries(["join", "leave", "away", "back"].map((name) => [name, note(name)])),
+  step: (notes: Notes) => notes,
+  onAction: (notes: Notes, action: string) => emit([...notes, action], action),
+  onAnswer: note("answer"),
+  view: (notes: Notes) => notes,
+  outcome: () => ({ standings: [], winner: null, over: false }),
+  ...changes
+} as never)
+
+export const seated = (changes?: object, count = 1) => {
+  const host = new Host(gameWith(changes))
+  for (let number = 1; number <= count; number++) host.seat(number)
+  return host
 }

@@ -6,45 +6,13 @@ import { attemptOf } from "../../../src/core/faults/Suspended.ts"
 import { attempt, attemptEach, Failed, install } from "../../../src/core/faults/TimeLimit.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { suspendedMax } from "../../../src/core/sequencer/Lifecycle.ts"
-import { type AnyGame, emit, setDeadline } from "../../../src/games/index.ts"
+import { emit, setDeadline } from "../../../src/games/index.ts"
 import * as RuleTimeouts from "../../../src/layers/node/RuleTimeouts.ts"
-import { Host } from "./supervised.ts"
-
-type Notes = ReadonlyArray<unknown>
+import { fail, gameWith, Host, note, type Notes, seated } from "./supervised.ts"
 
 const day = 86_400_000
-const note = (name: string) => (notes: Notes, seat?: number) => [...notes, `${name} ${seat ?? ""}`.trim()]
-const fail = (): never => {
-  throw new Error("a typo")
-}
 const loop = (): never => {
   for (;;);
-}
-
-const gameWith = (changes: object = {}): AnyGame => ({
-  name: "notes",
-  version: 1,
-  tickRate: 10,
-  ordering: "tick",
-  seats: { min: 1, max: 2 },
-  State: Schema.Array(Schema.Unknown),
-  Input: Schema.Null,
-  Action: Schema.String,
-  Effect: Schema.String,
-  initial: () => [],
-  ...Object.fromEntries(["join", "leave", "away", "back"].map((name) => [name, note(name)])),
-  step: (notes: Notes) => notes,
-  onAction: (notes: Notes, action: string) => emit([...notes, action], action),
-  onAnswer: note("answer"),
-  view: (notes: Notes) => notes,
-  outcome: () => ({ standings: [], winner: null, over: false }),
-  ...changes
-} as never)
-
-const seated = (changes?: object, count = 1) => {
-  const host = new Host(gameWith(changes))
-  for (let number = 1; number <= count; number++) host.seat(number)
-  return host
 }
 
 const match = { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 1, max: 2 }), absence: () => "bot" }

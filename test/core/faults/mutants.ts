@@ -1,0 +1,40 @@
+/** Mutants of the policy for rules that fail. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { Scenario } from "./scenarios.ts"
+
+const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: string, from: string, to: string]> = [
+  ["checking each state", "an invalid result is refused", "faults/Trial", "this.check(verdict, next)", ""],
+  [
+    "holding seats during a suspension",
+    "a suspended room keeps its seats",
+    "sequencer/Lifecycle",
+    "if (state.suspended !== undefined) return null",
+    ""
+  ],
+  [
+    "remembering a retry",
+    "a process retries a room once",
+    "faults/Supervisor",
+    "failures.length > 0 && state !== null",
+    "false"
+  ],
+  [
+    "comparing revisions after a loop",
+    "a loop is not retried under the same rules",
+    "faults/Retries",
+    "suspended.loopsIn !== revisionOf(this.rules)",
+    "true"
+  ],
+  ["waiting for earlier releases", "an earlier release gets no verdict", "faults/Trial", "!hasVerdicts || ", ""],
+  [
+    "trusting the host's trial",
+    "a follower does not end a room by itself",
+    "faults/Applier",
+    "log?.isTried === true",
+    "false"
+  ]
+]
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = table.map(([lacks, scenario, file, from, to]) => (
+  { lacks, scenario, edits: [edit(`core/${file}.ts`, from, to)], caughtBy: /^broken/ }
+))

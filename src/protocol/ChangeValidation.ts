@@ -1,5 +1,5 @@
 /** Validates an immutable value at the cost of its differences from an earlier, valid one. */
-import { Option, Schema, type SchemaAST } from "effect"
+import { Option, Schema, SchemaAST } from "effect"
 import { guard, isPrimitive } from "./Validation.ts"
 
 /** `before` is undefined if there is no earlier value. Both must be plain data. */
@@ -81,6 +81,22 @@ const union = ({ types }: SchemaAST.Union): Check => {
   }
 }
 
+const passes = (ast: SchemaAST.Refinement, value: unknown): boolean => Option.isNone(ast.filter(value, noOptions, ast))
+
+/** Numbers that certainly pass, if the only filters are `int` and `between`. Most changed values are of this kind. */
+const rangeOf = (
+  ast: SchemaAST.AST
+): { readonly min: number; readonly max: number; readonly isWhole: boolean } | null => {
+  if (ast._tag === "NumberKeyword") return { min: -Infinity, max: Infinity, isWhole: false }
+  if (ast._tag !== "Refinement") return null
+  const [range, id] = [rangeOf(ast.from), ast.annotations[SchemaAST.SchemaIdAnnotationId]]
+  if (id === Schema.IntSchemaId) return range && { ...range, isWhole: true }
+  const { maximum, minimum } = Object(ast.annotations[SchemaAST.JSONSchemaAnnotationId])
+  // A game can replace that annotation, so the filter has to confirm the bounds.
+  if (range === null || id !== Schema.BetweenSchemaId || !passes(ast, minimum) || !passes(ast, maximum)) return null
+  return { ...range, min: Math.max(range.min, minimum), max: Math.min(range.max, maximum) }
+}
+
 const compile = (ast: SchemaAST.AST): Check => {
   switch (ast._tag) {
     case "NumberKeyword":
@@ -88,8 +104,13 @@ const compile = (ast: SchemaAST.AST): Check => {
     case "Literal":
       return (value) => value === ast.literal
     case "Refinement": {
-      const from = compile(ast.from)
-      return (value, before) => from(value, before) && Option.isNone(ast.filter(value, noOptions, ast))
+      const [from, range] = [compile(ast.from), rangeOf(ast)]
+      const check: Check = (value, before) => from(value, before) && passes(ast, value)
+      if (range === null) return check
+      const { isWhole, max, min } = range
+      return (value, before) =>
+        (typeof value === "number" && value >= min && value <= max && (!isWhole || Number.isSafeInteger(value))) ||
+        check(value, before)
     }
     case "TupleType":
       return list(ast)

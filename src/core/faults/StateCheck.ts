@@ -45,8 +45,13 @@ const growthOf = (value: unknown, before: unknown, depthLeft: number): number =>
     }
     return bytes
   }
-  for (const key of Object.keys(value)) {
+  for (const key in value) {
     const part = (value as Parts)[key]
+    // Counting a number again is cheaper than looking up its earlier value.
+    if (typeof part === "number" && key !== "__proto__") {
+      bytes += 14 + 3 * key.length
+      continue
+    }
     const old = known[key]
     // A new key such as "constructor" finds an inherited function in `before`.
     if (part === old && part !== undefined && typeof part !== "function" && key !== "__proto__") continue

@@ -2,7 +2,6 @@
 import { readable } from "../../protocol/Ids.ts"
 
 const causesMax = 3
-const framesMax = 4
 const lengthMax = 2_000
 /** Replacing a shorter token would garble ordinary words. */
 const tokenLengthMin = 8
@@ -18,7 +17,7 @@ const textOf = (thrown: unknown, causesLeft: number): string => {
 }
 
 /** The value with its causes and the top of its stack. Never throws. */
-export const describe = (thrown: unknown): string => {
+export const describe = (thrown: unknown, framesMax: number = 4): string => {
   try {
     const frames = thrown instanceof Error ? String(thrown.stack).match(/^ +at .*/gm) ?? [] : []
     return [textOf(thrown, causesMax), ...frames.slice(0, framesMax)].join("\n")

@@ -12,6 +12,8 @@ import { ErrorHandler, type RuleFailure } from "../../services/RuleErrors.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
 
 const eventLengthMax = 500
+/** The rule's own line may be below several frames of a library. */
+const framesMax = 10
 const callsAtOnce = 4
 const callWithinMs = 10_000
 /** Players can provoke refusals at will, so those get only a part of the queue. */
@@ -72,7 +74,7 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
 
   const limiters = new Map<string, LogLimiter>()
   const log = (line: string, room: string, thrown: unknown, more: () => object = () => ({})): void => {
-    const reason = loggable(describe(thrown))
+    const reason = loggable(describe(thrown, framesMax))
     const limiter = limiters.get(line) ?? limiters.set(line, new LogLimiter()).get(line)!
     const admitted = limiter.admit(`${room} ${reason}`, nowMs())
     if (admitted !== null) run(Effect.annotateLogs(Effect.logError(line), { room, ...more(), reason, ...admitted }))

@@ -22,7 +22,13 @@ const host = (closedAt: Seq) => {
   const sent: Array<string> = []
   const send = (_peer: PeerId, _queue: string, { _tag }: { _tag: string }) => Effect.sync(() => sent.push(_tag))
   const [store, links] = [{ get: () => ({ state }) }, { send }]
-  const context = { links, nowMs: () => 0, store, supervisor: { olderPeers: new Set() }, tipOf: () => state.seq } as unknown as HostContext
+  const context = {
+    links,
+    nowMs: () => 0,
+    store,
+    supervisor: { olderPeers: new Set() },
+    tipOf: () => state.seq
+  } as unknown as HostContext
   const ordering = { compared: { add() {} }, showWhatIsHeld: () => null } as unknown as Ordering
   const mine = { reign: reignOf(2), followers, shownThere: () => 0 } as unknown as Hosting
   const { held } = Acknowledgements.make(context, ordering, CatchingUp.make(context, ordering).askAgain)

@@ -40,6 +40,8 @@ export interface DiscoveryService {
    * The stream is empty if none are configured.
    */
   readonly places: Stream.Stream<Place>
+  /** The addresses that this node was given, with one entry for each place that a name resolves to, or null for none. */
+  readonly listed?: () => ReadonlyArray<{ readonly given: string; readonly place: Place | null }>
   /** Other clusters and games heard in the last 10 s, at most 64. */
   readonly otherGames: Effect.Effect<ReadonlyArray<OtherGame>>
   /** The number of datagrams that were not valid announcements. */

@@ -146,6 +146,13 @@ export interface Links {
    */
   readonly unanswered?: Effect.Effect<ReadonlyArray<Unanswered>>
   /**
+   * The addresses that this node was given, one entry for each that a name resolves to. `address` is null until the name
+   * resolves, and `peerId` until a node has answered there. That node may be this one.
+   */
+  readonly listed?: () => ReadonlyArray<
+    { readonly given: string; readonly address: string | null; readonly peerId: PeerId | null }
+  >
+  /**
    * The route to each peer, the state of the servers that routes depend on, and why connections fail. Null
    * without WebRTC.
    * @default Effect.succeed(null)

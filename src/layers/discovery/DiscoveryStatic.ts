@@ -7,7 +7,7 @@
 import { Effect, Layer, Stream } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { Discovery, DiscoveryError, type DiscoveryService } from "../../services/Discovery.ts"
+import { Discovery, DiscoveryError, type DiscoveryService, type Place } from "../../services/Discovery.ts"
 import type * as DiscoveryCore from "./DiscoveryCore.ts"
 import * as DiscoveryUdp from "./DiscoveryUdp.ts"
 import * as StaticPlaces from "./StaticPlaces.ts"
@@ -26,11 +26,15 @@ export interface Options {
 const withPlaces = Effect.fnUntraced(
   function*(service: DiscoveryService, { peers, usualPort = usualPorts.linksTcp }: Options) {
     const { announceEveryMs } = yield* ClusterConfig
+    const latest = new Map<string, ReadonlyArray<Place | null>>(peers.map((given) => [given, [null]]))
+    const resolved = (given: string, found: ReadonlyArray<Place>): void =>
+      void latest.set(given, found.length > 0 ? found : [null])
+    const listed = () => [...latest].flatMap(([given, found]) => found.map((place) => ({ given, place })))
     const places = yield* Effect.mapError(
-      StaticPlaces.stream(peers, { everyMs: announceEveryMs, usualPort }),
+      StaticPlaces.stream(peers, { everyMs: announceEveryMs, resolved, usualPort }),
       ({ detail }) => new DiscoveryError({ reason: "address", detail })
     )
-    return { ...service, places: Stream.merge(service.places, places) }
+    return { ...service, listed, places: Stream.merge(service.places, places) }
   }
 )
 

@@ -8,7 +8,7 @@ import { whileIdle } from "../../services/Activity.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { Told } from "../../services/Told.ts"
 
-/** The maximum number of addresses. Names that resolve to more are truncated to fit. */
+/** The maximum number of entries in a list, and of addresses used for one name. */
 export const placesMax = 64
 /** How much longer an idle cluster waits between lookups. */
 const idleMs = 6_000
@@ -16,7 +16,7 @@ const idleMs = 6_000
 /** An address is malformed, or there are too many. `detail` says what is wrong. */
 export class PlaceError extends Told<PlaceError>()("PlaceError", {}) {}
 
-interface HostPort {
+export interface HostPort {
   readonly host: string
   /** Null for the default port. */
   readonly port: number | null
@@ -36,6 +36,12 @@ export const parse = (place: string): HostPort | null => {
   if (digits === undefined) return { host, port: null }
   const port = Number(digits)
   return port >= 1 && port <= 65535 ? { host, port } : null
+}
+
+/** Like `parse`, but also returns null for a wildcard address, which cannot be dialled, and for a bare port. */
+export const parseReachable = (place: string): HostPort | null => {
+  const parsed = parse(place)
+  return parsed === null || /^(?:[0.:]+|\d+)$|%/.test(parsed.host) ? null : parsed
 }
 
 const parseAll = (places: ReadonlyArray<string>): Effect.Effect<ReadonlyArray<HostPort>, PlaceError> => {
@@ -58,33 +64,46 @@ const parseAll = (places: ReadonlyArray<string>): Effect.Effect<ReadonlyArray<Ho
  * Resolves a name to its IPv4 addresses, or else its IPv6 ones. A failed lookup returns none, since it may succeed
  * later.
  */
-const resolve = ({ host, port }: HostPort, usualPort: number): Effect.Effect<ReadonlyArray<Place>> =>
+export const resolve = ({ host, port }: HostPort, usualPort: number): Effect.Effect<ReadonlyArray<Place>> =>
   Effect.tryPromise(() => lookup(host, { all: true })).pipe(
     Effect.map((found) => {
       const four = found.filter(({ family }) => family === 4)
-      return (four.length > 0 ? four : found).map(({ address }): Place => ({ address, port: port ?? usualPort }))
+      return (four.length > 0 ? four : found).slice(0, placesMax).map(({ address }): Place => ({
+        address,
+        port: port ?? usualPort
+      }))
     }),
     Effect.catchAll((error) =>
       Effect.as(Effect.logDebug("name not resolved", { host, detail: String(error.cause) }), [])
     )
   )
 
+interface StreamOptions {
+  readonly everyMs: number
+  readonly usualPort: number
+  /** Called with the result of each lookup. */
+  readonly resolved?: (given: string, places: ReadonlyArray<Place>) => void
+}
+
 /** Emits the addresses immediately and then about every `everyMs`, resolving names again each time. */
 export const stream = (
   given: ReadonlyArray<string>,
-  { everyMs, usualPort }: { readonly everyMs: number; readonly usualPort: number }
+  { everyMs, resolved, usualPort }: StreamOptions
 ): Effect.Effect<Stream.Stream<Place>, PlaceError> =>
   Effect.map(
     parseAll(given),
     (places) =>
-      places.length === 0 ? Stream.empty : Stream.repeatEffectWithSchedule(
-        Effect.map(
-          Effect.zipRight(
-            whileIdle(idleMs),
-            Effect.forEach(places, (place) => resolve(place, usualPort), { concurrency: 8 })
-          ),
-          (found) => found.flat().slice(0, placesMax)
+      // Each entry has its own stream, so that a slow lookup does not delay the others.
+      Stream.mergeAll(
+        places.map((place, at) =>
+          Stream.repeatEffectWithSchedule(
+            whileIdle(idleMs).pipe(
+              Effect.zipRight(resolve(place, usualPort)),
+              Effect.tap((found) => resolved?.(given[at]!, found))
+            ),
+            Schedule.jittered(Schedule.spaced(everyMs))
+          )
         ),
-        Schedule.jittered(Schedule.spaced(everyMs))
+        { concurrency: "unbounded" }
       ).pipe(Stream.flattenIterables)
   )

@@ -7,6 +7,8 @@ export interface AffiliationService {
   readonly introduce: () => Pick<Introduction, "founding" | "fingerprint">
   /** Returns the reason to refuse a node, or null. */
   readonly judge: (other: Introduction) => string | null
+  /** Called when either side has refused a link because of its settings. */
+  readonly onRefusal?: (detail: string) => void
 }
 
 /** By default a node links with every node of its cluster's name. */

@@ -52,6 +52,11 @@ export class DialTargets {
     return Array.from(this.targets.values()).filter(({ expected, found }) => (expected ?? found) === peerId)
   }
 
+  /** The peer that last answered at a static address. */
+  foundAt(place: Place): PeerId | null {
+    return this.targets.get(keyOf(place, null))?.found ?? null
+  }
+
   /** Adds or refreshes a target. Also returns the target that was evicted to make room, whose dial must be stopped. */
   hear(place: Place, expected: PeerId | null, name: string): readonly [Target, instead: Target | null] {
     const key = keyOf(place, expected)
@@ -87,6 +92,13 @@ export class DialTargets {
     if (target === undefined) return
     target.hasLeft = true
     target.failingSinceNanos = null
+  }
+
+  /** A peer has linked from `address`. Any other static address at which it used to answer may now be another node's. */
+  seenAt(peerId: PeerId, address: string): void {
+    for (const target of this.ofPeer(peerId)) {
+      if (target.expected === null && target.place.address !== address) target.found = null
+    }
   }
 
   isForgotten({ heardAtNanos }: Target): boolean {

@@ -8,6 +8,7 @@ import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { DiscoveryService, Place } from "../../services/Discovery.ts"
 import { errand, watched } from "../../services/Organs.ts"
+import { carriersOf } from "../../services/PeerLinks.ts"
 import { DialTargets, type Target } from "./DialTargets.ts"
 import type { DialOutcome, Link, LinkEnd, Wire } from "./Link.ts"
 import type { ManagedMesh } from "./ManagedMesh.ts"
@@ -177,6 +178,15 @@ export const run = Effect.fnUntraced(function*<Connection>(
   })
   const isNegotiated = transport.negotiateMs !== undefined
   if (!isNegotiated) mesh.unanswered = unanswered.all
+  const { listed } = discovery
+  if (listed !== undefined) {
+    mesh.listed = () =>
+      listed().map(({ given, place }) => ({
+        given,
+        address: place && place.address,
+        peerId: place && targets.foundAt(place)
+      }))
+  }
   const startedAt = now()
   const isRestarted = (): boolean =>
     !isNegotiated && mesh.hasRunBefore && Number(now() - startedAt) / 1e6 < restartedForMs
@@ -225,7 +235,11 @@ export const run = Effect.fnUntraced(function*<Connection>(
   // redialled too. Its goodbye announcement stops the dialling, unless it has already returned.
   yield* mesh.service().watch((change) =>
     change._tag === "up"
-      ? Effect.sync(() => unanswered.answered(change.peer.peerId))
+      ? Effect.sync(() => {
+        const { address, peerId } = change.peer
+        unanswered.answered(peerId)
+        if (carriersOf(change.peer).length === 0) targets.seenAt(peerId, address)
+      })
       : redial(change.peerId, (target) => dialUntilLinked(target, backoffStartMs))
   )
   yield* mesh.watchRenewals((peerId) => redial(peerId, dialNow))

@@ -179,6 +179,7 @@ export class LinkMesh implements LinkOwner {
 
   /** Set by the dialer. */
   unanswered: () => ReadonlyArray<Unanswered> = () => []
+  listed: NonNullable<Links["listed"]> = () => []
 
   /** Set by a transport that chooses among routes. */
   routes: () => RoutesStatus | null = () => null
@@ -228,7 +229,8 @@ export class LinkMesh implements LinkOwner {
     this.closed = true
     for (const link of Array.from(this.table.pending)) this.drop(link, "duplicate id", "destroy")
     for (const link of Array.from(this.links.values())) this.end(link, "closed", "duplicate id")
-    const cause = Cause.fail(TwinCheck.errorOf(this.me.peerId, other))
+    const isRunner = this.me.gameVersion === 0
+    const cause = Cause.fail((isRunner ? TwinCheck.sharedAddress : TwinCheck.errorOf)(this.me.peerId, other))
     return Effect.flatMap(Organs, ({ ended }) => ended(TwinCheck.twinCheck, cause))
   }
 
@@ -281,6 +283,7 @@ export class LinkMesh implements LinkOwner {
       if (LinkRules.isForeign(refusal)) this.counters.framesRejected += 1
       link.say({ _tag: "refused", reason: refusal.reason, detail: refusal.detail.slice(0, 256) })
     } else this.options.privacy?.refusedBy(link, refusal)
+    if (refusal.reason === "settings") this.options.affiliation?.onRefusal?.(refusal.detail)
     this.fork(this.refusals.add(link, refusal, ours))
     if (LinkRules.isForeign(refusal) || LinkRules.isActionable(refusal, link.role, ours)) link.wire.refused?.(refusal)
     const isTwin = refusal.reason === "twin" && !ours && link.handshake.other !== null && this.me.incarnation > 0
@@ -362,6 +365,7 @@ export class LinkMesh implements LinkOwner {
       this.ifLinked(peerId, (link) => this.end(link, reason, "disconnected by this node")),
     reject: (peerId, detail) => this.ifLinked(peerId, (link) => this.invalid(link, detail)),
     unanswered: Effect.sync(() => this.unanswered()),
+    listed: () => this.listed(),
     routes: Effect.sync(() => this.routes()),
     counters: Effect.sync(() => ({ ...this.counters }))
   })

@@ -20,6 +20,15 @@ export const errorOf = (peerId: string, other: string): TwinError =>
       + "other. Start this node with a new, empty --data-dir, and leave that directory out of disk images."
   })
 
+/** Like `errorOf`, for runners, which are twins if they advertise the same address. */
+export const sharedAddress = (peerId: string, other: string): TwinError =>
+  new TwinError({
+    peerId,
+    detail: `another runner (${other}) is already running with the same address and port, as happens in containers on `
+      + "different machines. Start each runner with --advertise HOST:PORT (or GAME_ADVERTISE), set to an address at "
+      + "which the others reach it."
+  })
+
 /** What the check needs of its mesh. */
 export interface TwinOwner {
   readonly nowMs: () => number

@@ -5,13 +5,14 @@ import { majority } from "./raft/Quorum.ts"
 import type { RoomState } from "./Room.ts"
 
 /**
- * The latest event that may be shown. With a quorum, a majority of the members (including this node, at `tip`) must
+ * The latest event that may be shown. With a quorum, a majority of the members (including this node, at `own`) must
  * hold it. Without one, any one follower must hold it, and everything is shown if there are no followers.
  */
 export const shown = (
   tip: Seq,
   followers: ReadonlyMap<PeerId, Seq>,
-  quorum: { readonly members: ReadonlyArray<PeerId>; readonly self: PeerId } | null
+  quorum: { readonly members: ReadonlyArray<PeerId>; readonly self: PeerId } | null,
+  own: number = tip
 ): Seq => {
   if (quorum === null) {
     if (followers.size === 0) return tip
@@ -20,7 +21,7 @@ export const shown = (
     return Math.min(newest, tip) as Seq
   }
   const held = quorum.members
-    .map((id) => id === quorum.self ? tip : Math.min(followers.get(id) ?? 0, tip))
+    .map((id) => id === quorum.self ? own : Math.min(followers.get(id) ?? 0, tip))
     .sort((a, b) => b - a)
   return (held[majority(quorum.members.length) - 1] ?? 0) as Seq
 }

@@ -56,7 +56,8 @@ export interface JournalService {
   readonly keptUpTo: (room: RoomId) => number
   /**
    * Schedules an effect to run once everything appended so far is stored, and returns immediately. If more than 1,024
-   * effects are pending, the oldest is dropped.
+   * effects are pending, the oldest is dropped. With a quorum, actions and effects count as stored once they are synced,
+   * and a journal that has stopped runs nothing until it resumes.
    */
   readonly onceKept: (effect: Effect.Effect<unknown>) => Effect.Effect<unknown>
   /**

@@ -11,6 +11,7 @@ import { eventsWeightMax } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { isWornOut } from "../Wear.ts"
+import { needsSync } from "./Durability.ts"
 import { EventBatch } from "./EventBatch.ts"
 import { Reapplying } from "./Reapplying.ts"
 import type { RecordedGame } from "./Recorded.ts"
@@ -40,6 +41,8 @@ export const recordsOf = ({ ends, rooms }: Held): ReadonlyArray<Record> => [
 export class WriteAhead {
   /** Events dropped because the disk was too slow. A snapshot replaces them. */
   shed = 0
+  /** Whether the waiting changes include one that must survive a power cut (see `Durability`). @internal */
+  isSyncDue = false
   private readonly newest = new Map<RoomId, RoomState>()
   private waiting: Changes = new Map()
   private onItsWay: Changes | null = null
@@ -65,6 +68,7 @@ export class WriteAhead {
    */
   append(state: RoomState, event: Event | null): void {
     const before = this.newest.get(state.room)
+    this.isSyncDue ||= event === null || before === undefined || needsSync(before, event, state)
     if (before === undefined) this.released.delete(state.room)
     if (state.ended) this.newest.delete(state.room)
     else this.newest.set(state.room, state)
@@ -97,6 +101,7 @@ export class WriteAhead {
 
   /** Records that the room ended while this node was disconnected. */
   conclude(end: Head): void {
+    this.isSyncDue = true
     this.newest.delete(end.room)
     this.changesOf(end.room).push(end)
   }
@@ -140,6 +145,7 @@ export class WriteAhead {
     }
     this.onItsWay = this.waiting
     this.waiting = new Map()
+    this.isSyncDue = false
     return records
   }
 

@@ -44,7 +44,8 @@ export class Followers {
   /** Until when a host without followers shows nothing, because it may have lost its own network. */
   cutOffUntilMs = -Infinity
 
-  constructor(private readonly quorum: Quorum | null) {}
+  /** `isStoring`: whether the host itself counts towards a majority. */
+  constructor(private readonly quorum: Quorum | null, private readonly isStoring: () => boolean = () => true) {}
 
   /** The peers that receive every event. */
   get peers(): Iterable<PeerId> {
@@ -167,7 +168,8 @@ export class Followers {
     const held = new Map<PeerId, Seq>()
     for (const [peer, rooms] of this.held) held.set(peer, rooms.get(room) ?? (0 as Seq))
     this.lacking.get(room)?.forEach((_, peer) => held.delete(peer))
-    return Held.shown(tip, held, this.quorum)
+    const own = this.isStoring() ? tip : 0
+    return Held.shown(tip, held, this.quorum, own)
   }
 
   /** What a follower's clients may see once it holds the room up to `tip`. Without a quorum, everything. */

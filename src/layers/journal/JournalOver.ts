@@ -4,6 +4,8 @@
  */
 import { Cause, Deferred, Effect, Layer, Mailbox, Option, Schedule } from "effect"
 import type { FreshStates } from "../../core/journal/FreshStates.ts"
+import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
 import type { Trouble } from "../../protocol/Journal.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -26,11 +28,14 @@ export interface Options {
   /**
    * What clients wait for before they see a tick. Ticks themselves never wait.
    * - `100ms`: the write. A power cut loses at most the last 100 ms.
+   * - `actions`: the same, but actions and effects wait for the sync.
    * - `ack`: the sync. A power cut loses nothing that was acknowledged.
    * - `off`: the write. A power cut loses up to 10 s.
+   *
+   * With a quorum, actions and effects always wait for the sync.
    * @default "100ms"
    */
-  readonly sync?: "100ms" | "ack" | "off" | undefined
+  readonly sync?: "100ms" | "actions" | "ack" | "off" | undefined
   /**
    * How much of past matches to keep.
    * @default 256 MB
@@ -44,7 +49,7 @@ export const usualKeep = { bytes: 256e6 }
 const syncEveryMs = 80
 const checkpointEveryMs = 10_000
 /**
- * A write that takes longer marks the disk as slow. Clients then stop waiting for it, except with `ack` or a quorum.
+ * A write that takes longer marks the disk as slow. Clients then stop waiting for it, unless they wait for syncs.
  */
 const patienceMs = 250
 /** How long a stopping node waits for its last write. */
@@ -110,9 +115,12 @@ const untilOneFails = Effect.fnUntraced(function*(tasks: ReadonlyArray<Task>) {
   return yield* Deferred.await(failure)
 }, Effect.scoped)
 
-const stoppedBy = (cause: Cause.Cause<JournalError>): Trouble => ({
+const stoppedBy = (cause: Cause.Cause<JournalError>, quorum: boolean): Trouble => ({
   what: "stopped",
-  detail: `The journal has stopped: ${Cause.prettyErrors(cause)[0]?.message}. Play continues but is not saved. `
+  detail: `The journal has stopped: ${Cause.prettyErrors(cause)[0]?.message}. `
+    + (quorum
+      ? "Play continues only while a majority of the members can save it. "
+      : "Play continues but is not saved. ")
     + "The journal resumes by itself once the disk can be written to."
 })
 
@@ -121,6 +129,14 @@ const slowDisk = (place: string, shed: number): Trouble => ({
   detail: `The disk of ${place} is slow; ${shed} events were dropped.`
 })
 
+const markUndone = (log: WriteAhead, room: RoomId, seed: number): string | null => {
+  const state = log.newestOf(room)
+  if (state === undefined) return null
+  if (state.seed !== seed) return idOf(state)
+  log.undo(room)
+  return undoneIdOf(state)
+}
+
 /** `states` needs a disk whose appends are atomic. */
 export const make = Effect.fnUntraced(function*(
   disk: Disk,
@@ -128,7 +144,8 @@ export const make = Effect.fnUntraced(function*(
   states: FreshStates | null = null
 ) {
   const { files, found, game, keepBlocked, log, peers, restart } = yield* open(disk, keep, states)
-  const isStrict = sync === "ack" || (yield* ClusterConfig).quorum
+  const { quorum } = yield* ClusterConfig
+  const isStrict = sync === "ack" || sync === "actions" || quorum
   const clock = yield* Effect.clock
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
@@ -146,9 +163,10 @@ export const make = Effect.fnUntraced(function*(
   const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
     if (Cause.isInterruptedOnly(cause)) return
     yield* Effect.ignore(disk.remove(wholeName))
-    ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause), false, false, null]
+    ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause, quorum), false, false, null]
+    if (quorum) next.unshift(...first.splice(0))
+    else first.push(...next.splice(0))
     yield* Effect.logWarning(stopped.detail)
-    first.push(...next.splice(0))
     yield* notifyKept()
   }))
 
@@ -156,9 +174,9 @@ export const make = Effect.fnUntraced(function*(
     work.unsafeClose()
     if (!log.hasWaiting) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
-    const [isArchiveDue, hasEvent] = [hasUndone, hasApplied]
+    const [isArchiveDue, hasEvent, isSyncDue] = [hasUndone, hasApplied, isStrict && log.isSyncDue]
     yield* files.write(log, writingSinceMs)
-    if (sync === "ack" || !isWhole) yield* files.sync
+    if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
     else unsynced.unsafeOpen()
     // A node that applies events has caught up with a host, or is the host.
     if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
@@ -184,7 +202,7 @@ export const make = Effect.fnUntraced(function*(
   const running = untilOneFails([
     Effect.flatMap(work.await, write),
     Effect.flatten(Effect.orDie(tasks.take)),
-    ...sync === "100ms" ? [unsynced.whenOpen(syncThenPause)] : []
+    ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause)] : []
   ])
 
   const resume = Effect.gen(function*() {
@@ -192,7 +210,9 @@ export const make = Effect.fnUntraced(function*(
     yield* Effect.sleep(retryEveryMs)
     yield* Effect.retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
     ;[stopped, checkpointAtMs] = [null, nowMs() + checkpointEveryMs]
+    if (!log.hasWaiting) first.push(...next.splice(0))
     work.unsafeOpen()
+    yield* notifyKept()
     yield* Effect.logWarning(`The journal in ${disk.place} has resumed.`)
   })
 
@@ -219,18 +239,14 @@ export const make = Effect.fnUntraced(function*(
     },
     release: (room) => log.release(room),
     keepUndone: (room, seed) => {
-      const state = log.newestOf(room)
-      if (state === undefined) return null
-      hasUndone = true
-      if (state.seed !== seed) return idOf(state)
-      log.undo(room)
-      return undoneIdOf(state)
+      hasUndone ||= log.newestOf(room) !== undefined
+      return markUndone(log, room, seed)
     },
     keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
     onceKept: (effect) =>
       Effect.suspend(() => {
-        if (stopped !== null || (!log.hasWaiting && writingSinceMs === null)) return effect
-        const waiting = log.hasWaiting ? next : first
+        if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect
+        const waiting = log.hasWaiting || stopped !== null ? next : first
         if (waiting.push(effect) > deferredMax) waiting.shift()
         return Effect.void
       }),

@@ -6,7 +6,7 @@ import { migratesFrom } from "../../games/Migrate.ts"
 import { type Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"
 import { tooNew } from "../../protocol/StoredFormat.ts"
 import { JournalError } from "../../services/Journal.ts"
-import type { Disk } from "../journal/Disk.ts"
+import { appendSynced, type Disk } from "../journal/Disk.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 
 /** A room's files. */
@@ -19,6 +19,8 @@ export interface Files {
 }
 
 const readsAtOnce = 16
+/** Several times as many files as a node writes at once. */
+const unsyncedMax = 64
 
 export const damaged = (disk: Disk, name: string): string =>
   `${name} in ${disk.place} is damaged. Its room stays closed until another node supplies it, or you remove the file.`
@@ -37,6 +39,13 @@ export const scan = Effect.fnUntraced(
           ? Effect.succeed<Sleeper | typeof found>(found)
           : new JournalError({ reason: "format", detail })
       }), { concurrency: readsAtOnce })
+
+    // A killed process may have left its last files in the page cache, and they are about to replace synced copies.
+    yield* Effect.forEach(all.slice(-unsyncedMax), ({ name }) =>
+      Effect.catchAll(
+        appendSynced(disk, name, new Uint8Array(0)),
+        ({ detail }) => Effect.logWarning(`${name} may not survive a power cut: ${detail}`)
+      ), { concurrency: readsAtOnce })
 
     const files = new Map<string, Files>()
     const aside = new Map<number, number>()

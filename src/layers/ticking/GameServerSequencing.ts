@@ -57,6 +57,7 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
         reign,
         cause: standing.cause,
         needsQuorum: config.quorum,
+        isStoring: context.isStoring,
         deposed: before === self ? null : before,
         forgot: rooms.forgot(),
         own: store.heads(),

@@ -91,6 +91,9 @@ export class HostContext {
     return 1000 / this.game.tickRate
   }
 
+  /** False while this node cannot count towards a majority, because its journal has stopped. */
+  readonly isStoring = (): boolean => !this.config.quorum || this.journal.trouble()?.what !== "stopped"
+
   /** How much of a room's log this node counts as held. With a quorum, only the part that survives a restart. */
   tipOf({ room, seq }: Cut): Seq {
     return this.config.quorum ? Math.min(seq, this.journal.keptUpTo(room)) as Seq : seq
@@ -109,7 +112,7 @@ export class HostContext {
 
   /** See `Hosting.holders`. */
   holders(mine: Hosting): ReadonlySet<PeerId> {
-    const all = mine.holders(this.store.ids(), (room) => this.tipOf(this.store.get(room)!.state))
+    const all = mine.holders(this.store.ids(), (room) => this.isStoring() ? this.tipOf(this.store.get(room)!.state) : 0)
     // An earlier release does not store the heads of blocked rooms.
     return this.rooms.blocking?.rooms.heads.length
       ? new Set([...all].filter((peer) => !this.supervisor.olderPeers.has(peer)))

@@ -15,6 +15,8 @@ export interface Options
   readonly cause: ReignCause
   /** Whether it needs a majority. */
   readonly needsQuorum: boolean
+  /** See `HostContext.isStoring`. */
+  readonly isStoring?: () => boolean
   /** When this node's last known stall ended, in monotonic milliseconds. */
   readonly knownStall: number
 }
@@ -40,13 +42,13 @@ export class Hosting {
   hasBegun = false
   private readonly known = new Set<PeerId>()
 
-  constructor({ cause, knownStall, needsQuorum, reign, ...rest }: Options) {
+  constructor({ cause, isStoring, knownStall, needsQuorum, reign, ...rest }: Options) {
     const quorum = needsQuorum ? { members: reign.members, removed: reign.removed, self: rest.self } : null
     this.reign = ref(reign)
     this.cause = cause
     this.knownStall = knownStall
     this.sync = Sync.initial({ ...rest, quorum })
-    this.followers = new Followers(quorum)
+    this.followers = new Followers(quorum, isStoring)
   }
 
   /** Whether the host is ordering events. */

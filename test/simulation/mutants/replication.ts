@@ -71,8 +71,8 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     edits: [
       edit(
         "core/sync/Followers.ts",
-        "return Held.shown(tip, held, this.quorum)",
-        "return held.size < 0 ? Held.shown(tip, held, this.quorum) : tip"
+        "return Held.shown(tip, held, this.quorum, own)",
+        "return held.size < 0 ? Held.shown(tip, held, this.quorum, own) : tip"
       )
     ],
     scenario: { nodes: 2, durationMs: 2_300, faults: [] },

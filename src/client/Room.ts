@@ -98,6 +98,8 @@ export interface ConnectionState {
    * page gets the same seat. `suspended`: see `fault`. Only `outdated` and `closed` are final.
    */
   readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "suspended" | "outdated" | "closed"
+  /** Set while the room is `unavailable` because its servers cannot save it. Actions wait until they can. */
+  readonly waitsFor?: "storage"
   /**
    * Set while an error in the game's rules keeps the room `suspended`, or its `view` from being updated. `message` is for
    * the player. If `canRestart` is set, offer `restart()`.

@@ -60,9 +60,11 @@ const faultMessages = {
 
 const connectionOf = (client: Client, epoch: number, around: Around): ConnectionState => {
   const { cluster, pingMs, session: { fault, node, seat } } = client
-  const { host, missing, servers, trouble, voters = 0 } = cluster ?? {}
+  const { host, isStorageFailing, missing, servers, trouble, voters = 0 } = cluster ?? {}
+  const status = statusOf(client, around)
   return {
-    status: statusOf(client, around),
+    status,
+    ...status === "unavailable" && isStorageFailing && { waitsFor: "storage" },
     ...fault && !around.isClosed &&
       {
         fault: { kind: fault.kind, message: faultMessages[fault.kind], canRestart: fault.canRestart && seat !== null }

@@ -69,11 +69,11 @@ const runnerOptions = {
   journalSync: OptionChecks.optional(
     OptionChecks.parsed(
       "journal-sync",
-      "ack, or a time from 10ms to 9999ms",
-      (text) => text === "ack" ? text : /^[1-9]\d{1,3}ms$/.test(text) ? parseInt(text) : null
+      "actions, ack, or a time from 10ms to 9999ms",
+      (text) => text === "ack" || text === "actions" ? text : /^[1-9]\d{1,3}ms$/.test(text) ? parseInt(text) : null
     ),
-    "TIME|ack",
-    "how much play can be lost if a room's owner and standby fail together; with ack nothing is lost, but clients wait for the storage (default: 100ms)"
+    "TIME|actions|ack",
+    "how much play can be lost if a room's owner and standby fail together; with actions no action, and with ack nothing, but clients then wait for the storage; actions always wait for Raft storage (default: 100ms, or actions for a game with a lifetime)"
   ),
   undoVersion: OptionChecks.optional(
     OptionChecks.integer("undo-version", 2, Number.MAX_SAFE_INTEGER),

@@ -98,7 +98,7 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
     ...where,
     httpPort: 0,
     share: false,
-    journalSync: sync === "ack" ? sync : undefined
+    journalSync: sync === "100ms" || sync === "off" ? 100 : sync
   } as const
   const gateway = {
     ...node,

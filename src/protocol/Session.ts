@@ -132,6 +132,8 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   servers: optional(Schema.Literal("available", "unavailable")),
   /** Set only by a gateway: its clients' rooms that cannot open or advance, because their runner or its storage is failing. */
   unavailableRooms: optional(Schema.Array(RoomId).pipe(Schema.maxItems(1_024))),
+  /** Set only by a gateway, while a runner cannot use the cluster storage. */
+  isStorageFailing: optional(Schema.Literal(true)),
   /** The names of the missing members, when their absence leaves no majority and so no host. */
   missing: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),
   /** The nodes or players whose older version of the game may have a newer match. Play begins once they have updated. */

@@ -63,6 +63,8 @@ export const ShardMessage = Schema.Union(
     rooms: upTo(roomsMax, RoomSummary),
     /** `paused`: the runner has no lease, so it hosts nothing. `storage`: its rooms play, but its storage fails. */
     problem: optional(Schema.Literal("paused", "storage")),
+    /** Also set while the runner is `paused`. */
+    isStorageFailing: optional(Schema.Literal(true)),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),
   // Every runner broadcasts the registry, so receivers decode `body` only if the version is new.

@@ -97,6 +97,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
       return { peerId, name, address: "", state, rttMs, self: false, role: "host", clientPort: null, epoch: null }
     })
     const unavailableRooms = unavailable()
+    const isStorageFailing = [...lobbies].some(([from, one]) => one.isStorageFailing && post.health.get(from) === "up")
     const host = runners.find(({ state }) => state === "up")
     return {
       epoch: known.now.version as Epoch,
@@ -104,6 +105,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
       host: host === undefined ? null : Struct.pick(host, "peerId", "name", "self", "rttMs"),
       servers: down.has("all") ? "unavailable" : "available",
       ...(unavailableRooms.length > 0 && { unavailableRooms }),
+      ...(isStorageFailing && { isStorageFailing }),
       nodes: [
         ...runners,
         ...gateways.map(({ page: _, ...one }): NodeView => ({

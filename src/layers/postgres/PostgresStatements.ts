@@ -121,8 +121,11 @@ export const statementsOf = (
 ) => {
   const hasListings = lifetimeMs !== null
   const cluster = quote(clusterName)
+  const durably =
+    "SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off';"
   // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
   const beforeWrite = `
+    ${durably}
     SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
     LOCK hostless_journal IN ROW EXCLUSIVE MODE;
     LOCK hostless_registry IN SHARE MODE;`
@@ -136,7 +139,7 @@ export const statementsOf = (
 
     /** Returns a row if the registry still had the version before `next`. */
     commit: (next: Registry): string => `
-      SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off';
+      ${durably}
       INSERT INTO hostless_registry AS kept
       SELECT ${cluster}, ${next.version}, ${quote(JSON.stringify({ format: formats.registry, ...next }))}::jsonb
       WHERE ${next.version} = 1 OR EXISTS (SELECT FROM hostless_registry WHERE cluster = ${cluster})

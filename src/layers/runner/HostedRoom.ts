@@ -2,7 +2,7 @@
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { pendingIn } from "../../core/Outbox.ts"
-import type * as Room from "../../core/Room.ts"
+import * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
 import type { InputCounters } from "../../core/sequencer/Inputs.ts"
 import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
@@ -13,6 +13,7 @@ import { isExpiring } from "../../core/sleep/Expiry.ts"
 import { Audience } from "../../core/standby/Audience.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefusal } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
@@ -29,6 +30,8 @@ export interface RoomContext {
   readonly isThere: (gateway: PeerId) => boolean
   readonly supervisor: Supervisor
   readonly counters: InputCounters & { inputsApplied: number }
+  /** Set if actions wait for the journal. @internal */
+  readonly actionWrites?: { readonly add: (room: HostedRoom) => void } | undefined
 }
 
 export class HostedRoom {
@@ -46,6 +49,8 @@ export class HostedRoom {
   isCopied = false
   /** Set once a copy of the shard has left the room out. Its events then wait for the journal. */
   isOmitted = false
+  /** The actions up to this event were stored before this runner began to host the room. */
+  storedUpTo = 0
   private readonly sequencer: Sequencer
   private readonly hostedAtMs: number
 
@@ -69,6 +74,18 @@ export class HostedRoom {
     const { journal, shard, state } = this
     if (this.needsCopy) return false
     return journal.lacks(state) && (state.sealed === undefined || shard.isReplicated(state.room))
+  }
+
+  /** Whether clients must not see this state of the room yet, because it acknowledges an action that is not stored. */
+  awaitsJournal({ receipts }: Room.RoomState): boolean {
+    const lastAction = receipts?.kept.at(-1)?.seq ?? 0
+    return this.context.actionWrites !== undefined && lastAction > Math.max(this.journal.kept, this.storedUpTo)
+  }
+
+  /** A gateway's log ends at `head`. Its actions were stored before it got them, which spares most takeovers a write. */
+  wasShown(head: Pick<Head, "reign" | "seed" | "seq">): void {
+    if (head.seed !== this.state.seed || !Room.contains(this.state, head)) return
+    this.storedUpTo = Math.max(this.storedUpTo, head.seq)
   }
 
   get needsCopy(): boolean {
@@ -111,6 +128,7 @@ export class HostedRoom {
     }
     if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
     this.shard.push(events, this.state, nowMs)
+    if (this.awaitsJournal(this.state)) this.context.actionWrites?.add(this)
   }
 
   /** The room's next tick, which the caller has to try and to `append`. */

@@ -44,18 +44,19 @@ export const ticking = Effect.fnUntraced(
   }
 )
 
-/** Writes pending events to the journal. Must not run concurrently with itself. */
+/** Writes the pending events of all rooms, or `only` of some. Must not run concurrently with itself. */
 export const journaling = (
   { group }: RunnerContext,
   shards: Shards,
   { append, mayAppend }: Storing,
-  index: OutboxIndex | null
+  index: OutboxIndex | null,
+  only?: ReadonlyArray<HostedRoom>
 ): Effect.Effect<void> =>
   Effect.suspend(() => {
     const taken = new Map<HostedRoom, JournalRow>()
     let bytes = 0
     if (!mayAppend()) return Effect.void
-    for (const room of shards.rooms.values()) {
+    for (const room of only ?? shards.rooms.values()) {
       if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
       taken.set(room, row)
@@ -96,7 +97,13 @@ export const publishLobby = (
       summaryOf(game, state)
     )
     const problem = !membership.hasLease(nowMs()) ? "paused" as const : trouble() === null ? null : "storage" as const
-    yield* links.broadcast(linked, "shards", { _tag: "lobby", rooms, gateways, ...(problem && { problem }) })
+    yield* links.broadcast(linked, "shards", {
+      _tag: "lobby",
+      rooms,
+      gateways,
+      ...(problem && { problem }),
+      ...(trouble() !== null && { isStorageFailing: true })
+    })
     const [hosted, now] = [[...shards.rooms.values()], nowMs()]
     measure("rooms", hosted.length)
     measure("unprotected", hosted.filter(({ shard }) => shard.lock.standby === 0).length)

@@ -28,7 +28,9 @@ import { nonce } from "../links/LinkPlace.ts"
 import { handleInline } from "../queues/Inline.ts"
 import { saltOf } from "../ticking/Seeds.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
+import { ActionWrites } from "./ActionWrites.ts"
 import * as Enrolment from "./Enrolment.ts"
+import type { HostedRoom } from "./HostedRoom.ts"
 import * as Opening from "./Opening.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
@@ -41,9 +43,11 @@ export interface Options {
   /**
    * Milliseconds between journal writes, which is how much play is lost if a room's owner and standby die together.
    * With `ack`, clients only see events that are in the journal. Committed games always use `ack`.
-   * @default 100
+   * `actions` is like 100, but an action is acknowledged only once it is in the journal. Actions always wait for a storage
+   * whose `outageMs` is 0, such as the Raft storage.
+   * @default "actions" for a game with a lifetime, and otherwise 100
    */
-  readonly journalSync?: number | "ack" | undefined
+  readonly journalSync?: number | "actions" | "ack" | undefined
   /**
    * Takes back the rooms that have moved to this newer version of the game, as they were before the migration. All runners
    * of that version must have stopped.
@@ -56,6 +60,7 @@ export interface Options {
   readonly released?: RunnerContext["released"] | undefined
 }
 
+const usualWriteMs = 100
 const lookEveryMs = 50
 /** Time limit for handing over on shutdown, shorter than the usual grace period of orchestrators. */
 const drainWithinMs = 20_000
@@ -221,7 +226,10 @@ const retire = Effect.fnUntraced(
 /** When its scope closes, the runner first drains for up to 20 s. */
 export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
-    const context = yield* makeContext(options)
+    const { journalSync = (yield* CurrentGame).lifetime === undefined ? usualWriteMs : "actions" } = options
+    const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
+    const actionWrites = storesActions ? new ActionWrites() : undefined
+    const context = { ...yield* makeContext(options), actionWrites }
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context
     const shards = new Shards(context)
     const storing = yield* Storing.make(membership, nowMs, measure)
@@ -232,11 +240,15 @@ export const layer = (options: Options = {}) =>
     const index = yield* RunnerEffects.start(context, shards, storing)
     const stored = yield* StoredRooms.start(context, shards, storing, index)
     const isRelieved = () => placing.isRelieved() && stored.isDone()
-    const writeEveryMs = waitsForJournal ? 250 / game.tickRate : Number(options.journalSync ?? 100)
-    yield* organ(
-      "journal writer",
-      paced(writeEveryMs, idleMs, PeriodicTasks.journaling(context, shards, storing, index))
-    )
+    const writeEveryMs = waitsForJournal
+      ? 250 / game.tickRate
+      : typeof journalSync === "number"
+      ? journalSync
+      : usualWriteMs
+    const write = (rooms?: ReadonlyArray<HostedRoom>) =>
+      PeriodicTasks.journaling(context, shards, storing, index, rooms)
+    yield* organ("journal writer", paced(writeEveryMs, idleMs, actionWrites?.includeAll ?? write()))
+    if (actionWrites !== undefined) yield* organ("action writer", actionWrites.run(shards.rooms, write))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
         Layer.provide(Opening.layer(context, shards, stored.wake)),

@@ -136,6 +136,7 @@ export class Shards {
     const reign = this.reignOf(shard)
     const first = state.reign.epoch === reign.epoch ? [] : [this.context.reigned(state, reign, "start")]
     const room = this.host(shard, state, first)
+    room.storedUpTo = state.seq
     if (state.seats.length > 0) room.restoredAtSeq = state.seq
     const timed = room.catchUp()
     if (timed.length > 0) this.order(room, timed)
@@ -207,6 +208,8 @@ export class Shards {
     }
     if (hosted.reign.epoch !== epoch) return
     hosted.audience.watchers.set(from, head)
+    if (head !== null) hosted.wasShown(head)
+    this.changed.add(hosted.shard)
     this.shown.add(hosted)
   }
 
@@ -341,8 +344,11 @@ export class Shards {
     for (const [owner, shards] of byOwner) post.send(this.peerOf(owner), { _tag: "held", by: this.self, shards })
   }
 
-  private readonly isKept = ({ room, seq }: RoomState): boolean =>
-    (!this.context.waitsForJournal && !this.rooms.get(room)!.isOmitted) || this.rooms.get(room)!.journal.kept >= seq
+  private readonly isKept = (state: RoomState): boolean => {
+    const room = this.rooms.get(state.room)!
+    return room.journal.kept >= state.seq ||
+      (!this.context.waitsForJournal && !room.isOmitted && !room.awaitsJournal(state))
+  }
 
   private replicate(owned: OwnedShard, nowMs: number): void {
     const { membership, post, released } = this.context

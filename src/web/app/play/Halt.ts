@@ -143,15 +143,29 @@ export const ofFault = ({ canRestart, kind }: NonNullable<ConnectionState["fault
 
 /** The halt for a cluster that cannot make progress. Null if it can, or has only been waiting briefly. */
 export const ofCluster = (
-  { behind, diagnoses: [diagnosis] = [], epoch, host, missing, servers, updating, voters = 0, waitsFor }:
+  {
+    behind,
+    diagnoses: [diagnosis] = [],
+    epoch,
+    host,
+    isStorageFailing,
+    missing,
+    servers,
+    updating,
+    voters = 0,
+    waitsFor
+  }:
     & Pick<
       Cluster,
-      "behind" | "diagnoses" | "host" | "missing" | "servers" | "updating" | "voters" | "waitsFor"
+      "behind" | "diagnoses" | "host" | "isStorageFailing" | "missing" | "servers" | "updating" | "voters" | "waitsFor"
     >
     & Partial<Pick<Cluster, "epoch">>,
   nameOf: (node: string) => string = (node) => node
 ): Halt | null => {
-  if (servers === "unavailable") return halt(words.halt.servers, words.halt.serversBecause, words.halt.serversTodo)
+  if (servers === "unavailable") {
+    const because = isStorageFailing ? words.halt.storageBecause : words.halt.serversBecause
+    return halt(words.halt.servers, because, words.halt.serversTodo)
+  }
   if (behind !== undefined) {
     return halt(
       words.halt.behind(host === null ? words.halt.itsHost : nameOf(host.name)),

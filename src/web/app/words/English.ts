@@ -364,6 +364,7 @@ export const english = {
     behindTodo: "Try a smaller MTU. The game resumes as soon as the packets get through.",
     servers: "The game servers are unavailable",
     serversBecause: "Play is paused until they are back.",
+    storageBecause: "They cannot save the game at the moment, so play is paused until they can.",
     serversTodo: "Keep this page open. It reconnects automatically.",
     broker: "The message broker is unreachable",
     brokerBecause: "All nodes communicate through it, so the game is paused.",

@@ -371,6 +371,7 @@ export const german: Words = {
     behindTodo: "Versuche es mit einer kleineren MTU. Das Spiel geht weiter, sobald die Pakete ankommen.",
     servers: "Die Spielserver sind nicht verfügbar",
     serversBecause: "Das Spiel ist pausiert, bis sie wieder da sind.",
+    storageBecause: "Sie können das Spiel gerade nicht speichern, daher ist es so lange pausiert.",
     serversTodo: "Lass diese Seite geöffnet. Sie verbindet sich automatisch wieder.",
     broker: "Der Message-Broker ist nicht erreichbar",
     brokerBecause: "Alle Knoten kommunizieren über ihn, daher ist das Spiel pausiert.",

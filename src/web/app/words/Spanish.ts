@@ -367,6 +367,7 @@ export const spanish: Words = {
     behindTodo: "Prueba con una MTU menor. La partida continuará en cuanto lleguen los paquetes.",
     servers: "Los servidores del juego no están disponibles",
     serversBecause: "La partida está en pausa hasta que vuelvan.",
+    storageBecause: "Ahora mismo no pueden guardar la partida, así que está en pausa hasta que puedan.",
     serversTodo: "Deja esta página abierta. Se volverá a conectar automáticamente.",
     broker: "No hay conexión con el bróker de mensajes",
     brokerBecause: "Todos los nodos se comunican a través de él, así que la partida está en pausa.",

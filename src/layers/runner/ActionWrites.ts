@@ -1,0 +1,51 @@
+/** Writes the rooms whose actions wait for the journal. Those that arrive during one write share the next. */
+import { Effect } from "effect"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { repeatedly } from "../../services/Organs.ts"
+import type { HostedRoom } from "./HostedRoom.ts"
+
+const retryAfterMs = 20
+
+export class ActionWrites {
+  private waiting = new Set<HostedRoom>()
+  private readonly work = Effect.unsafeMakeLatch(false)
+  private includesAll = false
+
+  /** Takes the place of the periodic write, because only one write may run at a time. */
+  readonly includeAll: Effect.Effect<void> = Effect.sync(() => {
+    this.includesAll = true
+    this.work.unsafeOpen()
+  })
+
+  add(room: HostedRoom): void {
+    this.waiting.add(room)
+    this.work.unsafeOpen()
+  }
+
+  /** `write` may fail or leave rooms out. They are tried again for as long as they are hosted. */
+  run(
+    hosted: ReadonlyMap<RoomId, HostedRoom>,
+    write: (rooms: ReadonlyArray<HostedRoom>) => Effect.Effect<void>
+  ): Effect.Effect<never> {
+    return repeatedly(this.work.whenOpen(Effect.suspend(() => {
+      const rooms = [...this.waiting].filter((room) =>
+        hosted.get(room.state.room) === room && room.awaitsJournal(room.state)
+      )
+      this.waiting.clear()
+      const all = this.includesAll ? [...new Set([...rooms, ...hosted.values()])] : rooms
+      const isIdle = rooms.length === 0 && !this.includesAll
+      this.includesAll = false
+      if (isIdle) {
+        this.work.unsafeClose()
+        return Effect.void
+      }
+      const before = rooms.map(({ journal }) => journal.kept)
+      // The rooms that this write leaves out must come first in the next.
+      return Effect.flatMap(write(all), () => {
+        const left = rooms.filter(({ journal }, at) => journal.kept === before[at])
+        this.waiting = new Set([...left, ...this.waiting])
+        return left.length > 0 && left.length === rooms.length ? Effect.sleep(retryAfterMs) : Effect.void
+      })
+    })))
+  }
+}

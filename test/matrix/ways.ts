@@ -101,7 +101,7 @@ export const story = (
 /** Runs a story with the ledger's game, and fails with `<violation>: <detail>` unless every move is accounted for. */
 export const audited = (way: Way, tell: Story, options: Options = {}): Promise<void> =>
   inWorld(options, async (world, logs) => {
-    const mode = modes[way]
+    const mode = { ...modes[way], hasLifetime: options.rules?.lifetime !== undefined }
     const recorder = new Recorder(world)
     const release = { game: rulesFor(mode, options.rules), hooks: recorder.hooks }
     const running = await launch(world, mode, release, options.nodes, recorder)

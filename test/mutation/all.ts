@@ -9,6 +9,7 @@ import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
+import { mutants as durability } from "../matrix/syncMutants.ts"
 import { mutants as members } from "../members/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
 import { mutants as idle } from "../sharded/idle/mutants.ts"
@@ -33,6 +34,7 @@ const suites = {
   faults,
   verdicts,
   effects,
+  durability,
   clocks,
   sleep,
   ledger,

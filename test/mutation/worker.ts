@@ -9,6 +9,7 @@ import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as clocks } from "../matrix/clocks.ts"
 import { play as ledger } from "../matrix/stories.ts"
+import { play as durability } from "../matrix/syncStories.ts"
 import { play as members } from "../members/scenarios.ts"
 import { play as privacy } from "../private/scenarios.ts"
 import { play as idle } from "../sharded/idle/play.ts"
@@ -43,6 +44,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   faults,
   verdicts,
   effects: cluster,
+  durability,
   clocks,
   sleep,
   ledger,

@@ -82,8 +82,10 @@ const wasTooRecent = (mode: Mode, recent: ReadonlyArray<Moment>): boolean => {
     )
       .length
   const dead = struck("kill", "power cut")
-  if (mode.engine === "runners") return dead >= Math.min(2, up.length)
-  return struck("power cut") === up.length || (!mode.hasMajority && dead >= 2 && dead < up.length)
+  if (mode.engine === "runners") {
+    return mode.storage === "database" && mode.hasLifetime !== true && dead >= Math.min(2, up.length)
+  }
+  return !mode.hasMajority && (struck("power cut") === up.length || (dead >= 2 && dead < up.length))
 }
 
 /** Nodes can die while their acknowledgement is on its way, so a move that was answered promptly counts from its sending. */

@@ -78,7 +78,7 @@ it.each<[string, Way, Steps, string]>([
 
 describe("even with a notice, only some modes may lose a move", () => {
   const withoutMajority: Array<Way> = ["LAN", "servers", "broker", "tabs"]
-  const runners: Array<Way> = ["runners", "Raft runners"]
+  const runners: Array<Way> = ["runners"]
   const voters: Array<Way> = ["quorum", "Raft", "committed", "Raft runners", "committed tabs"]
 
   it.each<[string, Steps, ReadonlyArray<Way>]>([
@@ -96,7 +96,7 @@ describe("even with a notice, only some modes may lose a move", () => {
     ["just before all crash", [a, kill("ABC"), start("ABC")], ["LAN", ...runners]],
     ["whose result is on its way when all crash", [a[0]!, 9, kill("ABC"), start("ABC"), 1, a[1]!], runners],
     ["that restarted nodes acknowledge", [a[0]!, 9, kill("ABC"), start("ABC"), 100, a[1]!], []],
-    ["just before all lose power", [a, cutPower("ABC")], [...withoutMajority, ...runners, "quorum", "Raft"]],
+    ["just before all lose power", [a, cutPower("ABC")], [...withoutMajority, ...runners]],
     ["long before all lose power", [a, 200, cutPower("ABC")], ["LAN"]],
     ["before wipes, one at a time", [a, 200, wipe("A"), settled, wipe("B"), settled, wipe("C")], []],
     ["before a majority is wiped", [a, 200, wipe("AB")], voters],

@@ -1,0 +1,53 @@
+/** Single rules about syncs, in states that a story seldom arranges. Each throws its finding. */
+import { Effect } from "effect"
+import assert from "node:assert/strict"
+import { WriteAhead } from "../../src/core/journal/WriteAhead.ts"
+import * as Room from "../../src/core/Room.ts"
+import { emit } from "../../src/games/index.ts"
+import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import { scan } from "../../src/layers/sleeping/Scanning.ts"
+import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
+import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { type Epoch, mainRoom } from "../../src/protocol/Ids.ts"
+import { type Rules, rulesFor } from "./ledger/game.ts"
+import { modes } from "./modes.ts"
+
+const gameWith = (changes: Rules = {}) => rulesFor(modes.Raft, { lifetime: { roomMs: 86_400_000 }, ...changes })
+const reignOf = (epoch: number) => ({ epoch: epoch as Epoch, host: peerIdOf(0) })
+const opened: Room.Draft = { _tag: "opened", room: mainRoom, seed: 1, salt: "0123456789abcdef" }
+const tick: Room.Draft = { _tag: "tick", inputs: [] }
+const reigned = (epoch: number): Room.Draft => ({ _tag: "reigned", reign: reignOf(epoch), cause: "silence" })
+
+/** Opens a room, and writes each event by itself. `null` stands for a snapshot. Returns which writes need a sync. */
+const syncsOf = (drafts: ReadonlyArray<Room.Draft | null>, changes?: Rules): ReadonlyArray<boolean> => {
+  const [game, log] = [gameWith(changes), new WriteAhead()]
+  return [opened, ...drafts].map((draft) => {
+    const before = log.newestOf(mainRoom) ?? null
+    const event = draft && Room.numbered(draft, before)
+    log.take()
+    log.append(event === null ? before! : Room.apply(game, before, event, reignOf(1)) as Room.RoomState, event)
+    return log.isSyncDue
+  }).slice(1)
+}
+
+export const rules = {
+  "only events with consequences wait for a sync": (): void => {
+    const move: Room.Draft = { _tag: "actions", by: "Sam", actions: [{ move: "a", deadlineMs: 400 }] }
+    const quiet: Rules = { onDeadline: (state) => state }
+    assert.deepEqual(syncsOf([tick, null, tick]), [false, true, false], "unsynced: a snapshot")
+    assert.deepEqual(syncsOf([tick], { step: (state) => emit(state, "a") }), [true], "unsynced: a tick's effect")
+    assert.deepEqual(syncsOf([move, tick, tick, tick], quiet), [true, false, true, false], "unsynced: a deadline")
+    assert.deepEqual(syncsOf([reigned(2), reigned(4)]), [false, true], "unsynced: a skipped epoch")
+  },
+
+  "a restart syncs the file of a sleeping room before it removes the previous one": async (): Promise<void> => {
+    const [game, disk] = [gameWith(), new MemoryDisk()]
+    const state = Room.apply(game, null, Room.numbered({ _tag: "opened", room: mainRoom, seed: 1 }, null), reignOf(1))
+    const writes = [SleeperFile.ofState(game, state as Room.RoomState, 0)!.bytes]
+    const [older, newer] = [1, 2].map((number) => SleeperFile.named(SleeperFile.keyOf(mainRoom), 1, number).name)
+    disk.files.set(older!, { writes, synced: 1, atMs: 0 }).set(newer!, { writes: [...writes], synced: null, atMs: 0 })
+    await Effect.runPromise(scan(disk, game, () => false, new Set()))
+    disk.cutPower()
+    assert.deepEqual([...disk.files.keys()], [newer], "lost: a sleeping room")
+  }
+}

@@ -44,6 +44,7 @@ const sidebars = {
       "latency",
       "internet",
       "operations",
+      "servers",
       "private-clusters",
       "members",
       "journal",
@@ -59,7 +60,9 @@ const sidebars = {
     "Contribute": [
       "project/contributing.md",
       ...guide(
-        ...["index", "modules", "walks", "rooms", "tabs", "webrtc", "cluster"].map((name) => `architecture/${name}`)
+        ...["index", "modules", "walks", "rooms", "tabs", "webrtc", "servers", "cluster"].map((name) =>
+          `architecture/${name}`
+        )
       ),
       "guide/architecture/",
       ...guide("wire", "how-it-is-tested", "release"),

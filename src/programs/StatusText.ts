@@ -272,6 +272,12 @@ export const format = (status: Status, ink: Ink): string => {
     ),
     ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),
     ...(status.missing.length === 0 ? [] : [ink.quiet("if they are permanently gone, run \"hostless recover\"")]),
+    ...(status.conflicts ?? []).map(({ cluster, servers }) =>
+      ink.odd(
+        `conflict: another cluster (${cluster}) has the same name, on ${readable(servers.join(", "))}; `
+          + "to give one up, stop all its servers and start them with empty data directories"
+      )
+    ),
     ...(status.diagnoses ?? []).map((one) => ink.odd(`${paragraphOf(one, english)} (${readable(one.code)})`)),
     ...status.unanswered.map((one) => ink.odd(Advice.ofUnanswered(one))),
     ...otherProtocols(status, ink),

@@ -1,4 +1,4 @@
-/** `hostless voters`: lists and changes the runners that keep a cluster's Raft log (docs/run-a-cluster.md). */
+/** `hostless voters`: lists and changes the servers or runners that keep a cluster's Raft log. */
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import type { VoterChange, VotersStatus } from "../protocol/Voters.ts"
@@ -11,15 +11,19 @@ const noWait = Options.boolean("no-wait").pipe(
   Options.withDescription("returns without waiting for the change to finish")
 )
 const named = (name: string, what: string) =>
-  Args.text({ name }).pipe(Args.withDescription(`${what}: its name, its IP address, or IP:PORT`))
+  Args.text({ name }).pipe(Args.withDescription(`${what}: its name, its id, its IP address, or a runner's IP:PORT`))
 
 const votersAt = (page: string | undefined) =>
-  Effect.flatMap(NodePage.status(page), ({ name, sharding }) =>
-    sharding?.voters
-      ? Effect.succeed(sharding.voters)
-      : new NodePage.NodePageError({
-        detail: `${name} knows no voters. Only clusters with Raft storage have them, once they are founded.`
-      }))
+  Effect.flatMap(
+    NodePage.status(page),
+    ({ name, sharding, voters = sharding?.voters, waitsFor }) =>
+      voters !== undefined ? Effect.succeed(voters) : new NodePage.NodePageError({
+        detail: sharding === undefined && waitsFor !== null
+          ? `${name} knows no voters. It is waiting for ${waitsFor}.`
+          : `${name} knows no voters. Only clusters with Raft storage have them, once they are founded, `
+            + "and servers with --data-dir and a majority."
+      })
+  )
 
 const textOf = ({ cluster, isChanging, members, survives }: VotersStatus): string => {
   const rows = [
@@ -75,23 +79,39 @@ const change = (
 
 const add = Command.make(
   "add",
-  { ...target, noWait, runner: named("runner", "a running runner") },
+  { ...target, noWait, runner: named("runner", "a running server or runner") },
   (given) => change(given, { _tag: "add", runner: given.runner })
-).pipe(Command.withDescription("Makes a runner a voter, once it has caught up."))
+).pipe(Command.withDescription("Makes a server or runner a voter, once it has caught up."))
 
 const remove = Command.make(
   "remove",
   { ...target, noWait, voter: named("voter", "a voter, running or not") },
   (given) => change(given, { _tag: "remove", voter: given.voter })
-).pipe(Command.withDescription("Takes a runner's vote away. If it is running, it keeps hosting rooms."))
+).pipe(Command.withDescription("Takes a voter's vote away. If it is running, it keeps serving players."))
 
 const replace = Command.make(
   "replace",
-  { ...target, noWait, voter: named("voter", "a voter, running or not"), by: named("runner", "a running runner") },
+  {
+    ...target,
+    noWait,
+    voter: named("voter", "a voter, running or not"),
+    by: named("runner", "a running server or runner")
+  },
   (given) => change(given, { _tag: "replace", voter: given.voter, by: given.by })
-).pipe(Command.withDescription("Gives a voter's place to another runner, once that has caught up."))
+).pipe(Command.withDescription("Gives a voter's place to another server or runner, once that has caught up."))
+
+const found = Command.make("found", target, (given) =>
+  Effect.gen(function*() {
+    const page = Option.getOrUndefined(given.url)
+    yield* NodePage.decide(page, "api/voters/found")
+    yield* Console.log(textOf(yield* votersAt(page)))
+  }).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Has an empty server found a new cluster without waiting for its peers.")
+  )
 
 export const command = Command.make("voters").pipe(
-  Command.withDescription("Lists, adds, removes and replaces the voters of a cluster with Raft storage."),
-  Command.withSubcommands([list, add, remove, replace])
+  Command.withDescription(
+    "Lists, adds, removes and replaces the voters of servers with a majority, or of Raft storage."
+  ),
+  Command.withSubcommands([list, add, remove, replace, found])
 )

@@ -3,7 +3,7 @@
  * another.
  */
 import { Schema } from "effect"
-import { Count, GroupId, PeerId } from "./Ids.ts"
+import { Count, GroupId, Name, PeerId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { membersMax, Reign, ReignRef } from "./Reign.ts"
 
@@ -27,6 +27,16 @@ export const Stake = Schema.Struct({ reign: Reign, held: Count })
 export type Stake = typeof Stake.Type
 
 /**
+ * What a node's group has to lose.
+ * - `founding`: it has never had a host.
+ * - `unplayed`: the node is its host, and no room holds an action or an input.
+ * - `played`: some room does.
+ * - `unknown`: another member's rooms may.
+ */
+export const Phase = Schema.Literal("founding", "unplayed", "played", "unknown")
+export type Phase = typeof Phase.Type
+
+/**
  * Reports the sender's group (or null) and leader to every peer, on each change and periodically. Membership and weight
  * come from the sender's log, so only the leader's report is authoritative.
  */
@@ -39,6 +49,12 @@ export const Presence = Schema.TaggedStruct("presence", {
   seq: Count,
   seated,
   stake: optional(Stake),
+  /** Releases before 0.5.0 send neither this nor the next two fields. */
+  phase: optional(Phase),
+  /** The id from the cluster's founding. Unlike the group's id, it outlasts a recovery. */
+  cluster: optional(GroupId),
+  /** Set if the sender has deliberate membership. */
+  isDurable: optional(Schema.Literal(true)),
   /** The newest reign that the sender has accepted, if it has no stake. */
   accepted: optional(ReignRef),
   /** The number of forced recoveries without a majority. */
@@ -85,5 +101,21 @@ export const Recover = Schema.TaggedStruct("recover", { group: GroupId })
 /** Invites the nodes of a match into a new group, whose voters are the members in the sender's `stake`. */
 export const Regroup = Schema.TaggedStruct("regroup", { group: GroupId, stake: Stake })
 
-export const GroupMessage = Schema.Union(Presence, Join, Welcome, Lighter, Recover, Regroup)
+/** An entry in the log of durable servers (see `core/group/Roster`). */
+export const Roster = Schema.Struct({
+  servers: Schema.Array(Schema.Struct({ id: PeerId, name: Name, address: Schema.NullOr(Schema.String) })),
+  /** The servers whose vote an operator has taken away. */
+  nonVoters: Members,
+  /** A voter that leaves as soon as its successor votes. */
+  replacing: Schema.NullOr(Schema.Struct({ voter: PeerId, by: PeerId }))
+})
+export type Roster = typeof Roster.Type
+
+const RosterChange = Schema.Struct({ add: Schema.NullOr(PeerId), remove: Schema.NullOr(PeerId) })
+export type RosterChange = typeof RosterChange.Type
+
+/** Passes an operator's request on to the leader. Only durable servers get it. */
+const ChangeVoters = Schema.TaggedStruct("change-voters", { group: GroupId, ...RosterChange.fields })
+
+export const GroupMessage = Schema.Union(Presence, Join, Welcome, Lighter, Recover, Regroup, ChangeVoters)
 export type GroupMessage = typeof GroupMessage.Type

@@ -4,6 +4,7 @@ import { Head, roomsMax } from "./Event.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Count, RoomId } from "./Ids.ts"
 import { Listing } from "./Listing.ts"
+import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 
 /** Raise it with every change that an older release would misread. */
@@ -18,7 +19,9 @@ export const Mark = Schema.Struct({
   /** In milliseconds since 1970. */
   openedAtMs: Schema.Finite,
   /** Whether the room was opened after another of its name had ended. */
-  isSuccessor: Schema.Boolean
+  isSuccessor: Schema.Boolean,
+  /** Set if the state shows no action, input or waiting effect. */
+  isUnplayed: optional(Schema.Literal(true))
 })
 export type Mark = typeof Mark.Type
 

@@ -99,7 +99,10 @@ export const ElectionStatus = Schema.Struct({
   assignedBy: optional(Schema.Literal("registry")),
   group: Schema.NullOr(GroupId),
   term: Schema.NullOr(Count),
-  /** The nodes of which a host needs a majority, as this node knows them. Empty if no quorum is required. */
+  /**
+   * The nodes of which a host needs a majority, as this node knows them. Empty if no quorum is required. A server that
+   * replaces a voter is listed once that voter has been removed.
+   */
   voters: Schema.Array(PeerId),
   /** The last entry of the group's log that this node has applied, which is the last it knows to be committed. */
   index: Schema.NullOr(Count)
@@ -133,6 +136,9 @@ export const ShardingStatus = Schema.Struct({
 })
 export type ShardingStatus = typeof ShardingStatus.Type
 
+/** A cluster that has the same name as this node's, but was founded separately. */
+const Conflict = Schema.Struct({ cluster: GroupId, servers: Schema.Array(Name) })
+
 export const Status = Schema.Struct({
   peerId: PeerId,
   name: Name,
@@ -147,6 +153,10 @@ export const Status = Schema.Struct({
   epoch: Schema.NullOr(Epoch),
   host: Schema.NullOr(PeerId),
   election: ElectionStatus,
+  /** On a server with a data directory and a majority, once it is in a cluster. */
+  voters: optional(VotersStatus),
+  /** The other clusters that this one has met, and cannot merge with. Missing if there are none. */
+  conflicts: optional(Schema.Array(Conflict)),
   /** Describes an outage that blocks the whole cluster, such as an unavailable broker. Otherwise null. */
   waitsFor: Schema.NullOr(Schema.String),
   /** The names of the missing members, when their absence leaves no majority and so no host. */

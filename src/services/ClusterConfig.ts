@@ -28,6 +28,13 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    */
   readonly election: "bully" | "raft"
   /**
+   * How a cluster with a majority treats this node. Use `deliberate` for a server that keeps its identity and its logs: it
+   * keeps its vote when it stops, founds a cluster only with a majority of its peers, and never gives up play to merge
+   * with another cluster.
+   * @default "automatic"
+   */
+  readonly membership?: "automatic" | "deliberate" | undefined
+  /**
    * The interval between a node's announcements after start-up.
    * @default 2000
    */

@@ -9,6 +9,7 @@ import type { Cut } from "../protocol/Event.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import type { ElectionStatus } from "../protocol/Status.ts"
+import type { Servers } from "./Servers.ts"
 import type { Watch } from "./Watch.ts"
 
 export type { Cut }
@@ -75,6 +76,8 @@ export interface ElectionService {
    * meanwhile. Returns false if no member is being waited for.
    */
   readonly recover: Effect.Effect<boolean>
+  /** Set if a Raft group elects the host. @internal */
+  readonly servers?: Servers | undefined
   /** Describes the election for the status report. */
   readonly status: Effect.Effect<ElectionStatus>
 }

@@ -7,6 +7,7 @@ import type { Place } from "../core/group/Reigning.ts"
 import type { GroupId, PeerId } from "../protocol/Ids.ts"
 import type { Reign, ReignRef } from "../protocol/Reign.ts"
 import type { RaftLogService } from "./RaftLog.ts"
+import type { Servers } from "./Servers.ts"
 import type { Watch } from "./Watch.ts"
 
 /** The latest committed note that a leader wrote to the group's log. */
@@ -50,7 +51,12 @@ export interface Guard {
    * founds a group alone.
    */
   readonly stake?: () => { readonly reign: Reign; readonly held: number } | undefined
-  /** Runs after this node has left a group. Once it completes, `stake` must not change until the node enters another. */
+  /** Whether this node is a host that has everything which earlier hosts acknowledged. @internal */
+  readonly isSynced?: () => boolean
+  /**
+   * Runs after this node has left a group, or has paused as its leader. Once it completes, `stake` must not change until
+   * the node resumes or enters another group.
+   */
   readonly left?: Effect.Effect<void>
 }
 
@@ -76,6 +82,8 @@ export interface RaftGroupService {
   readonly recover: Effect.Effect<boolean>
   /** Re-evaluates pending membership changes. Call it when the guard's answers may have changed. */
   readonly look: () => void
+  /** @internal */
+  readonly servers?: Servers
 }
 
 export class RaftGroup extends Context.Tag("hostless/RaftGroup")<RaftGroup, RaftGroupService>() {}

@@ -7,7 +7,7 @@ export interface SleepingService {
   /** Whether the room exists in the storage. It may also be awake. */
   readonly has: (room: RoomId) => boolean
   /** The stored rooms, including those that are awake again or wait for a migration. */
-  readonly all: () => Iterable<Pick<Sleeper, "listing" | "room">>
+  readonly all: () => Iterable<Pick<Sleeper, "isUnplayed" | "listing" | "room">>
 }
 
 export class Sleeping extends Context.Reference<Sleeping>()("hostless/Sleeping", {

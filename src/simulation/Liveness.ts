@@ -2,7 +2,7 @@
  * Promise 5: once faults stop, the cluster settles within a time limit, keeps playing, and leaks no fibers at shutdown.
  */
 import { Duration, Effect } from "effect"
-import { votersKept } from "../core/group/Changes.ts"
+import { votersKept } from "../core/group/Roster.ts"
 import * as Match from "../core/Match.ts"
 import * as Room from "../core/Room.ts"
 import type { RoomState } from "../core/Room.ts"

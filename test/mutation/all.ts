@@ -9,6 +9,7 @@ import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
+import { mutants as servers } from "../matrix/serverMutants.ts"
 import { mutants as durability } from "../matrix/syncMutants.ts"
 import { mutants as members } from "../members/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
@@ -24,6 +25,7 @@ const suites = {
   cluster,
   internet,
   privacy,
+  servers,
   members,
   runners,
   voters,

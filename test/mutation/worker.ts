@@ -8,6 +8,7 @@ import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as clocks } from "../matrix/clocks.ts"
+import { play as servers } from "../matrix/servers/histories.ts"
 import { play as ledger } from "../matrix/stories.ts"
 import { play as durability } from "../matrix/syncStories.ts"
 import { play as members } from "../members/scenarios.ts"
@@ -34,6 +35,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   cluster,
   internet,
   privacy,
+  servers,
   members,
   runners,
   voters,

@@ -1,19 +1,18 @@
 /** Decides a group leader's membership changes, one at a time, from join requests and absences. */
-import type { Join } from "../../protocol/Group.ts"
+import type { Join, Roster } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { Change } from "../raft/ConfigurationChange.ts"
 import { majority } from "../raft/Quorum.ts"
-
-/** Missing voters are not removed below this number, because they may return and be needed. */
-export const votersKept = 3
+import { empty, hasMajority, retiring, votersKept } from "./Roster.ts"
 
 /**
  * How a member is absent. `left`: it said goodbye. `leaving`: it is shutting down but still running. `ended`: its
- * process or machine closed the link. `silent`: it is not responding.
+ * process or machine closed the link. `silent`: it is not responding. `kept`: it is a durable server, which is expected
+ * back however it went.
  */
 export interface Absence {
-  readonly how: "left" | "leaving" | "ended" | "silent"
+  readonly how: "left" | "leaving" | "ended" | "silent" | "kept"
   readonly forMs: number
 }
 
@@ -23,6 +22,7 @@ export interface Situation {
   readonly learners: ReadonlyArray<PeerId>
   readonly asks: ReadonlyMap<PeerId, Pick<Join, "stage">>
   readonly absences: ReadonlyMap<PeerId, Absence>
+  readonly roster?: Roster
   /** Whether a learner holds enough to become a voter. */
   readonly hasCaughtUp: (peer: PeerId) => boolean
 }
@@ -30,12 +30,25 @@ export interface Situation {
 export type Step =
   | { readonly _tag: "change"; readonly change: Change }
   | { readonly _tag: "welcome"; readonly peer: PeerId }
+  /** The leader is to lose its vote, so this peer must lead first. */
+  | { readonly _tag: "transfer"; readonly peer: PeerId }
 
 const remove = (node: PeerId): Step => ({ _tag: "change", change: { _tag: "remove", node } })
 
 /** The next step to take when no change is in progress, or null. */
 export const next = (situation: Situation, removeAfterMs: number): Step | null =>
-  gone(situation) ?? asked(situation) ?? vanished(situation, removeAfterMs)
+  gone(situation) ?? retired(situation) ?? asked(situation) ?? vanished(situation, removeAfterMs)
+
+/** Takes a vote away as the roster says, provided that a majority of the rest is up. A running server stays a learner. */
+const retired = ({ absences, roster = empty, self, voters }: Situation): Step | null => {
+  const isUp = (voter: PeerId): boolean => !absences.has(voter)
+  const due = retiring(roster, voters)
+  const node = due.find((one) => hasMajority(voters.filter((voter) => voter !== one), isUp))
+  if (node === undefined) return null
+  if (node !== self) return isUp(node) ? { _tag: "change", change: { _tag: "learner", node } } : remove(node)
+  const peer = voters.find((voter) => isUp(voter) && !due.includes(voter))
+  return peer === undefined ? null : { _tag: "transfer", peer }
+}
 
 /** Removes members that have left, and then those that are leaving while they can still vote. */
 const gone = (situation: Situation): Step | null => {
@@ -58,10 +71,15 @@ const release = ({ absences, voters }: Situation, leaver: PeerId): Step | null =
   const rest = voters.filter((voter) => voter !== leaver)
   const needed = majority(rest.length)
   if (rest.filter(canVote).length >= needed || needed < majority(voters.length)) return remove(leaver)
-  return canVote(leaver) ? remove(rest.find((voter) => !canVote(voter))!) : null
+  const down = rest.find((voter) => !canVote(voter) && absences.get(voter)?.how !== "kept")
+  return canVote(leaver) && down !== undefined ? remove(down) : null
 }
 
-const answer = ({ hasCaughtUp, learners, voters }: Situation, peer: PeerId, stage: Join["stage"]): Step | null => {
+const answer = (
+  { hasCaughtUp, learners, roster, voters }: Situation,
+  peer: PeerId,
+  stage: Join["stage"]
+): Step | null => {
   const isLearner = learners.includes(peer)
   const isMember = isLearner || voters.includes(peer)
   if (stage === "fresh") {
@@ -70,6 +88,7 @@ const answer = ({ hasCaughtUp, learners, voters }: Situation, peer: PeerId, stag
     return voters.length + learners.length < membersMax ? { _tag: "welcome", peer } : null
   }
   if (!isMember) return { _tag: "change", change: { _tag: "learner", node: peer } }
+  if (roster?.nonVoters.includes(peer)) return null
   return isLearner && stage === "learner" && hasCaughtUp(peer)
     ? { _tag: "change", change: { _tag: "voter", node: peer } }
     : null
@@ -86,7 +105,7 @@ const asked = (situation: Situation): Step | null => {
     .sort(([a], [b]) => a < b ? -1 : 1)
     .flatMap(([peer, { stage }]) => answer(situation, peer, stage) ?? [])
   const keepsVoters = (step: Step): boolean =>
-    step._tag === "welcome" || votersAfter(voters, step.change).length === voters.length
+    step._tag !== "change" || votersAfter(voters, step.change).length === voters.length
   return steps.find(keepsVoters) ?? steps[0] ?? null
 }
 

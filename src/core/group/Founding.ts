@@ -1,7 +1,10 @@
 /**
  * Decides what a node without a group does: ask to join one, wait for another node to found one, or found one itself.
  */
+import type { Presence } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
+import { hash } from "../StateHash.ts"
 import { heavier, type PeerReports, weightOf } from "./PeerReports.ts"
 
 export interface Situation {
@@ -32,6 +35,19 @@ const wait: Step = { _tag: "wait" }
 /** Whether a peer holds a match. */
 export const seesMatch = (sights: PeerReports): boolean =>
   [...sights.values()].some((sight) => sight?.stake !== undefined)
+
+/** The id of the cluster whose first reign was `root`. */
+export const clusterId = ({ epoch, host }: ReignRef): GroupId =>
+  (hash([host, epoch]) >>> 0).toString(16).padStart(8, "0") as GroupId
+
+/** The cluster that a peer belongs to. An earlier release shows only its reign or its group. */
+export const clusterOf = (sight: Presence | null | undefined): GroupId | undefined => {
+  if (sight == null || sight.phase !== undefined) return sight?.cluster
+  return sight.stake === undefined ? sight.group ?? undefined : clusterId(sight.stake.reign.root)
+}
+
+export const seesCluster = (sights: PeerReports): boolean =>
+  [...sights.values()].some((sight) => clusterOf(sight) !== undefined)
 
 export const next = (
   { dissolved, forMs, self, sights, silent }: Situation,

@@ -1,5 +1,5 @@
-/** Decides what a leader does when it meets another group. One of the two is dissolved and its nodes join the other. */
-import type { GroupWeight } from "../../protocol/Group.ts"
+/** Decides what a leader does when it meets another group. A group that is dissolved joins the other. */
+import type { GroupWeight, Phase } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import * as Weight from "../Weight.ts"
 import { gameOf, heavier, type PeerReports, weightOf } from "./PeerReports.ts"
@@ -9,6 +9,17 @@ export type Step =
   | { readonly _tag: "dissolve"; readonly into: GroupId }
   /** Notify the other leader that its group must dissolve. */
   | { readonly _tag: "tell"; readonly to: PeerId; readonly lighter: GroupWeight; readonly heavier: GroupWeight }
+
+const ranks = { founding: 0, unplayed: 1, played: 2 }
+
+/**
+ * Where durable servers are involved, only a group without play may dissolve, and weights decide only between two of
+ * those. An earlier release does not report its phase, and counts as played.
+ */
+export const verdict = (mine: Phase = "played", theirs: Phase = "played"): "yield" | "weigh" | "stay" => {
+  if (mine === "played" || mine === "unknown" || theirs === "unknown") return "stay"
+  return mine === theirs ? "weigh" : ranks[mine] < ranks[theirs] ? "yield" : "stay"
+}
 
 /**
  * Weights change while messages are in flight, so only the leader of the group with the higher id compares them. `mine`

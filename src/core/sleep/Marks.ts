@@ -5,13 +5,17 @@ import { compareHeads, contains, type RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { justBegunSeq, leadMin } from "../sync/ColdStart.ts"
 
+export const showsMoves = ({ outbox, receipts, seats }: RoomState): boolean =>
+  seats.some(({ lastInput }) => lastInput > 0) || (receipts?.kept.length ?? 0) + (outbox?.pending.length ?? 0) > 0
+
 export const markOf = (version: number, state: RoomState): Mark => ({
   ...headOf(state),
   ...(state.ended && { ended: true }),
   seed: state.seed,
   version,
   openedAtMs: state.time?.originMs ?? 0,
-  isSuccessor: state.predecessor !== undefined
+  isSuccessor: state.predecessor !== undefined,
+  ...(!showsMoves(state) && { isUnplayed: true })
 })
 
 /** Only these rooms are ever stored as sleeping or ended. */
@@ -26,6 +30,7 @@ const isNewer: Outranks = (a, b) =>
  * Returns whether `a` replaces `b`. As in a sync, the newer log wins. The exceptions are those of a cold start, in which a
  * node may have hosted without the others' rooms:
  * - It opened another room of the same name. The first room wins, unless the second has been played for long.
+ *   With a quorum, a room without moves never replaces one with moves.
  * - It woke an old state in a new epoch, which a quorum rules out. A log that is clearly longer wins.
  */
 export const outranksIn = (tickRate: number, quorum: boolean): Outranks => (a, b) => {
@@ -37,6 +42,7 @@ export const outranksIn = (tickRate: number, quorum: boolean): Outranks => (a, b
   if (newer.isSuccessor && newer.seq > older.seq) return a === newer
   if (a.ended !== b.ended) return b.ended === true
   const [first, second] = (a.openedAtMs - b.openedAtMs || a.seed - b.seed) < 0 ? [a, b] : [b, a]
+  if (quorum && !second.isSuccessor && a.isUnplayed !== b.isUnplayed) return b.isUnplayed === true
   return a === (second.isSuccessor || second.seq > Math.max(first.seq, justBegunSeq(tickRate)) ? second : first)
 }
 

@@ -62,7 +62,8 @@ export const make = Effect.gen(function*() {
     const states = yield* nodeStates
     const { broker, missing, updating } = yield* waitedFor.now
     const tooSlow = yield* detector.tooSlow
-    const peers = yield* links.peers
+    // Clients move to these nodes when this one fails.
+    const peers = (yield* links.peers).filter(({ peerId }) => election.servers?.isRival(peerId) !== true)
     const unanswered = links.unanswered === undefined ? [] : yield* links.unanswered
     const routes = yield* links.routes ?? Effect.succeed(null)
     const diagnoses = relevant(routes?.diagnoses ?? [], reign !== null)

@@ -31,7 +31,7 @@ export const make = Effect.gen(function*() {
   const medium = yield* Medium
   const { name, peerId } = yield* NodeIdentity
   const names = new Map<PeerId, string>([[peerId, name]])
-  const nameOf = (peer: PeerId): string => names.get(peer) ?? peer.slice(0, 8)
+  const nameOf = (peer: PeerId): string => names.get(peer) ?? election.servers?.nameOf(peer) ?? peer.slice(0, 8)
   yield* detector.watch(
     inline((change) => {
       if (change._tag !== "up") return

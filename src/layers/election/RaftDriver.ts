@@ -220,6 +220,10 @@ const guardOf = (electing: Electing, asked: Asked, self: PeerId, isGuest: boolea
   seq: () => asked.weigh().seq,
   outranksUpTo: () => asked.weigh().outranksUpTo,
   seated: () => asked.weigh().seated,
+  isSynced: () => {
+    const epoch = electing.accepted?.epoch
+    return electing.role === "host" && (asked.weigh().heldEpoch?.() ?? epoch) === epoch
+  },
   stake: () => {
     const [reign, held] = [electing.accepted, asked.weigh().heldEpoch?.()]
     if (reign === null || held === undefined) return undefined
@@ -256,6 +260,7 @@ const serviceOf = (
     }),
   isMember: Effect.sync(() => group.now()?.voters.includes(self) === true),
   recover: group.recover,
+  servers: group.servers,
   status: Effect.gen(function*() {
     const now = group.now()
     if (now === null) return { by, group: null, term: null, voters: [], index: null }

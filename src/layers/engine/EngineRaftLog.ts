@@ -13,6 +13,7 @@ import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
 import * as EngineParts from "./EngineParts.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
+import * as StoredPlay from "./StoredPlay.ts"
 
 /** Options for the Raft group. The engine supplies the state machine. */
 export type Options = Partial<Omit<RaftGroupLinks.Options, "machine">>
@@ -34,6 +35,7 @@ export const layer = (options: Options) => labelled(Layer.provideMerge(EnginePar
 
 export const abrupt = (options: Options) =>
   NodeStatusLive.layer.pipe(
+    Layer.provide(StoredPlay.committed),
     Layer.provideMerge(GameClientLocal.layer),
     Layer.provideMerge(GameServerCommitting.layer),
     Layer.provideMerge(ReplicaCommitted.layer),

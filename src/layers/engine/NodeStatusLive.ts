@@ -22,6 +22,7 @@ import { carriersOf, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { ProgramTimes } from "../../services/ProgramTimes.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
+import type { Servers } from "../../services/Servers.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
 import * as Supervision from "../faults/Supervision.ts"
@@ -99,6 +100,19 @@ const describe = (reason: NoHostReason.NoHostReason, isUnanswered: boolean): str
   return isUnanswered ? "a node that runs the game with this invitation" : null
 }
 
+const membershipOf = (
+  election: Status["election"],
+  servers: Servers | undefined
+): Pick<Status, "conflicts" | "election" | "voters"> => {
+  if (servers === undefined) return { election }
+  const [voters, conflicts] = [servers.voters(), servers.conflicts()]
+  return {
+    election: { ...election, voters: election.voters.filter((id) => id !== servers.successor()) },
+    ...(voters !== null && { voters }),
+    ...(conflicts.length > 0 && { conflicts })
+  }
+}
+
 export const layer = Layer.scoped(
   NodeStatus,
   Effect.gen(function*() {
@@ -162,8 +176,8 @@ export const layer = Layer.scoped(
         behind: states.behind,
         epoch: reign?.epoch ?? null,
         host: states.role === "electing" ? null : reign?.host ?? null,
-        election: yield* election.status,
-        waitsFor: describe(reason, isUnanswered),
+        ...membershipOf(yield* election.status, election.servers),
+        waitsFor: describe(reason, isUnanswered) ?? election.servers?.waitsFor() ?? null,
         missing: reason.missing,
         unanswered: yield* unanswered,
         ...(diagnoses.length > 0 && { diagnoses }),

@@ -42,6 +42,9 @@ const waiting = Metric.gauge("hostless_queue_messages", { description: "Queued m
 const lag = Metric.gauge("hostless_replication_lag_events", {
   description: "On the host: how many events the slowest follower is behind."
 })
+const conflicts = Metric.gauge("hostless_cluster_conflicts", {
+  description: "Other clusters of the same name that this one cannot merge with."
+})
 const suspicions = counter("hostless_suspicions_total", "Times that a peer was suspected after missing heartbeats.")
 const reigns = counter("hostless_reigns_total", "Host changes, by cause.")
 const losses = counter("hostless_losses_total", "Times that play was rolled back here when a network split healed.")
@@ -100,6 +103,7 @@ const makeGauges = Effect.gen(function*() {
   return Effect.gen(function*() {
     links.unsafeUpdate((yield* detector.health).size, tags)
     hosting.unsafeUpdate(election.now().role === "host" ? 1 : 0, tags)
+    conflicts.unsafeUpdate(election.servers?.conflicts().length ?? 0, tags)
     for (const [conversation, depth] of Object.entries(yield* queues.depths)) {
       waiting.unsafeUpdate(depth, [...tags, MetricLabel.make("conversation", conversation)])
     }

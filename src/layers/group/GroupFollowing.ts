@@ -1,8 +1,10 @@
 /** The steps of a node that is not a leader: finding a group, finding its leader and becoming a member. */
 import { Effect } from "effect"
 import * as Founding from "../../core/group/Founding.ts"
+import type { PeerReports } from "../../core/group/PeerReports.ts"
 import { heardStage } from "../../core/group/Stage.ts"
 import type { AwaitedNodes } from "../../core/sync/Update.ts"
+import type { Presence } from "../../protocol/Group.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import type { GroupLifecycle } from "./GroupLifecycle.ts"
@@ -35,7 +37,7 @@ export const make = (
 
   /** Warns once for each wait. A node without a group knows no members, so its own status cannot list the missing ones. */
   const explain = (forMs: number): Effect.Effect<void> => {
-    const isBlocked = forMs >= explainsAfterMs && Founding.seesMatch(peers.sights)
+    const isBlocked = forMs >= explainsAfterMs && !state.isFounding && Founding.seesMatch(peers.sights)
     if (!isBlocked || explainedFor === state.sinceMs) return Effect.void
     explainedFor = state.sinceMs
     return Effect.logWarning(withoutMajority)
@@ -47,8 +49,31 @@ export const make = (
       sight?.leader === peer && sight.group !== group && !peers.dissolved.has(sight.group!)
     )
 
+  const keepsPlay = (): boolean => state.isDurable && state.hasPlay()
+
   const leaveForBetter = (mine: GroupMembership): Effect.Effect<unknown, RaftStorageError> =>
-    mine.stage === "welcomed" && state.stake === undefined && hasBetterChance(mine) ? leave(mine) : Effect.void
+    mine.stage === "welcomed" && state.stake === undefined && !keepsPlay() && hasBetterChance(mine)
+      ? leave(mine)
+      : Effect.void
+
+  /** Whether another group has become the cluster, while this node's has lost the majority that could dissolve it. */
+  const hasLostFounding = (): boolean =>
+    state.isDurable && state.phase === "founding" && nowMs() - state.sinceMs >= forgottenMs
+    && [...state.situation.sights].some(([peer, sight]) =>
+      sight?.leader === peer && state.isOtherGroup(sight.group) && Founding.clusterOf(sight) !== undefined
+    )
+
+  const mayFound = (): boolean =>
+    !state.isDurable
+    || (state.isFounding && !Founding.seesCluster(peers.sights) && state.countListed(peers.sights.keys()).lacking === 0)
+
+  /** After a recovery, a server with play follows its own cluster, and no other that it happens to meet. */
+  const candidates = (): PeerReports => {
+    const isForeign = (sight: Presence | null): boolean => sight?.phase !== undefined && sight.cluster !== state.home
+    return state.home !== undefined && keepsPlay()
+      ? new Map([...peers.sights].filter(([, sight]) => !isForeign(sight)))
+      : peers.sights
+  }
 
   return {
     /** A node that abstains during an update stays out of its group until the others have a leader. */
@@ -56,7 +81,7 @@ export const make = (
       updating()?.abstains === true && ![...peers.sights].some(([peer, sight]) => sight?.leader === peer),
 
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
-      const { dissolved, sights, welcome } = peers
+      const [{ dissolved, welcome }, sights] = [peers, candidates()]
       peers.welcome = null
       const { stake } = state
       if (stake !== undefined) return Effect.flatMap(freshId, (group) => resume(group, stake.reign))
@@ -72,10 +97,19 @@ export const make = (
         case "wait":
           return explain(forMs)
         case "found":
+          if (!mayFound()) return Effect.void
           return (guest === true && state.guard.seq() === 0) || updating() !== null ? Effect.void : found
         case "ask":
           return state.ask(step.leader, step.group, "fresh")
       }
+    }),
+
+    /** Founds a cluster on an operator's command. */
+    force: Effect.gen(function*() {
+      state.isFoundingForced = false
+      if (state.phase !== "founding" || state.membership?.mayBegin === true) return
+      yield* found
+      state.membership!.mayBegin = true
     }),
 
     /** If the group has lost its majority, has the node with the newest log recover it without the missing members. */
@@ -91,6 +125,7 @@ export const make = (
       // This node leads but has not applied all committed entries yet. Keep its record of missing members.
       if (mine.leader === self) return
       peers.missNobody()
+      if (mine.leader === null && hasLostFounding()) return yield* leave(mine)
       const { term } = mine.node.raft
       const heard = mine.leader ?? peers.leaderOf(mine.group, term, self)
       // There is a leader, but this node cannot hear it.

@@ -51,11 +51,17 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     const scope = yield* Scope.make()
     const notes = new GroupNotes.GroupNotes()
     const entered: { membership: GroupMembership | null } = { membership: null }
+    const machine = options.machine(kept.group)
     const { log, node, runs } = yield* RaftLogLinks.run({ ...options.raft, group: kept.group, voters: [] }, {
       storage: own,
       // A custom storage written for the first release ignores the second argument of `begin`.
       first,
-      machine: options.machine(kept.group),
+      machine: {
+        // A command that follows the dissolution would be acknowledged and then lost.
+        apply: (command) => notes.into === null ? machine.apply(command) : new Uint8Array(0),
+        snapshot: () => machine.snapshot(),
+        restore: (snapshot) => machine.restore(snapshot)
+      },
       notes,
       turned: () => {
         if (entered.membership?.hasNews() ?? true) look()

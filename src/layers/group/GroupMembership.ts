@@ -1,15 +1,25 @@
 /** A node's membership of one group: the group's Raft log, and the state derived from it. */
 import type { Scope } from "effect"
+import { clusterId } from "../../core/group/Founding.ts"
 import { type Stage, stageOf } from "../../core/group/Stage.ts"
 import { isJoint } from "../../core/raft/Configuration.ts"
+import type { Roster } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { RaftMessage } from "../../protocol/Raft.ts"
 import type { GroupStanding } from "../../services/RaftGroup.ts"
 import type { RaftLogService } from "../../services/RaftLog.ts"
 import type { RaftNode } from "../raft/RaftNode.ts"
-import type { GroupNotes } from "./GroupNotes.ts"
+import { type GroupNotes, roster } from "./GroupNotes.ts"
+import * as ReignNotes from "./ReignNotes.ts"
 
 export class GroupMembership {
+  /** Whether this node may become the first host, if it leads a group of durable servers that has had none. */
+  mayBegin = false
+  /** The term in which this node, as the leader, has stopped hosting in order to dissolve the group. */
+  pausedInTerm: number | null = null
+  /** The index of the last roster that this node has appended. */
+  private rosterAt = { term: 0, index: 0 }
+  private clusterId: GroupId | undefined
   private votes = false
   private readonly enteredInTerm: number
   private known: ReadonlyArray<unknown> = []
@@ -31,6 +41,25 @@ export class GroupMembership {
   /** The known leader; null if there is none or the log has failed. */
   get leader(): PeerId | null {
     return this.runs() ? this.node.raft.leader : null
+  }
+
+  get isPaused(): boolean {
+    return this.pausedInTerm === this.node.raft.term
+  }
+
+  /** Undefined until the log has a reign. All its reigns have the same root. */
+  get cluster(): GroupId | undefined {
+    const declared = this.clusterId === undefined && this.notes.note !== null && ReignNotes.parse(this.notes.note)
+    return this.clusterId ??= declared ? clusterId(declared.reign.root) : undefined
+  }
+
+  /** On the leader, whether `notes.roster` is the latest one. */
+  get hasAppliedRoster(): boolean {
+    return this.rosterAt.term !== this.node.raft.term || this.node.applied.index >= this.rosterAt.index
+  }
+
+  appendRoster(next: Roster): void {
+    if (this.node.note(roster(next))) this.rosterAt = { term: this.node.raft.term, index: this.node.raft.lastIndex }
   }
 
   get isEstablished(): boolean {
@@ -98,7 +127,7 @@ export class GroupMembership {
       log,
       term,
       leader,
-      isEstablished,
+      isEstablished: isEstablished && !this.isPaused,
       voters,
       learners,
       isSettled,

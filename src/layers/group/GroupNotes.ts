@@ -1,6 +1,8 @@
-/** The control entries in a group's log: its dissolution, its recoveries, and the latest note from the group's user. */
+/** The control entries in a group's log: its dissolution, its recoveries, its roster, and the latest note from the group's user. */
+import { Schema } from "effect"
+import { empty } from "../../core/group/Roster.ts"
 import { joined } from "../../protocol/Bytes.ts"
-import { dissolvedMax } from "../../protocol/Group.ts"
+import { dissolvedMax, Roster } from "../../protocol/Group.ts"
 import { GroupId } from "../../protocol/Ids.ts"
 import { pack, unpack } from "../../protocol/Msgpack.ts"
 import type { Note } from "../../services/RaftGroup.ts"
@@ -10,6 +12,7 @@ const kindDissolved = 0
 const kindNote = 1
 const kindRecovered = 2
 const kindContinued = 3
+const kindRoster = 4
 
 const entry = (kind: number, body: Uint8Array): Uint8Array => joined([Uint8Array.of(kind), body])
 
@@ -18,8 +21,10 @@ export const dissolved = (into: GroupId): Uint8Array => entry(kindDissolved, new
 export const recovered = (from: GroupId): Uint8Array => entry(kindRecovered, new TextEncoder().encode(from))
 /** The entry that starts the log of a match that has already been recovered this often. */
 export const continued = (recoveries: number): Uint8Array => entry(kindContinued, pack(recoveries))
+export const roster = (next: Roster): Uint8Array => entry(kindRoster, pack(next))
 export const note = (body: Uint8Array): Uint8Array => entry(kindNote, body)
 
+const decodeRoster = Schema.decodeUnknownSync(Roster)
 const groupIn = (content: Uint8Array): GroupId => GroupId.make(new TextDecoder().decode(content))
 
 type Plain = readonly [
@@ -27,7 +32,8 @@ type Plain = readonly [
   term: number,
   body: Uint8Array | null,
   recoveries: number,
-  recovered: ReadonlyArray<string>
+  recovered: ReadonlyArray<string>,
+  roster: Roster
 ]
 
 export class GroupNotes implements Notes {
@@ -38,6 +44,7 @@ export class GroupNotes implements Notes {
   recoveries = 0
   /** The groups that those recoveries replaced. Only the most recent are kept. */
   recovered: ReadonlyArray<GroupId> = []
+  roster: Roster = empty
 
   readonly apply: Notes["apply"] = ({ body, term }) => {
     const content = body.subarray(1)
@@ -45,7 +52,9 @@ export class GroupNotes implements Notes {
     // Only the first dissolve entry counts.
     else if (body[0] === kindDissolved) this.into ??= groupIn(content)
     else if (body[0] === kindContinued) this.recoveries = unpack(content) as number
+    else if (body[0] === kindRoster) this.roster = decodeRoster(unpack(content))
     else if (body[0] === kindRecovered) {
+      this.roster = { ...empty, servers: this.roster.servers }
       this.recoveries++
       this.recovered = [...this.recovered, groupIn(content)].slice(-dissolvedMax)
     }
@@ -53,13 +62,21 @@ export class GroupNotes implements Notes {
 
   readonly snapshot: Notes["snapshot"] = () =>
     pack(
-      [this.into, this.note?.term ?? 0, this.note?.body ?? null, this.recoveries, this.recovered] satisfies Plain
+      [
+        this.into,
+        this.note?.term ?? 0,
+        this.note?.body ?? null,
+        this.recoveries,
+        this.recovered,
+        this.roster
+      ] satisfies Plain
     )
 
   readonly restore: Notes["restore"] = (snapshot) => {
     if (snapshot.length === 0) return
-    // Snapshots from older versions have no recovery fields.
-    const [into, term, body, recoveries = 0, recovered = []] = unpack(snapshot) as Plain
+    // Snapshots from earlier releases lack the last fields.
+    const [into, term, body, recoveries = 0, recovered = [], roster = empty] = unpack(snapshot) as Plain
+    this.roster = decodeRoster(roster)
     this.recoveries = recoveries
     this.recovered = recovered.map((group) => GroupId.make(group))
     this.into = into === null ? null : GroupId.make(into)

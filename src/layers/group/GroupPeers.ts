@@ -2,11 +2,12 @@
  * What a node knows about its peers' groups: where each says it is, what it has requested, and which members are
  * missing.
  */
+import { setBounded } from "../../core/BoundedMap.ts"
 import type { Absence } from "../../core/group/Changes.ts"
 import { dissolvedMax, type GroupMessage, type Presence } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { Envelope } from "../../services/MessageQueues.ts"
-import type { DownReason, LinkChange } from "../../services/PeerLinks.ts"
+import type { DownReason, LinkChange, Peer } from "../../services/PeerLinks.ts"
 
 type MessageOf<T extends GroupMessage["_tag"]> = Extract<GroupMessage, { readonly _tag: T }>
 type EnvelopeOf<T extends GroupMessage["_tag"]> = Envelope<"group"> & { readonly message: MessageOf<T> }
@@ -17,6 +18,8 @@ const howOf = (reason: DownReason): Absence["how"] =>
 export class GroupPeers {
   /** The latest presence of each linked peer; null until it has sent one. */
   readonly sights = new Map<PeerId, Presence | null>()
+  /** The peers that are or were linked, and whether each is a durable server. */
+  readonly known = new Map<PeerId, Pick<Peer, "address" | "name"> & { isDurable: boolean }>()
   /** Each node's latest join request. */
   readonly asks = new Map<PeerId, MessageOf<"join">>()
   /** How the link to each disconnected peer ended. */
@@ -28,6 +31,7 @@ export class GroupPeers {
   welcome: EnvelopeOf<"welcome"> | null = null
   lighter: EnvelopeOf<"lighter"> | null = null
   regroup: MessageOf<"regroup"> | null = null
+  change: MessageOf<"change-voters"> | null = null
   /** The group that an operator has asked to recover. */
   recovering: GroupId | null = null
 
@@ -41,6 +45,11 @@ export class GroupPeers {
     if (change._tag === "up") {
       this.sights.set(change.peer.peerId, this.sights.get(change.peer.peerId) ?? null)
       this.ends.delete(change.peer.peerId)
+      // An earlier release does not report it, but only a server has a port for clients, and only a disk counts starts.
+      const { address, clientPort, incarnation, name, peerId } = change.peer
+      const isDurable = this.known.get(peerId)?.isDurable ?? (clientPort !== null && incarnation > 0)
+      setBounded(this.known, peerId, { address, name, isDurable }, endsMax)
+      this.learnKind(peerId)
       return
     }
     // The same process reconnected.
@@ -58,6 +67,7 @@ export class GroupPeers {
     switch (message._tag) {
       case "presence":
         this.sights.set(from, message)
+        this.learnKind(from)
         for (const group of message.dissolved) this.learnDissolved(group)
         return
       case "join":
@@ -72,9 +82,17 @@ export class GroupPeers {
       case "regroup":
         this.regroup = message
         return
+      case "change-voters":
+        this.change = message
+        return
       case "recover":
         this.recovering = message.group
     }
+  }
+
+  private learnKind(peer: PeerId): void {
+    const [known, sight] = [this.known.get(peer), this.sights.get(peer)]
+    if (known !== undefined && sight?.phase !== undefined) known.isDurable = sight.isDurable === true
   }
 
   /** The leader that peers report for the group's newest term, ignoring terms older than `term`. */
@@ -114,6 +132,7 @@ export class GroupPeers {
   missNobody(): void {
     this.missingSince = new Map()
     this.asks.clear()
+    this.change = null
     // Keep the map bounded.
     if (this.ends.size > endsMax) this.ends.clear()
   }

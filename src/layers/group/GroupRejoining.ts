@@ -28,7 +28,8 @@ export const make = (state: GroupState, { freshId, join, leave, resume }: GroupL
       return true
     }
 
-    const target = Regrouping.hostToJoin(situation, mine.node.raft.commit === 0)
+    const isAdrift = mine.node.raft.commit === 0 && !(state.isDurable && state.hasPlay())
+    const target = Regrouping.hostToJoin(situation, isAdrift)
     if (target !== null) {
       const isGiven = !Regrouping.isSameMatch(stake, peers.sights.get(target.host)?.stake)
       if (welcome?.message.group === target.group) {

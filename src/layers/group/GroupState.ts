@@ -3,10 +3,13 @@
  * has sent them.
  */
 import { Effect } from "effect"
+import { clusterId, clusterOf } from "../../core/group/Founding.ts"
+import * as Listed from "../../core/group/Listed.ts"
 import { successor } from "../../core/group/Recovering.ts"
-import type { Situation } from "../../core/group/Regrouping.ts"
+import { isSameMatch, type Situation } from "../../core/group/Regrouping.ts"
+import type { Members, Server } from "../../core/group/Roster.ts"
 import { longestOf } from "../../core/health/Path.ts"
-import type { Join, Presence, Stake } from "../../protocol/Group.ts"
+import type { Join, Phase, Presence, Stake } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { PeerHealth } from "../../services/FailureDetector.ts"
 import type { Links } from "../../services/PeerLinks.ts"
@@ -28,12 +31,18 @@ export class GroupState {
   sinceMs: number
   /** Whether this node left a group that dissolved, giving up the reign that it had accepted there. */
   hasGiven = false
+  /** The cluster of the group that this node has left, if that was replaced in a recovery. */
+  home: GroupId | undefined
   guard: Guard = {
     mayChange: () => true,
     mayJoin: () => true,
     accepted: () => null,
     seq: () => this.membership?.node.applied.index ?? 0
   }
+  /** Whether this node's rooms hold an action or an input. */
+  hasPlay = (): boolean => this.guard.seq() > 0
+  /** Set from an operator's command until the next step. */
+  isFoundingForced = false
   health: ReadonlyMap<PeerId, PeerHealth> = new Map()
   asked: { readonly group: GroupId; readonly stage: Join["stage"] } | null = null
   private askedAt = -Infinity
@@ -42,6 +51,9 @@ export class GroupState {
 
   constructor(
     readonly self: PeerId,
+    private readonly name: string,
+    /** Whether this node has deliberate membership. */
+    readonly isDurable: boolean,
     readonly options: Options,
     readonly links: Links,
     readonly nowMs: () => number,
@@ -97,6 +109,66 @@ export class GroupState {
     return this.hasGiven ? undefined : this.guard.stake?.()
   }
 
+  get cluster(): GroupId | undefined {
+    const root = this.membership?.cluster === undefined ? this.stake?.reign.root : undefined
+    return root === undefined ? this.membership?.cluster : clusterId(root)
+  }
+
+  get phase(): Phase {
+    if (this.hasPlay()) return "played"
+    const node = this.membership?.node
+    const isLoading = node !== undefined && node.applied.index < node.raft.commit
+    return this.cluster === undefined && !isLoading ? "founding" : this.guard.isSynced?.() ? "unplayed" : "unknown"
+  }
+
+  /** Whether this is a durable server that knows of no cluster of its own. */
+  get isFounding(): boolean {
+    return this.isDurable && this.cluster === undefined && !this.hasPlay()
+  }
+
+  /** Whether a durable server is involved, so that no play may be given up for another cluster. */
+  get protectsPlay(): boolean {
+    const isDurable = (peer: PeerId): boolean => this.peers.known.get(peer)?.isDurable === true
+    return this.isDurable || [...this.peers.sights.keys(), ...this.membership?.voters ?? []].some(isDurable)
+  }
+
+  isOtherGroup(group: GroupId | null): boolean {
+    return group !== null && group !== this.membership?.group && !this.peers.dissolved.has(group)
+  }
+
+  /** The peer's cluster, if that and this node's may have to stay apart. */
+  rivalOf(peer: PeerId): GroupId | undefined {
+    const sight = this.peers.sights.get(peer)
+    if (sight == null || !this.isOtherGroup(sight.group) || (this.cluster ?? this.home) === undefined) return undefined
+    return this.protectsPlay && !isSameMatch(this.stake, sight.stake) ? clusterOf(sight) : undefined
+  }
+
+  /** Counts this node, and those of `nodes` that are up, against the peers that it was given. */
+  countListed(nodes: Iterable<PeerId>): Listed.Count {
+    const up = [...nodes].filter((node) => this.isHere(node))
+    const addresses = new Map(up.map((node) => [node, this.serverOf(node).address ?? ""]))
+    return Listed.count(this.self, this.links.listed?.() ?? [], addresses)
+  }
+
+  readonly serverOf = (id: PeerId): Server => {
+    const recorded = this.membership?.notes.roster.servers.find((server) => server.id === id)
+    const { address, name } = id === this.self
+      ? { ...this.links.place, name: this.name }
+      : this.peers.known.get(id) ?? {}
+    const isUsable = address !== undefined && !["", "0.0.0.0", "::"].includes(address)
+    return {
+      id,
+      name: name ?? recorded?.name ?? id.slice(0, 8),
+      address: isUsable ? address : recorded?.address ?? null
+    }
+  }
+
+  get members(): Members {
+    const { learners = [], voters = [] } = this.membership ?? {}
+    const isUp = (node: PeerId): boolean => node === this.self || (this.isHere(node) && !this.isLeaving(node))
+    return { voters, learners, isUp, serverOf: this.serverOf }
+  }
+
   /** Whether the group's own log holds a match, as a committed game's does. */
   get isMatchInLog(): boolean {
     return this.options.machine !== defaults.machine && this.guard.seq() > 0
@@ -124,7 +196,7 @@ export class GroupState {
   /** The `presence` message that describes this node's membership. */
   presence(): Presence {
     const { peers, guard, membership } = this
-    const { stake } = this
+    const { cluster, isDurable, phase, stake } = this
     const accepted = guard.accepted()
     return {
       _tag: "presence",
@@ -137,7 +209,11 @@ export class GroupState {
       voters: membership?.voters ?? [],
       learners: membership?.learners ?? [],
       seq: guard.seq(),
-      seated: guard.seated?.() ?? true,
+      // An earlier release would give up its stored play for one seated player.
+      seated: !isDurable && (guard.seated?.() ?? true),
+      phase,
+      ...(cluster !== undefined && { cluster }),
+      ...(isDurable && { isDurable }),
       ...(stake !== undefined ? { stake } : accepted !== null && { accepted }),
       recoveries: membership?.notes.recoveries ?? 0,
       age: this.ageOf(stake),

@@ -22,6 +22,8 @@ import * as GroupLifecycle from "./GroupLifecycle.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import * as GroupNotes from "./GroupNotes.ts"
 import * as GroupRejoining from "./GroupRejoining.ts"
+import * as GroupReports from "./GroupReports.ts"
+import * as GroupServers from "./GroupServers.ts"
 import { GroupState } from "./GroupState.ts"
 import { defaults, type Options } from "./RaftGroupOptions.ts"
 
@@ -31,6 +33,7 @@ export { defaults, type Options } from "./RaftGroupOptions.ts"
 const changesMax = 64
 /** How often a step runs when no event triggers one, in milliseconds. */
 const lookEveryMs = 50
+const reportEveryMs = 1_000
 
 /** Stretches the election timeout by two allowances: one for an answer, and one to resend a lost packet. */
 const stretchOf = ({ followsPaths, raft }: Options, allowanceMs: number): number => {
@@ -40,10 +43,25 @@ const stretchOf = ({ followsPaths, raft }: Options, allowanceMs: number): number
   return (followsPaths ?? timeoutMs === usualMs) ? 1 + 2 * allowanceMs / timeoutMs : 1
 }
 
+/** Returns an effect that broadcasts this node's presence if it has changed, or is due again. */
+const presenceSender = (state: GroupState): Effect.Effect<void> => {
+  const { links, nowMs, options, peers } = state
+  let sent: Presence | null = null
+  let sentAtMs = -Infinity
+  return Effect.suspend(() => {
+    const now = state.presence()
+    const due = nowMs() - sentAtMs >= options.tellEveryMs
+    if (sent !== null && !due && isSame(sent, now)) return Effect.void
+    sent = now
+    sentAtMs = nowMs()
+    return links.broadcast(peers.sights.keys(), "group", now)
+  })
+}
+
 const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const options: Options = { ...defaults, ...given }
   const config = yield* ClusterConfig
-  const { peerId: self } = yield* NodeIdentity
+  const { name, peerId: self } = yield* NodeIdentity
   const links = yield* PeerLinks
   const queues = yield* MessageQueues
   const detector = yield* FailureDetector
@@ -53,16 +71,16 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const changes = new Subscribers<GroupStanding | null>("group membership", changesMax, "sliding")
   const work = Effect.unsafeMakeLatch(true)
   const look = (): void => void work.unsafeOpen()
-  const state = new GroupState(self, options, links, nowMs, look)
+  const state = new GroupState(self, name, config.membership === "deliberate", options, links, nowMs, look)
   const { peers } = state
   const lifecycle = yield* GroupLifecycle.make(state, Effect.suspend(() => announce))
   const following = GroupFollowing.make(state, lifecycle, config, yield* Updating.awaited)
-  const lead = GroupLeading.make(state)
+  const lead = GroupLeading.make(state, Effect.suspend(() => announce))
+  const reports = GroupReports.make(state)
   const rejoin = GroupRejoining.make(state, lifecycle)
 
   let standing: GroupStanding | null = null
-  let sent: Presence | null = null
-  let sentAtMs = -Infinity
+  const sendPresence = presenceSender(state)
 
   const stepInside = (mine: GroupMembership) => {
     const isRecovering = peers.recovering === mine.group
@@ -77,22 +95,16 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
         rejoin(mine)
       )
     }
+    state.home = mine.notes.into === null ? state.cluster : undefined
     state.hasGiven = true
     peers.learnDissolved(mine.group)
     return lifecycle.leave(mine)
   }
 
-  const sendPresence = Effect.suspend(() => {
-    const now = state.presence()
-    const due = nowMs() - sentAtMs >= options.tellEveryMs
-    if (sent !== null && !due && isSame(sent, now)) return Effect.void
-    sent = now
-    sentAtMs = nowMs()
-    return links.broadcast(peers.sights.keys(), "group", now)
-  })
-
   const announce: Effect.Effect<unknown> = Effect.suspend(() => {
-    const next = state.membership?.standing() ?? null
+    // The election does not see a group that may not have a host yet.
+    const isHidden = state.isFounding && state.membership?.mayBegin !== true
+    const next = isHidden ? null : state.membership?.standing() ?? null
     if (!isSameStanding(standing, next)) changes.publish(standing = next)
     return sendPresence
   })
@@ -101,7 +113,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     const before = state.membership
     state.health = yield* detector.health
     if (before !== null) before.node.raft.stretch = stretchOf(options, longestOf(state.health))
-    yield* before === null ? following.outside : stepInside(before)
+    yield* state.isFoundingForced ? following.force : before === null ? following.outside : stepInside(before)
     yield* announce
     // After entering or leaving a group, run the next step immediately.
     if (state.membership !== before) look()
@@ -138,6 +150,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   }))
   yield* organ("group messages", Effect.forever(Effect.map(queues.take("group"), hear)))
   yield* organ("group timer", every(lookEveryMs, Effect.sync(look)))
+  yield* organ("group reports", every(reportEveryMs, reports.log))
   yield* organ("group membership", Effect.orDie(run))
 
   return {
@@ -155,7 +168,8 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
       look()
       return isNeeded
     }),
-    look
+    look,
+    servers: GroupServers.make(state, reports)
   } satisfies RaftGroupService as RaftGroupService
 })
 
@@ -166,6 +180,7 @@ const sameIds = (a: ReadonlyArray<PeerId>, b: ReadonlyArray<PeerId>): boolean =>
 const isSame = (a: Presence, b: Presence): boolean =>
   a.group === b.group && a.term === b.term && a.leader === b.leader && a.dissolved.length === b.dissolved.length
   && sameIds(a.voters, b.voters) && sameIds(a.learners, b.learners)
+  && a.phase === b.phase && a.cluster === b.cluster
   && a.stake?.held === b.stake?.held && a.stake?.reign.epoch === b.stake?.reign.epoch
 
 const isSameStanding = (a: GroupStanding | null, b: GroupStanding | null): boolean =>

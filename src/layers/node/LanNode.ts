@@ -229,6 +229,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
         ...options.timeouts,
         invitation: options.invitation,
         guest: options.guest,
+        membership: capacity === ofServer && options.dataDir !== undefined ? "deliberate" : "automatic",
         isInternet: options.webrtc !== undefined,
         cluster: options.cluster ?? ClusterConfig.defaults.cluster,
         preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
@@ -335,7 +336,10 @@ export interface ServerOptions extends Options {
   readonly clientPort?: number | undefined
 }
 
-/** A node that also serves thin clients over UDP, so that players need not run nodes themselves. */
+/**
+ * A node that also serves thin clients over UDP, so that players need not run nodes themselves. With `dataDir` and a
+ * majority, its membership is deliberate (see `ClusterSettings.membership`).
+ */
 export const serverLayer = (options: ServerOptions) =>
   nodeOf(options, Layer.merge(WebGatewayHttp.layer, ClientGatewayUdp.layer), true).pipe(
     Layer.provideMerge(ClientGatewayUdp.endpointLayer({ address: options.address, port: options.clientPort })),

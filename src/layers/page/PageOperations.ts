@@ -13,9 +13,11 @@ import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { VoterChange } from "../../protocol/Voters.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { Drain } from "../../services/Drain.ts"
+import { Election } from "../../services/Election.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import type { Refusal, Servers } from "../../services/Servers.ts"
 import { Traces } from "../../services/Tracing.ts"
 import { VoterChanges } from "../../services/VoterChanges.ts"
 import * as PageAccess from "./PageAccess.ts"
@@ -113,6 +115,10 @@ const namedRoom = Effect.orElseFail(
   () => ({ detail: "Invalid room name." })
 )
 
+const noVoters: Refusal = {
+  detail: "Only runners and gateways with Raft storage have voters, and servers with --data-dir and a majority."
+}
+
 const voterChange = Effect.flatMap(
   Effect.all([HttpRouter.params, HttpServerRequest.ParsedSearchParams]),
   ([{ change }, query]) => Schema.decodeUnknown(VoterChange)({ ...query, _tag: change })
@@ -120,6 +126,17 @@ const voterChange = Effect.flatMap(
   detail: "Send add?runner=NAME, remove?voter=NAME or replace?voter=NAME&by=NAME. "
     + "NAME is a runner's name, its IP address, or IP:PORT."
 })))
+
+const voterCommands = Effect.zipWith(
+  Effect.serviceOption(Election),
+  Effect.serviceOption(VoterChanges),
+  (election, runners): Effect.Effect<Pick<Servers, "change" | "found">, Refusal> => {
+    const servers = Option.getOrUndefined(election)?.servers
+    if (servers?.isDurable === true) return Effect.succeed(servers)
+    const found = Effect.fail({ detail: "Runners found a cluster once a majority of their --storage list is running." })
+    return Effect.mapBoth(runners, { onSuccess: ({ change }) => ({ change, found }), onFailure: () => noVoters })
+  }
+)
 
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const { rooms, status } = yield* NodeStatus
@@ -131,10 +148,7 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     yield* Effect.serviceOption(RoomPlacement),
     () => ({ detail: "Send this request to a gateway." })
   )
-  const voters = Effect.orElseFail(
-    yield* Effect.serviceOption(VoterChanges),
-    () => ({ detail: "Only runners and gateways with Raft storage have voters." })
-  )
+  const voters = yield* voterCommands
   const reserved = Effect.flatMap(placement, ({ reserve }) => reserve(null))
   const traces = yield* Effect.serviceOption(Traces)
   const inTurn = (yield* Effect.makeSemaphore(1)).withPermits(1)
@@ -194,6 +208,7 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     ),
     HttpRouter.get("/ready", shared(Effect.map(status, readiness))),
     HttpRouter.post("/api/drain", decided(Effect.flatMap(drain, ({ begin }) => begin))),
+    HttpRouter.post("/api/voters/found", decided(Effect.flatMap(voters, ({ found }) => found))),
     HttpRouter.post(
       "/api/voters/:change",
       decided(Effect.flatMap(Effect.all([voters, voterChange]), ([{ change }, wanted]) => change(wanted)))

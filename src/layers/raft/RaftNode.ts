@@ -197,6 +197,12 @@ export class RaftNode {
     return changed
   }
 
+  /** Leader only: starts to transfer the leadership. @internal */
+  transfer(to: PeerId): void {
+    this.raft.transfer(to)
+    this.owner.wake()
+  }
+
   /** Starts an election immediately. */
   campaign(): void {
     this.raft.campaign()

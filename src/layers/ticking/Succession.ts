@@ -26,8 +26,8 @@ export const handoverTimeoutMs = (detector: Detector, handoverMs: number): Effec
   Effect.map(detector.health, (health) => Timeouts.of({ handoverMs }, "handoverMs", longestOf(health)))
 
 /**
- * Hands over if this node hosts and another node stays. With a quorum, also waits until the others no longer need this
- * node. A peer may be briefly unreachable or behind, and the host may be unsure of its role after a stall or between
+ * Hands over if this node hosts and another node stays. A voter with automatic membership also waits until it has been
+ * removed. A peer may be briefly unreachable or behind, and the host may be unsure of its role after a stall or between
  * two of its reigns, so it waits and repeats failed offers. Returns when done or after three handover timeouts, even in
  * an uninterruptible region such as a finalizer.
  */
@@ -38,15 +38,18 @@ export const retire = Effect.fnUntraced(function*(options: Options) {
   const untilMs = (yield* nowMs) + 2 * withinMs
   // A host announces that it is leaving only after the handover, so that peers need not handle both at once.
   const tellLeaving = yield* Effect.once(detector.tellLeaving)
+  const keepsVote = election.servers?.isDurable === true
   while ((yield* nowMs) < untilMs) {
-    const { role } = yield* election.standing
+    const { reign, role } = yield* election.standing
     const staying = [...(yield* detector.health).values()].filter(({ leaving }) => !leaving).map(({ peerId }) => peerId)
-    const heir = role === "host" ? [...yield* heirs].filter((peer) => staying.includes(peer)).sort().at(-1) : undefined
+    const mayHost = (peer: PeerId): boolean => staying.includes(peer) && (!keepsVote || reign!.members.includes(peer))
+    const heir = role === "host" ? [...yield* heirs].filter(mayHost).sort().at(-1) : undefined
     if (heir !== undefined) {
       const succession = Effect.zipRight(handOver(heir), settled(election, withinMs))
       yield* Effect.withSpan(succession, "hostless.handover", { attributes: { to: heir } })
     }
     yield* tellLeaving
+    if (role === "peer" && keepsVote) return
     if (staying.length === 0 || (role === "peer" && !(yield* election.isMember))) return
     yield* Effect.sleep(Duration.millis(everyMs))
   }

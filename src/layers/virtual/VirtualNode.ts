@@ -88,7 +88,17 @@ const baseLayerOf = (lan: VirtualLan, { game, identity, journal, settings, sleep
     Layer.provideMerge(Layer.suspend(() => Layer.fresh(Organs.layer)))
   )
 
-/** A node with any identity layer. Build each node in its own scope, because layers are memoised within one build. */
+/** A node that stores both its votes and its rooms stands for a durable server, unless its settings say otherwise. */
+const storing = (groups: Layer.Layer<RaftGroupStorage>, basics: Basics): Basics => {
+  const isDurable = groups !== RaftGroupStorageMemory.layer
+    && (basics.journal !== undefined || basics.game.ordering === "committed")
+  return { ...basics, settings: { membership: isDurable ? "deliberate" : "automatic", ...basics.settings } }
+}
+
+/**
+ * A node with any identity layer. Build each node in its own scope, because layers are memoised within one build. With
+ * `groups` and a `journal`, its membership is deliberate by default.
+ */
 export const layerOf = (
   lan: VirtualLan,
   { election = "bully", groups = RaftGroupStorageMemory.layer, ...basics }: Basics & {
@@ -104,10 +114,13 @@ export const layerOf = (
     ? Engine.abrupt.raft.pipe(
       Layer.provide(groups),
       Layer.provideMerge(
-        baseLayerOf(lan, { ...basics, settings: { ...basics.settings, election, quorum: true, preempt: false } })
+        baseLayerOf(
+          lan,
+          storing(groups, { ...basics, settings: { ...basics.settings, election, quorum: true, preempt: false } })
+        )
       )
     )
-    : Engine.abrupt.bully.pipe(Layer.provide(groups), Layer.provideMerge(baseLayerOf(lan, basics)))
+    : Engine.abrupt.bully.pipe(Layer.provide(groups), Layer.provideMerge(baseLayerOf(lan, storing(groups, basics))))
 
 /** Like `layerOf`, for a committed game. Its log outlives the node only if `groups` stores it. */
 export const committedLayerOf = (
@@ -120,7 +133,8 @@ export const committedLayerOf = (
       readonly disk?: RaftGroupStorageMemory.GroupDisk | undefined
       readonly groups?: Layer.Layer<RaftGroupStorage> | undefined
     }
-) => EngineCommitted.abrupt(log).pipe(Layer.provideMerge(baseLayerOf(lan, basics)), Layer.provide(groups))
+) =>
+  EngineCommitted.abrupt(log).pipe(Layer.provideMerge(baseLayerOf(lan, storing(groups, basics))), Layer.provide(groups))
 
 /** Like `layerOf`, for a node that also serves thin clients. */
 export const serverLayerOf = (lan: VirtualLan, options: Parameters<typeof layerOf>[1]) =>
@@ -143,8 +157,9 @@ export type Services = Extract<
 /** A node with the given id. Build each one separately, as with `layerOf`. */
 export const layer = (
   lan: VirtualLan,
-  { acceptedBefore, disk, election, game, journal, log, name, peerId, settings }: Options
+  { acceptedBefore, disk, election, game, journal, log, name, peerId, settings: given }: Options
 ): Layer.Layer<Services> => {
+  const settings: Options["settings"] = { membership: "automatic", ...given }
   const identity = NodeIdentityFixed.layer({
     peerId,
     ...(name === undefined ? {} : { name }),

@@ -9,6 +9,8 @@ import type { ServerHooks } from "../../../src/server/index.ts"
 export interface Release {
   readonly game: AnyGame
   readonly hooks: ServerHooks | null
+  /** For nodes: the names of the nodes that are given as `--peer`. */
+  readonly peers?: ReadonlyArray<string>
   /** For runners: `--undo-version`. */
   readonly undoVersion?: number
   /** For nodes and runners: `--max-rooms`. */

@@ -67,6 +67,13 @@ export class Running {
     return joined
   }
 
+  /** Opens a page that the ledger does not watch. */
+  async visit(name: string, options: JoinOptions = {}): Promise<Room> {
+    const room = await this.driver.join(name, { game: this.release.game, name, room: roomName, ...options })
+    room.onRollback(() => this.world.log(`story: ${name} is told of a rollback`))
+    return room
+  }
+
   /** The room of the player's latest page, once it has loaded. */
   roomOf(player: string): Promise<Room> {
     return this.pages.get(player)!.joined

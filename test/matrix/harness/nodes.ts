@@ -5,7 +5,10 @@ import * as GameClientReplay from "../../../src/layers/clients/GameClientReplay.
 import { forPlayers } from "../../../src/layers/engine/EngineCommitted.ts"
 import * as Shutdown from "../../../src/layers/engine/Shutdown.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
+import type { PeerId } from "../../../src/protocol/Ids.ts"
+import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import { SimulatedDisk } from "../../../src/simulation/SimulatedDisk.ts"
 import type { Thread } from "../../evenings/World.ts"
 import type { Mode } from "../modes.ts"
@@ -17,6 +20,18 @@ interface DataDirectory {
   readonly rank: number
   readonly disk: SimulatedDisk
   readonly sleeping: MemoryDisk
+}
+
+/** The virtual LAN has no addresses to dial, so a listed node counts as found once it has linked. */
+const listing = (lan: VirtualLan, node: string, self: PeerId, peers: ReadonlyArray<string>): VirtualLan => {
+  const links = Effect.gen(function*() {
+    const [own, found] = [yield* PeerLinks, new Map([[node, self]])]
+    yield* own.watch((change) =>
+      Effect.sync(() => change._tag === "up" && found.set(change.peer.name, change.peer.peerId))
+    )
+    return { ...own, listed: () => peers.map((given) => ({ given, address: given, peerId: found.get(given) ?? null })) }
+  })
+  return peers.length === 0 ? lan : { ...lan, links: Layer.provide(Layer.scoped(PeerLinks, links), lan.links) }
 }
 
 export const nodes = (processes: Processes, mode: Mode): Driver => {
@@ -32,9 +47,11 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     sleeping: new MemoryDisk({ write: Effect.sleep(1), sync: Effect.sleep(3) })
   })
 
-  const layerOf = (node: string, game: AnyGame) => (thread: Thread) => {
+  const layerOf = (node: string, game: AnyGame, peers: ReadonlyArray<string>) => (thread: Thread) => {
     const { disk, rank, sleeping } = directories.get(node)!
-    const network = mode.transport === "broker" ? throughBroker(lan, node, thread, `10.0.0.${rank + 1}`) : lan
+    const network = mode.transport === "broker"
+      ? throughBroker(lan, node, thread, `10.0.0.${rank + 1}`)
+      : listing(lan, node, disk.peerId, peers)
     const common = { game, identity: disk.identity(node), groups: disk.groups() }
     const engine: Layer.Layer<VirtualNode.Services> = game.ordering === "committed"
       ? VirtualNode.committedLayerOf(network, {
@@ -56,10 +73,16 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
-    start: (node, { game, hooks, roomsMax }) => {
+    start: (node, { game, hooks, peers = [], roomsMax }) => {
       if (mode.storage === "none" || !directories.has(node)) directories.set(node, emptyDirectory())
       const { peerId } = directories.get(node)!.disk
-      return processes.start(node, { peerId, hooks, roomsMax, servesClients: true, layerOf: layerOf(node, game) })
+      return processes.start(node, {
+        peerId,
+        hooks,
+        roomsMax,
+        servesClients: true,
+        layerOf: layerOf(node, game, peers)
+      })
     },
     end: async (node, how) => {
       if (how === "stop") await processes.shutDown(node)

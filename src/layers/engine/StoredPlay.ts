@@ -1,0 +1,39 @@
+/** Lets the election find out whether this node holds play, which a meeting with another cluster must never replace. */
+import { Effect, Layer } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import { showsMoves } from "../../core/sleep/Marks.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Election } from "../../services/Election.ts"
+import { Journal } from "../../services/Journal.ts"
+import { RoomOrdering } from "../../services/RoomOrdering.ts"
+import { Sleeping } from "../../services/Sleeping.ts"
+import { Rooms } from "../committed/Rooms.ts"
+
+const takesInputs = ({ Input: { ast } }: AnyGame): boolean =>
+  ast._tag !== "NeverKeyword" && !(ast._tag === "Literal" && ast.literal === null)
+
+/** A state does not show the inputs of a player who has left, so that player is assumed to have sent some. */
+const hasPlay = (game: AnyGame, state: RoomState): boolean =>
+  showsMoves(state) || (takesInputs(game) && state.nextSeat > state.seats.length + 1)
+
+/** A room that cannot be read counts as played, and so does the record of one that has ended. */
+export const ticking = Layer.effectDiscard(Effect.gen(function*() {
+  const [game, { servers }, { blocking, store }] = yield* Effect.all([CurrentGame, Election, RoomOrdering])
+  const [{ found }, sleeping] = yield* Effect.all([Journal, Sleeping])
+  servers?.findPlay(() => {
+    if (found.unmigrated?.length || blocking?.rooms.heads.length) return true
+    for (const { isUnplayed, listing } of sleeping?.all() ?? []) {
+      if (listing === null || isUnplayed !== true || takesInputs(game)) return true
+    }
+    return store.ids().some((room) => hasPlay(game, store.get(room)!.state))
+  })
+}))
+
+export const committed = Layer.effectDiscard(Effect.gen(function*() {
+  const [game, { servers }, rooms] = yield* Effect.all([CurrentGame, Election, Rooms])
+  servers?.findPlay(() =>
+    rooms.awaiting() !== null || (rooms.log()?.blocked.size ?? 0) > 0
+    || [...rooms.present().values()].some((state) => hasPlay(game, state))
+  )
+}))

@@ -1,0 +1,49 @@
+import { assert, describe, test } from "vitest"
+import { previousCommand, whyNoPrevious } from "../compat/previous.ts"
+import { threeServers } from "./durableServers.ts"
+import { sleep } from "./nodes.ts"
+
+describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
+  test("after a clean stop of all three servers, any two continue the match", async () => {
+    const { allVote, enter, start, stop } = threeServers(kind)
+    await start("ABC").then(allVote)
+    const move = await enter()
+    for (const [before, pair] of [["ABC", "AB"], ["AB", "BC"], ["BC", "CA"]]) {
+      await move()
+      await stop(before!)
+      await start(pair!)
+    }
+    await move()
+  })
+
+  test("a cluster of 0.4.0 is upgraded one server at a time during play", async ({ skip }) => {
+    const reason = whyNoPrevious("0.4.0")
+    if (reason !== null) skip(reason)
+    const { allVote, enter, nodes, start, stop } = threeServers(kind)
+    const before = await start("ABC", await previousCommand("0.4.0")).then(allVote)
+    assert.isUndefined(before[0]!.voters)
+    const [move, done] = [await enter(), new AbortController()]
+    const upgrade = async () => {
+      for (const name of "ABC") await stop(name).then(() => start(name)).then(allVote).then(() => sleep(1_000))
+    }
+    const play = async () => {
+      while (!done.signal.aborted) await move().then(() => sleep(100))
+    }
+    await Promise.all([play(), upgrade().finally(() => done.abort())])
+    for (const { stderr } of Object.values(nodes)) assert.notMatch(stderr, /diverged|disconnecting a peer|Two clusters/)
+    await stop("ABC")
+    await start("AB")
+    await move()
+  })
+})
+
+test("an operator founds a cluster without its peers, which join later", async () => {
+  const { allVote, enter, start, voters } = threeServers("committed")
+  await start("A")
+  assert.include((await voters("A", "list")).stderr, "hostless voters found")
+  assert.match((await voters("A", "found")).stdout, /^A .* leader +up$/m)
+  const move = await enter()
+  await move()
+  await start("BC").then(allVote)
+  await move()
+})

@@ -1,0 +1,77 @@
+/** Three real servers with the command line of docs/servers.md. They find each other only through `--peer`. */
+import { join } from "node:path"
+import { pathToFileURL } from "node:url"
+import { assert, onTestFinished } from "vitest"
+import { WebSocket } from "ws"
+import { connect } from "../../src/client/index.ts"
+import { projectWith } from "./gameFile.ts"
+import { keptSeats } from "./journey.ts"
+import { relaxed } from "./machine.ts"
+import { agreed, Lan, type Launcher, RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
+
+const rules = (ordering: string) =>
+  `import { Schema } from "effect"
+import { define } from "hostless/games"
+export default define({
+  name: "list", version: 1, tickRate: 10, seats: { min: 1, max: 2 }, ordering: "${ordering}",
+  State: Schema.Array(Schema.Int), Input: Schema.Null, Action: Schema.Int,
+  initial: () => [], join: (moves) => moves, leave: (moves) => moves, step: (moves) => moves, view: (moves) => moves,
+  onAction: (moves, move) => [...moves, move], outcome: () => ({ standings: [], over: false, winner: null })
+})`
+
+const flags = { Raft: ["--election", "raft"], quorum: ["--quorum"], committed: [] }
+export const patiently = { timeoutMs: 90_000 }
+
+export const threeServers = (kind: keyof typeof flags) => {
+  const file = join(projectWith({ "game.mjs": rules(kind === "committed" ? kind : "tick") }), "game.mjs")
+  const lan = new Lan()
+  const machines = new Map([..."ABC"].map((name) => [name, { ip: lan.nextAddress(), disk: temporaryDirectory() }]))
+  const nodes: Record<string, RealNode> = {}
+  const running = () => Object.values(nodes).filter((node) => node.running)
+
+  const launch = async (name: string, launcher?: Launcher) => {
+    const { disk, ip } = machines.get(name)!
+    const args = [
+      ...`serve --name ${name} --ip ${ip} --http-port 0 --cluster ${lan.cluster}`.split(" "),
+      ...`--discovery-port ${new Lan().discoveryPort} --control-port 50010`.split(" "),
+      ...Object.entries({ "--game": file, "--data-dir": disk }).flat(),
+      ...[...machines.values()].flatMap((peer) => ["--peer", peer.ip]),
+      ...flags[kind]
+    ]
+    nodes[name] = await new RealNode(name, ip, args, { ...relaxed(), ...keptSeats }, launcher).up()
+  }
+
+  return {
+    nodes,
+    start: (names: string, launcher?: Launcher) => Promise.all([...names].map((name) => launch(name, launcher))),
+    stop: async (names: string) => {
+      for (const name of names) {
+        nodes[name]!.signal("SIGTERM")
+        assert.equal((await nodes[name]!.end()).code, 0)
+      }
+    },
+    wipe: (name: string) => void (machines.get(name)!.disk = temporaryDirectory()),
+    allVote: () =>
+      untilAll(
+        "all to vote",
+        running(),
+        (status, all) => agreed(status, all) && all.every(({ peerId }) => status.election.voters.includes(peerId)),
+        patiently
+      ),
+    voters: (name: string, command: string, ...args: ReadonlyArray<string>) =>
+      run(["voters", command, "--url", nodes[name]!.page, ...args]),
+    /** Returns a function that makes a move, and checks that all earlier ones are there. */
+    enter: async () => {
+      const { default: game } = await import(pathToFileURL(file).href)
+      const url = () => running().map(({ page }) => page)
+      const room = await connect({ game, url, room: "table", ...patiently, WebSocket: WebSocket as never })
+      const [moves, rollbacks]: [Array<number>, Array<unknown>] = [[], []]
+      room.onRollback((rollback) => rollbacks.push(rollback))
+      onTestFinished(room.close)
+      return async () => {
+        await room.send(moves.push(moves.length) - 1)
+        assert.deepEqual([room.view, rollbacks], [moves, []])
+      }
+    }
+  }
+}

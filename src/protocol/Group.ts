@@ -106,7 +106,7 @@ export const Roster = Schema.Struct({
   servers: Schema.Array(Schema.Struct({ id: PeerId, name: Name, address: Schema.NullOr(Schema.String) })),
   /** The servers whose vote an operator has taken away. */
   nonVoters: Members,
-  /** A voter that leaves as soon as its successor votes. */
+  /** A voter, and the learner that is taking its place. */
   replacing: Schema.NullOr(Schema.Struct({ voter: PeerId, by: PeerId }))
 })
 export type Roster = typeof Roster.Type

@@ -101,7 +101,7 @@ export const ElectionStatus = Schema.Struct({
   term: Schema.NullOr(Count),
   /**
    * The nodes of which a host needs a majority, as this node knows them. Empty if no quorum is required. A server that
-   * replaces a voter is listed once that voter has been removed.
+   * replaces a voter is listed in its place once the replacement is complete.
    */
   voters: Schema.Array(PeerId),
   /** The last entry of the group's log that this node has applied, which is the last it knows to be committed. */

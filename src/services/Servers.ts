@@ -17,8 +17,6 @@ export interface Servers {
   readonly findPlay: (hasPlay: () => boolean) => void
   /** The last known name of a member. */
   readonly nameOf: (peer: PeerId) => string
-  /** A new voter that cannot be relied on yet, because the voter that it replaces still counts. */
-  readonly successor: () => PeerId | null
   /** Null unless this is a durable server in a cluster. */
   readonly voters: () => VotersStatus | null
   /** Describes what a server without a cluster is waiting for. */

@@ -40,9 +40,9 @@ export const next = (situation: Situation, removeAfterMs: number): Step | null =
   gone(situation) ?? retired(situation) ?? asked(situation) ?? vanished(situation, removeAfterMs)
 
 /** Takes a vote away as the roster says, provided that a majority of the rest is up. A running server stays a learner. */
-const retired = ({ absences, roster = empty, self, voters }: Situation): Step | null => {
+const retired = ({ absences, hasCaughtUp, roster = empty, self, voters }: Situation): Step | null => {
   const isUp = (voter: PeerId): boolean => !absences.has(voter)
-  const due = retiring(roster, voters)
+  const due = retiring(roster, { isUp, voters }, hasCaughtUp)
   const node = due.find((one) => hasMajority(voters.filter((voter) => voter !== one), isUp))
   if (node === undefined) return null
   if (node !== self) return isUp(node) ? { _tag: "change", change: { _tag: "learner", node } } : remove(node)

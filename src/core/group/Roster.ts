@@ -32,8 +32,9 @@ export const tidied = (roster: Roster, { isUp, learners, serverOf, voters }: Mem
   const members = [...voters, ...learners]
   if (replacing !== null) {
     const { by, voter } = replacing
-    const isNeedless = !nonVoters.includes(voter) && (isUp(voter) || without(voters, by).length < votersKept)
-    if (isNeedless || !voters.includes(voter)) return { ...roster, replacing: null }
+    const isComplete = voters.includes(by) && !voters.includes(voter)
+    const isNeedless = !nonVoters.includes(voter) && (isUp(voter) || !isUp(by))
+    if (isComplete || isNeedless) return { ...roster, replacing: null }
     if (!members.includes(by)) return { ...roster, nonVoters: without(nonVoters, voter), replacing: null }
   }
   const named = members.map(serverOf)
@@ -59,9 +60,24 @@ export const beforePromoting = (
     : { ...roster, replacing: { voter, by } }
 }
 
-/** The voters that are to lose their vote now. */
-export const retiring = ({ nonVoters, replacing }: Roster, voters: ReadonlyArray<PeerId>): ReadonlyArray<PeerId> =>
-  voters.filter((id) => id === replacing?.voter ? voters.includes(replacing.by) : nonVoters.includes(id))
+/**
+ * The voters that are to lose their vote now. One that is down goes just before its successor is promoted: in the other
+ * order, a successor that fails in between would leave two of four voters.
+ */
+export const retiring = (
+  { nonVoters, replacing }: Roster,
+  { isUp, voters }: Pick<Members, "isUp" | "voters">,
+  hasCaughtUp: (node: PeerId) => boolean
+): ReadonlyArray<PeerId> =>
+  voters.filter((id) =>
+    id === replacing?.voter
+      ? voters.includes(replacing.by) || (!isUp(id) && isUp(replacing.by) && hasCaughtUp(replacing.by))
+      : nonVoters.includes(id)
+  )
+
+/** The voters as operators see them. A replacement takes two changes, and shows once both are committed. */
+export const reported = ({ replacing }: Roster, voters: ReadonlyArray<PeerId>): ReadonlyArray<PeerId> =>
+  replacing === null ? voters : [...new Set([...without(voters, replacing.by), replacing.voter])].sort()
 
 export const includes = ({ nonVoters }: Roster, { add, remove }: RosterChange): boolean =>
   (add === null || !nonVoters.includes(add)) && (remove === null || nonVoters.includes(remove))
@@ -81,7 +97,7 @@ export const changed = (roster: Roster, { add, remove }: RosterChange, members: 
     const down = rest.filter((id) => !isUp(id)).map((id) => serverOf(id).name)
     return `Without ${name}, too few voters would be running. First start or remove ${down.join(", ")}.`
   }
-  const replacing = add === null ? null : { voter: remove, by: add }
+  const replacing = add === null || voters.includes(add) || !voters.includes(remove) ? null : { voter: remove, by: add }
   return { ...roster, nonVoters: [...nonVoters, remove].slice(-membersMax), replacing }
 }
 

@@ -106,8 +106,9 @@ const membershipOf = (
 ): Pick<Status, "conflicts" | "election" | "voters"> => {
   if (servers === undefined) return { election }
   const [voters, conflicts] = [servers.voters(), servers.conflicts()]
+  const reported = voters?.members.filter(({ role }) => role === "voter").map(({ id }) => id).sort()
   return {
-    election: { ...election, voters: election.voters.filter((id) => id !== servers.successor()) },
+    election: { ...election, voters: reported ?? election.voters },
     ...(voters !== null && { voters }),
     ...(conflicts.length > 0 && { conflicts })
   }

@@ -23,10 +23,11 @@ export const ticking = Layer.effectDiscard(Effect.gen(function*() {
   const [{ found }, sleeping] = yield* Effect.all([Journal, Sleeping])
   servers?.findPlay(() => {
     if (found.unmigrated?.length || blocking?.rooms.heads.length) return true
+    if (store.ids().some((room) => hasPlay(game, store.get(room)!.state))) return true
     for (const { isUnplayed, listing } of sleeping?.all() ?? []) {
       if (listing === null || isUnplayed !== true || takesInputs(game)) return true
     }
-    return store.ids().some((room) => hasPlay(game, store.get(room)!.state))
+    return false
   })
 }))
 

@@ -19,13 +19,14 @@ const statusOf = (state: GroupState): VotersStatus | null => {
   const { cluster, members: { isUp, learners, serverOf, voters }, membership: mine } = state
   if (!state.isDurable || mine === null || cluster === undefined) return null
   const { nonVoters, replacing } = mine.notes.roster
-  const members = [...voters, ...learners].map((id): VotersStatus["members"][number] => ({
+  const reported = Roster.reported(mine.notes.roster, voters)
+  const members = [...new Set([...reported, ...voters, ...learners])].map((id): VotersStatus["members"][number] => ({
     ...serverOf(id),
     peerId: id,
-    role: voters.includes(id) && id !== replacing?.by ? "voter" : "learner",
+    role: reported.includes(id) ? "voter" : "learner",
     isLeader: id === mine.leader,
     isUp: isUp(id),
-    isLeaving: voters.includes(id) && (nonVoters.includes(id) || id === replacing?.voter)
+    isLeaving: reported.includes(id) && (nonVoters.includes(id) || id === replacing?.voter)
   }))
   return {
     cluster,
@@ -95,7 +96,6 @@ export const make = (state: GroupState, { conflicts, waitsFor }: Pick<Servers, "
   waitsFor,
   findPlay: (hasPlay) => void (state.hasPlay = hasPlay),
   nameOf: (peer) => state.serverOf(peer).name,
-  successor: () => state.membership?.notes.roster.replacing?.by ?? null,
   voters: () => statusOf(state),
   isRival: (peer) => state.rivalOf(peer) !== undefined,
   change: (wanted) => change(state, wanted),

@@ -13,18 +13,21 @@ import { expectVisitors, operatorOf, serverWays } from "./operator.ts"
 const founding: Story = async (stage) => {
   const [{ ledger, running, world }, { list, status }] = [stage, operatorOf(stage)]
   const [all, chance, clusters] = [[..."ABCDE"], world.chance.stream("faults"), new Set<string>()]
+  let members = 0
   const look = async () => {
-    for (const { voters } of await Promise.all(all.map(status))) if (voters) clusters.add(voters.cluster)
+    const joined = (await Promise.all(all.map(status))).flatMap(({ voters }) => voters?.cluster ?? [])
+    for (const cluster of joined) clusters.add(cluster)
+    members = joined.length
     if (clusters.size > 1) throw new Error(`two clusters: ${[...clusters]}`)
   }
   list(...all)
   const started = running.start(...all)
-  for (let round = 0; round < 8; round++) {
+  for (let round = 0; round < 8 && members < all.length; round++) {
     running.heal()
     for (let cuts = chance.below(3); cuts > 0; cuts--) running.cut(...all.filter(() => chance.happens(0.5)))
     await started
     const endMs = world.nowMs + chance.between(0, chance.pick([100, 500, 5_000]))
-    while (world.nowMs < endMs) await world.sleep(50).then(look)
+    while (world.nowMs < endMs) await world.sleep(Math.min(250, endMs - world.nowMs + 1)).then(look)
   }
   running.heal()
   await running.settle()

@@ -57,6 +57,20 @@ export const stories: Record<string, Options & { tell: Story }> = {
     }
   },
 
+  "a replacement is lost at each step of its admission": {
+    tell: async (stage) => {
+      const [{ ledger, running, world }, { list }] = [stage, operatorOf(stage)]
+      list("A", "B", "C")
+      await running.stop("C")
+      for (let afterMs = 20; afterMs < 150; afterMs += 8) {
+        running.wipe("C")
+        await ledger.play()
+        await running.start("C")
+        await world.sleep(afterMs)
+      }
+    }
+  },
+
   "an empty server waits for its peers, and says so": {
     tell: async (stage) => {
       const [{ logs, running, world }, { found, list, status }] = [stage, operatorOf(stage)]

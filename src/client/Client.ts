@@ -7,10 +7,10 @@ import { check, stripped } from "../core/ClientValues.ts"
 import * as Acts from "../core/screen/Acts.ts"
 import type { NodeLink } from "../core/screen/NodeLink.ts"
 import { pingEveryMs, Pings } from "../core/screen/Pings.ts"
+import type * as Positions from "../core/screen/Positions.ts"
 import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
-import type { Position } from "../core/screen/Views.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Cluster, Ping } from "../protocol/Session.ts"
@@ -147,7 +147,7 @@ export class Client {
   }
 
   /** Shows a room, and plays in it unless `player` is null. `played` is how far the player got there earlier. */
-  enter(room: RoomId, player: Session.Player | null, spectatorName: string, played: Position | undefined): void {
+  enter(room: RoomId, player: Session.Player | null, spectatorName: string, played?: Positions.Played): void {
     if (room !== this.session.room) {
       this.play.enter()
       this.acts = Acts.initial

@@ -1,6 +1,9 @@
 /** The `Room` that `connect` returns: a client with listeners and promises, which changes node without leaving the page. */
+import { playedOf, positionOf, type PositionStore } from "../core/screen/Positions.ts"
+import { PositionWriter } from "../core/screen/PositionWriter.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
-import type { SeatId } from "../protocol/Ids.ts"
+import type { RoomId, SeatId } from "../protocol/Ids.ts"
+import { isShowing } from "../protocol/RoomName.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
 import { Client, type ClientEvents } from "./Client.ts"
@@ -39,6 +42,7 @@ export class ConnectedRoom implements Room {
   readonly news: RoomNotices
   readonly queue: SeatQueue
   private readonly events: Events
+  private readonly position: PositionWriter
   private readonly optimism: OptimisticViews | undefined
   readonly updates = new Listeners<void>()
   state: RoomState | null = null
@@ -79,11 +83,16 @@ export class ConnectedRoom implements Room {
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined)
     this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose))
-    this.news = new RoomNotices(
-      this.client,
-      () => seats.setPlayed(this.seating.wanted.room, null),
-      tab?.announce
-    )
+    this.news = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
+    this.position = new PositionWriter({
+      ...clock,
+      session: () => this.client.session,
+      // While a tab's node restarts, its storage may already be that of another match.
+      store: () =>
+        this.isClosed || this.news.isOwed || tab?.node.status.stage === "starting"
+          ? null
+          : this.positionIn(this.client.session.room)
+    })
     this.queue = new SeatQueue(this.client, tab?.node, game)
     this.events = new Events(this.client)
     this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
@@ -178,7 +187,7 @@ export class ConnectedRoom implements Room {
 
   readonly send = async (action: unknown): Promise<void> => {
     this.checkOpen()
-    const { client, opening: { seats, tab }, setup: { game } } = this
+    const { client, opening: { tab }, setup: { game } } = this
     if (game !== undefined && game.Action === undefined) {
       throw new ClientError("invalid", "This game defines no Action.")
     }
@@ -186,9 +195,7 @@ export class ConnectedRoom implements Room {
     const sent = client.send(action)
     if (this.optimism !== undefined) this.refresh()
     await (this.optimism === undefined ? sent : sent.finally(() => this.refresh()))
-    // The tab's node may lose this action while the page is closed, and then cannot know that it was confirmed.
-    const view = client.play.shown?.view
-    if (tab !== null && view !== undefined && !this.news.isOwed) seats.setPlayed(view.room, view)
+    this.position.write()
   }
 
   readonly setReady = (isReady = true): void => {
@@ -231,7 +238,11 @@ export class ConnectedRoom implements Room {
     })
   }
   readonly watch = (room?: string): Promise<void> => this.go(() => this.seating.choose({ room }, "watch"))
-  readonly resume = (seat: SavedSeat): Promise<void> => this.go(() => this.seating.adopt(seat))
+  readonly resume = (seat: SavedSeat): Promise<void> =>
+    this.go(() => {
+      if (seat.seen !== undefined) this.opening.positions.handOver(seat.room, positionOf(seat.seen))
+      this.seating.adopt(seat)
+    })
 
   readonly leave = (): void => {
     if (this.isClosed) return
@@ -245,6 +256,7 @@ export class ConnectedRoom implements Room {
   /** Closes the room for good, because of `error` if there is one. */
   end(error: ClientError | null): void {
     if (this.isClosed) return
+    this.position.write()
     this.isClosed = true
     this.error = error
     for (const stop of this.unwatchTab) stop()
@@ -252,8 +264,8 @@ export class ConnectedRoom implements Room {
     this.client.close()
     this.news.tell()
     // The updated page finds out whether the play so far has survived the update.
-    if (error?.isOutdated && this.opening.tab === null && this.shown !== null) {
-      this.opening.seats.setPlayed(this.shown.view.room, this.shown.view)
+    if (error?.isOutdated && this.opening.tab === null && this.shown !== null && !this.news.isOwed) {
+      this.opening.positions.handOver(this.shown.view.room, positionOf(this.client.session.played ?? this.shown.view))
     }
     this.refresh()
     const failure = error ?? new ClientError("cancelled", "The room was closed.")
@@ -269,6 +281,7 @@ export class ConnectedRoom implements Room {
   /** Resolves once the chosen room and seat are shown. */
   async go(choose: () => void): Promise<void> {
     this.checkOpen()
+    this.position.write()
     choose()
     this.finder.cancel(replaced())
     this.queue.leave()
@@ -282,8 +295,15 @@ export class ConnectedRoom implements Room {
   private enter(): void {
     const { link, session } = this.client
     this.isRequested = this.seating.isChosen && session.isWelcome && link.standing._tag === "open"
-    if (this.isRequested) this.seating.request()
-    this.news.isAfterUpdate ||= this.opening.tab === null && this.client.session.played !== undefined
+    if (!this.isRequested) return
+    const { room } = this.seating.wanted
+    const stored = room === session.room ? null : this.positionIn(room)?.read() ?? null
+    if (room !== session.room) this.news.isContinued = stored !== null && stored.untilMs === undefined
+    this.seating.request(playedOf(stored, this.opening.clock.dateMs()))
+  }
+
+  private positionIn(room: RoomId | null): PositionStore | null {
+    return room === null || isShowing(room) ? null : this.opening.positions.of(room, this.client.session.node!.cluster)
   }
 
   private arrive(): Promise<void> {
@@ -313,12 +333,11 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "viewed") {
       this.news.showing(this.opening.tab?.node.place.match ?? "")
       this.takeTurns(this.client.isReady)
-      // The stored position is used only once, because a server may open another room of this name.
-      if (this.news.isAfterUpdate && this.arrival !== null) this.opening.seats.setPlayed(this.seating.wanted.room, null)
     }
     this.refresh()
     this.seating.checkOptions()
     this.news.handle(output)
+    this.position.handle(output)
     this.events.update(this.seating.isNew)
   }
 

@@ -9,6 +9,7 @@ import { roomIn } from "./RoomLink.ts"
 import type { Announce } from "./RoomNotices.ts"
 import { Seats } from "./Seats.ts"
 import type { Token } from "./SignIn.ts"
+import { StoredPositions } from "./StoredPositions.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
 import { type Entry, loadShell, type Shell, siteFolder } from "./tab/SiteFolder.ts"
 import { type StorageLike, TabStore } from "./TabStore.ts"
@@ -42,6 +43,7 @@ export interface Opening {
   readonly clock: Clock
   readonly tab: Tab | null
   readonly seats: Seats
+  readonly positions: StoredPositions
   readonly nodes: Nodes
   readonly invitedRoom: string | null
   /** A link counts once, so that a reload does not take back a player who has moved on. A failed attempt keeps it. */
@@ -71,6 +73,14 @@ const localStorageOrNone = (): StorageLike | undefined => {
   }
 }
 
+const positionsOf = ({ storage, url }: Options, tab: Tab | null, prefix: string, store: TabStore): StoredPositions => {
+  if (tab !== null || storage !== undefined) return new StoredPositions(store, null, storage === undefined ? null : "")
+  const local = localStorageOrNone()
+  // A URL's query and fragment may hold secrets.
+  const address = typeof url === "function" ? "" : `${url ?? ""}`.replace(/[?#].*/, "")
+  return new StoredPositions(store, local === undefined ? null : new TabStore(prefix, local), address)
+}
+
 export const open = async (options: Options, tab: Tab | null, clock: Clock): Promise<Opening> => {
   const { game, timeoutMs = usualTimeoutMs(), url } = options
   const href = globalThis.location?.href
@@ -88,6 +98,7 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
     clock,
     tab,
     seats: new Seats(store, lasting),
+    positions: positionsOf(options, tab, prefix, store),
     // Nodes that one cluster advertised must not be used for another.
     nodes: new Nodes(transport, store, `nodes:${typeof url === "function" ? "" : url ?? ""}`, clock),
     invitedRoom: linked === store.read("invited") ? null : linked,

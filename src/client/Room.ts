@@ -71,7 +71,7 @@ export interface MissingMajority {
 export interface Rollback {
   /**
    * - `split`: the game was running in two places, and the other one continues.
-   * - `absence`: while this client's node or tab was away, others continued from an older state.
+   * - `absence`: while this client or its node was away, others continued from an older state.
    * - `failover`: the client has moved to a node that lacks the latest play.
    */
   readonly cause: "split" | "absence" | "failover"

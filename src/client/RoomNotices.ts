@@ -23,8 +23,8 @@ const warn: Announce = (rollback) =>
 export class RoomNotices {
   readonly hostChanges = new Listeners<HostChange>()
   lastChange: HostChanged | null = null
-  /** Whether the page before this one played on a server with the old version. */
-  isAfterUpdate = false
+  /** Whether the page before this one handed its session over, for an update or to move to another node. */
+  isContinued = false
   private readonly rollbacks = new Listeners<Rollback>()
   private untold: Array<Rollback> = []
   private seen: { readonly room: string; readonly host: string } | null = null
@@ -75,7 +75,7 @@ export class RoomNotices {
       const { scores, ticks, wasStored } = output.lost
       this.undone(wasStored ? "absence" : "split", ticks, scores)
     } else if (output._tag === "set-back") {
-      this.undone(this.hasMoved || this.isAfterUpdate ? "failover" : "absence", output.ticks, [])
+      this.undone(this.hasMoved || this.isContinued ? "failover" : "absence", output.ticks, [])
     } else if (output._tag === "welcomed") this.hasMoved = this.seen !== null
     else if (output._tag === "viewed") this.viewed(output.shown)
     else if (output._tag === "passed" && output.message._tag === "host-changed") {

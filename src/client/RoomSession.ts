@@ -16,6 +16,8 @@ export interface SavedSeat {
   readonly profile: Profile
   readonly token: SeatToken
   readonly tokens?: TokenChain
+  /** For `resume` on another origin: the last `details.view`. `onRollback` fires if the room there lacks that play. */
+  readonly seen?: Pick<RoomView, "clock" | "lineage" | "seq"> | undefined
 }
 
 /** What the node has reported, in the types of `hostless/protocol`. A message keeps its identity until the next arrives. */

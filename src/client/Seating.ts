@@ -1,4 +1,5 @@
 /** The room and seat that an app wants. They are stored, so that a reload resumes them. */
+import type { Played } from "../core/screen/Positions.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { mainRoom, nameOf, type RoomId, type SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
@@ -101,14 +102,14 @@ export class Seating {
   }
 
   /** Asks the node for the chosen room and seat. Call it only once a node has sent its welcome. */
-  request(): void {
+  request(played?: Played): void {
     const { profile, room, token } = this.wanted
     const { client, game, options } = this
     const exists = room === mainRoom || isShowing(room) || client.cluster?.rooms.some((one) => one.room === room)
     // A player's request opens a room with the default options. A spectator's does not.
     const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
     if (opening !== undefined) client.signIn.send({ _tag: "open", room, options: opening })
-    client.enter(room, token === null ? null : { token, profile }, profile.name, this.seats.playedIn(room))
+    client.enter(room, token === null ? null : { token, profile }, profile.name, played)
   }
 
   /** Warns once about options for the main room, which the host has opened with the game's defaults. */

@@ -1,7 +1,6 @@
 /**
  * The one place where a client stores its seats. Each room has its own entries, so a page can play in several:
  * - `seat:ROOM`, the player's profile and first token, and `tokens:ROOM`, the tokens that have replaced that one.
- * - `played:ROOM`, how far the room's log went when a tab's last action was confirmed, or when a server's page became outdated.
  * - `seat`, a copy for the room that a client enters if it names none.
  * - `created`, the unlisted room that this tab has opened.
  * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume.
@@ -10,12 +9,10 @@ import { Schema } from "effect"
 import { playerColors } from "../core/PlayerColors.ts"
 import * as KeptSeats from "../core/screen/KeptSeats.ts"
 import type { TokenStore } from "../core/screen/TokenChain.ts"
-import type { Position } from "../core/screen/Views.ts"
 import { mainRoom, Profile, RoomId, SeatId, SeatToken } from "../protocol/Ids.ts"
 import { optional } from "../protocol/Optional.ts"
 import { TokenChain } from "../protocol/SeatTokens.ts"
 import { guard } from "../protocol/Validation.ts"
-import { RoomView } from "../protocol/View.ts"
 import type { TabStore } from "./TabStore.ts"
 
 export const defaultName = "Player"
@@ -39,8 +36,6 @@ const [isWanted, isChain] = [guard(Wanted), guard(TokenChain)]
 const isKept = guard(Schema.Array(
   Schema.Struct({ ...place, token: SeatToken, seat: SeatId, tokens: optional(TokenChain) })
 ))
-const { clock, lineage, seq } = RoomView.fields
-const isPosition = guard(Schema.Struct({ clock, lineage, seq }))
 
 /** Up to 0.3.0, one entry held the tokens of whichever room was used. */
 const tokensName = (room: RoomId): string => room === mainRoom ? "tokens" : `tokens:${room}`
@@ -94,17 +89,6 @@ export class Seats {
         if (kept !== undefined) this.keep({ ...kept, tokens })
       }
     }
-  }
-
-  playedIn(room: RoomId): Position | undefined {
-    return this.store.readJson(`played:${room}`, isPosition) ?? undefined
-  }
-
-  setPlayed(room: RoomId, view: Position | null): void {
-    this.store.write(
-      `played:${room}`,
-      JSON.stringify(view && { clock: view.clock, lineage: view.lineage, seq: view.seq })
-    )
   }
 
   /** The seats that this browser's tabs have used, including closed tabs. */

@@ -29,6 +29,16 @@ export class TabStore {
     }
   }
 
+  /** Only for a browser's own storages. */
+  remove(name: string): void {
+    this.written.delete(name)
+    try {
+      ;(this.backing as Storage).removeItem(`${this.prefix}:${name}`)
+    } catch {
+      // A storage that is disabled holds nothing.
+    }
+  }
+
   /** Returns null if the value is missing or invalid. */
   readJson<A>(name: string, is: (value: unknown) => value is A): A | null {
     try {

@@ -9,3 +9,5 @@ export const effectBytesMax = 16_384
 export const eventBytesMax = 1_024
 /** The maximum number of inputs in one message, and of unacknowledged inputs that a client keeps. */
 export const inputsPerMessageMax = 64
+/** An empty room frees its slot after this time. A host or a leader ends it, and a runner unloads it. */
+export const emptyRoomMs = 60_000

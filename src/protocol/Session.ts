@@ -102,6 +102,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   name: Name,
   /** How long the cluster keeps a disconnected player's seat, in milliseconds. */
   seatKeptMs: optional(Count),
+  /** The game's `lifetime.roomMs`, if it has one. */
+  lifetimeMs: optional(Schema.Number),
   /** Whether the node answers a ping that is part of an `inputs` message. */
   pingsInInputs: optional(Schema.Boolean),
   /** Whether the game has a bot. */
@@ -130,6 +132,8 @@ export const Cluster = Schema.TaggedStruct("cluster", {
    * output it is also `unavailable` if the client's own room is in `unavailableRooms`.
    */
   servers: optional(Schema.Literal("available", "unavailable")),
+  /** Set only by a gateway: when its storage was first used. Runners with an emptied one repeat their ids and epochs. */
+  foundedMs: optional(Count),
   /** Set only by a gateway: its clients' rooms that cannot open or advance, because their runner or its storage is failing. */
   unavailableRooms: optional(Schema.Array(RoomId).pipe(Schema.maxItems(1_024))),
   /** Set only by a gateway, while a runner cannot use the cluster storage. */
@@ -266,7 +270,7 @@ export const HostChanged = Schema.TaggedStruct("host-changed", {
   from: Schema.NullOr(Schema.Struct({ peerId: PeerId, name: Name })),
   to: Schema.Struct({ peerId: PeerId, name: Name, self: Schema.Boolean }),
   interregnumMs: Schema.NullOr(Schema.Number),
-  /** True only if the node verified that nothing already shown was rolled back. */
+  /** True only if the node knows that nothing already shown was rolled back, here or at any other node. */
   nothingLost: Schema.Boolean
 })
 export type HostChanged = typeof HostChanged.Type

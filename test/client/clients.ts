@@ -3,12 +3,14 @@ import { Context, Effect, Exit, Layer, Scope, Stream } from "effect"
 import { connectIn } from "../../src/client/connect.ts"
 import type { ClientError, Endpoint, Room } from "../../src/client/index.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
+import type { PositionStore } from "../../src/core/screen/Positions.ts"
 import type { AnyGame } from "../../src/games/index.ts"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
+import type { StoredPosition } from "../../src/protocol/StoredPosition.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { Election } from "../../src/services/Election.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
@@ -145,13 +147,15 @@ const remote = async (world: World): Promise<Cluster> => {
   const { killHost, lan, nodes, split } = await startServers(world)
   const { cluster } = Context.unsafeGet(nodes[0]!.services, ClusterConfig)
   let machines = 10
+  const seen: Array<StoredPosition | null> = []
   const join = Effect.fnUntraced(function*(n: number) {
     const [machine, scope] = [VirtualNode.peerIdOf(machines++), yield* Effect.scope]
     const others = nodes.filter((_, at) => at !== n % 3)
     for (const { peerId } of others) yield* lan.cut(machine, peerId)
     const layer = VirtualClients.layer(lan, { machine, cluster, games: { [game.name]: game } })
     const client = Context.get(yield* Layer.build(layer), GameClient)
-    const player = { token: String(n).repeat(32) as SeatToken, profile: { name: `P${n}`, color: "#e8503a" } }
+    const positions: PositionStore = { read: () => seen[n] ?? null, write: (position) => seen[n] = position }
+    const player = { positions, token: String(n).repeat(32) as SeatToken, profile: { name: `P${n}`, color: "#e8503a" } }
     const held = yield* Effect.mapError(client.take(mainRoom, player), ({ reason }) => reason)
     for (const { peerId } of others) yield* lan.heal(machine, peerId)
     const [latest, heard] = [{ seat: held.seat as number | null, view: {} }, { hostChanges: 0, rollbacks: 0 }]

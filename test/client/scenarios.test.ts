@@ -40,6 +40,18 @@ describe.each(Object.entries(clients))("%s", (_name, start) => {
     }
   })
 
+  scenario("reports a rollback that happened while the player was away", async (players, cluster, world) => {
+    cluster.split(true)
+    await world.sleep(4_000)
+    assert.isNull(await players[0]!.send(1))
+    players[0]!.close()
+    cluster.split(false)
+    await world.sleep(6_000)
+    const again = await cluster.join(0)
+    await world.sleep(6_000)
+    assert.deepEqual([own(again), again.heard.rollbacks], [[], 1])
+  })
+
   scenario("reports a rollback to exactly the players whose actions it undoes", async (players, cluster, world) => {
     cluster.split(true)
     await world.sleep(12_000)

@@ -10,8 +10,6 @@ interface Listed extends Options {
   readonly tell: Story
   /** Only for features that a mode lacks by design. Never use it to avoid a failure. */
   readonly needs?: (mode: Mode) => boolean
-  /** Open faults of the product that fail this story. The test requires the failure, so a fix has to delete its line. */
-  readonly failsIn?: Partial<Record<Way, string>>
 }
 
 const hasStorage = ({ storage }: Mode): boolean => storage !== "none"
@@ -60,10 +58,6 @@ const table = {
   },
 
   "all nodes are killed at once, and later lose power": {
-    failsIn: {
-      "LAN": "In the new room, `send` resolves while the view still shows the lost one.",
-      "committed tabs": "A reopened tab's first view can lack its last acknowledged move."
-    },
     tell: async ({ ledger, running }) => {
       const { nodes } = running
       await ledger.play()
@@ -136,7 +130,7 @@ export const stories: Readonly<Record<Title, Listed>> = table
 export const titles = Object.keys(table) as ReadonlyArray<Title>
 
 export const waysOf = (title: Title): ReadonlyArray<Way> =>
-  ways.filter((way) => stories[title].needs?.(modes[way]) !== false && stories[title].failsIn?.[way] === undefined)
+  ways.filter((way) => stories[title].needs?.(modes[way]) !== false)
 
 export interface Scenario {
   readonly way: Way

@@ -14,6 +14,7 @@ import type { Codec } from "../codec/Codec.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import type * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
+import type { Played, PositionStore } from "./Positions.ts"
 import type { TokenStore } from "./TokenChain.ts"
 import * as Views from "./Views.ts"
 
@@ -51,6 +52,11 @@ export interface Player {
    * cannot take the seat back. Without it, `token` stays valid, and the nodes derive a new token from it for each move.
    */
   readonly tokens?: TokenStore | undefined
+  /**
+   * For a thin client: where to keep how far the player has seen the room.
+   * @internal
+   */
+  readonly positions?: PositionStore | undefined
   /** For a gateway: the tokens that its client has presented. */
   readonly renewal?: Renewal
   /** For a gateway: the account that it has verified. The newest request for an account's seat takes it over. */
@@ -107,7 +113,7 @@ export interface State {
   readonly fault?: Fault & { readonly subscription: number } | undefined
   readonly losses: Losses.Losses
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
-  readonly played?: Views.Position | undefined
+  readonly played?: Played | undefined
   readonly actions: ActionQueue.ActionQueue
   readonly counters: Counters
 }
@@ -124,7 +130,7 @@ export type Input =
     readonly room: RoomId
     readonly player: Player | null
     readonly spectatorName?: string | undefined
-    readonly played?: Views.Position | undefined
+    readonly played?: Played | undefined
   }
   /**
    * Queues an action, which is checked against `schema` if there is one. It is sent as the player, unless the client
@@ -191,10 +197,18 @@ export const initial = (options: Options): State => ({
   counters: { views: 0, resyncs: 0, dropped: 0 }
 })
 
+/**
+ * When a withheld view is shown although no other has followed, as in a committed game. A node without a host has had no
+ * chance to catch up.
+ */
+export const releaseAtMs = ({ cluster, views: { withheld } }: State): number =>
+  withheld !== null && cluster?.host != null ? withheld.untilMs : Infinity
+
 /** When to send the next `wake`, on the same clock as `step`, or null. */
-export const wakeAtMs = ({ actions, isWelcome, losses }: State): number | null => {
+export const wakeAtMs = (state: State): number | null => {
+  const { actions, isWelcome, losses } = state
   const resendAtMs = isWelcome ? actions.flight?.dueAtMs : undefined
-  const atMs = Math.min(losses.owed?.atMs ?? Infinity, resendAtMs ?? Infinity)
+  const atMs = Math.min(losses.owed?.atMs ?? Infinity, resendAtMs ?? Infinity, releaseAtMs(state))
   return atMs === Infinity ? null : atMs
 }
 

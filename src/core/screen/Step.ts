@@ -3,12 +3,14 @@
  * I/O.
  */
 import type { RoomId } from "../../protocol/Ids.ts"
+import { equals } from "../../protocol/Reign.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
 import type { FromNode, ViewBits } from "../../protocol/ViewBits.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
-import { type Input, missingMs, type Output, type Player, type Seat, seatIn, type State } from "./State.ts"
+import * as Positions from "./Positions.ts"
+import { type Input, missingMs, type Output, type Player, releaseAtMs, type Seat, seatIn, type State } from "./State.ts"
 import * as Views from "./Views.ts"
 
 type Message<Tag extends NodeMessage["_tag"]> = Extract<NodeMessage, { readonly _tag: Tag }>
@@ -89,7 +91,7 @@ export const step = (
       break
     case "enter":
       if (input.spectatorName !== undefined) draft.set({ spectatorName: input.spectatorName })
-      if (input.room !== state.room) draft.set({ played: input.played })
+      if (input.room !== state.room || input.played !== undefined) draft.set({ played: input.played })
       enter(draft, input.room, input.player)
       break
     case "action":
@@ -108,6 +110,9 @@ export const step = (
       if (state.isWelcome && state.room !== null) draft.resync()
       break
     case "wake":
+      if (nowMs < releaseAtMs(state)) break
+      draft.set({ views: Views.show(state.views, state.views.withheld!.received) })
+      showing(draft, state.views, draft.state.views.shown!)
       break
   }
   reportRollback(draft, draft.nowMs)
@@ -171,6 +176,7 @@ const receive = (draft: Draft, message: FromNode): void => {
       return
     case "cluster":
       draft.set({ cluster: message })
+      if (cluster?.host == null) draft.set({ views: Views.withholdLonger(draft.state.views, draft.nowMs) })
       return draft.out({ _tag: "passed", message: seenFrom(draft.state.room, message) })
     default:
       draft.out({ _tag: "passed", message })
@@ -212,8 +218,10 @@ const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
 }
 
 const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits): void => {
-  const { codec, options: { isView }, room, views: before } = draft.state
-  const [views, reception] = Views.receive(before, message, draft.nowMs, { codec, isView })
+  const { codec, options: { isView }, played, room, views: before } = draft.state
+  const isBehind = played &&
+    ((view: Views.Position) => Positions.isBehind(played, view, draft.state.cluster?.foundedMs))
+  const [views, reception] = Views.receive(before, message, draft.nowMs, { codec, isView, isBehind })
   // A view of a room that was not requested means that the node is misbehaving.
   if (views.base !== null && views.base.view.room !== room) return draft.count("dropped")
   draft.set({ views })
@@ -223,21 +231,29 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
   }
   const { shown } = views
   if (reception !== "shown" || shown === null) return draft.count("dropped")
+  showing(draft, before, shown)
+}
+
+const showing = (draft: Draft, before: Views.Views, shown: Views.ReceivedView): void => {
   draft.count("views")
   if (shown.epoch !== before.shown?.epoch) draft.resendActions()
-  const { played } = draft.state
-  const ticks = (played && Views.divergedTicks(played, shown.view)) ?? undoneTicks(before.shown, shown)
+  const { cluster, played } = draft.state
+  const ticks = (played && Positions.lostTicks(played, shown.view, cluster?.foundedMs)) ??
+    undoneTicks(before.shown, shown)
   if (ticks !== null) draft.set({ losses: Losses.setBack(draft.state.losses, ticks, draft.nowMs) })
   // A view that is merely behind does not tell yet whether that play has survived.
-  if (played !== undefined && (ticks !== null || shown.view.seq >= played.seq)) draft.set({ played: undefined })
+  if (played !== undefined && (ticks !== null || !Positions.isBehind(played, shown.view))) {
+    draft.set({ played: undefined })
+  }
   lookForSeat(draft, shown)
   draft.out({ _tag: "viewed", shown })
 }
 
 /** The other side of a split may be further ahead, so a rollback does not always show in the clock. */
-const undoneTicks = (before: Views.ReceivedView | null, { epoch, view }: Views.ReceivedView): number | null => {
+const undoneTicks = (before: Views.ReceivedView | null, { view }: Views.ReceivedView): number | null => {
   if (before === null) return null
-  const parted = epoch === before.epoch ? null : Views.divergedTicks(before.view, view)
+  const isSameReign = equals(view.lineage.at(-1)!.reign, before.view.lineage.at(-1)!.reign)
+  const parted = isSameReign ? null : Views.divergedTicks(before.view, view)
   return parted ?? (Views.isSetBack(before.view, view) ? Math.max(0, before.view.clock - view.clock) : null)
 }
 
@@ -271,7 +287,7 @@ const refused = (
   if (cause === "outdated") draft.settle(ActionQueue.outdated(draft.state.actions, last))
   else if (reason === "ended" || reason === "closed") {
     reportRollback(draft, Infinity)
-    draft.set({ views: Views.ended(draft.state.views), losses: Losses.none })
+    draft.set({ views: Views.ended(draft.state.views), losses: Losses.none, ...!isFault && { played: undefined } })
     draft.abandon("all", "the room ended")
   } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${why})`)
   draft.out({ _tag: "refused", reason: why, detail })
@@ -296,9 +312,10 @@ const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "actio
 }
 
 const advanceActions = (draft: Draft): void => {
-  const { fault, isWelcome, options: { sender }, room, seat, views: { shown } } = draft.state
+  const { fault, isWelcome, options: { sender }, room, seat, views: { base, shown, withheld } } = draft.state
   if (shown === null || room === null || sender === undefined) return
-  draft.settle(ActionQueue.settle(draft.state.actions, shown.view.seq))
+  // A result counts events in the node's log, which after a reconnect may not be the log of the shown view.
+  if (base !== null && withheld === null) draft.settle(ActionQueue.settle(draft.state.actions, shown.view.seq))
   if (!isWelcome) return
   if (fault?.kind === "suspended" && fault.isSeatless) draft.abandon("player", "the game is paused")
   const [actions, batch] = ActionQueue.due(draft.state.actions, shown.view.seq, seat?.held.seat != null, draft.nowMs)

@@ -42,6 +42,8 @@ export interface Reader {
   readonly isView: (value: unknown) => value is RoomView
   /** Null until the client knows the game's view schema. No packed views arrive before then. */
   readonly codec: ViewReader | null
+  /** Whether a first view is older than one from an earlier session. */
+  readonly isBehind?: ((view: Position) => boolean) | undefined
 }
 
 /**
@@ -59,6 +61,9 @@ export interface ReceivedView {
 
 /** How long after a reconnect older views are held back. After that, the cluster is assumed to have restarted. */
 export const restartedAfterMs = 1500
+
+/** How long a returning client waits for a first view that has all the play that it saw before. */
+const catchesUpWithinMs = 5_000
 
 /** A resync request is repeated after this long without a snapshot. */
 export const resyncAgainAfterMs = 500
@@ -127,7 +132,8 @@ export interface Views {
   readonly earlier: ReadonlyArray<Base>
   readonly resyncAskedAtMs: number | null
   readonly reconnected: boolean
-  readonly olderSinceMs: number | null
+  /** The latest view, if it is held back only until `untilMs`, in case its node catches up. */
+  readonly withheld: { readonly received: ReceivedView; readonly untilMs: number } | null
   /** The last view of the previous, ended room. Late views of that room are not shown. */
   readonly over: ReceivedView | null
 }
@@ -140,7 +146,7 @@ export const none: Views = {
   earlier: [],
   resyncAskedAtMs: null,
   reconnected: false,
-  olderSinceMs: null,
+  withheld: null,
   over: null
 }
 
@@ -154,7 +160,7 @@ export const reconnect = (views: Views): Views => ({
   earlier: [],
   resyncAskedAtMs: null,
   reconnected: true,
-  olderSinceMs: null
+  withheld: null
 })
 
 type Received = readonly [views: Views, reception: Reception]
@@ -175,7 +181,7 @@ export const receive = (
   const own = ownOf(message, named === null ? null : from?.own ?? null, reader)
   if (view === null || own === undefined) return resync(views, nowMs)
   const decoded: Base = { number: message.number, view, ...(own !== null && { own }) }
-  return take({ ...views, earlier, ...(named === null && { resyncAskedAtMs: null }) }, message, decoded, nowMs)
+  return take({ ...views, earlier, ...(named === null && { resyncAskedAtMs: null }) }, message, decoded, nowMs, reader)
 }
 
 /**
@@ -227,28 +233,42 @@ const resync = (views: Views, nowMs: number): Received =>
     ? [views, "dropped"]
     : [{ ...views, resyncAskedAtMs: nowMs }, "resync"]
 
-const take = (before: Views, { epoch }: ViewMessage, base: Base, nowMs: number): Received => {
-  const views = { ...before, base }
+const take = (before: Views, { epoch }: ViewMessage, base: Base, nowMs: number, { isBehind }: Reader): Received => {
+  const views = { ...before, base, withheld: null }
   const { over, shown } = before
   const { own } = base
   const view = own === undefined ? base.view : { ...base.view, acks: { [own.seat]: own.ack } }
   const received: ReceivedView = { epoch: epoch as Epoch, view, ...(own !== undefined && { own }) }
   if (over !== null && epoch === over.epoch && continues(over.view, view)) return [views, "kept"]
+  const withhold = (forMs: number): Received => {
+    const untilMs = before.withheld?.untilMs ?? nowMs + forMs
+    return nowMs < untilMs ? [{ ...views, withheld: { received, untilMs } }, "kept"] : [show(views, received), "shown"]
+  }
   if (shown !== null && epoch <= shown.epoch && !follows(shown, received)) {
     // If the view is a prefix of what is shown, the node is only lagging (a slow disk, say) and has not restarted.
     if (!before.reconnected || continues(view, shown.view)) return [views, "kept"]
-    const olderSinceMs = before.olderSinceMs ?? nowMs
-    if (nowMs - olderSinceMs < restartedAfterMs) return [{ ...views, olderSinceMs }, "kept"]
+    return withhold(restartedAfterMs)
   }
-  const regressed = shown !== null && epoch > shown.epoch && isSetBack(shown.view, view)
-  return [{
+  return shown === null && isBehind?.(view) ? withhold(catchesUpWithinMs) : [show(views, received), "shown"]
+}
+
+/** Gives a node that has only just found a host the time to catch up. */
+export const withholdLonger = (views: Views, nowMs: number): Views => ({
+  ...views,
+  withheld: views.withheld && { ...views.withheld, untilMs: Math.max(views.withheld.untilMs, nowMs + restartedAfterMs) }
+})
+
+export const show = (views: Views, received: ReceivedView): Views => {
+  const { regressions, shown } = views
+  const regressed = shown !== null && received.epoch > shown.epoch && isSetBack(shown.view, received.view)
+  return {
     ...views,
     shown: received,
-    regressions: before.regressions + (regressed ? 1 : 0),
+    regressions: regressions + (regressed ? 1 : 0),
     reconnected: false,
-    olderSinceMs: null,
+    withheld: null,
     over: null
-  }, "shown"]
+  }
 }
 
 const patched = (base: unknown, patch: unknown): unknown => {

@@ -65,8 +65,7 @@ export const seatExpiry = (
 
 // ---------------------------------------------------------------- rooms
 
-/** An empty room frees its slot after this time. A host or a leader ends it, and a runner unloads it. */
-export const emptyRoomMs = 60_000
+export { emptyRoomMs } from "../../protocol/Limits.ts"
 
 /** A room that has a lifetime or is suspended is empty only if it has never had a player. */
 export const isEmpty = ({ lifetime }: Rules, state: RoomState): boolean =>

@@ -86,7 +86,9 @@ const make = Effect.fnUntraced(function*(
   const known = Object.values(games)
   const sender = known.some(({ Action }) => Action !== undefined) ? randomToken() : undefined
   let hasWarned = false
+  const clock = yield* Effect.clock
   const driver = new SessionDriver({
+    dateMs: () => clock.unsafeCurrentTimeMillis(),
     games,
     behind: (detail) => {
       if (!hasWarned) run(Effect.annotateLogs(Effect.logWarning("waiting for an updated server"), { detail }))

@@ -1,6 +1,7 @@
 /** `GameClient` on top of a thin client's session. */
-import { Deferred, Effect, Stream } from "effect"
+import { Clock, Deferred, Effect, Stream } from "effect"
 import { stripped } from "../../core/ClientValues.ts"
+import { playedOf } from "../../core/screen/Positions.ts"
 import * as Session from "../../core/screen/State.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
@@ -16,15 +17,17 @@ const take = (driver: SessionDriver, { Input }: AnyGame): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     if (driver.holder !== null) return yield* Effect.dieMessage("a remote client holds one seat at a time")
     if (driver.outdated !== null) return yield* driver.outdated
+    const played = playedOf(player.positions?.read() ?? null, yield* Clock.currentTimeMillis)
     const holder: Holder = {
       tokens: player.tokens,
+      positions: player.positions,
       got: yield* Deferred.make<SeatId, SeatError>(),
       gone: yield* Deferred.make<never, SeatError>()
     }
     yield* Effect.acquireRelease(
       Effect.sync(() => {
         driver.holder = holder
-        driver.put({ _tag: "enter", room, player })
+        driver.put({ _tag: "enter", room, player, played })
       }),
       () =>
         Effect.sync(() => {

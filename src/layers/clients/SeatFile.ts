@@ -1,5 +1,6 @@
 /**
- * Saves a thin client's seat token in a file, so that it gets its seat back after being killed and restarted.
+ * Saves a thin client's seat token and position in a file, so that it gets its seat back after being killed and
+ * restarted, and notices if its play was undone meanwhile.
  *
  * Each process has its own file, named with its process id. On start, a process claims a file that belongs to the same
  * player and a dead process by renaming it. The rename is atomic, so two processes never share a seat. Process ids can
@@ -15,6 +16,7 @@ import type { Player } from "../../core/screen/State.ts"
 import { Profile, SeatToken } from "../../protocol/Ids.ts"
 import { TokenChain } from "../../protocol/SeatTokens.ts"
 import { formatOfJson } from "../../protocol/StoredFormat.ts"
+import { StoredPosition } from "../../protocol/StoredPosition.ts"
 import { periodic, runner } from "../../services/Organs.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
@@ -32,7 +34,8 @@ const Kept = Schema.Struct({
   hostless: Schema.Literal(1),
   token: SeatToken,
   profile: Profile,
-  tokens: Schema.optionalWith(TokenChain, { exact: true })
+  tokens: Schema.optionalWith(TokenChain, { exact: true }),
+  position: Schema.optional(Schema.NullOr(StoredPosition))
 })
 type Kept = typeof Kept.Type
 const decode = Schema.decodeUnknownEither(Schema.parseJson(Kept))
@@ -129,13 +132,21 @@ export const hold = <E, R>(
     )
     yield* periodic("seat file refresh", Schedule.spaced(touchEveryMs), Effect.ignore(touch))
     const run = yield* runner("seat file warnings")
-    const write = (tokens: TokenChain): void => {
-      kept = { ...kept, tokens }
+    let isFailing = false
+    const write = (change: Partial<Kept>): void => {
+      kept = { ...kept, ...change }
       try {
         save(path, kept)
+        isFailing = false
       } catch (error) {
-        run(told(messageOf(error)))
+        if (!isFailing) run(told(messageOf(error)))
+        isFailing = true
       }
     }
-    return { token, profile, tokens: { read: () => kept.tokens ?? null, write } }
+    return {
+      token,
+      profile,
+      tokens: { read: () => kept.tokens ?? null, write: (tokens) => write({ tokens }) },
+      positions: { read: () => kept.position ?? null, write: (position) => write({ position }) }
+    } satisfies Player
   })

@@ -1,5 +1,7 @@
 /** Drives a thin client's pure session and carries out its outputs. Synchronous. */
 import { Deferred, Effect } from "effect"
+import type { PositionStore } from "../../core/screen/Positions.ts"
+import { PositionWriter } from "../../core/screen/PositionWriter.ts"
 import * as Session from "../../core/screen/State.ts"
 import { step } from "../../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../../core/screen/TokenChain.ts"
@@ -28,12 +30,14 @@ const viewOf = ({ _tag: _, elsewhere, ...rest }: Cluster): ClusterView => ({ ...
 /** The pending results of `take`: getting the seat, and losing it. */
 export interface Holder {
   readonly tokens: TokenStore | undefined
+  readonly positions: PositionStore | undefined
   readonly got: Deferred.Deferred<SeatId, SeatError>
   readonly gone: Deferred.Deferred<never, SeatError>
 }
 
 interface Dependencies {
   readonly endpoint: UdpEndpoint
+  readonly dateMs: () => number
   /** Called each time a server welcomes this client. */
   readonly welcomed: (welcome: typeof Welcome.Type) => void
   readonly learn: (places: ReadonlyArray<Place>) => void
@@ -54,6 +58,13 @@ export class SessionDriver {
   /** Final. */
   outdated: SeatError | null = null
   private readonly pending = new PendingActions()
+  private readonly position = new PositionWriter({
+    session: () => this.session,
+    store: () =>
+      this.session.seat === null && this.session.views.shown !== null ? null : this.holder?.positions ?? null,
+    dateMs: () => this.deps.dateMs(),
+    after: (delayMs, run) => this.deps.endpoint.after(delayMs, run)
+  })
   cluster = nobody
   session: Session.State
   server: ServerSession | null = null
@@ -98,6 +109,7 @@ export class SessionDriver {
   private perform(output: Session.Output): void {
     const { room } = this.session
     const tokens = this.holder?.tokens
+    if (this.holder?.positions !== undefined) this.position.handle(output)
     switch (output._tag) {
       case "send":
         return this.send(tokens ? renewing(tokens, output.message, this.session.node, randomToken) : output.message)

@@ -103,6 +103,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
       epoch: known.now.version as Epoch,
       // Lets a client that has not joined a room see that a host is available.
       host: host === undefined ? null : Struct.pick(host, "peerId", "name", "self", "rttMs"),
+      ...(known.now.foundedMs > 0 && { foundedMs: known.now.foundedMs }),
       servers: down.has("all") ? "unavailable" : "available",
       ...(unavailableRooms.length > 0 && { unavailableRooms }),
       ...(isStorageFailing && { isStorageFailing }),

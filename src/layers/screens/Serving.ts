@@ -48,6 +48,7 @@ const welcomeOf = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offe
     peerId,
     name,
     seatKeptMs: keptMs,
+    ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
     pingsInInputs: true,
     hasBots: game.bot !== undefined,
     isPrivate: invitation !== undefined,

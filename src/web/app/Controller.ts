@@ -3,6 +3,7 @@
  * and turns the player's choices into requests.
  */
 import type { Atom, Registry } from "@effect-atom/atom-react"
+import { Struct } from "effect"
 import { Effect } from "effect"
 import {
   ClientError,
@@ -82,7 +83,7 @@ export class Controller {
     const { moved } = arrival
     if (moved !== null) Place.rememberProfile(moved.profile)
     const seat = moved === null ? session.savedSeat : moved.token === null ? null : { ...moved, token: moved.token }
-    if (seat !== null) this.resume(seat)
+    if (seat !== null) this.resume({ ...seat, seen: moved === null ? undefined : arrival.carried?.seen })
     else if (moved !== null) this.watch(moved.room)
     else if (Place.demoUrl() !== null) this.watch(mainRoom)
     if (arrival.carried !== null) this.notices.restore(arrival.carried)
@@ -261,7 +262,8 @@ export class Controller {
     reigns: this.get(state.reigns),
     isMuted: this.get(state.muted),
     node: this.get(state.node)?.name ?? words.halt.thisNode,
-    epoch: this.session.details.epoch ?? this.get(state.cluster)?.epoch ?? 0
+    epoch: this.session.details.epoch ?? this.get(state.cluster)?.epoch ?? 0,
+    ...this.session.details.view && { seen: Struct.pick(this.session.details.view, "clock", "lineage", "seq") }
   })
 
   private readonly update = (): void => {

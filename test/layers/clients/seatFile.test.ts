@@ -4,10 +4,12 @@ import { mkdtempSync, readdirSync, renameSync, rmSync, statSync, utimesSync, wri
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
+import { positionOf } from "../../../src/core/screen/Positions.ts"
 import type { Player } from "../../../src/core/screen/State.ts"
 import { advanced } from "../../../src/core/screen/TokenChain.ts"
 import * as SeatFile from "../../../src/layers/clients/SeatFile.ts"
 import type { SeatToken } from "../../../src/protocol/Ids.ts"
+import { stateAfter, ticks } from "../../simulation/staged.ts"
 
 const player = (n: number): Player => ({
   token: `${n}`.repeat(32) as SeatToken,
@@ -32,6 +34,7 @@ describe("a seat file", () => {
     return {
       held: held.then(({ profile, token }) => ({ profile, token })),
       tokens: held.then(({ tokens }) => tokens!),
+      positions: held.then(({ positions }) => positions!),
       end: () => Effect.runPromise(Scope.close(scope, Exit.void))
     }
   }
@@ -49,6 +52,13 @@ describe("a seat file", () => {
     killed()
     assert.deepStrictEqual(await hold(["lan", "garden"], 2).held, player(2))
     assert.deepStrictEqual(await hold(["lan", "main"], 3).held, player(1))
+  })
+
+  it("holds the position that a killed process has seen", async () => {
+    const position = { ...positionOf(stateAfter(...ticks(3))), untilMs: 1 }
+    ;(await hold(["lan", "main"], 1).positions).write(position)
+    killed()
+    assert.deepStrictEqual((await hold(["lan", "main"], 2).positions).read(), position)
   })
 
   it("holds the next token as soon as it has been chosen", async () => {

@@ -5,6 +5,7 @@
 import { Option, Schema } from "effect"
 import { Profile } from "../../../protocol/Ids.ts"
 import { HostChanged } from "../../../protocol/Session.ts"
+import { RoomView } from "../../../protocol/View.ts"
 import { Evening } from "../play/Evening.ts"
 
 const ScoreLine = Schema.Struct({
@@ -29,7 +30,8 @@ const Carried = Schema.Struct({
   isMuted: Schema.Boolean,
   /** The name of the node that the page has left, and the last epoch that it saw. */
   node: Schema.String,
-  epoch: Schema.Number
+  epoch: Schema.Number,
+  seen: Schema.optional(RoomView.pick("clock", "lineage", "seq"))
 })
 export type Carried = typeof Carried.Type
 

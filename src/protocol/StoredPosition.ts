@@ -1,0 +1,17 @@
+/** How far a client has seen a room's log, as it stores that between sessions. */
+import { Schema } from "effect"
+import { optional } from "./Optional.ts"
+import { RoomView } from "./View.ts"
+
+export const StoredPosition = Schema.Struct({
+  clock: RoomView.fields.clock,
+  lineage: RoomView.fields.lineage,
+  seq: RoomView.fields.seq,
+  /** The date before which the room cannot expire. Missing if the client was about to return, as after an update. */
+  untilMs: optional(Schema.Number),
+  /** See `Cluster.foundedMs`. */
+  foundedMs: optional(Schema.Number),
+  /** Identifies the cluster, where one storage may serve several. */
+  source: optional(Schema.String)
+})
+export type StoredPosition = typeof StoredPosition.Type

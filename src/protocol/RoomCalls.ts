@@ -15,6 +15,8 @@ export const RoomCall = Schema.Union(
   Schema.TaggedStruct("give", { room: RoomId, version: Count }),
   /** From an older version, while the room is paused: can you migrate this state? */
   Schema.TaggedStruct("offer", { state: RoomSnapshot, version: Count }),
+  /** From a gateway or a deposed owner: keep this state aside, unless the room continues it. */
+  Schema.TaggedStruct("undone", { state: RoomSnapshot }),
   /** From a gateway: which rooms does this account have? */
   Schema.TaggedStruct("own", { accountId: Account.fields.id })
 )

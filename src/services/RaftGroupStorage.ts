@@ -2,6 +2,7 @@
 import { Context, type Effect } from "effect"
 import type { Stored } from "../core/raft/Entry.ts"
 import type { GroupId } from "../protocol/Ids.ts"
+import type { LogCopy } from "./LogCopy.ts"
 import type { RaftStorageError, RaftStorageService } from "./RaftStorage.ts"
 
 export interface KeptGroup {
@@ -22,6 +23,11 @@ export interface EarlierLog {
 }
 
 export interface RaftGroupStorageService {
+  /**
+   * Closes the present log and stores a copy that is never loaded again. `begin` must follow.
+   * @internal
+   */
+  readonly setAside?: Effect.Effect<LogCopy, RaftStorageError>
   /**
    * The logs of the versions that the running game can migrate. They are never changed. A storage that does not outlive
    * its node leaves this out.

@@ -7,6 +7,7 @@ import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
+import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as servers } from "../matrix/serverMutants.ts"
@@ -38,6 +39,7 @@ const suites = {
   effects,
   durability,
   clocks,
+  absences,
   sleep,
   ledger,
   webrtc,

@@ -7,6 +7,7 @@ import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
+import { play as absences } from "../matrix/absences.ts"
 import { play as clocks } from "../matrix/clocks.ts"
 import { play as servers } from "../matrix/servers/histories.ts"
 import { play as ledger } from "../matrix/stories.ts"
@@ -48,6 +49,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   effects: cluster,
   durability,
   clocks,
+  absences,
   sleep,
   ledger,
   webrtc,

@@ -61,7 +61,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping the file from before a migration",
-    edits: [edit("layers/sleeping/SleepStore.ts", "old !== null && old.version !== sleeper.version", "false")],
+    edits: [edit("layers/sleeping/RetiredFiles.ts", "old !== null && old.version !== sleeper.version", "false")],
     scenario: { name: "an update migrates a room for its deadline, and can be undone" },
     caughtBy: /^moves/
   },

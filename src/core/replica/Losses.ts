@@ -1,4 +1,5 @@
 /** Describes to clients the play that was undone when one history replaced another. */
+import type { Head } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
@@ -45,6 +46,20 @@ export const lost = (
 /** Whether replacing `before` with `after` undoes play. The next room of the same name undoes nothing. */
 export const undoes = (after: RoomState, before: RoomState): boolean =>
   !follows(after, before) && (before.seed !== after.seed || !contains(after, before) || isFork(after, before))
+
+/** Whether `before` was merely behind `latest`, which is the latest room of its name or the end of one. */
+export const outlives = (latest: RoomState | Pick<Head, "seed" | "seq"> | undefined, before: RoomState): boolean =>
+  latest !== undefined
+  && ("lineage" in latest ? !undoes(latest, before) : latest.seed === before.seed && latest.seq >= before.seq)
+
+/** Whether the events that only `before` has include an action. */
+export const dropsMoves = (after: RoomState, before: RoomState): boolean => {
+  const isDropped = ({ seq }: Pick<Head, "seq">): boolean => {
+    const entry = before.lineage.findLast((one) => one.seq <= seq)
+    return after.seed !== before.seed || (entry !== undefined && !contains(after, { reign: entry.reign, seq }))
+  }
+  return before.receipts?.kept.some(isDropped) === true
+}
 
 /** Whether the two logs have different events in one reign, as when two copies of a data directory have hosted it. */
 export const isFork = (after: RoomState, before: RoomState): boolean =>

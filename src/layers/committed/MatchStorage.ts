@@ -14,6 +14,7 @@ import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as OldMatch from "./OldMatch.ts"
 import { Rooms } from "./Rooms.ts"
 import * as Tips from "./Tips.ts"
+import * as UndoneLogs from "./UndoneLogs.ts"
 
 export interface MatchStorageService extends RaftGroupStorageService {
   /** The match that this node can supply. It is read once, and only if it is needed. */
@@ -41,6 +42,8 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
   const old = yield* Effect.cached(Effect.map(earlier, (logs) => OldMatch.choose(game, peerId, logs)))
   let origin: Age | undefined
   let open: Scope.CloseableScope | null = null
+  let present: UndoneLogs.Log | null = null
+  const replacing = yield* UndoneLogs.make(groups)
 
   const tipsOf = (stored: Stored): Tips.TipMachine =>
     new Tips.TipMachine(stored, {
@@ -60,6 +63,8 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
     if (open !== null) yield* Scope.close(open, Exit.void)
     const tips = tipsOf(given!)
     const first = { ...given!, ...tips.tip() }
+    if (present !== null) yield* replacing(present, { kept, tips })
+    present = { kept, tips }
     const storage = yield* groups.begin(kept, first)
     // A storage written for the first release ignores `first`.
     if ((yield* storage.load) === null) yield* storage.write([{ ...first, keepTo: 0 }])
@@ -79,6 +84,8 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
   const last = Effect.gen(function*() {
     const own = yield* groups.last
     const stored = own && (yield* own.storage.load)
+    origin = (stored && Tips.lastTipOf(stored))?.origin
+    present = own && stored && { kept: own.kept, tips: tipsOf(stored) }
     const match = stored === null || OldMatch.isAwaiting(stored) ? yield* old : null
     if (match !== null) yield* announce(match)
     if (typeof match?.state === "string") update.failure = match.state
@@ -88,8 +95,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
       return { kept, storage: yield* begin(kept, OldMatch.withoutGame(stored)) }
     }
     if (own === null || stored === null) return null
-    origin = Tips.lastTipOf(stored)?.origin
-    return { kept: own.kept, storage: yield* keeping(own.storage, stored, tipsOf(stored)) }
+    return { kept: own.kept, storage: yield* keeping(own.storage, stored, present!.tips) }
   })
 
   return { last, begin, old }

@@ -13,10 +13,12 @@ import { equals } from "../../protocol/Reign.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
+import { runner } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
+import { undoneMessage } from "../ticking/UndonePlay.ts"
 import * as BlockedRooms from "./BlockedRooms.ts"
 import { Rooms } from "./Rooms.ts"
 
@@ -46,6 +48,9 @@ export const layer = Layer.scoped(
     const screens = new ShownRooms((room) => rooms.log()?.blocked.has(room) ? undefined : shown.get(room))
     /** Whether any published state has been undone since the last host change. */
     let parted = false
+    /** The log under the present host, and under the one before. Only within one log is nothing ever lost. */
+    const logs: Record<"hosted" | "before", ReturnType<typeof rooms.log>> = { hosted: null, before: null }
+    const run = yield* runner("undone play reporter")
 
     const reportEnd = yield* RoomEnds.make(notices)
     const show = (state: Room.RoomState): void => {
@@ -63,6 +68,7 @@ export const layer = Layer.scoped(
           counters.lossesTold++
           const lost = Losses.lost(game, before, state, state.reign)
           notices.unsafeOffer({ _tag: "lost", room: state.room, lost })
+          if (before.nextSeat > 1) run(Effect.annotateLogs(Effect.logWarning(undoneMessage), { room: state.room }))
         } else if (state.clock < before.clock) counters.regressions++
       }
       shown.set(state.room, state)
@@ -83,7 +89,8 @@ export const layer = Layer.scoped(
       reigned: (reign, cause) => {
         const change = reigns.began(reign, cause, nowMs())
         if (change !== null) {
-          notices.unsafeOffer({ _tag: "host-changed", change: { ...change, nothingLost: !parted } })
+          const nothingLost = !parted && cause !== "heal" && logs.before === rooms.log()
+          notices.unsafeOffer({ _tag: "host-changed", change: { ...change, nothingLost } })
         }
         parted = false
       }
@@ -93,8 +100,10 @@ export const layer = Layer.scoped(
       Effect.gen(function*() {
         if (role !== "electing") {
           if (equals(reign, reigns.newest ?? null)) reigns.found()
+          logs.hosted = rooms.log()
           return
         }
+        logs.before = logs.hosted
         const host = reign === null ? undefined : (yield* detector.health).get(reign.host)
         reigns.lost(nowMs() - (host?.silentMs ?? 0))
       })

@@ -24,7 +24,7 @@ const closeMs = 1_000
 
 const read = bodyReader(Tip)
 
-export const lastTipOf = ({ tip }: Stored): Tip | null => tip === undefined ? null : read(tip)
+export const lastTipOf = ({ tip }: Pick<Stored, "tip">): Tip | null => tip === undefined ? null : read(tip)
 
 /** Null unless the tip belongs to the log's last entry. */
 export const tipOf = (stored: Stored): Tip | null => {

@@ -211,7 +211,9 @@ export class AttachedRooms {
     this.deps.measure("interregna", interregnumMs / 1_000, cause)
     // Players are not notified of a planned move.
     if (cause === "handover") return
-    const change = { room, epoch: reign.epoch, from: last.reign, to: reign, interregnumMs, nothingLost: !last.isLost }
+    // After a start from the journal, another gateway may have shown more than this one.
+    const nothingLost = !last.isLost && cause !== "start"
+    const change = { room, epoch: reign.epoch, from: last.reign, to: reign, interregnumMs, nothingLost }
     this.deps.hostChanged({ ...change, cause: cause === "start" ? "crash" : cause })
   }
 }

@@ -18,6 +18,7 @@ import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
 import { failedOpening, unloadable } from "../cluster/RoomEntity.ts"
+import * as UndoneRooms from "../cluster/UndoneRooms.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
@@ -79,6 +80,7 @@ export const make = Effect.fnUntraced(
     const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
     const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
     const logRefusal = StateAudit.refusals(game)
+    const keepUndone = yield* UndoneRooms.sender(group)
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({
       game,
@@ -91,7 +93,10 @@ export const make = Effect.fnUntraced(
         screens.publish(state)
         barred.shown(rooms.all.get(state.room)!, state)
       },
-      lost: (room, lost) => changes.unsafeOffer({ _tag: "lost", room, lost }),
+      lost: (room, lost, shown) => {
+        changes.unsafeOffer({ _tag: "lost", room, lost })
+        keepUndone(shown)
+      },
       ended: yield* RoomEnds.make(notices),
       hostChanged: (change) => changes.unsafeOffer({ _tag: "host-changed", change }),
       reject: (peer, detail) => void post.run(links.reject(peer, detail)),

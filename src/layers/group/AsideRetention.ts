@@ -26,6 +26,8 @@ export interface AsideLog {
   readonly version: number
   /** The later version whose log continues this one, if that version ran last. */
   readonly continuedBy?: number
+  /** Set if another history has replaced this one. It is never continued. */
+  readonly isUndone?: true
   /** When the log was last written. */
   readonly atMs: number
   /** When it was set aside. Its age counts from then, so that an old match is not removed as soon as it is moved. */
@@ -34,9 +36,10 @@ export interface AsideLog {
 }
 
 /** Anything with another name, such as a backup, is the user's. */
-const ownName = /^.+-v\d+-\d+-[\da-f]{16}$/
+const ownName = /^.+-v\d+-\d+-[\da-f]{16}(?:\.undone-\d+)?$/
 const hourMs = 3_600_000
-const expired = ".expired"
+/** The suffix of a directory that is only waiting to be removed. */
+export const expired = ".expired"
 
 const namesIn = (aside: string): Effect.Effect<ReadonlyArray<string>, RaftStorageError> =>
   attempt(`${aside} cannot be read`, async () => existsSync(aside) ? await Fs.readdir(aside) : [])
@@ -52,6 +55,7 @@ const inspect = Effect.fnUntraced(function*(aside: string, id: string) {
       path,
       game: name,
       version,
+      ...(/\.undone-\d+$/.test(id) && { isUndone: true }),
       atMs: Math.round(Math.max(...files.map(({ mtimeMs }) => mtimeMs))),
       asideAtMs: (await Fs.stat(path)).mtimeMs,
       bytes: files.reduce((sum, { size }) => sum + size, 0)
@@ -74,8 +78,8 @@ export const list = Effect.fnUntraced(function*(
     .sort((a, b) => a.asideAtMs - b.asideAtMs)
 })
 
-export const isMigratable = (running: AnyGame, { game, version }: AsideLog): boolean =>
-  game === running.name && migratesFrom(running, version)
+export const isMigratable = (running: AnyGame, { game, isUndone, version }: AsideLog): boolean =>
+  !isUndone && game === running.name && migratesFrom(running, version)
 
 const expire = Effect.fnUntraced(function*(directory: string, keep: Keep, running: AnyGame | undefined) {
   const aside = join(directory, "aside")

@@ -11,9 +11,11 @@ import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { basename, dirname, join } from "node:path"
+import type { LogCopy } from "../../services/LogCopy.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import { syncDirectory } from "../identity/WholeFile.ts"
 import { attempt } from "../raft/RaftStorageSqlite.ts"
+import { expired } from "./AsideRetention.ts"
 import * as GroupFile from "./GroupFile.ts"
 
 const prefixOf = ({ name, shape, version }: GroupFile.Rules): string =>
@@ -38,6 +40,36 @@ export const discard = (log: string): Effect.Effect<void, RaftStorageError> =>
     if (existsSync(log)) await Fs.rename(log, discarded)
     await Fs.rm(discarded, { recursive: true, force: true })
   })
+
+const copySynced = async (from: string, to: string): Promise<void> => {
+  await Fs.copyFile(from, to)
+  const handle = await Fs.open(to, "r+")
+  await handle.sync().finally(() => handle.close())
+}
+
+/**
+ * Copies a committed game's closed log to a name that `select` ignores. The original stays until its successor is
+ * durable. Retention removes a copy that a crash has left incomplete.
+ */
+export const keepUndone = Effect.fnUntraced(function*(directory: string): Effect.fn.Return<LogCopy, RaftStorageError> {
+  const { game, group } = (yield* GroupFile.read(directory))!
+  const [aside, log] = [join(directory, "aside"), GroupFile.logName(group)]
+  const placeOf = (number: number): string => join(aside, `${prefixOf(game!)}${group}.undone-${number}`)
+  let number = 1
+  while (existsSync(placeOf(number))) number++
+  const [place, partial] = [placeOf(number), placeOf(number) + expired]
+  yield* attempt(`${join(directory, log)} cannot be copied to ${place}`, async () => {
+    await Fs.rm(partial, { recursive: true, force: true })
+    await Fs.mkdir(join(partial, log), { recursive: true, mode: 0o700 })
+    const entries = await Fs.readdir(join(directory, log), { withFileTypes: true })
+    const files = entries.filter((entry) => entry.isFile()).map(({ name }) => join(log, name))
+    for (const file of [GroupFile.fileName, ...files]) await copySynced(join(directory, file), join(partial, file))
+    for (const made of [join(partial, log), partial]) await syncDirectory(made)
+    await Fs.rename(partial, place)
+    for (const changed of [aside, directory]) await syncDirectory(changed)
+  })
+  return { place, remove: discard(place) }
+})
 
 /** The directory with the most recently written group of these rules, if there is one. */
 const find = (aside: string, rules: GroupFile.Rules): Effect.Effect<string | undefined, RaftStorageError> =>

@@ -113,6 +113,7 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
   let loaded = yield* Effect.flatMap(committedGame, load)
 
   return RaftGroupStorage.of({
+    setAside: Effect.zipRight(close, LogsAside.keepUndone(directory)),
     earlier: Effect.gen(function*() {
       const game = yield* committedGame
       if (game === undefined) return []

@@ -9,6 +9,8 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import * as RaftStorageMemory from "../raft/RaftStorageMemory.ts"
 
+const undoneMax = 4
+
 interface Log {
   readonly group: KeptGroup
   readonly disk: RaftStorageMemory.Disk
@@ -17,6 +19,8 @@ interface Log {
 /** A simulated disk that outlives a node. Each version of a committed game has its own log. */
 export class GroupDisk {
   private logs = new Map<number, Log>()
+  /** The latest logs that were set aside. */
+  private undone: ReadonlyArray<Log> = []
   private game: AnyGame | undefined
 
   constructor(private readonly options: RaftStorageMemory.Options = {}) {}
@@ -44,6 +48,11 @@ export class GroupDisk {
     const { options } = this
     const keep = (log: Log): void => void this.logs.set(this.game?.version ?? 0, log)
     return {
+      setAside: Effect.sync(() => {
+        const log = this.kept!
+        this.undone = [...this.undone, log].slice(-undoneMax)
+        return { place: "memory", remove: Effect.sync(() => this.undone = this.undone.filter((one) => one !== log)) }
+      }),
       earlier: Effect.sync(() =>
         [...this.logs].flatMap(([version, { disk: { stored }, group: kept }]) =>
           stored !== null && this.game !== undefined && migratesFrom(this.game, version)
@@ -73,5 +82,5 @@ export const layerOf = (disk: GroupDisk): Layer.Layer<RaftGroupStorage> =>
 /** Storage that is lost when the node stops. */
 export const layer: Layer.Layer<RaftGroupStorage> = Layer.sync(
   RaftGroupStorage,
-  () => Struct.omit(new GroupDisk().open(), "earlier")
+  () => Struct.omit(new GroupDisk().open(), "earlier", "setAside")
 )

@@ -220,7 +220,9 @@ const membersOf = ({ dataDir }: Options) => dataDir === undefined ? Layer.empty 
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
     Layer.provideMerge(
-      hidePrivate(SleepDiskFiles.layer({ dataDir: options.dataDir, isServer: capacity === ofServer })),
+      hidePrivate(
+        SleepDiskFiles.layer({ dataDir: options.dataDir, isServer: capacity === ofServer, keep: options.journal?.keep })
+      ),
       journalOf(options)
     ),
     Layer.mergeAll(

@@ -63,6 +63,8 @@ export class Shards {
   readonly roomLocks = new RoomLocks()
   /** Once set, no more events are ordered. */
   isStopped = false
+  /** Called with each state that clients have seen but the journal lacks, when the others have removed this runner. */
+  onDeposed: (shown: RoomState) => void = () => {}
   private registry = empty
   /** This runner's number in the registry, or 0 while it is not a member. */
   private self = 0
@@ -306,7 +308,12 @@ export class Shards {
     const { lock: { epoch, turn }, rooms, shard, step } = held
     this.owned.delete(shard)
     this.changed.delete(held)
-    for (const room of rooms.keys()) this.rooms.delete(room)
+    for (const room of rooms.keys()) {
+      const hosted = this.rooms.get(room)
+      const shown = hosted?.audience.shown
+      if (this.self === 0 && shown != null && shown.seq > hosted!.journal.kept) this.onDeposed(shown)
+      this.rooms.delete(room)
+    }
     this.copies.keep(shard, { epoch, turn, step, rooms })
   }
 

@@ -12,6 +12,7 @@ import { organ, repeatedly } from "../../services/Organs.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { later } from "../cluster/RoomCalling.ts"
 import type { Answering } from "../cluster/RoomList.ts"
+import * as UndoneRooms from "../cluster/UndoneRooms.ts"
 import * as Alarms from "./Alarms.ts"
 import * as Arrivals from "./Arrivals.ts"
 import * as Departures from "./Departures.ts"
@@ -21,6 +22,7 @@ import * as Retention from "./Retention.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 import * as Sweeping from "./Sweeping.ts"
+import * as UndoneRows from "./UndoneRows.ts"
 import * as Versions from "./Versions.ts"
 import * as Waking from "./Waking.ts"
 
@@ -39,7 +41,8 @@ const answering = (
   shards: Shards,
   storing: Storing,
   wake: Waking.Wake,
-  departures: Departures.Departures
+  departures: Departures.Departures,
+  keepUndone: UndoneRooms.Keep
 ): Answering => {
   const take = ({ room }: RoomCallOf<"take">): Effect.Effect<RoomAnswer> =>
     Effect.match(wake(room), {
@@ -65,6 +68,8 @@ const answering = (
   return (call, from) =>
     call._tag === "own"
       ? own(call)
+      : call._tag === "undone"
+      ? keepUndone(call)
       : call._tag === "give"
       ? departures.give(call, from)
       : !migratesFrom(game, call.version)
@@ -87,6 +92,8 @@ export const start = Effect.fnUntraced(
     const sweeping = yield* Sweeping.make(context, shards, storing, versions, arrivals)
     yield* organ("room sweep", paced(Sweeping.everyMs, Sweeping.everyMs, sweeping.look))
     const departures = yield* Departures.make(context, shards, storing, { index, versions, wake })
+    const keepUndone = UndoneRows.make(context, shards, storing)
+    shards.onDeposed = yield* UndoneRooms.sender(group, keepUndone)
 
     if (index !== null) {
       yield* organ(
@@ -115,7 +122,7 @@ export const start = Effect.fnUntraced(
     return {
       wake,
       isDone: (): boolean => departures.isDone() && sweeping.isDone(),
-      answer: answering(context, shards, storing, wake, departures)
+      answer: answering(context, shards, storing, wake, departures, keepUndone)
     }
   }
 )

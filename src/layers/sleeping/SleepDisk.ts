@@ -4,6 +4,7 @@ import { outranksIn } from "../../core/sleep/Marks.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal } from "../../services/Journal.ts"
+import type { Keep } from "../journal/Archive.ts"
 import type { Disk } from "../journal/Disk.ts"
 import * as SleepStore from "./SleepStore.ts"
 
@@ -13,6 +14,8 @@ export interface Options {
   readonly isStored: boolean
   /** Set if no further room may fall asleep. Those that sleep already still wake. */
   readonly staysAwake?: boolean
+  /** How much to keep of the files that were set aside. */
+  readonly keep?: Keep | undefined
 }
 
 /** Null keeps all rooms awake. */
@@ -23,7 +26,10 @@ export class SleepDisk extends Context.Reference<SleepDisk>()("hostless/SleepDis
 /** Fails if the disk cannot be read, or holds a file in a newer format. */
 export const open = Effect.fnUntraced(function*(options: Options) {
   const [game, { quorum }, { found }] = yield* Effect.all([CurrentGame, ClusterConfig, Journal])
-  return { ...options, stored: yield* SleepStore.open(options.disk, game, outranksIn(game.tickRate, quorum), found) }
+  return {
+    ...options,
+    stored: yield* SleepStore.open(options.disk, game, outranksIn(game.tickRate, quorum), found, options.keep)
+  }
 })
 
 export const layer = (options: Options) => Layer.effect(SleepDisk, open(options))

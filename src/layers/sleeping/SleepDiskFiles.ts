@@ -49,13 +49,13 @@ const claim = Effect.fnUntraced(function*(place: string) {
   return disk
 })
 
-export interface Options {
+export interface Options extends Pick<SleepDisk.Options, "keep"> {
   readonly dataDir: string | undefined
   /** Whether the node is a dedicated server, whose operator is warned if nothing is stored. */
   readonly isServer: boolean
 }
 
-export const layer = ({ dataDir, isServer }: Options) =>
+export const layer = ({ dataDir, isServer, keep }: Options) =>
   Layer.scoped(
     SleepDisk.SleepDisk,
     Effect.gen(function*() {
@@ -65,6 +65,6 @@ export const layer = ({ dataDir, isServer }: Options) =>
       if (lifetime === undefined && (ordering === "committed" || place === null || !existsSync(place))) return null
       if (isServer && (place === null || isInternet)) yield* Effect.logWarning(place === null ? withoutDisk : withTabs)
       const disk = place === null ? new MemoryDisk() : yield* claim(place)
-      return yield* SleepDisk.open({ disk, isStored: place !== null, staysAwake: isInternet })
+      return yield* SleepDisk.open({ disk, keep, isStored: place !== null, staysAwake: isInternet })
     })
   )

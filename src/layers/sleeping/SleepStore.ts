@@ -5,17 +5,19 @@
 import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import * as Expiry from "../../core/sleep/Expiry.ts"
-import { eventsLost, type Outranks } from "../../core/sleep/Marks.ts"
+import type { Outranks } from "../../core/sleep/Marks.ts"
 import { SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Mark, Sleeper } from "../../protocol/Sleeper.ts"
 import type { JournalError, JournalService } from "../../services/Journal.ts"
+import type { Keep } from "../journal/Archive.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
-import { undoneMessage } from "../ticking/UndonePlay.ts"
+import { usualKeep } from "../journal/JournalOver.ts"
 import * as ExpiredFiles from "./ExpiredFiles.ts"
 import type { Barred } from "./Reopening.ts"
+import * as RetiredFiles from "./RetiredFiles.ts"
 import * as Scanning from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 import * as Waiting from "./Waiting.ts"
@@ -26,25 +28,6 @@ export type SleepStore = Effect.Effect.Success<ReturnType<typeof open>>
 
 /** One room's files change one at a time. Rooms share this many locks. */
 const lockCount = 16
-
-/** Deals with a file that a newer one has replaced. Returns whether it stays. */
-const retiring = (disk: Disk, game: AnyGame) =>
-  Effect.fnUntraced(function*({ name, sleeper: old }: Scanning.Files, { sleeper, state }: File) {
-    const lost = old === null || old.ended === true ? 0 : eventsLost(old, sleeper, state)
-    // Most crashes of a host leave a few events that nobody saw.
-    const isUndone = lost > game.tickRate || (lost > 0 && old?.seed !== sleeper.seed)
-    const stays = old !== null && old.version !== sleeper.version
-    const copy = stays ? name : `${name}.${old === null ? "damaged" : "undone"}`
-    if (!stays && (old === null || isUndone)) {
-      yield* disk.remove(copy)
-      yield* appendSynced(disk, copy, yield* disk.read(name))
-    }
-    if (isUndone) {
-      yield* Effect.annotateLogs(Effect.logWarning(undoneMessage), { room: sleeper.room, events: lost, file: copy })
-    }
-    if (!stays) yield* disk.remove(name)
-    return stays
-  })
 
 /** The copy to keep before an expired room's end replaces its file: the one that came with the end, or else that file. */
 const copyFor = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, end: File, before?: Scanning.Files) {
@@ -60,7 +43,7 @@ const supersedes = (game: AnyGame, { sleeper, state }: File, copy: ExpiredFiles.
   sleeper.seq > copy.seq && sleeper.why !== "expired" && (state === null || !Expiry.isExpiring(game, state))
 
 export const open = Effect.fnUntraced(
-  function*(disk: Disk, game: AnyGame, outranks: Outranks, journal: JournalService["found"]) {
+  function*(disk: Disk, game: AnyGame, outranks: Outranks, journal: JournalService["found"], keep: Keep = usualKeep) {
     const clock = yield* Effect.clock
     const journaled = [...journal.rooms, ...journal.ends].map(({ room }) => room)
     const { files, names, ...found } = yield* Scanning.scan(
@@ -73,7 +56,6 @@ export const open = Effect.fnUntraced(
     for (const { sleeper } of files.values()) if (sleeper !== null) index.set(sleeper)
     const waiting = Waiting.make(game, index, journal.unmigrated ?? [])
     const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
-    const retire = retiring(disk, game)
     const expired = yield* ExpiredFiles.open(disk, game, names)
     let number = found.lastNumber
 
@@ -90,15 +72,16 @@ export const open = Effect.fnUntraced(
       const copy = isExpiry ? yield* copyFor(disk, game, file, before) : null
       if (copy !== null) yield* expired.keep(copy)
       if (!wins(sleeper, before?.sleeper)) return
+      if (before !== undefined) yield* RetiredFiles.keep(disk, game, before, file)
       const { bytes } = isExpiry ? SleeperFile.ofEnd(sleeper) : file
       const { name } = SleeperFile.named(key, sleeper.version, ++number)
       yield* Effect.tapError(appendSynced(disk, name, bytes), () => Effect.ignore(disk.remove(name)))
       const others = before?.others ?? []
       files.set(key, { sleeper, name, others })
       if (wins(sleeper, index.get(sleeper.room))) index.set(sleeper)
-      if (before !== undefined && (yield* retire(before, file))) {
+      if (before !== undefined && RetiredFiles.stays(before, file)) {
         files.set(key, { sleeper, name, others: [...others, before.name] })
-      }
+      } else if (before !== undefined) yield* disk.remove(before.name)
       const kept = expired.find(sleeper)
       if (kept !== undefined && supersedes(game, file, kept)) yield* expired.remove(kept)
     })
@@ -163,6 +146,7 @@ export const open = Effect.fnUntraced(
         const wallMs = clock.unsafeCurrentTimeMillis()
         for (const copy of expired.outdated(wallMs)) yield* withFiles(copy.room, () => expired.remove(copy))
         for (const sleeper of index.forgotten(wallMs)) yield* withFiles(sleeper.room, (key) => forget(sleeper, key))
+        yield* RetiredFiles.trim(disk, keep)
       })
     }
   }

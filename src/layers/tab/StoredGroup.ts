@@ -11,6 +11,9 @@ import { type Change, endOf, numbered, put, removeAll, type Store } from "./Stor
 
 const empty = fresh(initial([]))
 
+/** The latest logs that another history has replaced are kept, each as one entry. They go with the tab's slot. */
+const undone = { prefix: "raft-undone/", max: 3 }
+
 const orFail = Effect.mapError(({ message }: Error) => new RaftStorageError({ reason: "io", detail: message }))
 
 /** Without the copy, the whole buffer behind the data would be stored. */
@@ -65,6 +68,13 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
   }
 
   return {
+    setAside: Effect.gen(function*() {
+      const older = (yield* orFail(store.read(undone.prefix))).map(([key]) => key)
+      const key = numbered(undone.prefix, Number(older.at(-1)?.slice(undone.prefix.length) ?? 0) + 1)
+      const excess = older.slice(0, 1 - undone.max).map(removeAll)
+      yield* orFail(store.write([...excess, put(key, { root, ...yield* read })], true))
+      return { place: `${key} in the browser's storage`, remove: orFail(store.write([removeAll(key)], false)) }
+    }),
     earlier: Effect.map(orFail(store.read(`raft/${game.name}/`)), (all) =>
       all.flatMap(([key]) => {
         const [, from, version] = /^(raft\/.+\/(\d+)\/\d+\/)group$/.exec(key) ?? []

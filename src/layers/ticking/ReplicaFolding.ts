@@ -23,6 +23,7 @@ import * as Supervision from "../faults/Supervision.ts"
 import { handleEach, queued } from "../queues/HandleEach.ts"
 import * as Desyncs from "./Desyncs.ts"
 import * as Following from "./Following.ts"
+import * as HostChanges from "./HostChanges.ts"
 import * as ReplicaJournal from "./ReplicaJournal.ts"
 import * as RoomEnds from "./RoomEnds.ts"
 import { ShownRooms } from "./ShownRooms.ts"
@@ -69,7 +70,12 @@ export const layer = Layer.scopedContext(
 
     const notify = yield* queued("host change notices", noticesMax)
     const interregna = new Interregna((change) =>
-      notify(Effect.delay(notices.offer({ _tag: "host-changed", change }), noticeDelayMs))
+      notify(
+        Effect.delay(
+          Effect.suspend(() => notices.offer({ _tag: "host-changed", change: checked(change) })),
+          noticeDelayMs
+        )
+      )
     )
     const reached = new Reached()
     const folded: Following.Dependencies["restored"] = (state, reign) => {
@@ -95,6 +101,8 @@ export const layer = Layer.scopedContext(
       ended: yield* RoomEnds.make(notices)
     }, applier)
     const { rooms } = folding
+    const lossesTold = (): number => folding.counters.lossesTold + undone.counters.storedLosses
+    const checked = yield* HostChanges.checking(lossesTold)
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
     const stored = yield* ReplicaJournal.make(folding, undone)
     const desyncs = yield* Desyncs.make(rooms)
@@ -144,11 +152,7 @@ export const layer = Layer.scopedContext(
       notices: Stream.fromPubSub(notices),
       trouble: () => desyncs.trouble() ?? stored.trouble(),
       reigns: Effect.sync(() => interregna.statuses),
-      counters: Effect.sync(() => ({
-        framesFenced,
-        ...folding.counters,
-        lossesTold: folding.counters.lossesTold + undone.counters.storedLosses
-      }))
+      counters: Effect.sync(() => ({ framesFenced, ...folding.counters, lossesTold: lossesTold() }))
     }
     const ordering: RoomOrderingService = {
       store: rooms,

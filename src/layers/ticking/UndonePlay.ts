@@ -47,6 +47,9 @@ export const make = Effect.fnUntraced(
       stored: ({ state, wasAcknowledged }: Replaced, snapshot: RoomState, reign: ReignRef): void => {
         const { room, seed } = snapshot
         const lost = Losses.lost(game, state, snapshot, reign)
+        if (!wasAcknowledged && Losses.dropsMoves(snapshot, state)) {
+          return log(Effect.logWarning(droppedMessage), state, lost, seed)
+        }
         // Most crashes of a host leave a tick or two that nobody saw, which are not worth a replay.
         if (!wasAcknowledged) return log(Effect.logInfo(droppedMessage), state, lost, lost.ticks > 2 ? seed : null)
         counters.storedLosses++

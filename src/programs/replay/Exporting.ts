@@ -64,7 +64,12 @@ interface Row {
 }
 
 const rowsOf = ({ logs, recordings }: Effect.Effect.Success<ReturnType<typeof kept>>): ReadonlyArray<Row> =>
-  [...recordings, ...logs.map((log): Row => ({ ...log, note: "aside", advice: howToContinue(log) }))]
+  [
+    ...recordings,
+    ...logs.map((log): Row =>
+      log.isUndone ? { ...log, note: "undone" } : { ...log, note: "aside", advice: howToContinue(log) }
+    )
+  ]
     .sort((a, b) => b.atMs - a.atMs)
 
 const columns: ReadonlyArray<Table.Column<Row>> = [
@@ -119,7 +124,8 @@ export const exportOne = Command.make(
         const log = logs.findLast(({ id }) => wanted === null || wanted === id)
         if (log !== undefined) {
           return yield* new Files.ReplayError({
-            detail: `${log.id} is the log of a committed game and cannot be exported. You can ${howToContinue(log)}.`
+            detail: `${log.id} is the log of a committed game and cannot be exported. `
+              + (log.isUndone ? "Another history has replaced it." : `You can ${howToContinue(log)}.`)
           })
         }
         return yield* new Files.ReplayError({

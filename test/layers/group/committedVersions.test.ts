@@ -1,8 +1,9 @@
 /** A committed game's stored log is only ever applied with the rules and the format that it was written with. */
 import { Context, Effect, Either, Layer, Logger, Schedule, Schema } from "effect"
 import * as Fs from "node:fs"
+import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { assert, describe, it } from "vitest"
+import { assert, describe, it, onTestFinished } from "vitest"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../../src/core/raft/Entry.ts"
 import { type AnyGame, define } from "../../../src/games/Game.ts"
@@ -227,3 +228,29 @@ it("an identity from a newer release is refused and left untouched", () =>
     assert.match((await Effect.runPromise(Effect.flip(start))).detail, /identity\.json has format 2.* Upgrade hostless/)
     assert.strictEqual(Fs.readFileSync(path, "utf8"), `{"hostless":2}`)
   }))
+
+describe("a log that another history replaces", () => {
+  it("is kept whole, never returns, and is subject to retention", async () => {
+    const directory = Fs.mkdtempSync(join(tmpdir(), "hostless-test-"))
+    onTestFinished(() => Fs.rmSync(directory, { recursive: true }))
+    const game = taps(1, 1)
+    const stored = await store(directory, game, { node: idOf(1), wishes: [] })
+    const using = <A, E>(at: string, use: (storage: RaftGroupStorage["Type"]) => Effect.Effect<A, E>) =>
+      Effect.runPromise(Effect.provide(Effect.flatMap(RaftGroupStorage, use), storageOf(at, game)))
+    const next = { group: GroupId.make("bbbbbbbbbbbbbbbb"), welcomedAt: 3 }
+    const { place } = await using(
+      directory,
+      (one) => Effect.zipLeft(one.setAside!, one.begin(next, fresh(initial([]))))
+    )
+
+    const copy = await using(place, ({ last }) => Effect.flatMap(last, (found) => found!.storage.load))
+    assert.deepStrictEqual([copy!.hardState, copy!.entries.length], [stored.hardState, stored.entries.length])
+    Fs.rmSync(join(directory, "group.json"))
+    assert.isNull(await using(directory, ({ last }) => last))
+    const [listed] = await Effect.runPromise(AsideRetention.list(directory))
+    const later = { ...taps(2, 1), migrations: { 1: (total: number) => total } }
+    assert.deepStrictEqual([listed!.path, AsideRetention.isMigratable(later, listed!)], [place, false])
+    await Effect.runPromise(Effect.scoped(AsideRetention.retain(directory, { bytes: 1 }, later)))
+    assert.isEmpty(Fs.readdirSync(join(directory, "aside")))
+  })
+})

@@ -33,8 +33,11 @@ inline startNodes() {
 }
 
 /* Describes a step in a counterexample. */
-#define say(step) printf("epoch %d: node %d ", e, n); printf(step); printf("\n")
+#ifndef UNIT
+#define UNIT "epoch"
+#endif
+#define say(step) printf(UNIT); printf(" %d: node %d ", e, n); printf(step); printf("\n")
 
 /* Scratch variables, which are not part of the state. A counterexample is named after one of the second line. */
 hidden int i, j, seen, unfenced;
-hidden int twoHosts, lostEvent, emptyVoter, successorBehind;
+hidden int twoHosts, lostEvent, emptyVoter, successorBehind, onlyCopy;

@@ -1,6 +1,7 @@
 /*
- * The majority protocol of one room: elections, the sync, replication, changes of members, handovers, crashes and lost
- * logs. docs/architecture/promises.md explains the abstractions and maps each rule to its function.
+ * The majority protocol of one room: elections, the sync, replication, changes of members, handovers, clean stops,
+ * crashes, power cuts and lost logs. docs/architecture/promises.md explains the abstractions and maps each rule to
+ * its function.
  *
  * A log is a bit mask of events. An epoch has up to two: the first, which its host orders when the sync ends, and a move.
  * Later events have higher bits, so the newer of two logs is the larger number.
@@ -17,6 +18,14 @@
 #ifndef FAULTS
 #define FAULTS 1
 #endif
+/* Whether nodes lose power, which they then do any number of times. */
+#ifndef POWER_CUTS
+#define POWER_CUTS 0
+#endif
+/* Whether the nodes are durable servers, whose voters no operator changes. */
+#ifndef SERVERS
+#define SERVERS 0
+#endif
 
 /* The safety rules. -DWITHOUT=NAME removes one. */
 #define FENCING             1  /* A node applies no event of an epoch below the one that it has accepted. */
@@ -31,6 +40,10 @@
 #define VOTER_HOLDS_LOG     10 /* A node becomes a voter only once it holds that event. */
 #define OFFER_IS_FINAL      11 /* A host never resumes an epoch that it has offered to another node. */
 #define REMOVED_MEMBER      12 /* Half of the members suffice in a sync only with the last node that was removed. */
+#define MOVES_ON_DISK       13 /* A node flushes a move to its disk before it reports storing it... */
+#define SKIPS_ON_DISK       14 /* ...and an epoch's first event too, if its log lacks the epoch before. */
+#define KEEPS_VOTE          15 /* A server that stops remains a voter. */
+#define THREE_REMAIN        16 /* An absent server is removed only if three voters remain. */
 
 mtype = { syncing, ordering, offered }
 
@@ -60,10 +73,14 @@ byte stored[NODES];
 byte forgot;
 
 byte offer; /* The log with which the latest epoch was offered, or 0. */
+byte resigned; /* The servers that gave up their vote when they stopped. */
 byte moves, faults;
 
 #define firstOf(x)  (1 << 2 * (x))
 #define moveOf(x)   (2 << 2 * (x))
+#define allMoves    170
+/* A power cut may cost an epoch's first event, which stands for its ticks too. */
+#define promised    (POWER_CUTS -> allMoves : 255)
 #define hasBegun(x) (epoch[x].log & firstOf(x))
 #define hosts(at)   (epoch[e].host == n && epoch[e].stage == at)
 /* The host's log with k events of its own epoch. For k = 0, this is the log that it continues. */
@@ -75,7 +92,7 @@ byte moves, faults;
 inline checkNothingLost() {
   seen = 0;
   for (i : 0 .. EPOCHS - 1) {
-    lostEvent = hasBegun(i) && seen & ~epoch[i].log;
+    lostEvent = hasBegun(i) && seen & promised & ~epoch[i].log;
     assert(!lostEvent);
     seen = seen | epoch[i].acknowledged
   }
@@ -95,10 +112,16 @@ inline checkOneHost() {
 /* A new voter holds everything that earlier hosts acknowledged, unless its disk has lost it again. */
 inline checkNewVoter() {
   for (i : 0 .. e - 1) {
-    emptyVoter = has(voters & ~forgot, n) && epoch[i].acknowledged & ~stored[n];
+    emptyVoter = has(voters & ~forgot, n) && epoch[i].acknowledged & promised & ~stored[n];
     assert(!emptyVoter)
   }
   skip
+}
+
+/* Servers never acknowledge a move that only one disk holds. */
+inline checkCopies() {
+  onlyCopy = SERVERS && epoch[e].acknowledged & moveOf(e) && count(epoch[e].held[2]) < 2;
+  assert(!onlyCopy)
 }
 
 /* A handover drops no event, whether or not it was acknowledged. */
@@ -198,6 +221,7 @@ inline store(k) {
       epoch[e].held[i] = epoch[e].held[i] | only(n);
       epoch[e].acknowledged = epoch[e].acknowledged | (isSafe(i) -> upTo(i) : 0)
     }
+    checkCopies();
     checkNothingLost()
   :: else
   fi
@@ -209,6 +233,7 @@ inline store(k) {
 #define mayChange (e == latest && e < EPOCHS - 1 && epoch[e].stage && epoch[e].stage != offered && epoch[e].host != n \
   && (count(voters ^ only(n) ^ epoch[e].members) == 1 || !rule(ONE_AT_A_TIME)) \
   && (isMajority(epoch[e].held[1], epoch[e].members) || !rule(PREVIOUS_CHANGE)) \
+  && (!SERVERS || !has(voters & ~resigned, n) || count(voters) > 3 || !rule(THREE_REMAIN)) \
   && (has(voters | epoch[e].held[1], n) || !rule(VOTER_HOLDS_LOG)))
 inline change() {
   say("is added or removed");
@@ -238,7 +263,26 @@ inline takeOver() {
   fi
 }
 
+/* A host that stops offers its role first. The server may start again at any time. */
+inline stop() {
+  say("stops cleanly");
+  offer = (hosts(ordering) && e == latest && e < EPOCHS - 1 -> epoch[e].log : offer);
+  stopHosting();
+  resigned = (rule(KEEPS_VOTE) -> resigned : resigned | only(n))
+}
+
 /* ---------------------------------------------------------------- crashes */
+
+/* A power cut removes any tail of a log in which no event had to be flushed. The node cannot tell. */
+#define tail(k) (stored[n] & ~((firstOf(e) << (k)) - 1))
+#define mayLoseTail(k) (POWER_CUTS && e + k > 0 && stored[n] & firstOf(e) << (k) \
+  && (!(tail(k) & allMoves) || !rule(MOVES_ON_DISK)) \
+  && (!((tail(k) & ~allMoves) >> 2 & ~stored[n]) || !rule(SKIPS_ON_DISK)))
+inline loseTail(k) {
+  printf("epoch %d: node %d loses power, and keeps %d events of this epoch\n", e, n, k);
+  stopHosting();
+  stored[n] = stored[n] & ~tail(k)
+}
 
 /* A crash costs a follower nothing. A node that never returns simply takes no more steps. */
 inline crash() {
@@ -276,6 +320,9 @@ proctype node() {
   :: d_step { hosts(offered) && !rule(OFFER_IS_FINAL) -> say("resumes"); epoch[e].stage = ordering }
   :: d_step { epoch[e].stage && epoch[e].host == n && faults < FAULTS -> crash() }
   :: d_step { accepted[n] == e && stored[n] && faults < FAULTS -> loseLog() }
+  :: d_step { mayLoseTail(0) -> loseTail(0) }
+  :: d_step { mayLoseTail(1) -> loseTail(1) }
+  :: d_step { SERVERS && accepted[n] == e -> stop() }
   od
 }
 

@@ -71,5 +71,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     ],
     scenario: { way: "runners", title: "a standby takes over a move that is not stored" },
     caughtBy: /^early:/
+  },
+  {
+    lacks: "keeping three voters",
+    edits: [edit("core/group/Changes.ts", "voters.length <= votersKept", "false")],
+    scenario: { rule: "the third voter is not removed, however long it is absent" },
+    caughtBy: /^removed:/
   }
 ]

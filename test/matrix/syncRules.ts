@@ -1,6 +1,7 @@
-/** Single rules about syncs, in states that a story seldom arranges. Each throws its finding. */
+/** Single rules about durability, in states that a story seldom arranges. Each throws its finding. */
 import { Effect } from "effect"
 import assert from "node:assert/strict"
+import * as Changes from "../../src/core/group/Changes.ts"
 import { WriteAhead } from "../../src/core/journal/WriteAhead.ts"
 import * as Room from "../../src/core/Room.ts"
 import { emit } from "../../src/games/index.ts"
@@ -31,6 +32,13 @@ const syncsOf = (drafts: ReadonlyArray<Room.Draft | null>, changes?: Rules): Rea
 }
 
 export const rules = {
+  "the third voter is not removed, however long it is absent": (): void => {
+    const voters = [0, 1, 2].map(peerIdOf)
+    const absences = new Map([[voters[2]!, { how: "silent", forMs: 60_000 } as const]])
+    const situation = { self: voters[0]!, voters, learners: [], asks: new Map(), absences, hasCaughtUp: () => true }
+    assert.equal(Changes.next(situation, 10_000), null, "removed: the third voter")
+  },
+
   "only events with consequences wait for a sync": (): void => {
     const move: Room.Draft = { _tag: "actions", by: "Sam", actions: [{ move: "a", deadlineMs: 400 }] }
     const quiet: Rules = { onDeadline: (state) => state }

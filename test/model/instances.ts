@@ -4,6 +4,12 @@ import type { Bounds } from "./spin.ts"
 export const small: Bounds = { NODES: 3, FOUNDERS: 3, EPOCHS: 3, MOVES: 1, FAULTS: 1 }
 export const large: Bounds = { ...small, NODES: 4 }
 export const longer: Bounds = { ...small, EPOCHS: 4, FAULTS: 0 }
+export const powerCuts: Bounds = { ...small, POWER_CUTS: 1 }
+export const longerPowerCuts: Bounds = { ...longer, POWER_CUTS: 1 }
+export const servers: Bounds = { ...large, FAULTS: 0, SERVERS: 1 }
+export const founding: Bounds = { ...small, model: "founding" }
+export const rivals: Bounds = { ...founding, OPERATOR: 1 }
+export const fiveFounders: Bounds = { ...founding, NODES: 5, EPOCHS: 2, FAULTS: 2 }
 
 export interface Rule {
   /** The assertion that fails without the rule. */
@@ -14,6 +20,7 @@ export interface Rule {
 }
 
 const rule = (breaks: string, mutant: string, within = small): Rule => ({ breaks, within, mutant })
+const threeServers: Bounds = { ...small, FAULTS: 0, SERVERS: 1 }
 const faultless: Bounds = { ...large, FAULTS: 0 }
 
 export const rules: Readonly<Record<string, Rule>> = {
@@ -32,5 +39,12 @@ export const rules: Readonly<Record<string, Rule>> = {
   PREVIOUS_CHANGE: rule("twoHosts", "waiting until the previous change of members is on a majority", faultless),
   VOTER_HOLDS_LOG: rule("emptyVoter", "giving a vote only to a node that holds the log", faultless),
   OFFER_IS_FINAL: rule("successorBehind", "never resuming an epoch that was offered"),
-  REMOVED_MEMBER: rule("lostEvent", "asking the last removed member when half of the logs are lost")
+  REMOVED_MEMBER: rule("lostEvent", "asking the last removed member when half of the logs are lost"),
+  MOVES_ON_DISK: rule("lostEvent", "syncing an action before it is acknowledged", powerCuts),
+  SKIPS_ON_DISK: rule("lostEvent", "syncing a skipped epoch", longerPowerCuts),
+  KEEPS_VOTE: rule("onlyCopy", "keeping a stopped server's vote", threeServers),
+  THREE_REMAIN: rule("onlyCopy", "keeping three voters", threeServers),
+  FOUND_BY_MAJORITY: rule("twoClusters", "a majority for founding", founding),
+  PLAY_NEVER_YIELDS: rule("discardedPlay", "keeping a cluster that has play", rivals),
+  YIELD_AFTER_PAUSE: rule("discardedPlay", "pausing before a cluster yields", rivals)
 }

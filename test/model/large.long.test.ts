@@ -1,13 +1,13 @@
-/** The large instances of the majority protocol's model. */
+/** The large instances of the models. */
 import { assert, test } from "vitest"
-import { large, longer } from "./instances.ts"
+import { fiveFounders, large, longer, longerPowerCuts, powerCuts, rivals, servers } from "./instances.ts"
 import { check, isMissing } from "./spin.ts"
 
-test.skipIf(isMissing).each([large, longer])(
-  "with $NODES nodes and $EPOCHS epochs, there is one host and nothing acknowledged is lost",
+test.skipIf(isMissing).each([large, longer, powerCuts, longerPowerCuts, servers, rivals, fiveFounders])(
+  "within %j, there is one host and nothing acknowledged is lost",
   async (bounds) => {
     const { states, trail, violated } = await check(bounds, { optimise: true })
     assert.isNull(violated, trail)
-    assert.isAbove(states, 100_000, "the model has stopped taking steps")
+    assert.isAbove(states, bounds.model === "founding" ? 1_000 : 100_000, "the model has stopped taking steps")
   }
 )

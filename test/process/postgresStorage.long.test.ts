@@ -71,6 +71,18 @@ const takeOver = async ({ commit, registry }: ClusterStorage["Type"]): Promise<E
 const bouncerAt = ["/usr/sbin/pgbouncer", "pgbouncer"].find((path) => spawnSync(path, ["--version"]).status === 0)
 
 describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is installed)", () => {
+  test("commits its journal synchronously, even if the database's default is not to", async () => {
+    const { url } = await postgres()
+    const sql = await session(url)
+    await sql(
+      `DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET synchronous_commit = off', current_database()); END $$`
+    )
+    const storage = await open(url)
+    const epoch = await takeOver(storage)
+    await sql("ALTER TABLE hostless_journal ADD CHECK (current_setting('synchronous_commit') = 'on')")
+    assert.isTrue(await works(storage.append(group, [row(epoch, 1)])))
+  })
+
   test("never stores a row of an old epoch after a takeover by any release, whatever the default isolation", async () => {
     const { url } = await postgres()
     const sql = await session(url)

@@ -30,6 +30,11 @@ for (const mode of [{ quorum: true, preempt: false }, { election: "raft" }] as c
       assert.strictEqual(fired.get("join"), 2)
     })
 
+    it("play resumes after most disks have been full", () => {
+      const faults = [1, 2].map((slot) => at(2_000, { kind: "full-disk", slot, forMs: 4_100 }))
+      assert.isNull(run(3, 6_200, faults).violation)
+    })
+
     it("the loss is reported when two copies of a node have each played with another member", () => {
       const { hadImpersonation, violation } = run(3, 9_000, [
         at(1_500, { kind: "cloned-dir", slot: 2, side: [0], forMs: 3_500 })

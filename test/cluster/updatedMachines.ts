@@ -19,7 +19,8 @@ import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, idOf } from "./cluster.ts"
 import { tallyAt, tallyOf } from "./tally.ts"
 
-const modes = { bully: {}, quorum: { settings: { quorum: true } }, raft: { election: "raft" } } as const
+const settings = { quorum: true, membership: "automatic" } as const
+const modes = { bully: {}, quorum: { settings }, raft: { election: "raft", settings } } as const
 type Mode = keyof typeof modes
 export const [v1, v2, v3] = [tallyOf(), tallyAt(2), tallyAt(3)]
 

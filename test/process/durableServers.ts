@@ -1,4 +1,5 @@
 /** Three real servers with the command line of docs/servers.md. They find each other only through `--peer`. */
+import { readFileSync, symlinkSync, unlinkSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, onTestFinished } from "vitest"
@@ -24,6 +25,15 @@ export const patiently = { timeoutMs: 90_000 }
 
 export const threeServers = (kind: keyof typeof flags) => {
   const file = join(projectWith({ "game.mjs": rules(kind === "committed" ? kind : "tick") }), "game.mjs")
+  /** A program refuses a project that has another release installed. */
+  const fileFor = (launcher?: Launcher): string => {
+    if (launcher === undefined) return file
+    const project = projectWith({ "game.mjs": readFileSync(file, "utf8") })
+    const installed = join(project, "node_modules", "hostless")
+    unlinkSync(installed)
+    symlinkSync(join(launcher[1]!, "../.."), installed)
+    return join(project, "game.mjs")
+  }
   const lan = new Lan()
   const machines = new Map([..."ABC"].map((name) => [name, { ip: lan.nextAddress(), disk: temporaryDirectory() }]))
   const nodes: Record<string, RealNode> = {}
@@ -34,7 +44,7 @@ export const threeServers = (kind: keyof typeof flags) => {
     const args = [
       ...`serve --name ${name} --ip ${ip} --http-port 0 --cluster ${lan.cluster}`.split(" "),
       ...`--discovery-port ${new Lan().discoveryPort} --control-port 50010`.split(" "),
-      ...Object.entries({ "--game": file, "--data-dir": disk }).flat(),
+      ...Object.entries({ "--game": fileFor(launcher), "--data-dir": disk }).flat(),
       ...[...machines.values()].flatMap((peer) => ["--peer", peer.ip]),
       ...flags[kind]
     ]

@@ -43,6 +43,40 @@ export const stories: Record<string, Options & { tell: Story }> = {
     }
   },
 
+  "each server in turn is killed during a rolling update": {
+    tell: async ({ ledger, mode, running, world }) => {
+      for (const [at, killed] of [..."ABC"].entries()) {
+        running.release = { ...running.release, game: rulesFor(mode, { version: at + 2 }) }
+        await ledger.during(async () => {
+          for (const node of "ABC") {
+            if (node === killed) running.kill(node)
+            await running.restart(node).then(() => world.sleep(1_500))
+          }
+        })
+        await running.settle()
+        await ledger.play()
+      }
+    }
+  },
+
+  "a failed migration is corrected, and a canary is withdrawn": {
+    tell: async ({ ledger, mode, running }) => {
+      const [broken, fixed] = [{ migrations: { 1: () => null } }, {}].map((more) =>
+        rulesFor(mode, { version: 2, ...more })
+      )
+      await ledger.during(async () => {
+        await running.redeploy({ game: broken! }, ["A", "B"])
+        await running.redeploy({ game: fixed! })
+      })
+      await running.settle()
+      await ledger.play()
+      await ledger.during(async () => {
+        await running.redeploy({ game: rulesFor(mode, { version: 3 }) }, ["C"])
+        await running.redeploy({ game: fixed! }, ["C"])
+      })
+    }
+  },
+
   "each disk is replaced as soon as the previous replacement votes": {
     tell: async (stage) => {
       const [{ ledger, running }, { list, until, votes }] = [stage, operatorOf(stage)]

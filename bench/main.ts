@@ -1,6 +1,7 @@
 /** The studies that `npm run bench` runs. Each answers one design question. */
 import { Command } from "@effect/cli"
 import * as CommandLine from "../src/programs/CommandLine.ts"
+import * as Actions from "./Actions.ts"
 import * as Arena from "./Arena.ts"
 import * as Blackout from "./Blackout.ts"
 import * as Broker from "./Broker.ts"
@@ -30,6 +31,7 @@ const studies = Command.make("bench").pipe(
     "Benchmarks that compare the parts of hostless with alternatives. See bench/README.md."
   ),
   Command.withSubcommands([
+    Actions.command,
     Arena.command,
     Blackout.command,
     Broker.command,

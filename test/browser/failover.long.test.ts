@@ -80,6 +80,22 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
     assert.strictEqual((await known(page, ({ inputs }) => inputs))!.disputed, 0)
   })
 
+  it("a new tab reports that the play of a crashed tab was lost", async () => {
+    const net = lan()
+    const options = { bots: 0, address: net.nextAddress(), httpPort: net.discoveryPort, env: relaxed() }
+    const [first] = await net.startAll(1, options)
+    const { page } = await play(first!.page, "Mia")
+    await until(page, ({ view }) => view!.clock > 120)
+    await page.waitForTimeout(300)
+    const session = await page.context().newCDPSession(page)
+    await Promise.race([page.waitForEvent("crash"), session.send("Page.crash").catch(() => {})])
+    await first!.kill()
+    const [second] = await net.startAll(1, options)
+    const again = await page.context().newPage()
+    await again.goto(second!.page)
+    await Promise.all([until(again, ({ banner }) => banner?.includes("undone")), join(again, "Mia")])
+  })
+
   const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
   it.each(refuges)(
     "a page of the killed node moves to another %s, keeps its seat and shows the host change",

@@ -231,6 +231,7 @@ export class RealNode extends Run {
 }
 
 export interface StartOptions {
+  readonly httpPort?: number
   /** Default: a node that plays Gather. */
   readonly command?: ReadonlyArray<string>
   readonly launcher?: Launcher
@@ -281,7 +282,7 @@ export class Lan {
       [
         ...(options.command ?? ["play", "gather", "--headless", "--bots", String(options.bots ?? 1)]),
         "--http-port",
-        "0",
+        String(options.httpPort ?? 0),
         ...this.whereabouts(name, address, options),
         ...(options.args ?? [])
       ],

@@ -36,9 +36,9 @@ export const observerOf = (
   const exactness = new Map([old, next ?? old].map((game) => [game.version, new ExactnessOracle(game, world)]))
   const upgrades = next === undefined
     ? null
-    : new UpgradeOracle({ ...rulesOf(settings), fail, old, next, silenced: () => injector().silenced })
+    : new UpgradeOracle({ ...rulesOf(settings), fail, old, next, oracles, silenced: () => injector().silenced })
   const events = new EventOracle(world)
-  const journals = new JournalOracle(world)
+  const journals = new JournalOracle(world, oracles.syncs)
   const { tickRate } = settings.game
   const undone = new UndoneOracle({ ...world, tickRate, mustStoredWin: settings.script !== undefined })
   const observer: ClusterObserver = {

@@ -169,7 +169,7 @@ export class SimulatedCluster {
   wipe(index: number): boolean {
     const slot = this.slots[index]!
     if (slot.disk === null || !this.crash(index, true)) return false
-    slot.disk.wasHarmed = this.hasWiped = true
+    slot.disk.isWiped = this.hasWiped = true
     slot.disk = null
     return true
   }
@@ -190,7 +190,7 @@ export class SimulatedCluster {
   join(index: number): boolean {
     const slot = this.slots[index]!
     if (!slot.isVacant || hasProcess(slot)) return false
-    if (slot.disk !== null) slot.disk.wasHarmed = this.hasWiped = true
+    if (slot.disk !== null) slot.disk.isWiped = this.hasWiped = true
     slot.disk = null
     slot.isVacant = false
     this.start(index)

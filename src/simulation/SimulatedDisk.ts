@@ -4,6 +4,7 @@
  */
 import { Duration, Effect, Layer } from "effect"
 import * as RaftGroupStorageMemory from "../layers/group/RaftGroupStorageMemory.ts"
+import { wholeName } from "../layers/journal/Disk.ts"
 import * as JournalMemory from "../layers/journal/JournalMemory.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { Reign } from "../protocol/Reign.ts"
@@ -56,6 +57,9 @@ export class SimulatedDisk {
   wasHarmed = false
   lostUnsynced = false
   wasSlow = false
+  /** Set once the data directory has been deleted. */
+  isWiped = false
+  private isCorrupt = false
 
   constructor(readonly peerId: PeerId, private readonly chance: Chance, readonly sync: "100ms" | "ack" | null) {}
 
@@ -75,13 +79,18 @@ export class SimulatedDisk {
     const at = this.chance.below(writes.length - 2)
     const bytes = writes[at] = how === "lost" ? new Uint8Array(0) : Uint8Array.from(writes[at]!)
     if (bytes.length > 0) bytes[this.chance.below(bytes.length)]! ^= 1 << this.chance.below(8)
-    this.wasHarmed = true
+    this.wasHarmed = this.isCorrupt = true
+  }
+
+  /** Whether the disk may lack synced data now. A journal that has resumed after a failed write lacks none. */
+  get isDamaged(): boolean {
+    return this.isWiped || this.isCorrupt || (this.wasHarmed && !this.files.files.has(wholeName))
   }
 
   /** Resets the flags once the oracles have checked the recovered journal. */
   looked(): void {
     this.wasSlow = this.isHung
-    this.wasHarmed = this.lostUnsynced = false
+    this.wasHarmed = this.isCorrupt = this.lostUnsynced = false
   }
 
   /** A disk image: another disk with the same contents, including the node's id. */

@@ -1,6 +1,6 @@
 /**
  * Checks that a restarted node recovers everything that its clients saw, unless its disk failed, and that a damaged
- * journal is detected.
+ * journal is detected. A power cut may cost only what there was no time to sync.
  */
 import * as Room from "../../core/Room.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
@@ -8,25 +8,28 @@ import type { JournalService } from "../../services/Journal.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import { shownOf, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"
+import type { Syncs } from "./Syncs.ts"
 import type { World } from "./World.ts"
 
 export class JournalOracle {
   /** Each node's last process that got as far as loading its rooms. */
   private readonly last = new Map<PeerId, SimulatedNode>()
 
-  constructor(private readonly world: Pick<World, "fail" | "quorum">) {}
+  constructor(private readonly world: Pick<World, "fail" | "quorum">, private readonly syncs: Syncs) {}
 
   readonly restored = (node: SimulatedNode, { found, trouble }: JournalService): void => {
     const { disk, name, peerId } = node
     if (disk === null || disk.sync === null) return
     const before = this.last.get(peerId)
     this.last.set(peerId, node)
-    const [shown, folded] = before === undefined ? [null, null] : [shownOf(before), stateOf(before)]
+    const [latest, folded] = before === undefined ? [null, null] : [shownOf(before), stateOf(before)]
+    const synced = this.syncs.of(disk)
+    const shown = !disk.lostUnsynced ? latest : synced?.node === before ? synced?.shown ?? null : null
     const state = found.rooms.find(({ room }) => room === mainRoom)
     const wasImpatient = disk.sync !== "ack" && !this.world.quorum && (disk.wasSlow || before?.lastStop !== null)
     // Only the old rules can apply the last events of a node that did not stop cleanly.
     const isUnfinished = before !== undefined && before.game.version !== node.game.version && !before.hasStoppedCleanly
-    const isExcused = isUnfinished || wasImpatient || disk.lostUnsynced || (disk.wasHarmed && !found.isWhole)
+    const isExcused = isUnfinished || wasImpatient || (disk.wasHarmed && !found.isWhole)
     if (trouble()?.what !== "stopped") disk.looked()
     // A room that ended, or whose log was replaced by another, need not be recovered.
     if (isExcused || shown === null || folded === null || folded.ended) return

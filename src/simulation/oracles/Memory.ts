@@ -1,19 +1,22 @@
 /**
- * Tracks, with a quorum, the last time at which shown states may legitimately have been forgotten. Without journals,
- * logs live in memory, so earlier states may be lost once a majority of a reign's members have restarted (see
- * docs/guarantees). A stored committed log forgets nothing, and neither does a journal on a healthy disk. A journal
- * that does not wait for syncs can lose data in a power cut without noticing.
+ * Tracks, with a quorum, which shown states docs/guarantees.md allows to be forgotten.
+ * - All so far, once a majority of a reign's members lack their data at the same time. Without journals, a restart does
+ *   that. A wiped member counts until a reign no longer lists it.
+ * - After a power cut, those that a member had no time to sync, unless they have an action or an effect.
  */
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare, type Reign, type ReignRef } from "../../protocol/Reign.ts"
 import type { Standing } from "../../services/Election.ts"
 import { keyOf, type Known, shownOf } from "./Known.ts"
+import type { Syncs } from "./Syncs.ts"
 
 interface Line {
   /** The newest reign of this line that had a host. */
   reign: Reign
   forgottenAtMs: number
+  /** The end of each period that a power cut has reached, by its start. */
+  readonly unsynced: Map<number, number>
 }
 
 export class Memory {
@@ -26,6 +29,7 @@ export class Memory {
 
   constructor(
     private readonly known: ReadonlyMap<PeerId, Known>,
+    private readonly syncs: Syncs,
     private readonly world: {
       readonly isCommitted: boolean
       readonly isKept: boolean
@@ -36,7 +40,7 @@ export class Memory {
   stood({ reign, role }: Standing): void {
     if (role !== "host" || reign === null) return
     const line = this.lines.get(keyOf(reign.root))
-    if (line === undefined) this.lines.set(keyOf(reign.root), { reign, forgottenAtMs: -Infinity })
+    if (line === undefined) this.lines.set(keyOf(reign.root), { reign, forgottenAtMs: -Infinity, unsynced: new Map() })
     else if (compare(reign, line.reign) > 0) line.reign = reign
   }
 
@@ -45,7 +49,7 @@ export class Memory {
     if (isCommitted && isKept) return
     for (const [id, { node, state }] of this.known) {
       if (state !== null) this.held.add(id)
-      if (node.disk?.wasHarmed === true) this.harmed.add(id)
+      if (node.disk?.isDamaged === true) this.harmed.add(id)
       else if (shownOf(node) !== null) this.harmed.delete(id)
     }
     for (const line of this.lines.values()) {
@@ -54,16 +58,24 @@ export class Memory {
         const member = this.known.get(id)
         if (member === undefined) return false
         const { node, state } = member
-        if (node.disk?.lostUnsynced === true) line.forgottenAtMs = nowMs()
-        if (node.disk?.sync != null && !node.disk.wasHarmed && !this.harmed.has(id)) return true
+        if (node.disk?.lostUnsynced === true) line.unsynced.set(this.syncs.of(node.disk)?.atMs ?? 0, nowMs())
+        if (node.disk?.sync != null && !this.harmed.has(id)) return true
         return (node.isUp || node.state === "leaving") && (state !== null || !this.held.has(id)) && !node.forgot()
       })
-      if (remembering.length < majority(members.length)) line.forgottenAtMs = nowMs()
+      if (members.length - remembering.length >= majority(members.length)) line.forgottenAtMs = nowMs()
     }
   }
 
   /** Whether a state shown in this line at this time must still exist. */
   holds(root: ReignRef, atMs: number): boolean {
+    for (const [fromMs, toMs] of this.lines.get(keyOf(root))?.unsynced ?? []) {
+      if (atMs > fromMs && atMs <= toMs) return false
+    }
+    return this.holdsSynced(root, atMs)
+  }
+
+  /** The same for an action or an effect, which is synced before it is shown. */
+  holdsSynced(root: ReignRef, atMs: number): boolean {
     return atMs > (this.lines.get(keyOf(root))?.forgottenAtMs ?? -Infinity)
   }
 }

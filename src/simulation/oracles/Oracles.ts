@@ -20,6 +20,8 @@ import { Memory } from "./Memory.ts"
 import { OrderOracle } from "./Order.ts"
 import { ReignOracle } from "./Reigns.ts"
 import { ScreenOracle } from "./Screens.ts"
+import { SurvivalOracle } from "./Survival.ts"
+import { Syncs } from "./Syncs.ts"
 import { ThinScreenOracle } from "./ThinScreens.ts"
 import { WayOracle } from "./Ways.ts"
 import type { World } from "./World.ts"
@@ -29,6 +31,9 @@ const clocksEveryMs = 15
 
 export class Oracles {
   readonly known = new Map<PeerId, Known>()
+  readonly syncs = new Syncs()
+  /** Whether an operator has forced a recovery. */
+  hasRecovered = false
   readonly effects: EffectOracle
   private readonly reigns: ReignOracle
   private readonly logs: LogOracle
@@ -38,13 +43,14 @@ export class Oracles {
   private readonly thinScreens: ThinScreenOracle
   private readonly ways: WayOracle
   private readonly order: OrderOracle
+  private readonly survival: SurvivalOracle
   private readonly memory: Memory
   /** Almost always one reign per epoch. */
   private readonly reignsByEpoch = new Map<number, Array<Reign>>()
   private clocksDueAtMs = 0
 
   constructor(private readonly world: Omit<World, "known" | "alive" | "memory" | "reignsOf" | "endedRooms">) {
-    this.memory = new Memory(this.known, world)
+    this.memory = new Memory(this.known, this.syncs, world)
     const all: World = {
       ...world,
       known: this.known,
@@ -62,6 +68,7 @@ export class Oracles {
     this.thinScreens = new ThinScreenOracle(all)
     this.ways = new WayOracle(all)
     this.order = new OrderOracle(all)
+    this.survival = new SurvivalOracle(all)
   }
 
   started(node: SimulatedNode): void {
@@ -108,6 +115,7 @@ export class Oracles {
 
   /** A waiting node has accepted an operator's `hostless recover`. */
   recovered(): void {
+    this.hasRecovered = true
     this.reigns.recovered()
   }
 
@@ -154,6 +162,7 @@ export class Oracles {
     for (const known of this.known.values()) {
       if (known.node.state === "leaving" || known.node.state === "ended") known.leavesSinceMs ??= this.world.nowMs()
       if (known.node.room !== null) this.lookAt(known)
+      this.syncs.look(known.node, this.world.nowMs())
     }
     if (this.world.quorum) this.memory.look()
     if (this.world.nowMs() < this.clocksDueAtMs) return
@@ -194,6 +203,7 @@ export class Oracles {
     this.effects.shown(shown)
     if (isMissed(shown, known.shown)) return
     this.screens.shown(known, shown)
+    if (this.world.quorum) this.survival.shown(known, shown)
     known.shown = shown
     known.shownLine = known.standing?.reign?.root ?? null
     known.shownAtMs = this.world.nowMs()

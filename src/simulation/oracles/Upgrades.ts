@@ -2,10 +2,12 @@
  * Checks an upgrade of the main room: each version holds only its own states, a migration keeps the seats and converts the
  * state exactly once, and the match continues from the newest state that the old version has shown.
  */
+import { majority } from "../../core/raft/Quorum.ts"
 import * as Room from "../../core/Room.ts"
 import { firstDifferences } from "../../core/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import type { SimulatedCluster } from "../SimulatedCluster.ts"
 import type { SimulatedDisk } from "../SimulatedDisk.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
@@ -13,6 +15,7 @@ import type { SimulatedProcess } from "../SimulatedProcess.ts"
 import { BoundedMap } from "./BoundedMap.ts"
 import { keyOf, shownOf, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"
+import type { Oracles } from "./Oracles.ts"
 import type { World } from "./World.ts"
 
 const rememberedMin = 8_192
@@ -20,6 +23,13 @@ const rememberedMin = 8_192
 export interface Options extends Pick<World, "fail" | "isCommitted" | "quorum" | "silenced"> {
   readonly old: AnyGame
   readonly next: AnyGame
+  readonly oracles: Pick<Oracles, "hasRecovered" | "known">
+}
+
+/** The newest state of a match that the old version has shown, and the members at that time. */
+interface Shown {
+  readonly state: Room.RoomState
+  readonly members: ReadonlyArray<PeerId>
 }
 
 const placeOf = ({ reign, seed, seq }: Room.RoomState): string => `${seed}/${keyOf(reign)}/${seq}`
@@ -32,13 +42,14 @@ export class UpgradeOracle {
   private readonly looked = new WeakMap<SimulatedNode, Room.RoomState | null>()
   /** The last process of the old version that had the room, for each disk. */
   private readonly lastOld = new Map<SimulatedDisk | null, SimulatedNode>()
-  /** The newest state that the old version has shown, and the first migrated one that the new version has. */
-  private newest: Room.RoomState | null = null
+  /** By seed. */
+  private readonly newest = new Map<number, Shown>()
+  /** The first migrated state that the new version has shown. */
   private first: Room.RoomState | null = null
   /** The seeds of the rooms that have ended. */
   private readonly ended = new Set<number>()
-  /** Whether a node that never had the old match has been in a new one. */
-  private hasRival = false
+  /** The seeds of the games that nodes without the old match have founded, and of the rooms that followed those. */
+  private readonly rivals = new Set<number>()
 
   constructor(private readonly options: Options) {}
 
@@ -66,20 +77,35 @@ export class UpgradeOracle {
         this.looked.set(node, state)
       }
       if (shown === null) continue
-      if (isOld && (this.newest === null || !holds(this.newest, shown))) this.newest = shown
-      else if (shown.migrated !== undefined && shown.seq > shown.migrated.seq) this.played(cluster, node, shown)
+      if (isOld) this.shownByOld(node, shown)
+      else if (shown.migrated !== undefined && shown.seq > shown.migrated.seq) this.played(node, shown)
     }
   }
 
   /** Call it once the cluster has settled. */
   settled(cluster: SimulatedCluster): void {
-    const { newest } = this
-    if (newest === null || this.ended.has(newest.seed) || !this.mustSurvive(cluster, newest)) return
-    for (const node of cluster.nodes()) {
-      const state = stateOf(node)
-      if (state !== null && holds(state, newest) && state.migrated !== undefined) continue
-      this.options.fail("upgrade", `${node.name} does not continue the match that had reached ${headOf(newest)}`)
+    for (const seed of this.newest.keys()) {
+      const newest = this.ended.has(seed) ? null : this.survivor(seed)
+      if (newest === null) continue
+      for (const node of cluster.nodes()) {
+        const state = stateOf(node)
+        if (state !== null && holds(state, newest) && state.migrated !== undefined) continue
+        // A rival game excuses the loss only if it has won.
+        if (state !== null && state.seed !== seed && this.isRival(state.seed)) continue
+        this.options.fail("upgrade", `${node.name} does not continue the match that had reached ${headOf(newest)}`)
+      }
     }
+  }
+
+  private isRival(seed: number): boolean {
+    return this.rivals.has(seed) || this.oldSeeds.has(seed)
+  }
+
+  private shownByOld({ peerId }: SimulatedNode, state: Room.RoomState): void {
+    const before = this.newest.get(state.seed)
+    if (before !== undefined && Room.compareHeads(state, before.state) <= 0) return
+    const members = this.options.oracles.known.get(peerId)?.standing?.reign?.members ?? [peerId]
+    this.newest.set(state.seed, { state, members })
   }
 
   private heldByOld(node: SimulatedNode, state: Room.RoomState): void {
@@ -103,9 +129,13 @@ export class UpgradeOracle {
     if (other !== undefined) fail("upgrade", `${name} migrated ${headOf(state)} with another value of ${other.path}`)
   }
 
-  private heldByNew({ disk, name }: SimulatedNode, { migrated, predecessor, seats, seed }: Room.RoomState): void {
+  private heldByNew(
+    { disk, name, peerId }: SimulatedNode,
+    { lineage, migrated, predecessor, seats, seed }: Room.RoomState
+  ): void {
     const { fail, old } = this.options
-    this.hasRival ||= migrated === undefined && predecessor == null && !this.lastOld.has(disk)
+    const isFounder = lineage[0]!.reign.host === peerId && !this.lastOld.has(disk)
+    if (predecessor == null ? isFounder : this.isRival(predecessor.seed)) this.rivals.add(seed)
     if (migrated === undefined && this.oldSeeds.has(seed)) {
       fail("upgrade", `the new rules of ${name} got a match that was not migrated`)
     }
@@ -116,11 +146,12 @@ export class UpgradeOracle {
   }
 
   /** With a majority, the two versions never play one match side by side, so the choice must be right at once. */
-  private played(cluster: SimulatedCluster, { name }: SimulatedNode, shown: Room.RoomState): void {
+  private played({ name }: SimulatedNode, shown: Room.RoomState): void {
     const { fail, quorum } = this.options
     if (this.first?.seed !== shown.seed) this.first = shown
-    const { first, newest } = this
-    if (!quorum || newest?.seed !== shown.seed || !this.mustSurvive(cluster, newest)) return
+    const { first } = this
+    const newest = quorum ? this.survivor(shown.seed) : null
+    if (newest === null) return
     const from = shown.migrated!.seq
     if (from < newest.seq) {
       fail("upgrade", `${name} continues from event ${from}, but the old version has shown ${headOf(newest)}`)
@@ -130,19 +161,24 @@ export class UpgradeOracle {
   }
 
   /**
-   * A committed state survives unless a data directory is lost or copied, or its group loses against one that was founded
-   * apart. A journal is migrated only after a clean stop, and without a majority a split or a fork can undo any play.
+   * The newest state of a match that has to survive the upgrade. A committed one does, unless a majority is wiped or a
+   * recovery is forced. A journal is migrated only after a clean stop, so a crash or a wipe costs the play that
+   * no other node has kept. Without a majority, a split or a fork can undo any play.
    */
-  private mustSurvive(cluster: SimulatedCluster, newest: Room.RoomState): boolean {
-    const { isCommitted, quorum, silenced } = this.options
-    if (cluster.hasWiped || cluster.twin !== null || this.hasRival) return false
+  private survivor(seed: number): Room.RoomState | null {
+    const { isCommitted, oracles: { hasRecovered, known }, quorum, silenced } = this.options
+    const { members = [], state: newest = null } = this.newest.get(seed) ?? {}
     const lasts = [...this.lastOld.values()].map((node) => ({ node, state: this.looked.get(node)! }))
-    const others = lasts.filter(({ state }) => !Room.follows(newest, state))
-    if (others.some(({ state }) => state.seed !== newest.seed)) return false
-    if (isCommitted) return true
-    if (!quorum && (silenced() || others.some(({ state }) => !holds(state, newest) && !holds(newest, state)))) {
-      return false
+      .filter(({ state }) => state.seed === seed)
+    if (newest === null || lasts.length === 0 || hasRecovered) return null
+    const wiped = members.filter((id) => known.get(id)?.node.disk?.isWiped)
+    if (quorum && wiped.length >= majority(members.length)) return null
+    if (isCommitted) return newest
+    if (!quorum && (silenced() || lasts.some(({ state }) => !holds(state, newest) && !holds(newest, state)))) {
+      return null
     }
-    return lasts.some(({ node, state }) => node.hasStoppedCleanly && holds(state, newest))
+    const kept = lasts.filter(({ node }) => node.hasStoppedCleanly && node.disk?.isWiped !== true)
+      .flatMap(({ state }) => holds(state, newest) ? [newest] : holds(newest, state) ? [state] : [])
+    return kept.sort(Room.compareHeads).at(-1) ?? null
   }
 }

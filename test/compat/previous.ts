@@ -35,7 +35,7 @@ const build = async (commit: string, cached: string): Promise<void> => {
     await complete(draft, "tar", "-xf", "source.tar")
     await complete(draft, "npm", "ci", "--no-audit", "--no-fund", "--prefer-offline")
     // Vitest sets NODE_ENV to "test", with which the Vite of 0.3.0 bundles a `pg` that throws when it is imported.
-    await complete(draft, "env", "NODE_ENV=production", node, "bin/build.js", "--to-play")
+    await complete(draft, "env", "NODE_ENV=production", node, "bin/build.js")
     if (!existsSync(cached)) renameSync(draft, cached)
   } finally {
     rmSync(draft, { recursive: true, force: true })
@@ -43,8 +43,8 @@ const build = async (commit: string, cached: string): Promise<void> => {
 }
 
 /**
- * The `hostless` command of the previous release, for the built-in games. It comes from the checkout that
- * PREVIOUS_RELEASE names, or is built once from the git history into `.cache/previous`, which takes about a minute.
+ * The `hostless` command of the previous release. It comes from the checkout that
+ * PREVIOUS_RELEASE names, or is built once from the git history into `.cache/previous`, which takes a minute or two.
  * `version` selects an earlier release, which always comes from the history.
  */
 export const previousCommand = async (version: string = previousVersion): Promise<Launcher> => {

@@ -56,6 +56,7 @@ const runnerOptions = {
     "PORT",
     "the TCP port for other runners and gateways (default: 43234)"
   ),
+  advertise: ClusterOptions.advertise,
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
@@ -97,17 +98,18 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
       })
     }
     const hooks = yield* ServerOption.layerOf(given.server, options.game)
-    const where = yield* ClusterOptions.placement(given, options.game.name)
     const privacy = yield* Invitations.choose(given)
     const { guest, invitation } = privacy
-    const run = (yield* running).runner({
-      ...options,
-      ...where,
-      invitation,
-      guest,
-      journalSync: Option.getOrUndefined(given.journalSync),
-      undoVersion: Option.getOrUndefined(given.undoVersion)
-    }, privacy)
+    const { placed, runner } = yield* running
+    const run = placed(given, options.game.name, (where) =>
+      runner({
+        ...options,
+        ...where,
+        invitation,
+        guest,
+        journalSync: Option.getOrUndefined(given.journalSync),
+        undoVersion: Option.getOrUndefined(given.undoVersion)
+      }, privacy))
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")

@@ -5,7 +5,7 @@ const ofNodes: Readonly<Record<string, string>> = {
   "Your own game": "game server hz scene app allow-origin allow-embed",
   "Private games": "private join join-file",
   "Saved matches": "storage data-dir journal-sync journal-keep recover",
-  "Network": "ip peer transport http-port discovery-port link-port beat-port control-port client-port",
+  "Network": "ip advertise peer transport http-port discovery-port link-port beat-port control-port client-port",
   "Over the internet (WebRTC)": "relay stun turn turn-user turn-password turn-credentials relay-only",
   "Behind a proxy": "origin trust-proxy proxy-ip",
   "Access and limits": "operator-token operator-token-file per-address max-screens max-rooms",

@@ -52,6 +52,7 @@ const options = {
   storage: ClusterOptions.storage(
     "spreads the rooms over all servers, with standbys; takes the same values as in \"hostless runner\" (default: one server hosts all rooms)"
   ),
+  advertise: ClusterOptions.advertise,
   controlPort: OptionChecks.optional(
     OptionChecks.integer("control-port", 0, NodeOptions.portMax),
     "PORT",
@@ -90,12 +91,10 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
   if (Option.isSome(given.journalKeep)) {
     yield* Console.error("hostless: Servers with --storage record no replays, so --journal-keep has no effect.")
   }
-  const { server } = yield* Effect.promise(() => import("./cluster/Running.ts"))
-  const where = yield* ClusterOptions.placement({ ...given, linkPort: given.controlPort }, node.game.name)
+  const { placed, server } = yield* Effect.promise(() => import("./cluster/Running.ts"))
   const sync = node.journal?.sync
   const runner = {
     ...node,
-    ...where,
     httpPort: 0,
     share: false,
     journalSync: sync === "100ms" || sync === "off" ? 100 : sync
@@ -105,7 +104,11 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
     peers: [],
     clientPort: Option.getOrUndefined(given.clientPort)
   }
-  yield* server(runner, gateway, setup).pipe(
+  yield* placed(
+    { ...given, linkPort: given.controlPort },
+    node.game.name,
+    (where) => server({ ...runner, ...where }, gateway, setup)
+  ).pipe(
     Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
     Effect.provide(yield* LogFile.layerOf(given.logFile)),
     (serving) => given.quiet ? serving : Logging.withInfoByDefault(serving)
@@ -118,6 +121,12 @@ const serve = (asked: Asked) =>
     if (Option.isSome(asked.storage) && (asked.relay.length > 0 || asked.join?.link !== undefined)) {
       return yield* new NodeProgram.StartError({
         detail: "Servers with --storage cannot link to browser tabs. Remove --storage."
+      })
+    }
+    if (Option.isNone(asked.storage) && Option.isSome(asked.advertise)) {
+      return yield* new NodeProgram.StartError({
+        detail:
+          "--advertise and GAME_ADVERTISE need --storage. Without it, give this server's address to the others with --peer."
       })
     }
     const site = yield* WebRtcOptions.siteOf(asked)

@@ -187,7 +187,7 @@ const margin = (survives: number, ink: Ink): string =>
     ? ink.odd("the cluster survives no further failure")
     : ink.good(`the cluster survives ${survives} more ${survives === 1 ? "failure" : "failures"}`)
 
-const voting = ({ members, survives, term }: VotersStatus, ink: Ink): ReadonlyArray<string> => {
+const voting = ({ conflict, members, survives, term }: VotersStatus, ink: Ink): ReadonlyArray<string> => {
   const voters = members.filter(({ role }) => role === "voter")
   const leader = members.find(({ isLeader, isUp }) => isLeader && isUp)
   return [
@@ -195,6 +195,7 @@ const voting = ({ members, survives, term }: VotersStatus, ink: Ink): ReadonlyAr
     `${voters.filter(({ isUp }) => isUp).length} of ${voters.length} voters up, ${
       leader === undefined ? "no leader" : `leader ${readable(leader.name)} in term ${term}`
     }; ${margin(survives, ink)}`,
+    ...(conflict === undefined ? [] : [ink.bad(`conflict: ${readable(conflict)}`)]),
     ...Table.format<typeof members[number]>(
       [
         { title: "voter", cell: ({ name }) => readable(name) },

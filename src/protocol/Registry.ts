@@ -19,16 +19,21 @@ export const ShardGroup = Schema.String.pipe(Schema.pattern(/^v\d{1,16}-\d{1,16}
 
 const flag = optional(Schema.Literal(true))
 
-/** A runner that asks to join. `peerId` identifies its address and port, and `process` identifies one run there. */
+/** A runner that asks to join. `process` is its random identity, and `peerId` names its links. */
 export const Applicant = Schema.Struct({
   peerId: PeerId,
   process: Nonce,
   name: Name,
   address: IpAddress,
   port: Port,
+  /** The name that it advertises, if any. `address` then serves releases that know no names. */
+  host: optional(Schema.String.pipe(Schema.maxLength(253))),
   group: ShardGroup
 })
 export type Applicant = typeof Applicant.Type
+
+/** Where other runners and gateways reach a runner. */
+export type AdvertisedPlace = Pick<Applicant, "address" | "host" | "port">
 
 export const Member = Schema.Struct({
   ...Applicant.fields,

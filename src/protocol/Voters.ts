@@ -1,6 +1,6 @@
 /**
  * The voters of a cluster whose runners keep its storage in a Raft log. A runner has two ids: its `peerId` belongs to
- * its address, and its voter `id` to its disk.
+ * its advertised address, and its voter `id` to its disk.
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
@@ -16,7 +16,9 @@ export const Runner = Schema.Struct({
   id: PeerId,
   peerId: PeerId,
   name: Schema.NullOr(Name),
-  place: Schema.NullOr(Schema.Struct({ address: IpAddress, port: Port }))
+  place: Schema.NullOr(Schema.Struct({ address: IpAddress, port: Port })),
+  /** Its entry in `--storage`, as `HOST:PORT`. A name there outlasts a change of address. */
+  listedAs: optional(Schema.String.pipe(Schema.maxLength(264)))
 })
 export type Runner = typeof Runner.Type
 
@@ -97,6 +99,8 @@ export const VotersStatus = Schema.Struct({
   survives: Schema.Int,
   /** Whether a voter is being added, removed or replaced. */
   isChanging: Schema.Boolean,
+  /** Set while this process meets a separately founded cluster. It names both, and says what to do. */
+  conflict: optional(Schema.String),
   members: upTo(Schema.Struct({
     id: PeerId,
     peerId: PeerId,

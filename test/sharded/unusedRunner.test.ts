@@ -14,7 +14,7 @@ const setUp = () => {
       peerId: peerIdOf(rank),
       process: `${rank}`,
       name: "r",
-      address: "10.0.0.1",
+      address: `10.0.0.${rank}`,
       port: 1,
       group: "v1-1"
     }

@@ -14,6 +14,7 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Applicant, Command, Member, Registry } from "../../protocol/Registry.ts"
 import type { Pulse } from "../../protocol/Shards.ts"
+import { Predecessor } from "./Predecessor.ts"
 import { empty, isCovered } from "./Registry.ts"
 
 export const leaseMs = 1_200
@@ -37,6 +38,10 @@ export class Membership {
   wantsToDrain = false
   /** Whether this process has ever hosted a room or been the standby of one. */
   isUsed = false
+  /** When a read of the storage last failed. */
+  readFailedAtMs = -Infinity
+  readonly predecessor: Predecessor
+  private hasRead = false
   private registry = empty
   private others: ReadonlyArray<Member> = []
   private readAtMs = -Infinity
@@ -56,7 +61,9 @@ export class Membership {
   private resignedAtMs: number | null = null
 
   /** `outageMs` is how long echoes can renew the lease in place of the storage. */
-  constructor(private readonly self: Applicant, private readonly outageMs: number, private readonly health: Health) {}
+  constructor(private readonly self: Applicant, private readonly outageMs: number, private readonly health: Health) {
+    this.predecessor = new Predecessor(self)
+  }
 
   /** Adopts the latest registry, from any source. */
   learn(registry: Registry, nowMs: number): void {
@@ -70,6 +77,7 @@ export class Membership {
     }
     if (me !== undefined && me.challenged !== 0 && me.challenged !== this.me?.challenged) this.onChallenged(nowMs)
     this.noteAnswers(members, nowMs)
+    this.predecessor.learn(registry, this.hasRead)
     this.me = me
     this.others = members.filter(({ peerId }) => peerId !== this.self.peerId)
     this.challenges = new Map(members.map(({ challenged }) => [challenged, this.challenges.get(challenged) ?? nowMs]))
@@ -81,6 +89,7 @@ export class Membership {
    * `learn`.
    */
   read({ members }: Registry, askedMs: number): void {
+    this.hasRead = true
     const isUnchallenged = members.some(({ challenged, number }) => number === this.me?.number && challenged === 0)
     if (!isUnchallenged) return
     if (askedMs - this.readAtMs >= leaseMs) this.readingSinceMs = askedMs
@@ -102,6 +111,8 @@ export class Membership {
     if (this.hasResigned) return false
     if (nowMs - this.readAtMs < leaseMs) return true
     if (this.me?.isUnused) return false
+    // Other members stop their echoes for a challenged runner, but it may be the only member.
+    if (this.me?.challenged) return false
     return nowMs - this.readAtMs < this.outageMs &&
       this.others.every((other) => nowMs - this.echoedAtMs(other) < leaseMs)
   }
@@ -170,7 +181,9 @@ export class Membership {
   }
 
   private missing(): ReadonlyArray<Member> {
-    return this.others.filter(({ peerId }) => this.health.get(peerId) !== "up")
+    const { member } = this.predecessor
+    const unheard = this.others.filter((one) => one !== member && this.health.get(one.peerId) !== "up")
+    return member === undefined ? unheard : [...unheard, member]
   }
 
   /** The members that cannot read the storage although this runner can. */
@@ -180,7 +193,7 @@ export class Membership {
   }
 
   private noteAnswers(members: ReadonlyArray<Member>, nowMs: number): void {
-    for (const { challenged, number } of this.others) {
+    for (const { challenged, number } of new Set([...this.others, ...this.hasRead ? this.missing() : []])) {
       if (challenged === 0 || members.find((one) => one.number === number)?.challenged !== 0) continue
       const pauseMs = 2 * (this.answered.get(number)?.pauseMs ?? challengeAgainMsMin / 2)
       this.answered.set(number, { atMs: nowMs, pauseMs: Math.min(pauseMs, challengeAgainMsMax) })
@@ -210,14 +223,17 @@ export class Membership {
       : null
   }
 
-  private expulsion({ challenged, isUnused, number: whom }: Member, nowMs: number): Command | null {
+  private expulsion(member: Member, nowMs: number): Command | null {
+    const { challenged, isUnused, number: whom } = member
     if (challenged === 0) {
       const last = this.answered.get(whom)
       return last !== undefined && nowMs - last.atMs < last.pauseMs ? null : { _tag: "challenge", whom }
     }
-    // Other runners can keep their leases through echoes alone. That stops only if they know of this runner and miss
-    // its echo; otherwise wait out the whole outage allowance.
-    const isMissed = this.registry.members.some(({ isKnown, peerId }) => isKnown && peerId === this.self.peerId)
+    // Other runners can keep their leases through echoes alone. That stops only if they know of this runner, or of its
+    // predecessor, and miss its echo; otherwise wait out the whole outage allowance. Just after an outage, a silent
+    // predecessor may be a twin that has not reconnected yet.
+    const isMissed = this.me?.isKnown
+      || (this.predecessor.endsLeaseOf(member) && nowMs - this.readFailedAtMs >= reconnectWithinMs)
     const waitMs = drift * Math.max(leaseMs, isMissed || isUnused ? 0 : this.outageMs)
     if (nowMs - this.challenges.get(challenged)! < waitMs) return null
     // The member may have ceased to be unused since this registry was read.

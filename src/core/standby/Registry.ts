@@ -64,7 +64,7 @@ const without = (registry: Registry, { group, number }: Member, cause: ReignCaus
   }
 }
 
-/** Admits a runner. An existing member with the same address and port must be a dead process, and is removed. */
+/** Admits a runner. Earlier releases do not expel their predecessor first, so a member with the same peer id is removed. */
 const join = (registry: Registry, { applicant, atMs, isUnused, joined }: CommandOf<"join">): Registry => {
   const before = registry.members.find(({ peerId }) => peerId === applicant.peerId)
   const rest = before === undefined ? registry : without(registry, before, "crash")

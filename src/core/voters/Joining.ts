@@ -9,7 +9,8 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { LogReport, Origin, Presence, Runner } from "../../protocol/Voters.ts"
 import { majority } from "../raft/Quorum.ts"
-import { labelOf } from "./Names.ts"
+import type { Match } from "./Listed.ts"
+import { addressOf, labelOf } from "./Names.ts"
 import { stays } from "./Roster.ts"
 
 export interface Situation {
@@ -71,15 +72,34 @@ export const next = (situation: Situation): Step | null => {
   return hasDisk && inviting !== undefined ? { _tag: "enter", origin: inviting.log!.origin } : found(situation)
 }
 
-/** Why a runner that belongs to no cluster has not founded one. */
-export const obstacle = (situation: Situation): string => {
-  const { meetsStartingRunner, own, peers } = situation
-  if (meetsStartingRunner) return "a runner listed in --storage is still starting, or does not use Raft storage"
-  if (peers.length === 0) {
-    return "no other runner listed in --storage is reachable (if they have been replaced, list a current voter)"
+const causeOf = ({ meetsStartingRunner, own, peers }: Situation, { runners, unresolved }: Match): string => {
+  if (unresolved.length > 0) {
+    return `these names in --storage do not resolve to an address of their own yet: ${unresolved.join(", ")}`
   }
-  const other = peers.find((peer) => mayFound(peer) && !isSameList(peer.list, own.list))
+  if (meetsStartingRunner) return "a runner listed in --storage is still starting, or does not use Raft storage"
+  const other = peers.find((peer) => peer.log === null && !isSameList(peer.list, own.list))
+  const absent = runners.filter(({ peerId }) => ![own, ...peers].some(({ self }) => self.peerId === peerId))
+  const names = absent.map(labelOf).join(", ")
+  if (peers.length === 0 && absent.length > 0) {
+    return `no other runner listed in --storage is reachable (waiting for ${names}; if they have been replaced, list a current voter)`
+  }
+  if (runners.length - absent.length < majority(runners.length)) {
+    return `a majority of the runners listed in --storage is unreachable (waiting for ${names})`
+  }
   return other === undefined
-    ? "a majority of the runners listed in --storage is unreachable"
+    ? "the runners listed in --storage are still founding their cluster"
     : `no cluster has been founded, because the --storage list of ${labelOf(other.self)} differs from this runner's`
+}
+
+/** Why a runner that belongs to no cluster has not founded one, and what its operator can do. */
+export const obstacle = (situation: Situation, list: Match): string => {
+  const { self } = situation.own
+  const isUnlisted = list.unresolved.length === 0 && !list.runners.some(({ peerId }) => peerId === self.peerId)
+  return [
+    causeOf(situation, list),
+    ...isUnlisted ? [`This runner, ${addressOf(self)}, is not in the list; behind NAT, it needs --advertise`] : [],
+    `To found a new, empty cluster on purpose, start this runner with --storage raft:${
+      self.listedAs ?? addressOf(self)
+    }`
+  ].join(". ")
 }

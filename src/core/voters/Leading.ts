@@ -3,15 +3,19 @@
  * caught up, and then takes its predecessor's place through a joint configuration (Ongaro's dissertation, 4.2.1 and 4.3).
  */
 import type { PeerId } from "../../protocol/Ids.ts"
-import type { Roster } from "../../protocol/Voters.ts"
+import type { Roster, Runner } from "../../protocol/Voters.ts"
 import { members } from "../raft/Configuration.ts"
 import type { Change, ChangeRequest } from "../raft/ConfigurationChange.ts"
 import { addressOf } from "./Names.ts"
-import { entryOf, hasLiveMajority, replaced, type Situation, stays } from "./Roster.ts"
+import { entryOf, hasLiveMajority, isInPlaceOf, replaced, type Situation, stays } from "./Roster.ts"
 
 export type Step =
   | { readonly _tag: "record"; readonly roster: Roster }
   | { readonly _tag: "configure"; readonly request: ChangeRequest }
+
+const hasMoved = (entry: Runner, found: Runner): boolean =>
+  found.peerId !== entry.peerId || found.name !== entry.name || addressOf(found) !== addressOf(entry)
+  || (found.listedAs !== undefined && found.listedAs !== entry.listedAs)
 
 /** The roster after one correction for what the leader sees, or null if it needs none. */
 const corrected = ({ configuration, live, roster }: Situation): Roster | null => {
@@ -23,9 +27,9 @@ const corrected = ({ configuration, live, roster }: Situation): Roster | null =>
     const found = live.find(({ id }) => id === entry.id)
     if (found === undefined) {
       // Another disk at a voter's address: the machine was wiped or swapped.
-      const heir = live.find(({ id, peerId }) => peerId === entry.peerId && !stays(roster, id))
+      const heir = live.find((one) => isInPlaceOf(entry, one) && !stays(roster, one.id))
       if (heir !== undefined && !entry.isLeaving) return replaced(roster, entry.id, heir)
-    } else if (found.peerId !== entry.peerId || found.name !== entry.name || addressOf(found) !== addressOf(entry)) {
+    } else if (hasMoved(entry, found)) {
       return roster.map((one) => one === entry ? { ...entry, ...found } : one)
     }
   }

@@ -6,10 +6,11 @@ export const addressOf = ({ place }: Pick<Runner, "place">): string | null =>
 
 export const shortId = (id: string): string => id.slice(0, 8)
 
-export const labelOf = (runner: Runner): string => runner.name ?? addressOf(runner) ?? shortId(runner.id)
+export const labelOf = (runner: Runner): string =>
+  runner.name ?? runner.listedAs ?? addressOf(runner) ?? shortId(runner.id)
 
 /** The runners that a name, an address or an id refers to. */
 export const named = <R extends Runner>(runners: ReadonlyArray<R>, text: string): ReadonlyArray<R> =>
   runners.filter((one) =>
-    [one.name, addressOf(one), one.place?.address, one.peerId, one.id, shortId(one.id)].includes(text)
+    [one.name, one.listedAs, addressOf(one), one.place?.address, one.peerId, one.id, shortId(one.id)].includes(text)
   )

@@ -4,7 +4,7 @@ import type { LogReport, Presence, VotersStatus } from "../../protocol/Voters.ts
 import { isVoter } from "../raft/Configuration.ts"
 import { majority } from "../raft/Quorum.ts"
 import { addressOf, labelOf } from "./Names.ts"
-import { stays } from "./Roster.ts"
+import { isInPlaceOf, stays } from "./Roster.ts"
 
 const rankOf = (
   { log, self }: Presence
@@ -56,7 +56,7 @@ export const statusOf = (log: LogReport, isUp: (id: PeerId) => boolean): VotersS
  * may think.
  */
 export const isBecomingVoter = ({ hasDisk, log, self }: Presence, { roster }: LogReport): boolean => {
-  const isHeir = roster.some(({ isLeaving, peerId }) => peerId === self.peerId && !isLeaving)
+  const isHeir = roster.some((one) => isInPlaceOf(one, self) && !one.isLeaving)
   const isDue = stays(roster, self.id) || (isHeir && hasDisk)
   if (!isDue || log === null) return isDue
   // Its own log must say so: a configuration that only the leader holds would be lost with the leader.

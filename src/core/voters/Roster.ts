@@ -12,6 +12,10 @@ export const entryOf = (runner: Runner): RosterEntry => ({ ...runner, isLeaving:
 
 export const stays = (roster: Roster, id: PeerId): boolean => roster.some((one) => one.id === id && !one.isLeaving)
 
+/** Whether `runner` is where a voter used to be: at its address, or under its name in `--storage`. */
+export const isInPlaceOf = (voter: Runner, runner: Runner): boolean =>
+  runner.peerId === voter.peerId || (runner.listedAs !== undefined && runner.listedAs === voter.listedAs)
+
 const withRunner = (roster: Roster, runner: Runner): Roster => [
   ...roster.filter(({ id }) => id !== runner.id),
   entryOf(runner)

@@ -19,7 +19,11 @@ import * as VoterLife from "./voters/VoterLife.ts"
 import type { VoterLog } from "./voters/VoterLog.ts"
 import * as VoterRequests from "./voters/VoterRequests.ts"
 
-const noMajority = "a majority of the voters is unreachable"
+const noMajority = (known: Known): string => {
+  const down = known.status()?.members.filter(({ isUp, role }) => role === "voter" && !isUp) ?? []
+  const names = down.length === 0 ? "" : ` (waiting for ${down.map(({ name }) => name).join(", ")})`
+  return `a majority of the voters is unreachable${names}`
+}
 
 type Ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) => Effect.Effect<A, unknown>
 
@@ -91,11 +95,11 @@ const bestOthers = (known: Known, listed: ReadonlyArray<PeerId>) => {
 }
 
 /** Sends requests to the other voters, round robin. */
-const byOthers = (known: Known, listed: ReadonlyArray<PeerId>) =>
+const byOthers = (known: Known, listed: () => ReadonlyArray<PeerId>) =>
   Effect.map(Calls, (calls): Ask => {
     let turn = 0
     return (request, read) =>
-      Effect.sync(() => bestOthers(known, listed).peers).pipe(
+      Effect.sync(() => bestOthers(known, listed()).peers).pipe(
         Effect.flatMap((peers) => Effect.fromNullable(peers[turn++ % peers.length])),
         Effect.flatMap((voter) => calls.ask(voter, "storage", encodeBody(request, "msgpack"))),
         Effect.flatMap((body) => Effect.fromNullable(body && read(body)))
@@ -131,7 +135,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
       const known = yield* knownVoters
       yield* VoterRequests.logChanges(known)
       const life = yield* VoterLife.make(known, voters, yield* RaftStorage, options)
-      const [answer, askOthers] = yield* Effect.all([byOwnLog(life.log), byOthers(known, voters)])
+      const [answer, askOthers] = yield* Effect.all([byOwnLog(life.log), byOthers(known, life.listedIds)])
       const calls = yield* Calls
       calls.serve("storage", (body) =>
         Effect.map(Effect.flatMap(Effect.fromNullable(readRequest(body)), answer), (found) =>
@@ -143,7 +147,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
         // If A leads and B can only reach C, B must go through C. Otherwise it could not renew its lease.
         const isLed = leader === own.self.id || (leader !== null && known.health.get(known.linkOf(leader)!) === "up")
         const fitness = isLed ? fitnessOf(own) : Math.min(fitnessOf(own), 0.5)
-        const others = fitness === 3 ? 0 : bestOthers(known, voters).fitness
+        const others = fitness === 3 ? 0 : bestOthers(known, life.listedIds()).fitness
         return others > fitness ? askOthers : fitness > 0 ? answer as Ask : null
       }
       // While the cluster is being founded or found, requests wait for it instead of reporting an outage.
@@ -157,7 +161,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
           route()?.(request, read) ?? Effect.flatMap(whenStarted, () => (route() ?? askOthers)(request, read))
         )
       known.change = yield* VoterRequests.make(known, life.log)
-      return storageOf(ask, () => known.cluster === null ? life.obstacle() : noMajority)
+      return storageOf(ask, () => known.cluster === null ? life.obstacle() : noMajority(known))
     })
   )
 
@@ -165,8 +169,8 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
 export const clientLayer = (voters: ReadonlyArray<PeerId>) =>
   Layer.effect(
     ClusterStorage,
-    Effect.map(
-      Effect.flatMap(knownVoters, (known) => byOthers(known, voters)),
-      (ask) => storageOf(ask, () => noMajority)
+    Effect.flatMap(
+      knownVoters,
+      (known) => Effect.map(byOthers(known, () => voters), (ask) => storageOf(ask, () => noMajority(known)))
     )
   )

@@ -9,6 +9,7 @@ import { whileIdle } from "../../services/Activity.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { resolve } from "../discovery/StaticPlaces.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
 const dialEveryMs = 500
@@ -84,11 +85,21 @@ export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")
   static readonly discovery = Layer.effect(
     Discovery,
     Effect.map(Effect.all([Discovery, KnownRegistry, KnownVoters, NodeIdentity]), ([found, known, voters, self]) => {
+      const ticks = Stream.tap(Stream.tick(dialEveryMs), () => whileIdle(idleMs))
+      const named = Stream.flatMap(ticks, () =>
+        Stream.mergeAll(
+          known.now.members.flatMap(({ host, peerId, port }) =>
+            host === undefined || peerId === self.peerId
+              ? []
+              : [Stream.fromIterableEffect(resolve({ host, port }, port))]
+          ),
+          { concurrency: "unbounded" }
+        ))
       const places = Stream.mapConcat(
-        Stream.tap(Stream.tick(dialEveryMs), () => whileIdle(idleMs)),
+        ticks,
         () =>
           [
-            ...known.now.members.map((one) => ({ ...one, place: one })),
+            ...known.now.members.map((one) => ({ ...one, place: one.host === undefined ? one : null })),
             ...voters.log?.roster ?? [],
             ...voters.remembered
           ].flatMap(
@@ -96,7 +107,7 @@ export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")
               place === null || peerId === self.peerId ? [] : [{ address: place.address, port: place.port }]
           )
       )
-      return { ...found, places: Stream.merge(found.places, places) }
+      return { ...found, places: Stream.merge(found.places, Stream.merge(places, named)) }
     })
   )
 }

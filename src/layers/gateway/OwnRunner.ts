@@ -43,7 +43,9 @@ export const including = (gateway: Required<StatusService>): Effect.Effect<Statu
         ...gateway,
         notReady: Effect.map(gateway.notReady, (reason) => isDraining() ? draining : reason),
         status: Effect.zipWith(gateway.status, status, (own, runner) => {
-          const now = isDraining() ? whileDraining(own, runner) : own
+          // If the gateway waits for a runner, its own runner knows why there is none.
+          const waitsFor = own.waitsFor && (runner.waitsFor ?? own.waitsFor)
+          const now = isDraining() ? whileDraining(own, runner) : { ...own, waitsFor }
           const unwatched = runner.rooms.filter(({ room, suspended }) =>
             suspended && !now.rooms.some((one) => one.room === room)
           )

@@ -5,9 +5,10 @@
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Clock, Effect, Layer } from "effect"
-import { createHash } from "node:crypto"
-import { nameOf, PeerId } from "../../protocol/Ids.ts"
+import { randomUUID } from "node:crypto"
+import { nameOf } from "../../protocol/Ids.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
+import type { AdvertisedPlace } from "../../protocol/Registry.ts"
 import { ofServer } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -21,6 +22,7 @@ import { Deployment } from "../../services/RuleErrors.ts"
 import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Monitoring from "../cluster/Monitoring.ts"
+import * as RunnerPlaces from "../cluster/RunnerPlaces.ts"
 import * as SharedLayers from "../cluster/SharedLayers.ts"
 import { KnownVoters } from "../cluster/voters/KnownVoters.ts"
 import * as RunnerDirectory from "../cluster/voters/RunnerDirectory.ts"
@@ -41,7 +43,6 @@ import * as ClusterStoragePostgres from "../postgres/ClusterStoragePostgres.ts"
 import * as RunnerEngine from "../runner/RunnerEngine.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
-import { withPort } from "../sockets/Networks.ts"
 import * as LanNode from "./LanNode.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
 
@@ -54,11 +55,16 @@ interface Options
 
 export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "journalSync" | "undoVersion"> {
   /**
-   * The port for links. Together with `address`, which must be a specific address, it identifies the runner and is
-   * where other nodes reach it.
+   * The port on which the runner listens for links.
    * @default 43234
    */
   readonly linkPort?: number | undefined
+  /**
+   * Where other runners and gateways reach this runner, as `HOST` or `HOST:PORT`. No two runners may have the same.
+   * @default `address` and `linkPort`
+   * @example "game-1.internal:43234"
+   */
+  readonly advertise?: string | undefined
   /**
    * Where the cluster's state is stored: in PostgreSQL, which must be the same database on all runners, or in a Raft log.
    */
@@ -80,7 +86,10 @@ export interface RaftOptions {
    * @default this runner's address
    */
   readonly formerPlace?: Place | undefined
-  /** Further listed runners, as `HOST:PORT`, whose names do not resolve yet. With any, this runner founds no cluster. */
+  /**
+   * Further listed runners, as `HOST` or `HOST:PORT`. Names are resolved repeatedly, and no cluster is founded until all
+   * of them resolve.
+   */
   readonly unresolved?: ReadonlyArray<string> | undefined
   /** A file in which the runner remembers the addresses of voters that are not listed, for its next start. */
   readonly seenFile?: string | undefined
@@ -100,15 +109,7 @@ export interface GatewayOptions
   readonly peers: ReadonlyArray<string>
 }
 
-const textOf = ({ address, port }: Place): string => withPort(address, port)
-
-const idAt = (place: Place): PeerId =>
-  PeerId.make(
-    createHash("sha256").update(textOf(place)).digest("hex").replace(
-      /^(.{8})(.{4})(.{4})(.{4})(.{12}).*/,
-      "$1-$2-$3-$4-$5"
-    )
-  )
+const { idAt, localOf, textOf } = RunnerPlaces
 
 const linksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDials = false) =>
   SharedLayers.above.pipe(
@@ -133,33 +134,31 @@ const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 
-const raftOf = (
-  { dataDir, formerPlace, foundAfterMs, recover, seenFile, unresolved, voters }: RaftOptions,
-  self: Place
-) => {
-  const places = new Map(voters.map((place) => [idAt(place), place]))
-  return Layer.provide(
-    ClusterStorageRaft.voterLayer([...places.keys()], {
-      places,
-      foundAfterMs,
-      recover,
-      unresolved,
-      formerId: formerPlace && idAt(formerPlace)
-    }),
-    [
-      RunnerDirectory.layer(dataDir, self, places.has(idAt(self))),
-      seenFile === undefined ? Layer.empty : SeenVoters.layer(seenFile, [...places.keys()])
-    ]
-  )
-}
+/** `voters` may list this runner by the address at which it listens. */
+const listOf = ({ unresolved = [], voters }: RaftOptions, bound: Place, advertised: AdvertisedPlace) => [
+  ...voters.map((one) => textOf(textOf(one) === textOf(localOf(bound)) ? advertised : one)),
+  ...unresolved
+]
+
+const raftOf = (options: RaftOptions, bound: Place, advertised: AdvertisedPlace) =>
+  Layer.unwrapScoped(Effect.map(RunnerPlaces.watch(listOf(options, bound, advertised)), (entries) => {
+    const { dataDir, formerPlace, foundAfterMs, recover, seenFile } = options
+    const formerId = idAt(formerPlace ?? localOf(bound))
+    const isListed = (peerId: string): boolean => entries().some((one) => one.peerId === peerId)
+    return Layer.provide(ClusterStorageRaft.voterLayer([], { advertised, entries, formerId, foundAfterMs, recover }), [
+      RunnerDirectory.layer(dataDir, localOf(bound), isListed(idAt(advertised))),
+      seenFile === undefined ? Layer.empty : SeenVoters.layer(seenFile, isListed)
+    ])
+  }))
 
 type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof raftOf>
 
 const storageOf = (
   { storage }: RunnerOptions,
-  self: Place
+  bound: Place,
+  advertised: AdvertisedPlace
 ): Layer.Layer<Layer.Layer.Success<Storage>, Layer.Layer.Error<Storage>, Layer.Layer.Context<Storage>> =>
-  "url" in storage ? ClusterStoragePostgres.layer(storage) : raftOf(storage, self)
+  "url" in storage ? ClusterStoragePostgres.layer(storage) : raftOf(storage, bound, advertised)
 
 const noPage = HttpServerResponse.text(
   "This is a runner. It serves /alive, /ready, /metrics and /api/status. Players connect to a gateway.\n",
@@ -187,8 +186,15 @@ const operations = Layer.scopedDiscard(Effect.gen(function*() {
  * ```
  */
 export const runnerLayer = (options: RunnerOptions) => {
-  const place = { address: options.address, port: options.linkPort ?? usualPorts.linksTcp }
-  const [peerId, name] = [idAt(place), options.name ?? nameOf(textOf(place), 48)]
+  const bound = { address: options.address, port: options.linkPort ?? usualPorts.linksTcp }
+  return Layer.unwrapEffect(
+    Effect.map(RunnerPlaces.advertised(bound, options.advertise), (advertised) => runnerAt(options, bound, advertised))
+  ).pipe(SharedLayers.apart)
+}
+
+const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPlace) => {
+  const { name = nameOf(textOf(advertised), 48), storage } = options
+  const [peerId, list] = "url" in storage ? [randomUUID(), []] : [idAt(advertised), listOf(storage, bound, advertised)]
   const identity = Effect.map(
     Clock.currentTimeMillis,
     (incarnation) => NodeIdentityFixed.make({ peerId, name, incarnation })
@@ -196,23 +202,13 @@ export const runnerLayer = (options: RunnerOptions) => {
   return operations.pipe(
     Layer.provide(VoterRequests.runnerLayer),
     Layer.provide(Monitoring.readiness("runner")),
-    Layer.provideMerge(RunnerEngine.layer(options)),
+    Layer.provideMerge(RunnerEngine.layer({ ...options, advertised })),
     Layer.provide(Monitoring.cluster("runner")),
-    Layer.provide(storageOf(options, place)),
-    Layer.provide(
-      linksOf(
-        place,
-        "url" in options.storage
-          ? []
-          : [
-            ...options.storage.voters.filter((one) => idAt(one) !== peerId).map(textOf),
-            ...options.storage.unresolved ?? []
-          ]
-      )
-    ),
+    Layer.provide(storageOf(options, bound, advertised)),
+    // The runner dials its own entry too, which finds a twin that is already running there.
+    Layer.provide(linksOf(bound, list)),
     labelled,
-    Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity))),
-    SharedLayers.apart
+    Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity)))
   )
 }
 

@@ -2,8 +2,10 @@
 import { Effect } from "effect"
 import { slowBeatEveryMs } from "../../core/standby/Idleness.ts"
 import type { Command } from "../../protocol/Registry.ts"
-import { paced } from "../../services/Activity.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { organ, runner } from "../../services/Organs.ts"
+import * as TwinCheck from "../links/TwinCheck.ts"
+import { withPort } from "../sockets/Networks.ts"
 import type { RunnerContext } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
@@ -33,7 +35,16 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
   }
   post.activity.busyWhile(() => !membership.isUndisturbed(post.nowMs()))
   // Each read runs in its own fiber, so that one that hangs cannot cost the lease.
-  const read = Effect.map(storing.read, (isAnswered) => hasRead ||= isAnswered)
+  const read = Effect.map(storing.read, (isAnswered) => {
+    if (isAnswered) hasRead = true
+    else membership.readFailedAtMs = post.nowMs()
+  })
+  const refuseIfTwin = Effect.suspend(() => {
+    const { twin } = membership.predecessor
+    if (twin === undefined) return Effect.void
+    const address = withPort(twin.host ?? twin.address, twin.port)
+    return TwinCheck.sharedAddress(twin.peerId, twin.name === address ? address : `${twin.name} at ${address}`)
+  })
   const pulse = (): void => {
     for (const [to, message] of membership.pulsesAt(post.nowMs(), gateways.size)) post.send(to, message)
   }
@@ -46,10 +57,11 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
       pulse()
       look()
     },
-    start: Effect.zipRight(
+    start: Effect.all([
+      organ(TwinCheck.twinCheck, paced(renewEveryMs, idleMs, refuseIfTwin)),
       // A storage that fails wakes an idle cluster, which leaves time for fresh echoes before the lease ends.
       organ("runner heartbeats", paced(renewEveryMs, slowBeatEveryMs, Effect.sync(pulse))),
       organ("lease renewal", paced(renewEveryMs, renewEveryMs, Effect.sync(() => run(read))))
-    )
+    ], { discard: true })
   }
 })

@@ -5,6 +5,7 @@ import { pendingIn } from "../../core/Outbox.ts"
 import { Membership } from "../../core/standby/Membership.ts"
 import { load } from "../../games/Load.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import type { AdvertisedPlace } from "../../protocol/Registry.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
@@ -58,6 +59,8 @@ export interface Options {
    * ordered.
    */
   readonly released?: RunnerContext["released"] | undefined
+  /** @internal Where others reach this runner, if not where its links listen. */
+  readonly advertised?: AdvertisedPlace | undefined
 }
 
 const usualWriteMs = 100
@@ -72,42 +75,44 @@ const resigned =
   "This runner reaches no gateway and is cut off from other runners, so it gave up its rooms. Check its network."
 const openGateway = "A gateway admits everybody, although this runner has onAuth. Start it with the same --server."
 
-const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => {}, undoVersion }: Options) {
-  const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
-  const [group, handler] = [groupOf(game), yield* EffectHandler]
-  const { address, port } = links.place
-  const logRefusal = StateAudit.refusals(game)
-  const measure = yield* ClusterMetrics.make
-  return {
-    game,
-    group,
-    post,
-    released,
-    config: yield* ClusterConfig,
-    measure,
-    undoVersion,
-    membership: new Membership(
-      { peerId, name, group, address, port, process: nonce() },
-      (yield* ClusterStorage).outageMs,
-      post.health
-    ),
-    gateways: new Set<PeerId>(),
-    reigned: (state, reign, cause) => ({ _tag: "reigned", reign, cause, ...saltOf(game, handler, state) }),
-    waitsForJournal: journalSync === "ack" || game.ordering === "committed",
-    counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
-    nowMs: post.nowMs,
-    wallMs: post.wallMs,
-    isValid: (state) => load(game, state)._tag === "ready",
-    isThere: (peer) => post.health.get(peer) === "up",
-    reject: (peer, detail) => void post.run(links.reject(peer, detail)),
-    refused: (state) => post.run(logRefusal(state)),
-    unloaded: ({ ended, room, sealed, why }) => {
-      if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
-      else if (!ended && sealed === undefined) measure("passivations", 1)
-    },
-    supervisor: (yield* Supervision.ofHost).supervisor
-  } satisfies RunnerContext as RunnerContext
-})
+const makeContext = Effect.fnUntraced(
+  function*({ advertised, journalSync, released = () => {}, undoVersion }: Options) {
+    const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
+    const [group, handler] = [groupOf(game), yield* EffectHandler]
+    const { address, port } = links.place
+    const logRefusal = StateAudit.refusals(game)
+    const measure = yield* ClusterMetrics.make
+    return {
+      game,
+      group,
+      post,
+      released,
+      config: yield* ClusterConfig,
+      measure,
+      undoVersion,
+      membership: new Membership(
+        { peerId, name, group, address, port, ...advertised, process: nonce() },
+        (yield* ClusterStorage).outageMs,
+        post.health
+      ),
+      gateways: new Set<PeerId>(),
+      reigned: (state, reign, cause) => ({ _tag: "reigned", reign, cause, ...saltOf(game, handler, state) }),
+      waitsForJournal: journalSync === "ack" || game.ordering === "committed",
+      counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
+      nowMs: post.nowMs,
+      wallMs: post.wallMs,
+      isValid: (state) => load(game, state)._tag === "ready",
+      isThere: (peer) => post.health.get(peer) === "up",
+      reject: (peer, detail) => void post.run(links.reject(peer, detail)),
+      refused: (state) => post.run(logRefusal(state)),
+      unloaded: ({ ended, room, sealed, why }) => {
+        if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
+        else if (!ended && sealed === undefined) measure("passivations", 1)
+      },
+      supervisor: (yield* Supervision.ofHost).supervisor
+    } satisfies RunnerContext as RunnerContext
+  }
+)
 
 /** Starts the handlers for registry changes, peer messages and timers. */
 const listen = Effect.fnUntraced(

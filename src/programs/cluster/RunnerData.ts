@@ -16,6 +16,8 @@ export interface Wanted {
   readonly game: string
   readonly cluster: string
   readonly place: Place
+  /** Another address of this machine at which the same runner may have run last. */
+  readonly otherPlace?: Place | undefined
   readonly voters: ReadonlyArray<Place>
   /** Whether the user named the parent directory. The default one is shared by all of this user's runners. */
   readonly isChosen: boolean
@@ -112,7 +114,8 @@ export const find = Effect.fnUntraced(function*(given: string, wanted: Wanted) {
     if (wanted.recovers && all.length > 1) yield* warnOfOthers(chosen, all)
     return { dataDir: chosen.dataDir, formerPlace: chosen.first?.place }
   })
-  const same = all.find(({ place }) => place?.address === wanted.place.address && place.port === wanted.place.port)
+  const usedAt = (at: Place) => all.find(({ place }) => place?.address === at.address && place.port === at.port)
+  const same = usedAt(wanted.place) ?? (wanted.otherPlace && usedAt(wanted.otherPlace))
   if (same !== undefined) return yield* use(same)
 
   const unused = yield* Effect.filter(all, isUnlocked)

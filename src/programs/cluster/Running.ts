@@ -1,5 +1,6 @@
 /** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
 import { Console, Context, Effect, Layer } from "effect"
+import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
 import * as OwnRunner from "../../layers/gateway/OwnRunner.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
@@ -12,6 +13,17 @@ import * as Invitations from "../Invitations.ts"
 import * as NodeProgram from "../NodeProgram.ts"
 import * as RunningNodes from "../RunningNodes.ts"
 import * as Telemetry from "./Telemetry.ts"
+
+export { placed } from "./Placement.ts"
+
+/** Where gateways on other machines reach a runner. */
+const publicAddressOf = ({ address, advertise = address, linkPort }: ClusterNode.RunnerOptions): string => {
+  const { host, port } = StaticPlaces.parse(advertise)!
+  return withPort(host, port ?? linkPort!)
+}
+
+const localAddressOf = ({ address, linkPort }: ClusterNode.RunnerOptions): string =>
+  withPort(address === everywhere ? "127.0.0.1" : address, linkPort!)
 
 const around = (role: string) => Effect.provide(Layer.merge(Telemetry.layer(`hostless-${role}`), ProcessMetrics.layer))
 
@@ -32,7 +44,7 @@ export const runner = (options: ClusterNode.RunnerOptions, privacy: Invitations.
   NodeProgram.untilInterrupted(
     Effect.all([
       registerRunner,
-      Console.log(`gateways: --peer ${withPort(options.address, options.linkPort!)}`),
+      Console.log(`gateways: --peer ${publicAddressOf(options)}`),
       Invitations.show(privacy, false),
       warnIfOpen(options)
     ], { discard: true })
@@ -72,7 +84,7 @@ export const server = (
         )
       ).pipe(
         Effect.provide(
-          ClusterNode.serverGatewayLayer({ ...ofGateway, peers: [withPort(ofRunner.address, ofRunner.linkPort!)] })
+          ClusterNode.serverGatewayLayer({ ...ofGateway, peers: [localAddressOf(ofRunner)] })
         ),
         Effect.provide(OwnRunner.from(services))
       )

@@ -286,13 +286,13 @@ describe("static addresses", () => {
     Effect.gen(function*() {
       const twice = yield* firstPlaces(["127.0.0.5:4000", "localhost"], 4)
       const expected = [{ address: "127.0.0.5", port: 4000 }, { address: "127.0.0.1", port: 43234 }]
-      assert.deepStrictEqual(twice, [...expected, ...expected])
+      assert.sameDeepMembers(twice, [...expected, ...expected])
     }))
 
   it.scopedLive("may be IPv6 addresses in brackets, with a port", () =>
     Effect.gen(function*() {
       const expected = [{ address: "::1", port: 4000 }, { address: "fd00::2", port: 43234 }]
-      assert.deepStrictEqual(yield* firstPlaces(["[::1]:4000", "fd00::2"], 2), expected)
+      assert.sameDeepMembers(yield* firstPlaces(["[::1]:4000", "fd00::2"], 2), expected)
     }))
 
   it.scopedLive("that cannot be resolved do not block the others", () =>

@@ -19,7 +19,7 @@ interface Setup extends Options {
 /** Returns a function that starts the runner of a rank. By default its disk is empty, and it lists ranks 0 to 2. */
 export const machines = Effect.gen(function*() {
   let next: Setup & { readonly disk: RaftStorageMemory.Disk }
-  const { runner } = yield* fleet(() => {
+  const { lan, runner } = yield* fleet(() => {
     const { disk, list = [0, 1, 2], loadMs, ...options } = next
     const storage = RaftStorageMemory.layerOf(disk)
     return Layer.provide(
@@ -40,7 +40,7 @@ export const machines = Effect.gen(function*() {
     const refusalOf = (change: VoterChange) =>
       Effect.match(voters.change(change), { onSuccess: () => "", onFailure: ({ detail }) => detail })
     const isReady = Effect.map(started.status, ({ sharding }) => sharding!.isReady)
-    return { ...started, disk, voters, stopsWithin, refusalOf, isReady }
+    return { ...started, lan, disk, voters, stopsWithin, refusalOf, isReady }
   })
 })
 export type Machine = Effect.Effect.Success<ReturnType<Effect.Effect.Success<typeof machines>>>

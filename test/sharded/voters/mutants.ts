@@ -107,18 +107,39 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "following a moved voter",
     moving,
     /^settles:/,
-    edit(
-      leading,
-      "found.peerId !== entry.peerId || found.name !== entry.name || addressOf(found) !== addressOf(entry)",
-      "false"
-    )
+    edit(leading, "hasMoved(entry, found)", "false")
   ),
   mutant("stopping a copy of a voter", moving, /^one vote:/, edit(life, "if (original && ", "if (false && ")),
   mutant(
     "a complete list for founding",
     "a listed name does not resolve",
     /^one cluster:/,
-    edit(life, "unresolved.length > 0 ? [] :", "false ? [] :")
+    edit(life, "list.unresolved.length > 0 ? [] :", "false ? [] :"),
+    edit(life, "if (list.unresolved.length > 0) startedMs = nowMs()", "")
+  ),
+  mutant(
+    "an address of its own for each listed name",
+    "names resolve late and wrongly, and a wiped voter returns at another address",
+    /^one cluster:/,
+    edit("core/voters/Listed.ts", "unresolved.push(entry.listedAs!)", "void (peerId === null && unresolved.push(''))")
+  ),
+  mutant(
+    "telling a living twin from a crashed predecessor",
+    "a living twin is refused",
+    /^one owner:/,
+    edit("core/standby/Membership.ts", "member === undefined ? unheard : [...unheard, member]", "unheard")
+  ),
+  mutant(
+    "time for a twin to reconnect to the database",
+    "a twin is first to reach the database after an outage",
+    /^one owner:/,
+    edit("core/standby/Membership.ts", "nowMs - this.readFailedAtMs >= reconnectWithinMs", "true")
+  ),
+  mutant(
+    "the outage allowance of a twin that has answered",
+    "a runner loses the database after answering its twin",
+    /^one owner:/,
+    edit("core/standby/Predecessor.ts", "this.answers === 0 && ", "")
   ),
   mutant(
     "a new id for a recovered cluster",

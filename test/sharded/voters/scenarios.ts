@@ -5,6 +5,7 @@ import { fresh } from "../../../src/core/raft/Entry.ts"
 import { Disk } from "../../../src/layers/raft/RaftStorageMemory.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
 import { check, eventually, machines, voting } from "./machines.ts"
+import { twins } from "./twins.ts"
 
 /** A running cluster of three voters. */
 const three = Effect.gen(function*() {
@@ -18,6 +19,8 @@ const detailOf = (start: Effect.Effect<unknown, unknown, Scope.Scope>) =>
   Effect.match(start, { onSuccess: () => "", onFailure: (error) => (error as { readonly detail: string }).detail })
 
 export const scenarios = {
+  ...twins,
+
   "each voter loses its disk in turn": Effect.gen(function*() {
     const { a, b, before, c, start } = yield* three
     let last = a
@@ -156,11 +159,41 @@ export const scenarios = {
     const start = yield* machines
     const incomplete = { list: [0], unresolved: ["two.example"] }
     const alone = yield* start(0, incomplete)
-    const reason = yield* alone.stopsWithin(12_000)
-    yield* check(reason.includes("Cannot resolve two.example"), "one cluster: founded from a part of the list")
+    yield* check((yield* alone.stopsWithin(15_000)) === "", "settles: a runner gives up on a name")
+    yield* check(alone.voters.status() === null, "one cluster: founded from a part of the list")
+    yield* check(
+      /do not resolve.*two\.example/.test((yield* alone.status).waitsFor!),
+      "settles: the name is not reported"
+    )
     yield* alone.kill
     yield* start(0, { list: [0] })
     yield* eventually((yield* start(1, incomplete)).isReady, "the other names do not find the cluster")
+  }),
+
+  "names resolve late and wrongly, and a wiped voter returns at another address": Effect.gen(function*() {
+    const startAt = yield* machines
+    const placeOf = (rank: number) => ({ address: `10.0.0.${rank}`, port: 1 })
+    let ranks: ReadonlyArray<number | null> = [null, null, null]
+    const entries = () =>
+      ranks.map((rank, at) => ({
+        listedAs: `game-${at}:1`,
+        ...rank === null ? { peerId: null, place: null } : { peerId: peerIdOf(rank), place: placeOf(rank) }
+      }))
+    const start = (rank: number) => startAt(rank, { entries, advertised: placeOf(rank) })
+    const a = yield* start(0)
+    ranks = [0, 0, 0]
+    yield* Effect.sleep(5_000)
+    yield* check(a.voters.status() === null, "one cluster: one runner counts as three")
+    ranks = [0, 1, 9]
+    const b = yield* start(1)
+    yield* eventually(b.isReady, "two of three found no cluster")
+    yield* start(2)
+    ranks = [0, 1, 2]
+    yield* voting(a, [0, 1, 2])
+    yield* b.kill
+    yield* start(4)
+    ranks = [0, 4, 2]
+    yield* voting(a, [0, 2, 4])
   }),
 
   "separately founded clusters meet": Effect.gen(function*() {
@@ -176,7 +209,12 @@ export const scenarios = {
       const { peers, sharding } = yield* one.status
       yield* check(peers.length === 0 && sharding!.voters!.cluster === cluster, "one cluster: two clusters are linked")
       yield* eventually(one.isReady, "a runner is not ready")
+      const namesBoth = [first, second].every((each) => sharding!.voters!.conflict?.includes(each.cluster.slice(0, 8)))
+      yield* check(namesBoth, "settles: the conflict is not reported")
     }
+    yield* other.kill
+    yield* Effect.sleep(17_000)
+    yield* check(back.voters.status()!.conflict === undefined, "settles: a past conflict is still reported")
   }),
 
   "logs of an earlier release keep their ids, and a voter is replaced": Effect.gen(function*() {

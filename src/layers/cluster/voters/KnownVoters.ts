@@ -8,8 +8,12 @@ import type { Founding, LogReport, Presence, Runner, VoterChange, VotersStatus }
 import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
 import { Affiliation, type AffiliationService } from "../../links/Affiliation.ts"
 
+const conflictPrefix = "two separately founded clusters"
+/** A refused node dials again sooner than this many checks, even in an idle cluster. */
+const conflictChecks = 15
+
 const separate = (a: Founding, b: Founding, haveLogs: boolean): string =>
-  `two separately founded clusters: ${[a, b].map(({ by, id }) => `${shortId(id)} (by ${by})`).sort().join(" and ")}. `
+  `${conflictPrefix}: ${[a, b].map(({ by, id }) => `${shortId(id)} (by ${by})`).sort().join(" and ")}. `
   + (haveLogs
     ? "Find out which one has your rooms. To move a runner of the other one, empty its --data-dir."
     : "To move a gateway, or a runner that does not vote, restart it.")
@@ -40,6 +44,7 @@ export class Known implements AffiliationService {
         detail: "No voters are known here. Only clusters with Raft storage have them."
       })
     )
+  private conflict: { readonly detail: string; checksLeft: number } | null = null
   private last: LogReport | null = null
   private readonly listeners: Array<() => void> = []
 
@@ -51,6 +56,16 @@ export class Known implements AffiliationService {
     if (founding === undefined) this.older.add(peerId)
     else this.older.delete(peerId)
     return this.meet(peerId, founding ?? null, founding?.hasLog ?? false)
+  }
+
+  readonly onRefusal = (detail: string): void => {
+    if (detail.startsWith(conflictPrefix)) this.conflict = { detail, checksLeft: conflictChecks }
+  }
+
+  /** Call once a second, so that refusals that are not repeated are forgotten. */
+  ageRefusals(): void {
+    this.refused.clear()
+    if (this.conflict !== null && --this.conflict.checksLeft === 0) this.conflict = null
   }
 
   /** Records a peer's presence. Returns false if the peer belongs to another cluster. */
@@ -103,8 +118,10 @@ export class Known implements AffiliationService {
   }
 
   status(): VotersStatus | null {
-    return this.last
-      && Overview.statusOf(this.last, (id) => id === this.own?.self.id || this.health.get(this.linkOf(id)!) === "up")
+    return this.last && {
+      ...Overview.statusOf(this.last, (id) => id === this.own?.self.id || this.health.get(this.linkOf(id)!) === "up"),
+      ...this.conflict && { conflict: this.conflict.detail }
+    }
   }
 
   /** Why this runner must not report ready, or null. */

@@ -91,7 +91,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       Effect.suspend(() => {
         const isSuperseded = !known.reachesLog() && known.log !== null
           && known.log.roster.some(({ peerId }) => known.refused.has(peerId))
-        known.refused.clear()
+        known.ageRefusals()
         return isSuperseded ? Effect.fail(emptied()) : Effect.void
       })
     )

@@ -18,8 +18,8 @@ const decode = Schema.decodeUnknown(
   Schema.parseJson(Schema.Struct({ voters: Schema.Array(Runner.pick("peerId", "place")) }))
 )
 
-/** Nothing is written as long as all other voters are `listed`. */
-export const layer = (file: string, listed: ReadonlyArray<PeerId>) =>
+/** Nothing is written as long as all other voters are listed. */
+export const layer = (file: string, isListed: (peerId: PeerId) => boolean) =>
   Layer.scopedDiscard(Effect.gen(function*() {
     const [known, directory, name] = [yield* KnownVoters, dirname(file), basename(file)]
     const run = yield* queued("writer of the voters' addresses", writesWaitingMax)
@@ -39,7 +39,7 @@ export const layer = (file: string, listed: ReadonlyArray<PeerId>) =>
     known.watch(() => {
       // Without a leader, the roster may be an old one.
       if (known.log?.leader == null) return
-      const voters = known.log.roster.filter(({ id, peerId }) => !listed.includes(peerId) && id !== known.own?.self.id)
+      const voters = known.log.roster.filter(({ id, peerId }) => !isListed(peerId) && id !== known.own?.self.id)
         .map(({ peerId, place }) => ({ peerId, place }))
       if (JSON.stringify(voters) === JSON.stringify(known.remembered)) return
       known.remembered = voters

@@ -1,8 +1,11 @@
 /** Drives `core/voters`: a runner founds or finds its cluster, starts its log when it is to vote, and leads. */
 import { Clock, Effect, ExecutionStrategy, Exit, Hash, Random, Scope } from "effect"
+import { ConditionTimer } from "../../../core/standby/ConditionTimer.ts"
 import * as Joining from "../../../core/voters/Joining.ts"
+import * as Listed from "../../../core/voters/Listed.ts"
 import { addressOf, labelOf, shortId } from "../../../core/voters/Names.ts"
 import { GroupId, nameOf, PeerId } from "../../../protocol/Ids.ts"
+import type { AdvertisedPlace } from "../../../protocol/Registry.ts"
 import type { Origin, Runner } from "../../../protocol/Voters.ts"
 import { idleMs, paced } from "../../../services/Activity.ts"
 import type { Place } from "../../../services/Discovery.ts"
@@ -34,10 +37,15 @@ export interface Options extends Partial<RaftLogLinks.Options> {
   readonly unresolved?: ReadonlyArray<string> | undefined
   /** The id of a cluster whose majority is lost for good. This runner continues it as its only voter. */
   readonly recover?: string | undefined
+  /** @internal The list with its current addresses, in place of a fixed one. */
+  readonly entries?: (() => ReadonlyArray<Listed.Entry>) | undefined
+  /** @internal Where others reach this runner, if not where its links listen. */
+  readonly advertised?: AdvertisedPlace | undefined
 }
 
 const stepEveryMs = 100
-const findWithinMs = 10_000
+/** Longer than a founding takes once a majority is there. */
+const warnAfterMs = 4_000
 
 /** Includes the time, because Effect's generator has only a 32-bit seed. */
 const randomHex = Effect.map(
@@ -53,12 +61,10 @@ const copied = (original: Runner) =>
       + "Start this runner with an empty --data-dir."
   })
 
-const notFound = (unresolved: ReadonlyArray<string>) =>
-  new RaftStorageError({
-    reason: "missing",
-    detail: `Cannot resolve ${unresolved.join(", ")} in --storage, and no running cluster was found. `
-      + "A new cluster can only be founded when all names resolve."
-  })
+const fixedEntries = (listed: ReadonlyArray<PeerId>, { places, unresolved = [] }: Options): Array<Listed.Entry> => [
+  ...[...new Set(listed)].map((peerId) => ({ peerId, place: places?.get(peerId) ?? null })),
+  ...unresolved.map((listedAs) => ({ listedAs, peerId: null, place: null }))
+]
 
 /** Earlier releases derived voter ids from addresses and could not change them, so they identify the cluster. */
 const olderId = (voters: ReadonlyArray<PeerId>): GroupId =>
@@ -67,26 +73,32 @@ const olderId = (voters: ReadonlyArray<PeerId>): GroupId =>
 export const make = Effect.fnUntraced(
   function*(known: Known, listed: ReadonlyArray<PeerId>, disk: RaftStorageService, options: Options) {
     const [{ name, peerId }, links, queues] = yield* Effect.all([NodeIdentity, PeerLinks, MessageQueues])
-    const { formerId = peerId, foundAfterMs = 1_000, places, recover, unresolved = [], ...logOptions } = options
-    const list = unresolved.length > 0 ? [] : [...new Set(listed)].sort()
+    const { entries = () => fixedEntries(listed, options), formerId = peerId, foundAfterMs = 1_000, recover } = options
+    const { address, host, port }: AdvertisedPlace = options.advertised ?? links.place
     const [scope, clock] = [yield* Effect.scope, yield* Effect.clock]
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-    const unseen = (id: PeerId): Runner => ({ id, peerId: id, name: null, place: places?.get(id) ?? null })
-    let self: Runner = {
-      id: yield* newId,
-      peerId,
-      name,
-      place: { address: links.place.address, port: links.place.port }
-    }
+    let self: Runner = { id: yield* newId, peerId, name, place: { address, port } }
+    let list = Listed.match(entries(), [])
+    const unseen = (id: PeerId): Runner =>
+      list.runners.find((one) => one.id === id) ?? { id, peerId: id, name: null, place: null }
+    const listedIds = (): ReadonlyArray<PeerId> => list.runners.map(({ peerId }) => peerId)
+    const completeIds = (): ReadonlyArray<PeerId> => list.unresolved.length > 0 ? [] : listedIds()
     let running: { readonly log: VoterLog.VoterLog; readonly scope: Scope.CloseableScope } | null = null
     let [startedMs, term] = [nowMs(), 0]
 
     const report = () =>
-      known.report({ _tag: "presence", self, list, hasDisk: true, log: running?.log.report() ?? null })
+      known.report({ _tag: "presence", self, list: completeIds(), hasDisk: true, log: running?.log.report() ?? null })
+    const relist = (): void => {
+      const listedAs = Listed.ownIn(entries(), self, host && `${host}:${port}`)?.listedAs
+      const { listedAs: before, ...unlisted } = self
+      self = listedAs === undefined ? unlisted : { ...unlisted, listedAs }
+      list = Listed.match(entries(), [self, ...known.live().map((one) => one.self)])
+      if (listedAs !== before || completeIds().join() !== known.own!.list.join()) report()
+    }
     const start = Effect.fnUntraced(function*(opened: VoterDisk.Opened) {
       const own = yield* Scope.fork(scope, ExecutionStrategy.sequential)
       self = { ...self, id: opened.id }
-      running = { log: yield* Scope.extend(VoterLog.run(opened, known, logOptions, report), own), scope: own }
+      running = { log: yield* Scope.extend(VoterLog.run(opened, known, options, report), own), scope: own }
       report()
       return running.log
     })
@@ -95,7 +107,7 @@ export const make = Effect.fnUntraced(
     const newOrigin = (founders: ReadonlyArray<Runner>) =>
       Effect.map(randomHex, (hex): Origin => ({ id: GroupId.make(hex), by: nameOf(addressOf(self)!, 48), founders }))
     const found = Effect.fnUntraced(function*(present: ReadonlyArray<Runner>) {
-      const founders = list.map((one) => present.find(({ peerId }) => peerId === one) ?? unseen(one))
+      const founders = list.runners.map((one) => present.find(({ peerId }) => peerId === one.peerId) ?? one)
       const origin = yield* newOrigin(founders)
       const { node } = yield* enter(origin)
       node.campaign()
@@ -117,20 +129,26 @@ export const make = Effect.fnUntraced(
     const situation = (): Joining.Situation => ({
       own: known.own!,
       peers: known.live(),
-      meetsOlderVoter: listed.some((one) => known.older.has(one)),
-      meetsStartingRunner: listed.some((one) =>
+      meetsOlderVoter: listedIds().some((one) => known.older.has(one)),
+      meetsStartingRunner: listedIds().some((one) =>
         known.health.has(one) && !known.peers.has(one) && !known.older.has(one)
       ),
       waitedMs: nowMs() - startedMs,
       foundAfterMs
     })
+    const obstacle = (): string => Joining.obstacle(situation(), list)
+    const obstacles = new ConditionTimer<string>(warnAfterMs)
     const step = Effect.gen(function*() {
+      relist()
       const original = known.log?.roster.find((one) => one.id === self.id && one.peerId !== peerId)
       if (original && known.live().some((one) => one.self.id === self.id && one.self.peerId === original.peerId)) {
         return yield* copied(original)
       }
-      const isLost = unresolved.length > 0 && known.cluster === null && nowMs() - startedMs > findWithinMs
-      if (isLost && !situation().meetsOlderVoter) return yield* notFound(unresolved)
+      if (list.unresolved.length > 0) startedMs = nowMs()
+      const isWaiting = known.cluster === null && !situation().meetsOlderVoter
+      for (const reason of obstacles.look(isWaiting ? [obstacle()] : [], nowMs()).began) {
+        yield* Effect.annotateLogs(Effect.logWarning("waiting for a cluster"), { reason })
+      }
       if (running === null) yield* queues.drain("raft")
       else running.log.lead()
       const next = Joining.next(situation())
@@ -150,6 +168,6 @@ export const make = Effect.fnUntraced(
     else yield* start(stored)
     known.watch(() => running?.log.relink())
     yield* organ("voter membership", paced(stepEveryMs, idleMs, step))
-    return { log: (): VoterLog.VoterLog | null => running?.log ?? null, obstacle: () => Joining.obstacle(situation()) }
+    return { log: (): VoterLog.VoterLog | null => running?.log ?? null, listedIds, obstacle }
   }
 )

@@ -297,7 +297,8 @@ describe("static addresses", () => {
 
   it.scopedLive("that cannot be resolved do not block the others", () =>
     Effect.gen(function*() {
-      const one = yield* firstPlaces(["no-such-name.invalid:1", "127.0.0.5:4000"], 1)
+      // DNS cannot encode a label this long, so the lookup fails without a query.
+      const one = yield* firstPlaces([`${"x".repeat(64)}.invalid:1`, "127.0.0.5:4000"], 1)
       assert.deepStrictEqual(one, [{ address: "127.0.0.5", port: 4000 }])
     }))
 

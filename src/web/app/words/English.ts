@@ -59,7 +59,7 @@ export const english = {
 
   trouble: {
     slow: "The disk is slow. The last few moments may not be saved yet.",
-    stopped: "Cannot write to disk. The game continues, but is not being saved on this machine.",
+    stopped: "Cannot write to disk. The game is not being saved on this machine.",
     differed: "This machine was out of sync and has reloaded the game state from the host. See its log for details."
   },
 

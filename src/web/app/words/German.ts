@@ -56,8 +56,7 @@ export const german: Words = {
 
   trouble: {
     slow: "Die Festplatte ist langsam. Die letzten Augenblicke sind vielleicht noch nicht gespeichert.",
-    stopped:
-      "Schreiben auf die Festplatte nicht möglich. Das Spiel läuft weiter, wird auf diesem Rechner aber nicht gespeichert.",
+    stopped: "Schreiben auf die Festplatte nicht möglich. Das Spiel wird auf diesem Rechner nicht gespeichert.",
     differed:
       "Dieser Rechner war nicht mehr synchron und hat den Spielstand vom Host neu geladen. Details stehen im Log."
   },

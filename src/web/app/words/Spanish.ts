@@ -56,7 +56,7 @@ export const spanish: Words = {
 
   trouble: {
     slow: "El disco es lento. Puede que los últimos instantes aún no se hayan guardado.",
-    stopped: "No se puede escribir en el disco. La partida continúa, pero no se guarda en este equipo.",
+    stopped: "No se puede escribir en el disco. La partida no se guarda en este equipo.",
     differed:
       "Este equipo se desincronizó y ha vuelto a cargar el estado desde el anfitrión. Consulta los detalles en su registro."
   },

@@ -58,6 +58,21 @@ it("a tab that leaves is removed, but never at the cost of a server's vote", () 
   assert.isNull(next({ b: "kept", c: "leaving" }))
 })
 
+it("a successor is not promoted while the lost voter cannot be removed", () => {
+  const by = "d" as PeerId
+  const next = (...absent: Array<PeerId>) =>
+    Changes.next({
+      self: a,
+      voters: [a, b, c],
+      learners: [by],
+      asks: new Map([[by, { stage: "learner" }]]),
+      absences: new Map(absent.map((id) => [id, { how: "kept", forMs: 0 }])),
+      roster: { ...Roster.empty, replacing: { voter: b, by } },
+      hasCaughtUp: () => true
+    }, 10_000)
+  assert.deepEqual([next(b), next(b, c)], [{ _tag: "change", change: { _tag: "remove", node: b } }, null])
+})
+
 it("a name that two servers share is refused", () =>
   assert.equal(
     Roster.find([a, b].map((id) => ({ id, name: "box", address: null })), "box"),

@@ -76,7 +76,7 @@ const release = ({ absences, voters }: Situation, leaver: PeerId): Step | null =
 }
 
 const answer = (
-  { hasCaughtUp, learners, roster, voters }: Situation,
+  { absences, hasCaughtUp, learners, roster, voters }: Situation,
   peer: PeerId,
   stage: Join["stage"]
 ): Step | null => {
@@ -88,7 +88,9 @@ const answer = (
     return voters.length + learners.length < membersMax ? { _tag: "welcome", peer } : null
   }
   if (!isMember) return { _tag: "change", change: { _tag: "learner", node: peer } }
-  if (roster?.nonVoters.includes(peer)) return null
+  const replaced = roster?.replacing?.by === peer ? roster.replacing.voter : null
+  const awaitsRemoval = replaced !== null && voters.includes(replaced) && absences.has(replaced)
+  if (awaitsRemoval || roster?.nonVoters.includes(peer)) return null
   return isLearner && stage === "learner" && hasCaughtUp(peer)
     ? { _tag: "change", change: { _tag: "voter", node: peer } }
     : null

@@ -14,7 +14,7 @@ import * as Action from "./Action.ts"
 import { NodeState, Trouble } from "./Condition.ts"
 import { Diagnosis, Label } from "./Diagnosis.ts"
 import { Port, Unanswered } from "./Discovery.ts"
-import { Count, Epoch, Name, PeerId, Profile, RoomId, SeatId } from "./Ids.ts"
+import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./Ids.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { SeatRefusal, Subscription } from "./Subscription.ts"
@@ -134,6 +134,8 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   servers: optional(Schema.Literal("available", "unavailable")),
   /** Set only by a gateway: when its storage was first used. Runners with an emptied one repeat their ids and epochs. */
   foundedMs: optional(Count),
+  /** Set only by a durable server: the id from its cluster's founding. No play passes from one such cluster to another. */
+  clusterId: optional(GroupId),
   /** Set only by a gateway: its clients' rooms that cannot open or advance, because their runner or its storage is failing. */
   unavailableRooms: optional(Schema.Array(RoomId).pipe(Schema.maxItems(1_024))),
   /** Set only by a gateway, while a runner cannot use the cluster storage. */

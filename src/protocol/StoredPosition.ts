@@ -11,6 +11,8 @@ export const StoredPosition = Schema.Struct({
   untilMs: optional(Schema.Number),
   /** See `Cluster.foundedMs`. */
   foundedMs: optional(Schema.Number),
+  /** See `Cluster.clusterId`. */
+  clusterId: optional(Schema.String),
   /** Identifies the cluster, where one storage may serve several. */
   source: optional(Schema.String)
 })

@@ -46,7 +46,9 @@ export class PositionWriter {
     const earlierMs = seat === null ? store.read()?.untilMs ?? 0 : 0
     const untilMs = Math.max(earlierMs, this.deps.dateMs() + lastsMs(session))
     const { foundedMs } = session.cluster ?? {}
-    store.write(this.written = { ...positionOf(shown.view), untilMs, ...(foundedMs !== undefined && { foundedMs }) })
+    const { viewedIn: clusterId } = session
+    const origin = { ...(foundedMs !== undefined && { foundedMs }), ...(clusterId !== undefined && { clusterId }) }
+    store.write(this.written = { ...positionOf(shown.view), untilMs, ...origin })
   }
 
   private isNewReign({ lineage }: StoredPosition): boolean {

@@ -114,6 +114,10 @@ export interface State {
   readonly losses: Losses.Losses
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
   readonly played?: Played | undefined
+  /** The id of the cluster that sent the shown view. */
+  readonly viewedIn?: string | undefined
+  /** Earlier play to which the views' lineage does not reach back. It is lost if they come from another cluster. */
+  readonly untraced?: { readonly room: string; readonly clusterId: string; readonly ticks: number } | undefined
   readonly actions: ActionQueue.ActionQueue
   readonly counters: Counters
 }

@@ -175,7 +175,8 @@ const receive = (draft: Draft, message: FromNode): void => {
       if (cluster !== null) receive(draft, { ...cluster, host: message.host, nodes: message.nodes })
       return
     case "cluster":
-      draft.set({ cluster: message })
+      draft.set({ cluster: message, viewedIn: draft.state.viewedIn ?? message.clusterId })
+      compareClusters(draft)
       if (cluster?.host == null) draft.set({ views: Views.withholdLonger(draft.state.views, draft.nowMs) })
       return draft.out({ _tag: "passed", message: seenFrom(draft.state.room, message) })
     default:
@@ -237,16 +238,31 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
 const showing = (draft: Draft, before: Views.Views, shown: Views.ReceivedView): void => {
   draft.count("views")
   if (shown.epoch !== before.shown?.epoch) draft.resendActions()
-  const { cluster, played } = draft.state
+  const { cluster, played, viewedIn } = draft.state
   const ticks = (played && Positions.lostTicks(played, shown.view, cluster?.foundedMs)) ??
     undoneTicks(before.shown, shown)
   if (ticks !== null) draft.set({ losses: Losses.setBack(draft.state.losses, ticks, draft.nowMs) })
+  const [earlier, clusterId] = played === undefined ? [before.shown?.view, viewedIn] : [played, played.clusterId]
+  const isUntraced = ticks === null && earlier !== undefined && earlier.seq < shown.view.lineage[0]!.seq
+  if (isUntraced && clusterId !== undefined && played?.mayBeGone !== true) {
+    draft.set({ untraced: { room: shown.view.room, clusterId, ticks: earlier.clock } })
+    compareClusters(draft)
+  }
+  if (viewedIn !== cluster?.clusterId) draft.set({ viewedIn: cluster?.clusterId })
   // A view that is merely behind does not tell yet whether that play has survived.
   if (played !== undefined && (ticks !== null || !Positions.isBehind(played, shown.view))) {
     draft.set({ played: undefined })
   }
   lookForSeat(draft, shown)
   draft.out({ _tag: "viewed", shown })
+}
+
+/** A server that has just joined its cluster may send its first view before that cluster's id. */
+const compareClusters = (draft: Draft): void => {
+  const { cluster, losses, room, untraced } = draft.state
+  if (untraced === undefined || cluster?.clusterId === undefined) return
+  const isLost = untraced.room === room && untraced.clusterId !== cluster.clusterId
+  draft.set({ untraced: undefined, ...isLost && { losses: Losses.setBack(losses, untraced.ticks, draft.nowMs) } })
 }
 
 /** The other side of a split may be further ahead, so a rollback does not always show in the clock. */

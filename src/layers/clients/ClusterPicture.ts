@@ -100,7 +100,9 @@ export const make = Effect.gen(function*() {
     })
     nodes.sort((a, b) => a.peerId < b.peerId ? 1 : -1)
     const trouble = replica.trouble?.()
+    const clusterId = election.servers?.voters()?.cluster
     const view: ClusterView = {
+      ...(clusterId !== undefined && { clusterId }),
       epoch: reign?.epoch ?? null,
       host: host === null ? null : {
         peerId: host,

@@ -4,6 +4,7 @@ import assert from "node:assert/strict"
 import { GameClient } from "../../../src/services/GameClient.ts"
 import { promise } from "../../client/clients.ts"
 import { rulesFor, type State } from "../ledger/game.ts"
+import { entriesOf } from "../ledger/History.ts"
 import type { Options, Stage, Story } from "../ways.ts"
 import { expectVisitors, operatorOf } from "./operator.ts"
 
@@ -204,6 +205,38 @@ export const stories: Record<string, Options & { tell: Story }> = {
       await running.start("C")
       await running.settle()
       assert.equal((await status("A")).conflicts, undefined)
+    }
+  },
+
+  "players of a cluster that is given up are told, however old the other one is": {
+    tell: async (stage) => {
+      const { running, world } = stage
+      await world.sleep(4_000)
+      for (let hosts = 0; hosts < 9; hosts++) {
+        await Promise.all([1, 2, 3].map(() => stage.ledger.play().then(() => stage.ledger.play())))
+        await running.restart(await running.host())
+      }
+      await running.settle()
+      await wipedFirst(stage)
+      const told: Array<string> = []
+      const visit = async (name: string) => {
+        const room = await running.visit(name, { through: "C" })
+        room.onRollback(() => told.push(name))
+        return room
+      }
+      const rooms = [await visit("Away"), await visit("Open")]
+      for (const room of rooms) await room.send({ move: "visitor" })
+      rooms[0]!.close()
+      running.wipe("C")
+      await running.start("A", "B", "C")
+      await running.settle()
+      const again = await visit("Away")
+      await world.sleep(3_000)
+      again.close()
+      await visit("Away")
+      await running.join("Ada")
+      await world.sleep(1_000)
+      assert.deepEqual([told.sort(), entriesOf(stage.ledger.history, "rollback")], [["Away", "Open"], []])
     }
   },
 

@@ -18,6 +18,8 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly relay?: ReadonlyArray<string>
   /** Whether the server was started with `--storage`. */
   readonly isSharded?: boolean
+  readonly dataDir?: Option.Option<string>
+  readonly peer?: ReadonlyArray<string>
   readonly server?: Option.Option<string>
 }
 
@@ -58,6 +60,18 @@ const nodeCommand = (setup: Setup): string => {
   ].join(" ")
 }
 
+/** A server with a new disk must be given its peers, or it may found a second cluster. */
+const serverCommand = (setup: Setup): string => {
+  const { dataDir = Option.none(), peer = [], transport } = setup
+  if (Option.isNone(dataDir)) return nodeCommand(setup)
+  const peers = typeof transport === "object"
+    ? []
+    : peer.length === 0
+    ? ["EACH_SERVER"]
+    : peer.map((one) => quoted(one))
+  return [nodeCommand(setup), "--data-dir NEW_DIRECTORY", ...peers.map((one) => `--peer ${one}`)].join(" ")
+}
+
 /** The command with which another player joins. */
 export const joinCommand = (setup: Setup): string =>
   setup.command === "play"
@@ -96,7 +110,7 @@ export const lines = (
           ? `start them with the same --game, ${hasServerFile(setup) ? "--server, " : ""}--cluster and --storage${
             isPrivate(setup) ? ", and --join INVITATION" : ""
           }.`
-          : nodeCommand(setup)
+          : serverCommand(setup)
       ]
     ]
   const rows = [

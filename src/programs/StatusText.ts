@@ -29,6 +29,9 @@ const span = (milliseconds: number): string => {
 
 type Node = Omit<PeerStatus, "state"> & { readonly state: PeerStatus["state"] | "self" }
 
+const isRival = ({ conflicts = [], voters }: Status, { name, peerId }: Node): boolean =>
+  conflicts.some(({ servers }) => servers.includes(name)) && !voters?.members.some(({ id }) => id === peerId)
+
 const states: Readonly<Record<Node["state"], string>> = {
   self: "this node",
   up: "up",
@@ -60,7 +63,8 @@ const nodes = (status: Status, ink: Ink): ReadonlyArray<string> => {
       {
         title: "state",
         cell: (node) =>
-          states[node.state] + (node.behind === null ? "" : `, ${count(node.behind)} events behind`)
+          (isRival(status, node) ? "in another cluster" : states[node.state]) +
+          (node.behind === null ? "" : `, ${count(node.behind)} events behind`)
           + (node.via === null ? "" : `, through ${nameOf(status)(node.via)}`),
         ink: (node) =>
           node.state === "up" ? ink.good : node.state === "self" ? asIs : node.state === "down" ? ink.bad : ink.odd
@@ -273,12 +277,7 @@ export const format = (status: Status, ink: Ink): string => {
     ),
     ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),
     ...(status.missing.length === 0 ? [] : [ink.quiet("if they are permanently gone, run \"hostless recover\"")]),
-    ...(status.conflicts ?? []).map(({ cluster, servers }) =>
-      ink.odd(
-        `conflict: another cluster (${cluster}) has the same name, on ${readable(servers.join(", "))}; `
-          + "to give one up, stop all its servers and start them with empty data directories"
-      )
-    ),
+    ...(status.voters?.conflict === undefined ? [] : [ink.bad(`conflict: ${readable(status.voters.conflict)}`)]),
     ...(status.diagnoses ?? []).map((one) => ink.odd(`${paragraphOf(one, english)} (${readable(one.code)})`)),
     ...status.unanswered.map((one) => ink.odd(Advice.ofUnanswered(one))),
     ...otherProtocols(status, ink),

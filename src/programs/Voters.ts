@@ -25,7 +25,7 @@ const votersAt = (page: string | undefined) =>
       })
   )
 
-const textOf = ({ cluster, isChanging, members, survives }: VotersStatus): string => {
+const textOf = ({ cluster, conflict, isChanging, members, survives }: VotersStatus): string => {
   const rows = [
     ["name", "address", "id", "role", "state"],
     ...members.map(({ address, id, isLeader, isLeaving, isUp, name, role }) => [
@@ -33,7 +33,7 @@ const textOf = ({ cluster, isChanging, members, survives }: VotersStatus): strin
       address ?? "unknown",
       id.slice(0, 8),
       isLeader ? "leader" : role,
-      (isUp ? "up" : "down") + (isLeaving ? ", leaving" : "")
+      (isUp ? "up" : "down") + (!isLeaving ? "" : role === "learner" ? ", removed" : ", leaving")
     ])
   ]
   const pad = (cell: string, column: number) => cell.padEnd(Math.max(...rows.map((row) => row[column]!.length)))
@@ -42,7 +42,8 @@ const textOf = ({ cluster, isChanging, members, survives }: VotersStatus): strin
     : `survives ${survives} more ${survives === 1 ? "failure" : "failures"}`
   return [
     ...rows.map((row) => row.map(pad).join("  ").trimEnd()),
-    `Cluster ${cluster.slice(0, 8)} ${outlook}.${isChanging ? " A change is in progress." : ""}`
+    `Cluster ${cluster.slice(0, 8)} ${outlook}.${isChanging ? " A change is in progress." : ""}`,
+    ...conflict === undefined ? [] : [conflict]
   ].join("\n")
 }
 

@@ -14,6 +14,6 @@ test("three servers stop, and the first to return has a new disk", async () => {
   await eventually("its explanation", async () => nodes["C"]!.stderr.includes(peers) || null, patiently)
   await start("AB").then(allVote)
   await move()
-  assert.match((await voters("C", "remove", "A")).stdout, /^A .* learner +up$[^]*survives 0 more failures/m)
+  assert.match((await voters("C", "remove", "A")).stdout, /^A .* learner +up, removed$[^]*survives 0 more failures/m)
   await move()
 })

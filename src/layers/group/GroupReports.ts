@@ -1,6 +1,6 @@
 /** Explains to the operator why a server has no cluster, or that there are two. */
 import { Effect } from "effect"
-import { seesCluster } from "../../core/group/Founding.ts"
+import { clusterOf } from "../../core/group/Founding.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { Conflict } from "../../services/Servers.ts"
 import type { GroupState } from "./GroupState.ts"
@@ -9,10 +9,10 @@ import type { GroupState } from "./GroupState.ts"
 const reportAfterMs = 5_000
 const repeatMs = 60_000
 
-const describe = (own: GroupId, { cluster, servers }: Conflict): string =>
+export const describe = (own: GroupId, { cluster, servers }: Conflict): string =>
   `Two clusters have the same name: this server is in ${own}, and ${servers.join(", ")} in ${cluster}. `
   + "Both may hold play, so neither is replaced. Choose the one to give up, stop all its servers, "
-  + "and start them with new, empty data directories."
+  + "and start them with --peer and new, empty data directories."
 
 export const make = (state: GroupState) => {
   const { nowMs, peers } = state
@@ -34,7 +34,9 @@ export const make = (state: GroupState) => {
 
   const waitsFor = (): string | null => {
     if (!state.isFounding) return null
-    const members = [...peers.sights].filter((entry) => seesCluster(new Map([entry])))
+    const clustered = [...peers.sights].filter(([, sight]) => clusterOf(sight) !== undefined)
+    const [, chosen] = clustered.find(([, sight]) => sight!.group === state.asked?.group) ?? clustered[0] ?? []
+    const members = clustered.filter(([, sight]) => clusterOf(sight) === clusterOf(chosen))
     if (members.length > 0) {
       return `the cluster of ${members.map(([peer]) => state.serverOf(peer).name).sort().join(", ")} to admit this `
         + "server. That needs a majority of its voters, and \"hostless status\" there shows who is missing"

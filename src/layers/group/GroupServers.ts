@@ -6,7 +6,8 @@ import { majority } from "../../core/raft/Quorum.ts"
 import type { RosterChange } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { VoterChange, VotersStatus } from "../../protocol/Voters.ts"
-import type { Refusal, Servers } from "../../services/Servers.ts"
+import type { Conflict, Refusal, Servers } from "../../services/Servers.ts"
+import { describe } from "./GroupReports.ts"
 import type { GroupState } from "./GroupState.ts"
 
 const pollMs = 100
@@ -15,7 +16,7 @@ const timeoutMs = 3_000
 
 const refuse = (detail: string): Effect.Effect<never, Refusal> => Effect.fail({ detail })
 
-const statusOf = (state: GroupState): VotersStatus | null => {
+const statusOf = (state: GroupState, [conflict]: ReadonlyArray<Conflict>): VotersStatus | null => {
   const { cluster, members: { isUp, learners, serverOf, voters }, membership: mine } = state
   if (!state.isDurable || mine === null || cluster === undefined) return null
   const { nonVoters, replacing } = mine.notes.roster
@@ -26,7 +27,7 @@ const statusOf = (state: GroupState): VotersStatus | null => {
     role: reported.includes(id) ? "voter" : "learner",
     isLeader: id === mine.leader,
     isUp: isUp(id),
-    isLeaving: reported.includes(id) && (nonVoters.includes(id) || id === replacing?.voter)
+    isLeaving: nonVoters.includes(id) || id === replacing?.voter
   }))
   return {
     cluster,
@@ -34,7 +35,8 @@ const statusOf = (state: GroupState): VotersStatus | null => {
     term: mine.node.raft.term,
     survives: voters.filter(isUp).length - majority(voters.length),
     isChanging: !mine.isSettled
-      || members.some(({ id, isLeaving, role }) => isLeaving || (role === "learner" && !nonVoters.includes(id))),
+      || members.some(({ isLeaving, role }) => isLeaving === (role === "voter")),
+    ...(conflict !== undefined && { conflict: describe(cluster, conflict) }),
     members: members.sort((a, b) => a.name < b.name ? -1 : 1)
   }
 }
@@ -96,7 +98,7 @@ export const make = (state: GroupState, { conflicts, waitsFor }: Pick<Servers, "
   waitsFor,
   findPlay: (hasPlay) => void (state.hasPlay = hasPlay),
   nameOf: (peer) => state.serverOf(peer).name,
-  voters: () => statusOf(state),
+  voters: () => statusOf(state, conflicts()),
   isRival: (peer) => state.rivalOf(peer) !== undefined,
   change: (wanted) => change(state, wanted),
   found: Effect.suspend(() => found(state))

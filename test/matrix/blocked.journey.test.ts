@@ -111,6 +111,8 @@ it.each(
       await running.stop(removed)
       await running.settle()
     }
+    // A is the fourth voter until it has been gone for 10 s.
+    if (modes[way].hasMajority) await world.sleep(11_000)
     await running.killHost()
     await ada.send({ move: "failover" })
     if (way !== "LAN") {

@@ -120,6 +120,10 @@ it.each(["bully", "raft"])(
       if (at > 0) await stop(nodes[at]!)
       nodes[at] = await starts[at]!(v2)
       if (at === 2) break
+      if (at === 1 && election === "raft") {
+        await untilAll("the updated majority to play", nodes.slice(0, 2), agreed)
+        continue
+      }
       await says(nodes[at]!, /Waiting for .*c.* to restart with this version/)
       assert.isNull((await nodes[at]!.status()).host)
     }

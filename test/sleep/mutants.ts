@@ -154,7 +154,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "telling an unrelated room from a successor",
     edits: [edit("core/sleep/Marks.ts", "if (newer.isSuccessor && newer.seq > older.seq)", "if (true)")],
-    scenario: { name: "a room that an empty server opened alone yields to the sleeping one" },
+    scenario: { name: "a room that an empty server opened alone never replaces another" },
     caughtBy: /^moves/
   },
   {

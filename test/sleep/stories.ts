@@ -437,7 +437,7 @@ export const together = {
     await hasMoves(servers, "a", [1])
   }),
 
-  "a room that an empty server opened alone yields to the sleeping one": told({}, async (servers, world) => {
+  "a room that an empty server opened alone never replaces another": told({}, async (servers, world) => {
     await servers.start(1)
     await moved(servers, "a", 1)
     servers.kill(1)
@@ -451,8 +451,9 @@ export const together = {
     await servers.start(1)
     await world.sleep(4_000)
     await hasMoves(servers, "a", [1])
-    logged(servers, /acknowledged play was undone.*room=a/)
-    check("files", servers.at(2).files.filter((name) => name.endsWith(".undone")).length, 1)
+    const isDurable = servers.at(2).get(Election).servers?.isDurable === true
+    logged(servers, isDurable ? /Two clusters have the same name/ : /acknowledged play was undone.*room=a/)
+    check("files", servers.at(2).files.filter((name) => name.endsWith(".undone")).length, isDurable ? 0 : 1)
   })
 }
 

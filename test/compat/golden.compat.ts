@@ -61,7 +61,10 @@ describe.each(releases())("data stored by %s", (release) => {
     test(`${title} opens with the same ids, rooms, seats and scores`, async ({ skip }) => {
       if (scenario.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
       const storage = await restore(file)
-      assert.deepEqual(await open(head, scenario, storage), json(`${title}.json`))
+      const [opened, expected] = [await open(head, scenario, storage), json(`${title}.json`)]
+      // A runner with PostgreSQL stores no id. Earlier releases derived one from its address, and now it is random.
+      if (scenario.isPostgres) assert.notEqual(opened.peerId, expected.peerId)
+      assert.deepEqual(opened, scenario.isPostgres ? { ...expected, peerId: opened.peerId } : expected)
       if (scenario.isPostgres) await refusesNewer(storage)
     })
   }

@@ -39,7 +39,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "checking the claim that nothing was lost",
     edits: [edit("layers/ticking/HostChanges.ts", "{ ...change, nothingLost }", "change")],
-    scenario: { way: "Raft", title: recovery },
+    scenario: { way: "servers", title: "her side of a split loses" },
     caughtBy: /^claim/
   }
 ]

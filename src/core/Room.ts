@@ -90,7 +90,15 @@ const completedInTime = (rules: AnyRules, before: RoomState, state: Applying, ev
   return RoomTime.recorded(before, completed(rules, RoomTime.fired(rules, before, advanced, event)), event)
 }
 
-const untried = ({ isTried: _, ...state }: RoomState): RoomState => state
+/** Begins an epoch. It needs no rules. @internal */
+export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: EventOf<"reigned">): RoomState =>
+  Outbox.salted({
+    ...Nonces.recorded(state, event),
+    ...(event.isTried && { isTried: true }),
+    ...(event.rules && { rules: event.rules }),
+    reign: event.reign,
+    lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
+  }, event.salt)
 
 const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
   if (event._tag === "tick") return tick(rules, state, event)
@@ -127,12 +135,7 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
     case "ended":
       return ending(next, event.why)
     case "reigned":
-      return Outbox.salted({
-        ...untried(Nonces.recorded(next, event)),
-        ...(event.isTried && { isTried: true }),
-        reign: event.reign,
-        lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
-      }, event.salt)
+      return reigned(next, event)
     case "sealed":
       return { ...next, sealed: event.version }
     case "opened":
@@ -204,7 +207,8 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   seq: event.seq,
   clock: 0 as RoomState["clock"],
   reign,
-  lineage: [{ reign, seq: event.seq, clock: 0 as RoomState["clock"] }],
+  // A lineage that covers the positions of an undone room tells that room's players of their loss.
+  lineage: [{ reign, seq: event.predecessor?.why === "undone" ? 1 as Seq : event.seq, clock: 0 as RoomState["clock"] }],
   seed: event.seed,
   ...(event.secret !== undefined && { secret: event.secret }),
   options: event.options ?? null,
@@ -217,6 +221,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   ...(rules.Action !== undefined && { receipts: Actions.noReceipts(event.seq) }),
   ...(RoomTime.keepsTime(rules) && { time: RoomTime.begun }),
   ...(event.isTried && { isTried: true }),
+  ...(event.rules && { rules: event.rules }),
   game: Players.initialGame(rules, event, event.options)
 })
 
@@ -304,10 +309,10 @@ const played = (
 
 /**
  * The state hash that nodes compare periodically. It omits the reign and the seats' current tokens, which are not part
- * of the game, and the nonces and `isTried`, which nodes of earlier releases lack.
+ * of the game, and the fields that nodes of earlier releases lack.
  */
 export const hash = (state: RoomState): number => {
-  const { isTried: _t, nonces: _n, reign: _, ...rest } = state
+  const { isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state
   return StateHash.hash({ ...rest, seats: rest.seats.map(({ current: _, ...record }) => record) })
 }
 

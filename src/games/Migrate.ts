@@ -79,10 +79,19 @@ const seatOf = (game: AnyGame, from: number, record: SeatRecord): SeatRecord => 
   throw new Unfit(`the account of seat ${record.seat} does not match AccountData: ${withoutValue(problem)}`)
 }
 
+/** A difference between the room and the game that no migration can bridge. */
+export const structureProblem = (game: AnyGame, { match, secret }: RoomState): string | null =>
+  (match === null) !== (game.match === undefined)
+    ? "only one of the two versions has matches"
+    : hasSecrets(game) && secret === undefined
+    ? "the room was opened without a secret generator"
+    : null
+
 const converted = (game: AnyGame, from: number, old: RoomState): RoomState => {
-  const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, secret, seq, time, ...rest } = old
-  if ((match === null) !== (game.match === undefined)) throw new Unfit("only one of the two versions has matches")
-  if (hasSecrets(game) && secret === undefined) throw new Unfit("the room was opened without a secret generator")
+  const { events: _e, match, outbox, receipts, sealed: _, seatEvents: _s, secret, seq, time, ...others } = old
+  const { rules: _r, stranded: _t, undo: _u, ...rest } = others
+  const problem = structureProblem(game, old)
+  if (problem !== null) throw new Unfit(problem)
   const kept = time ?? RoomTime.begun
   return {
     ...rest,

@@ -17,6 +17,7 @@ import { Outbox, salt, Settlement } from "./Outbox.ts"
 import { Fillings, MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { RoomTime } from "./RoomTime.ts"
+import { RulesId, Stranded, Undo } from "./RulesId.ts"
 import { CurrentToken } from "./SeatTokens.ts"
 import { Cause, Suspension } from "./Suspension.ts"
 
@@ -30,6 +31,8 @@ const account = optional(Account)
 const nonce = optional(Count)
 /** Set if the reign's host logs only events that it has applied. If one of them fails, the fault is the reader's alone. */
 const isTried = optional(Schema.Literal(true))
+/** The rules that order the log. Earlier releases do not name them. */
+const rules = optional(RulesId)
 
 /**
  * Why a room ended while it still had players.
@@ -38,8 +41,9 @@ const isTried = optional(Schema.Literal(true))
  * - `elsewhere`: the room ended while this node was not following it.
  * - `closed`: the moderator closed it.
  * - `expired`: no player came for as long as the game's `lifetime` allows.
+ * - `undone`: a change of the rules has set it aside.
  */
-export const EndReason = Schema.Literal("rules", "numbers", "elsewhere", "closed", "expired")
+export const EndReason = Schema.Literal("rules", "numbers", "elsewhere", "closed", "expired", "undone")
 export type EndReason = typeof EndReason.Type
 
 /**
@@ -66,7 +70,8 @@ export const Opened = Schema.TaggedStruct("opened", {
   predecessor: optional(Predecessor),
   /** Set if the room's effects are delivered. */
   salt,
-  isTried
+  isTried,
+  rules
 })
 
 /** A new host orders the log from here on. It is the first event of every reign except the one that opened the room. */
@@ -76,7 +81,8 @@ export const Reigned = Schema.TaggedStruct("reigned", {
   cause: ReignCause,
   salt,
   nonce,
-  isTried
+  isTried,
+  rules
 })
 
 /** A player took a new seat. */
@@ -253,11 +259,14 @@ export const RoomSnapshot = Schema.Struct({
   time: optional(RoomTime),
   /** Set once the room has been given up to this version of the game. */
   sealed: optional(Count),
-  /** Set if the room was taken back after a seal: its first position after that. */
+  /** Set if the room was taken back after a seal or an update: its first position after that. */
   unsealedAt: optional(Seq),
   /** The latest migration: the version that the room came from, and its last event there. */
   migrated: optional(Schema.Struct({ from: Count, seq: Seq })),
   isTried,
+  rules,
+  stranded: optional(Stranded),
+  undo: optional(Undo),
   /** Set while the room waits for a fix of its rules. */
   suspended: optional(Suspension),
   /** How often the room's game has been started again after a failure. */

@@ -12,6 +12,7 @@ import { IpAddress, Port } from "./Discovery.ts"
 import { Head } from "./Event.ts"
 import { Count, GroupId, Name, PeerId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
+import { RulesId } from "./RulesId.ts"
 
 export const AuthSuite = Schema.Literal("none")
 
@@ -26,12 +27,16 @@ export const Introduction = Schema.Struct({
   gameVersion: Schema.Int,
   /** The oldest version whose matches this one continues. Set if the game has migrations. */
   migratesFrom: optional(Count),
-  /** The end of a log that the node has failed to migrate. */
+  /** @deprecated Only release 0.4.0 sends it. */
   unmigrated: optional(Head),
   /** A hash of the game's schemas, which catches changes made without a new game version. */
   gameShape: Count,
   /** A hash of the rules' code. Only pages that `hostless build` has written have one. */
   fingerprint: optional(Schema.String.pipe(Schema.maxLength(64))),
+  /** Set if the node links with nodes that have related rules. */
+  rules: optional(RulesId),
+  /** The highest version that the node's operator has taken back. */
+  undoes: optional(Count),
   /** The newest format of events that the node can read. Without it, that is 1. */
   eventFormat: optional(Count),
   /** How the cluster elects its host. */

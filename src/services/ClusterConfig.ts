@@ -34,6 +34,8 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    * @default "automatic"
    */
   readonly membership?: "automatic" | "deliberate" | undefined
+  /** Undoes the update to this version of the game once no reachable node runs it, even if some voters are missing. */
+  readonly undoVersion?: number | undefined
   /**
    * The interval between a node's announcements after start-up.
    * @default 2000

@@ -24,6 +24,8 @@ export interface JournalService {
    */
   readonly found: Held & {
     readonly isWhole: boolean
+    /** The highest related version that has run on this storage, if that is above the running one. @internal */
+    readonly highestVersion?: number
     readonly before?: ReadonlyArray<RoomState>
     readonly unmigrated?: ReadonlyArray<Unmigrated>
     /** Set if a node with peers has returned to the log from before an update, and has not played since. @internal */

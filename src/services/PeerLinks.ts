@@ -6,6 +6,7 @@ import type { Unanswered } from "../protocol/Discovery.ts"
 import type { Introduction } from "../protocol/Handshake.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { RoutesStatus } from "../protocol/Routes.ts"
+import type { RulesId } from "../protocol/RulesId.ts"
 import type { Counters } from "../protocol/Status.ts"
 import { type Place, unbound } from "./Discovery.ts"
 import { Told } from "./Told.ts"
@@ -38,6 +39,10 @@ export interface Peer extends
   readonly key?: string | undefined
   /** Set if the peer runs an earlier release: the newest format of events that it can read. */
   readonly eventFormat?: number | undefined
+  /** Without it, the peer has this node's version and schemas. @internal */
+  readonly rules?: RulesId | undefined
+  /** See `Introduction`. @internal */
+  readonly undoes?: number | undefined
 }
 
 /**

@@ -6,6 +6,7 @@ import { Context, type Effect, type Scope, type Stream } from "effect"
 import type { Shown } from "../core/replica/Folding.ts"
 import type { ReignChange } from "../core/replica/ReignHistory.ts"
 import type { RoomState } from "../core/Room.ts"
+import type { UpdateStatus } from "../core/updates/Rollout.ts"
 import type { EndReason } from "../protocol/Event.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Trouble } from "../protocol/Journal.ts"
@@ -45,6 +46,8 @@ export interface ReplicaService {
   >
   /** A current problem with the journal, or a recent divergence between this node's state and the host's. */
   readonly trouble?: () => Trouble | null
+  /** The other members leave out the rooms that this node's rules may not run. @internal */
+  readonly update?: () => UpdateStatus
   /** The last 64 reigns, newest last. */
   readonly reigns: Effect.Effect<ReadonlyArray<ReignStatus>>
   readonly counters: Effect.Effect<ReplicaCounters>

@@ -4,9 +4,11 @@ import type { AnyRules } from "../Rules.ts"
 import { hash } from "../StateHash.ts"
 import { limitMs } from "./TimeLimit.ts"
 
-/** What the loader of a game knows about its code. Both members change when the rules are reloaded. */
+/** What the loader of a game knows about its code. It changes when the rules are reloaded. */
 export interface Source {
   readonly digest: string
+  /** See `RulesId`. Missing if the rules can be reloaded. */
+  readonly fingerprint?: string | undefined
   readonly State?: Schema.Schema.AnyNoContext
 }
 

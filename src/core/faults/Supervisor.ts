@@ -7,6 +7,7 @@
  */
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 import type { Attempt, Cause } from "../../protocol/Suspension.ts"
 import { setBounded } from "../BoundedMap.ts"
 import { type Draft, faultOf, type RoomState } from "../Room.ts"
@@ -26,6 +27,7 @@ export interface Halt extends Attempt, Cause {
 
 export interface Dependencies {
   readonly self: PeerId
+  readonly rules: RulesId
   /** Whether somebody runs this node who can deploy a fix, and whether its rooms would survive that. */
   readonly hasOperator: boolean
   readonly isStored: boolean
@@ -189,12 +191,12 @@ export class Supervisor {
     })
   }
 
-  /** From a reign's first event on, its log says that every event has been tried. */
+  /** From a reign's first event on, its log names these rules, and says that every event has been tried. */
   private marked(proposal: Proposal): Proposal {
     const first = proposal.drafts[0]
     if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
     if (first._tag === "reigned" && first.cause === "silence") this.beWary()
-    return { ...proposal, drafts: [{ ...first, isTried: true }, ...proposal.drafts.slice(1)] }
+    return { ...proposal, drafts: [{ ...first, isTried: true, rules: this.deps.rules }, ...proposal.drafts.slice(1)] }
   }
 
   /** There is no room that could record a loop in `initial`. */

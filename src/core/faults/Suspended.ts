@@ -60,7 +60,7 @@ export const deferred = (state: RoomState, suspended: Suspension, event: Event):
 export const needsRules = ({ _tag }: EventOf<"moderated">["measure"]): boolean => _tag === "mute" || _tag === "remove"
 
 /** Nobody could play during the suspension, so every period that was running is extended by its length. */
-const shifted = (time: RoomTime, byMs: number): RoomTime => ({
+export const shifted = (time: RoomTime, byMs: number): RoomTime => ({
   ...time,
   elapsedMs: time.elapsedMs + byMs,
   usedMs: time.usedMs + byMs,

@@ -9,7 +9,7 @@ import { isDue } from "../RoomTime.ts"
 const hasFiredDeadline = ({ time }: RoomState, after: RoomState): boolean =>
   time !== undefined && isDue({ ...time, elapsedMs: after.time?.elapsedMs ?? 0 })
 
-const hasConsequences = (before: RoomState, after: RoomState): boolean =>
+export const hasConsequences = (before: RoomState, after: RoomState): boolean =>
   (after.outbox?.count ?? 0) !== (before.outbox?.count ?? 0) || after.match?.stage !== before.match?.stage
   || after.ended || hasFiredDeadline(before, after)
 

@@ -36,7 +36,7 @@ export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event):
 }
 
 /** Replays get shared, and the moderator's hash is enough to moderate. */
-export const withoutSecrets = ({ moderation, seats, ...state }: Room.RoomState): Room.RoomState => ({
+export const withoutSecrets = ({ moderation, seats, undo: _undo, ...state }: Room.RoomState): Room.RoomState => ({
   ...state,
   seats: seats.map(({ current: _, ...record }) => ({ ...record, tokenHash: nobody })),
   ...(moderation && { moderation: { ...moderation, moderator: nobody, barred: moderation.barred.map(() => nobody) } })

@@ -1,6 +1,7 @@
 /** Connects a node's `Supervisor` to its clock, its log and its peers. */
 import { Effect, Schedule } from "effect"
 import { type Halt, Supervisor } from "../../core/faults/Supervisor.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
@@ -23,7 +24,7 @@ const reporting = Schedule.intersect(Schedule.spaced(200), Schedule.recurs(50))
 
 const byNode = new WeakMap<Identity, Supervision>()
 
-/** A node's layers share it. Like `OtherProtocols`, it is not a service, which existing programs would not provide. */
+/** A node's layers share it. It is not a service, which existing programs would not provide. */
 export const ofNode = Effect.gen(function*() {
   const identity = yield* NodeIdentity
   const known = byNode.get(identity)
@@ -38,6 +39,7 @@ export const ofNode = Effect.gen(function*() {
       ...yield* Deployment,
       ...yield* FailureReports.make(run, nowMs),
       self: identity.peerId,
+      rules: rulesOf(yield* CurrentGame),
       nowMs,
       wallMs: () => clock.unsafeCurrentTimeMillis(),
       requestHalt: (halt) =>

@@ -4,6 +4,7 @@
  */
 import { Either, ParseResult, Record as Rec, Schema } from "effect"
 import { mayBeTwins } from "../../core/Twins.ts"
+import { isRelated } from "../../core/updates/RulesId.ts"
 import { type Conversation, conversations, isConversation, type MessageOf } from "../../protocol/Conversation.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { FrameError } from "../../protocol/Frame.ts"
@@ -102,15 +103,14 @@ export const otherVersionOf = ({ detail, reason }: Refusal, ours: boolean): numb
 
 const onOff = (is: boolean): string => is ? "on" : "off"
 
-/** Checks that two nodes are compatible, judging by their introductions. Returns null if they are. */
-export const compareIntroductions = (me: Introduction, other: Introduction): Refusal | null => {
-  const differ = (reason: RefusalReason, what: string, mine: unknown, theirs: unknown): Refusal => ({
-    reason,
-    detail: `${what} ${mine} here, ${theirs} there`
-  })
-  if (other.version !== me.version) return versionsDiffer(me.version, other.version)
-  if (other.cluster !== me.cluster) return differ("cluster", "cluster", me.cluster, other.cluster)
-  if (other.game !== me.game) return differ("game", "game", me.game, other.game)
+const differ = (reason: RefusalReason, what: string, mine: unknown, theirs: unknown): Refusal => ({
+  reason,
+  detail: `${what} ${mine} here, ${theirs} there`
+})
+
+/** An earlier release cannot hold a room without its rules, so it needs the same ones. */
+const compareRules = (me: Introduction, other: Introduction): Refusal | null => {
+  if (me.rules !== undefined && other.rules !== undefined && isRelated(me.rules, other.rules)) return null
   if (other.gameVersion !== me.gameVersion) {
     return differ("game", `version of ${me.game}`, me.gameVersion, other.gameVersion)
   }
@@ -122,6 +122,16 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
   if (me.fingerprint !== undefined && (other.fingerprint ?? me.fingerprint) !== me.fingerprint) {
     return { reason: "game", detail: `both pages run ${me.game} version ${me.gameVersion}, but their rules differ` }
   }
+  return null
+}
+
+/** Checks that two nodes are compatible, judging by their introductions. Returns null if they are. */
+export const compareIntroductions = (me: Introduction, other: Introduction): Refusal | null => {
+  if (other.version !== me.version) return versionsDiffer(me.version, other.version)
+  if (other.cluster !== me.cluster) return differ("cluster", "cluster", me.cluster, other.cluster)
+  if (other.game !== me.game) return differ("game", "game", me.game, other.game)
+  const ofRules = compareRules(me, other)
+  if (ofRules !== null) return ofRules
   if (other.accounts !== me.accounts) {
     return differ("settings", "onAuth of --server", onOff(me.accounts === true), onOff(other.accounts === true))
   }

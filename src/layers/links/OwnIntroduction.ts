@@ -1,7 +1,7 @@
 /** The part of a node's introduction that is the same on all its links. */
 import { Effect, Option } from "effect"
-import { headOf } from "../../core/RoomStore.ts"
 import { processOf } from "../../core/Twins.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import { eventFormat } from "../../protocol/Suspension.ts"
@@ -11,11 +11,18 @@ import { BeatChannel } from "../../services/BeatChannel.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
-import { failures } from "../sockets/FailedMigrations.ts"
 
 export type OwnIntroduction = Omit<Introduction, "nonce" | "address">
+
+/** The highest version that this node's operator has taken back. With a majority, one node's history does not show that. */
+export const undoneVersion: Effect.Effect<number | undefined, never, ClusterConfig> = Effect.zipWith(
+  ClusterConfig,
+  Journal,
+  ({ quorum, undoVersion }, { found }) => undoVersion ?? (quorum ? undefined : found.highestVersion)
+)
 
 /** `nonce` returns a unique 128-bit value in hex. */
 export const make = Effect.fnUntraced(function*(nonce: () => string) {
@@ -23,15 +30,17 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
   const config = yield* ClusterConfig
   const application = yield* Application
   const clock = yield* Effect.clock
-  const olderVersions = Object.keys(Option.getOrNull(yield* Effect.serviceOption(CurrentGame))?.migrations ?? {})
-  const [failed] = yield* failures
+  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
+  // Runners and gateways of all versions link as version 0.
+  const [rules, undoes] = [game?.version === application.version ? rulesOf(game) : null, yield* undoneVersion]
   const me: OwnIntroduction = {
     version: protocolVersion,
     cluster: config.cluster,
     game: application.name,
     gameVersion: application.version,
-    ...(olderVersions.length > 0 && { migratesFrom: Math.min(...olderVersions.map(Number)) }),
-    ...(failed && { unmigrated: headOf(failed.old) }),
+    ...(rules && rules.oldest < rules.version && { migratesFrom: rules.oldest }),
+    ...(rules && { rules }),
+    ...(undoes !== undefined && { undoes }),
     gameShape: application.shape ?? 0,
     eventFormat,
     // A quorum runs on Raft. Earlier releases had another protocol for it, and must not link with this one.

@@ -21,7 +21,8 @@ export const make = Effect.fnUntraced(
         numbers: "its counters were about to overflow",
         elsewhere: "it ended while this node was disconnected",
         closed: "the moderator closed it",
-        expired: "no player came within the game's lifetime"
+        expired: "no player came within the game's lifetime",
+        undone: "a change of the rules has set it aside"
       }[why]
       run(
         Effect.annotateLogs(

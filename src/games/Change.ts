@@ -1,0 +1,117 @@
+/**
+ * Decides what becomes of a room that other rules have run, wherever it was stored. Pure. A host calls it once it has the
+ * end of the room's log, and logs the result as one entry.
+ */
+import { noReceipts } from "../core/Actions.ts"
+import { shifted } from "../core/faults/Suspended.ts"
+import { reigned, type RoomState } from "../core/Room.ts"
+import * as RoomTime from "../core/RoomTime.ts"
+import { mayRun, originOf } from "../core/updates/RulesId.ts"
+import * as UndoPoints from "../core/updates/UndoPoints.ts"
+import type { EventOf } from "../protocol/Event.ts"
+import type { Seq } from "../protocol/Ids.ts"
+import type { RulesId } from "../protocol/RulesId.ts"
+import type { AnyGame } from "./Game.ts"
+import { load } from "./Load.ts"
+import { migrate, migratesFrom, structureProblem } from "./Migrate.ts"
+
+/**
+ * - `updated`: the room continues from its latest state.
+ * - `undone`: it returns to its state from before a migration.
+ * - `aside`: it ends, because an undone version opened it, or because it does not fit and nobody has played in it.
+ * - `stranded`: it waits for other rules. `problem` names the room, and its cause follows a colon (see `withoutCause`).
+ */
+export type Change =
+  & { readonly from: RulesId; readonly old: RoomState; readonly state: RoomState }
+  & ({ readonly _tag: "updated" | "undone" | "aside" } | { readonly _tag: "stranded"; readonly problem: string })
+
+export interface Options {
+  /** The game's `rulesOf`. */
+  readonly rules: RulesId
+  /** Milliseconds since 1970. */
+  readonly atMs: number
+  /** Whether the operator has asked to undo this version. */
+  readonly mayUndo: (version: number) => boolean
+}
+
+const savedBy = ({ name }: AnyGame, { room }: RoomState, version: number): string =>
+  `Room "${room}" was saved by version ${version} of ${name}`
+
+/** The room under other code of its own version. */
+const refitted = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | string => {
+  const loaded = load(game, old)
+  const problem = loaded._tag === "blocked" ? loaded.reason : structureProblem(game, old)
+  if (problem !== null) {
+    return `${savedBy(game, old, game.version)}, whose State has changed without a new version: ${problem}.`
+  }
+  const { match, receipts, seq, time = RoomTime.keepsTime(game) ? RoomTime.begun : undefined } = old
+  return {
+    ...old,
+    ...(match && old.rules!.shape !== rules.shape && { match: { ...match, held: [] } }),
+    ...(game.Action !== undefined && { receipts: receipts ?? noReceipts(seq) }),
+    ...(time && { time: game.onDeadline === undefined ? { ...time, deadlineMs: null } : time })
+  }
+}
+
+const forward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | string => {
+  const { version } = old.rules!
+  if (version === game.version) return refitted(game, rules, old)
+  if (!migratesFrom(game, version)) {
+    return `${savedBy(game, old, version)}, for which version ${game.version} has no migration.`
+  }
+  const state = migrate(game, version, old)
+  return typeof state === "string" ? state : UndoPoints.withUndoPoint(state, old, version)
+}
+
+/** Players prove their seats with their latest tokens, and actions that were sent before the undo must not follow it. */
+const backward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | string => {
+  const { version } = old.rules!
+  const point = UndoPoints.restored(UndoPoints.undoOf(old, version), game.version)
+  if (point?.rules === undefined || point.room !== old.room || point.seq > old.seq) {
+    return `${savedBy(game, old, version)}, and its state from version ${game.version} is no longer kept.`
+  }
+  const seats = point.seats.map((record) => {
+    const current = old.seats.find(({ tokenHash }) => tokenHash === record.tokenHash)?.current
+    return current === undefined ? record : { ...record, current }
+  })
+  return forward(game, rules, { ...point, seats, unsealedAt: old.seq + 1 as Seq })
+}
+
+/** No time passes in a stranded room. */
+const released = ({ sealed: _, stranded, ...state }: RoomState, atMs: number): RoomState =>
+  stranded === undefined ? state : {
+    ...state,
+    rules: stranded.rules,
+    ...(state.time && !state.suspended && { time: shifted(state.time, Math.max(0, atMs - stranded.atMs)) })
+  }
+
+const isUnused = ({ nextSeat, outbox, receipts }: RoomState): boolean =>
+  nextSeat === 1 && (receipts?.kept.length ?? 0) + (outbox?.count ?? 0) === 0
+
+/** Null if the game may run the room as it is. Use `withRules` first on a room that an earlier release has stored. */
+export const decide = (game: AnyGame, old: RoomState, { atMs, mayUndo, rules }: Options): Change | null => {
+  if (old.ended || mayRun(rules, old)) return null
+  const from = originOf(old)!
+  const aside: Change = { _tag: "aside", from, old, state: { ...old, ended: true, why: "undone" } }
+  const stranded = (problem: string): Change => {
+    const state = { ...old, rules, stranded: old.stranded ?? { rules: from, atMs: Math.max(0, Math.round(atMs)) } }
+    return { _tag: "stranded", from, old, state, problem }
+  }
+  const isUndo = from.version > game.version
+  if (isUndo && !mayUndo(from.version)) {
+    return stranded(`${savedBy(game, old, from.version)}, but this server runs version ${game.version}.`)
+  }
+  if (isUndo && UndoPoints.undoOf(old, from.version).bornIn > game.version) return aside
+  const state = (isUndo ? backward : forward)(game, rules, released(old, atMs))
+  if (typeof state === "string") return isUnused(old) ? aside : stranded(state)
+  return { _tag: isUndo ? "undone" : "updated", from, old, state: { ...state, rules } }
+}
+
+/**
+ * The state that the change's entry carries. The entry follows the room's last event, and also does the work of `first`,
+ * so its epoch must be new to the room. After an undo, that epoch's lineage begins where the restored state ends.
+ */
+export const entryOf = ({ old, state }: Change, first: Omit<EventOf<"reigned">, "_tag" | "seq">): RoomState => {
+  const event = { ...first, _tag: "reigned", seq: state.seq + 1 as Seq, isTried: true, rules: state.rules! } as const
+  return { ...reigned(state, event), seq: old.seq + 1 as Seq }
+}

@@ -104,7 +104,8 @@ export const decide = (game: AnyGame, old: RoomState, { atMs, mayUndo, rules }: 
   if (isUndo && UndoPoints.undoOf(old, from.version).bornIn > game.version) return aside
   const state = (isUndo ? backward : forward)(game, rules, released(old, atMs))
   if (typeof state === "string") return isUnused(old) ? aside : stranded(state)
-  return { _tag: isUndo ? "undone" : "updated", from, old, state: { ...state, rules } }
+  if (!isUndo) return { _tag: "updated", from, old, state: { ...state, rules } }
+  return { _tag: "undone", from, old, state: { ...state, rules, undo: { ...state.undo!, undone: from.version } } }
 }
 
 /**

@@ -132,11 +132,20 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
   compared: optional(RoomSnapshot)
 })
 
+/** State records, which a follower with other rules gets instead of events (`core/updates/StateRecords`). */
+const Records = Schema.TaggedStruct("records", {
+  reign: ReignRef,
+  records: Schema.Array(
+    Schema.Struct({ room: RoomId, shown: Seq, bytes: bytesUpTo(bodyBytesMax), sum: optional(Count) })
+  )
+    .pipe(Schema.minItems(1), Schema.maxItems(roomsMax))
+})
+
 /** Advances what clients may see without sending new events. Used with a quorum. */
 export const Shown = Schema.TaggedStruct("shown", { reign: ReignRef, logs: Reached })
 
 export const ReplicationMessage: Schema.Union<
-  [typeof Events, typeof Packed, typeof Shown, typeof Snapshot, typeof Blocked]
+  [typeof Events, typeof Packed, typeof Shown, typeof Snapshot, typeof Blocked, typeof Records]
 > = Schema
-  .Union(Events, Packed, Shown, Snapshot, Blocked)
+  .Union(Events, Packed, Shown, Snapshot, Blocked, Records)
 export type ReplicationMessage = typeof ReplicationMessage.Type

@@ -24,6 +24,8 @@ export const undoPointsMax = 3
 export const Undo = Schema.Struct({
   /** The version that opened the room, or 0 if that is unknown. */
   bornIn: Count,
+  /** Set from an undo until the next migration: the version that was undone. */
+  undone: optional(Count),
   /** The deflated snapshots from before the latest migrations, oldest first. `size` is their length when inflated. */
   points: Schema.Array(Schema.Struct({
     version: Count,

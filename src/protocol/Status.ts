@@ -8,6 +8,7 @@ import { Stage } from "./Match.ts"
 import { optional } from "./Optional.ts"
 import { ReignCause } from "./Reign.ts"
 import { RoutesStatus } from "./Routes.ts"
+import { RulesId } from "./RulesId.ts"
 import { VotersStatus } from "./Voters.ts"
 
 export { NodeState }
@@ -167,6 +168,8 @@ export const Status = Schema.Struct({
   diagnoses: optional(Schema.Array(Diagnosis)),
   /** Nodes heard in the last 10 s that speak another protocol version. Missing in the status of releases before 0.3.0. */
   otherProtocols: optional(Schema.Array(OtherProtocol)),
+  /** This node's rules, and those that its rooms run. They differ during a deploy. */
+  rules: optional(Schema.Struct({ own: RulesId, inForce: Schema.NullOr(RulesId) })),
   /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */
   tooSlow: Schema.Array(Name),
   /** A problem at this node that does not stop play. */

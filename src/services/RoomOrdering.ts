@@ -7,9 +7,12 @@ import type { BlockedRooms } from "../core/replica/BlockedRooms.ts"
 import type { Draft, RoomState } from "../core/Room.ts"
 import type { HeldRooms } from "../core/RoomStore.ts"
 import type { Restart } from "../core/sync/ColdStart.ts"
+import type { Deploy } from "../core/updates/Deploy.ts"
+import type { Situation, UpdateStatus } from "../core/updates/Rollout.ts"
 import type { Cut, Event, Head } from "../protocol/Event.ts"
-import type { Epoch, RoomId, Seq } from "../protocol/Ids.ts"
+import type { Epoch, PeerId, RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
+import type { RulesId } from "../protocol/RulesId.ts"
 
 /** The rooms that this node cannot open. @internal */
 type Blocking = {
@@ -22,7 +25,18 @@ type Blocking = {
   readonly untilBlocked: (room: RoomId) => Effect.Effect<void>
 }
 
+/** The rules of this node, its peers and its rooms. @internal */
+type Deploying = {
+  readonly deploy: Deploy
+  readonly situation: () => Situation
+  /** The missing nodes that keep this one from replacing these rules for now. */
+  readonly awaited: (inForce: RulesId) => ReadonlyArray<PeerId>
+  readonly status: () => UpdateStatus
+}
+
 export interface RoomOrderingService {
+  /** @internal */
+  readonly deploying?: Deploying
   /** @internal */
   readonly blocking?: Blocking
   /** Null if no room was restored from a journal. */

@@ -5,9 +5,7 @@ import type { RoomState } from "../core/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 import * as HostPlacement from "../layers/engine/HostPlacement.ts"
 import * as Shutdown from "../layers/engine/Shutdown.ts"
-import * as Updating from "../layers/health/Updating.ts"
 import { twinCheck } from "../layers/links/TwinCheck.ts"
-import * as OtherProtocols from "../layers/sockets/OtherProtocols.ts"
 import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
 import { equals } from "../protocol/Reign.ts"
@@ -135,12 +133,7 @@ export class SimulatedNode extends SimulatedProcess {
       const built = game.ordering === "committed" ? committed : ticking
       const handler = this.options.handler?.(() => this)
       const context = yield* handler === undefined ? built : Effect.provideService(built, EffectHandler, handler)
-      const awaited = yield* Effect.provide(Updating.awaited, context)
-      this.awaitsUpdate = () => awaited() !== null
-      const { nowMs, update } = yield* Effect.provide(OtherProtocols.ofNode, context)
-      this.awaitsLog = () =>
-        update.required(Infinity, nowMs()).some(({ peerId }) => update.peers.goneAtMs(peerId) < Infinity)
-      this.giveUpOldLog = () => void (update.isOver ||= awaited()?.needs === "old version")
+      this.awaitsUpdate = () => Context.get(context, Replica).update?.().hasRules === false
       this.organs = Context.get(context, Organs)
       this.recover = () => Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)

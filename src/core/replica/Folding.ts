@@ -43,7 +43,7 @@ export interface End {
 
 /**
  * The result of applying a host's events: `missing` if they do not continue the log, `invalid` if the game rejects an
- * input, `failed` if the rules fail on this node alone.
+ * input, `failed` if the rules fail on this node alone, or are not those that ordered them.
  */
 export type Followed = "held" | "missing" | "invalid" | "failed"
 
@@ -57,10 +57,10 @@ const matches = (before: Room.RoomState | undefined, first: Event | undefined, a
 
 /**
  * The reason to give clients for an end that this node did not apply itself. Null if the room ended because it was
- * empty.
+ * empty, or has only made way for a new room.
  */
 const toldOf = (why: EndReason | undefined, { seats }: Room.RoomState): EndReason | null =>
-  why ?? (seats.length > 0 ? "elsewhere" : null)
+  why === "undone" ? null : why ?? (seats.length > 0 ? "elsewhere" : null)
 
 /**
  * Why the local room has ended, judging by a snapshot of it or of its successor. Null if it has not ended, or was
@@ -85,7 +85,9 @@ export class Folding {
     /** Whether the game's schema accepts the input. */
     private readonly isInput: (input: unknown) => boolean,
     private readonly observer: Observer,
-    private readonly applier: Applier = new Applier(game)
+    private readonly applier: Applier = new Applier(game),
+    /** Any other room is only held. */
+    readonly mayRun: (state: Pick<Room.RoomState, "rules" | "stranded">) => boolean = () => true
   ) {
     this.rooms = this.store = new RoomStore(game)
   }
@@ -108,7 +110,13 @@ export class Folding {
 
   /** Call it with all logs of a message before following them. */
   prepare(logs: ReadonlyArray<LogEvents>): void {
-    this.applier.prepare(logs, (room) => this.store.get(room)?.state)
+    this.applier.prepare(logs, (room) => this.runnable(room))
+  }
+
+  /** The room's latest state, unless it belongs to other rules. */
+  runnable(room: RoomId): Room.RoomState | null {
+    const state = this.store.get(room)?.state
+    return state !== undefined && this.mayRun(state) ? state : null
   }
 
   /** As a follower, applies the next events of a log. */
@@ -116,6 +124,8 @@ export class Folding {
     // The local log may have diverged, and continuing would mix two histories.
     if (!matches(this.store.get(room)?.state, events[0], after ?? reign)) return "missing"
     for (const event of events) {
+      const log = this.store.get(room)?.state ?? (event._tag === "opened" ? event : null)
+      if (log !== null && event._tag !== "ended" && !this.mayRun(log)) return "failed"
       if (event._tag === "tick" && !event.inputs.every(([, , input]) => this.isInput(input))) return "invalid"
       const result = this.fold(room, event, reign)
       if (result === "failed") return result
@@ -131,12 +141,15 @@ export class Folding {
     // The room's end may not have been shown yet, because it waits for the journal.
     const isOver = before?.ended === true && before.seed !== snapshot.seed
     if (isOver || (before !== null && Room.follows(snapshot, before))) this.store.remove(room)
+    // Clients leave a node that cannot show their room, and compare their own positions when they return.
+    if (shown !== null && !this.mayRun(snapshot)) this.store.evict(room)
     if (!this.store.adopt(snapshot)) return false
     const why = endOf(before, snapshot)
     if (why !== null) this.observer.ended({ room, why, fault: null }, before)
     const isContradicted = before !== null && Losses.hasOtherRequests(snapshot, before)
     // Events that no client saw are no loss, and neither are those of a room that has ended.
-    if (shown === null || isOver || !(isContradicted || Losses.undoes(snapshot, shown))) return true
+    if (shown === null || isOver || !this.mayRun(snapshot)) return true
+    if (!(isContradicted || Losses.undoes(snapshot, shown))) return true
     this.parted.add(room)
     this.counters.lossesTold++
     this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign, isContradicted), shown)
@@ -163,7 +176,12 @@ export class Folding {
 
   /** Lets clients see a room up to this event. A room is dropped once its end has been shown. */
   show(room: RoomId, seq: Seq): void {
-    const before = this.store.get(room)?.shown ?? null
+    const stored = this.store.get(room)
+    if (stored !== undefined && (!this.mayRun(stored.state) || stored.state.why === "undone")) {
+      if (stored.state.ended && seq >= stored.state.seq) this.store.remove(room)
+      return
+    }
+    const before = stored?.shown ?? null
     const state = this.store.show(room, seq)
     if (state === null) return
     const told = this.parted.delete(room)
@@ -181,7 +199,7 @@ export class Folding {
       (state) => known ?? this.applier.apply(state, event, reign, threw)
     )
     if (typeof result === "string") return result
-    if (event._tag === "ended" && event.why !== undefined) {
+    if (event._tag === "ended" && event.why !== undefined && event.why !== "undone") {
       const fault = event.why === "rules" && result.isTried !== true ? Room.faultOf(this.game, result) : null
       this.observer.ended({ room, why: event.why, fault: fault && { event, ...fault } }, result)
     }

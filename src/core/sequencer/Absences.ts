@@ -29,7 +29,7 @@ export interface AttendedRules extends OrderedRules {
 }
 
 export class Absences {
-  /** Whether some nodes have restarted with a newer version, and wait there for these rooms. */
+  /** Whether some nodes have restarted with other rules, and their players wait there for these rooms. */
   isSuperseded = false
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
   /** Committed games measure absence in real time, because their clock advances only on moves. */

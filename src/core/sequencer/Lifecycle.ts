@@ -101,7 +101,7 @@ export type Demand = "client" | "due"
 export const suspendedMax = 256
 
 export const suspendedIn = (states: Iterable<RoomState>): number =>
-  Array.from(states).filter(({ suspended }) => suspended !== undefined).length
+  Array.from(states).filter(({ stranded, suspended }) => (suspended ?? stranded) !== undefined).length
 
 /**
  * Whether one more room fits in memory. `suspended` counts those among the open rooms. Work that is due ignores

@@ -4,15 +4,17 @@ import type { Mark } from "../../protocol/Sleeper.ts"
 import { compareHeads, contains, type RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { justBegunSeq, leadMin } from "../sync/ColdStart.ts"
+import { originOf } from "../updates/RulesId.ts"
 
 export const showsMoves = ({ outbox, receipts, seats }: RoomState): boolean =>
   seats.some(({ lastInput }) => lastInput > 0) || (receipts?.kept.length ?? 0) + (outbox?.pending.length ?? 0) > 0
 
+/** `version` stands for that of a room which names no rules. */
 export const markOf = (version: number, state: RoomState): Mark => ({
   ...headOf(state),
   ...(state.ended && { ended: true }),
   seed: state.seed,
-  version,
+  version: originOf(state)?.version ?? version,
   openedAtMs: state.time?.originMs ?? 0,
   isSuccessor: state.predecessor !== undefined,
   ...(!showsMoves(state) && { isUnplayed: true })
@@ -49,7 +51,7 @@ export const outranksIn = (tickRate: number, quorum: boolean): Outranks => (a, b
 /** How many events of the live room `old` the next copy lacks. `state` is that copy's, unless it has ended. */
 export const eventsLost = (old: Mark, next: Mark, state: RoomState | null): number => {
   if (old.seed !== next.seed) return next.isSuccessor && next.seq > old.seq ? 0 : old.seq
-  if (state === null) return Math.max(0, old.seq - next.seq)
+  if (state === null) return next.why === "undone" ? old.seq : Math.max(0, old.seq - next.seq)
   if (contains(state, old)) return 0
   const parted = state.lineage.find(({ reign }) => reign.epoch > old.reign.epoch)?.seq ?? 1
   return old.seq < parted ? old.seq : old.seq - parted + 1

@@ -24,6 +24,8 @@ export class SleeperIndex {
   readonly hashes: Array<number> = Array.from({ length: bucketCount }, () => 0)
   /** The entries of rooms that have not ended. */
   live = 0
+  /** Those entries, by the version that saved them. */
+  readonly byVersion = new Map<number, Set<Sleeper>>()
   private readonly buckets = Array.from({ length: bucketCount }, () => new Map<RoomId, Sleeper>())
   private readonly soon = new Set<Sleeper>()
   /** Entries that wake before this time go into `soon`. */
@@ -99,6 +101,10 @@ export class SleeperIndex {
   private count(sleeper: Sleeper, change: 1 | -1): void {
     const bucket = bucketOf(sleeper.room)
     this.hashes[bucket] = this.hashes[bucket]! + change * hashOf(sleeper)
-    if (sleeper.ended !== true) this.live += change
+    if (sleeper.ended === true) return
+    this.live += change
+    const alike = this.byVersion.get(sleeper.version) ?? new Set()
+    if (change > 0) this.byVersion.set(sleeper.version, alike.add(sleeper))
+    else if (alike.delete(sleeper) && alike.size === 0) this.byVersion.delete(sleeper.version)
   }
 }

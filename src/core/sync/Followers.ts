@@ -5,7 +5,9 @@
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import * as Held from "../Held.ts"
+import { majority } from "../raft/Quorum.ts"
 import type { RoomStore } from "../RoomStore.ts"
+import { RecordFeed } from "../updates/RecordFeed.ts"
 import type { Quorum } from "./Sync.ts"
 import type { Context } from "./Sync.ts"
 
@@ -40,6 +42,8 @@ export class Followers {
   private readonly closing = new Map<PeerId, Array<Cut>>()
   /** For each room, the followers that cannot hold it. */
   private readonly lacking = new Map<RoomId, Map<PeerId, Lack>>()
+  /** The followers that have other rules, and get state records instead of events. */
+  readonly feeds = new Map<PeerId, RecordFeed>()
   private turn = 0
   /** Until when a host without followers shows nothing, because it may have lost its own network. */
   cutOffUntilMs = -Infinity
@@ -47,9 +51,25 @@ export class Followers {
   /** `isStoring`: whether the host itself counts towards a majority. */
   constructor(private readonly quorum: Quorum | null, private readonly isStoring: () => boolean = () => true) {}
 
-  /** The peers that receive every event. */
   get peers(): Iterable<PeerId> {
     return this.held.keys()
+  }
+
+  /** The followers that receive every event. */
+  get appliers(): Iterable<PeerId> {
+    return this.feeds.size === 0 ? this.peers : [...this.peers].filter((peer) => !this.feeds.has(peer))
+  }
+
+  /** Whether clients see nothing until a follower with other rules holds it. */
+  get needsFeeds(): boolean {
+    const [{ quorum }, appliers] = [this, [...this.appliers]]
+    if (quorum === null) return appliers.length === 0
+    const votes = quorum.members.filter((id) => id === quorum.self ? this.isStoring() : appliers.includes(id))
+    return votes.length < majority(quorum.members.length)
+  }
+
+  heldBy(peer: PeerId, room: RoomId): number {
+    return this.held.get(peer)?.get(room) ?? 0
   }
 
   get size(): number {
@@ -68,9 +88,9 @@ export class Followers {
    */
   audience(isTick: boolean): Audience {
     const audience: Audience = { plain: [], asked: [], unasked: [] }
-    const isInTurns = isTick && this.quorum === null && this.held.size >= inTurnsFrom
+    const isInTurns = isTick && this.quorum === null && this.held.size - this.feeds.size >= inTurnsFrom
     let turn = isInTurns ? this.turn ^= 1 : 0
-    for (const peer of this.peers) {
+    for (const peer of this.appliers) {
       audience[!this.readers.has(peer) ? "plain" : isInTurns && turn++ % 2 === 1 ? "unasked" : "asked"].push(peer)
     }
     return audience
@@ -93,13 +113,16 @@ export class Followers {
     }
   }
 
-  /** From now on the peer receives every event. What it holds is not known yet. */
-  add(peer: PeerId): void {
+  /** From now on the peer receives every event, or their records. What it holds is not known yet. */
+  add(peer: PeerId, hasOtherRules = false): void {
+    if (hasOtherRules) this.feeds.set(peer, new RecordFeed())
+    else this.feeds.delete(peer)
     this.held.set(peer, new Map())
   }
 
   remove(peer: PeerId): void {
     this.held.delete(peer)
+    this.feeds.delete(peer)
     this.expected.delete(peer)
     this.readers.delete(peer)
     this.closing.delete(peer)

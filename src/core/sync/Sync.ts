@@ -73,6 +73,8 @@ export interface State {
   readonly fetching: (Ahead & { readonly sinceMs: number }) | null
   /** Peers that did not send a room that they claimed to hold. */
   readonly mute: ReadonlySet<PeerId>
+  /** Set once only the rules have kept the sync from completing. */
+  readonly isWaiting?: true
 }
 
 export type Input =
@@ -103,6 +105,8 @@ export type Output =
   | ({ readonly _tag: "conclude" } & Over)
   /** The sync is complete. Each peer that has answered follows from its heads. */
   | { readonly _tag: "begin" }
+  /** This node has the newest logs, but may not run them. */
+  | { readonly _tag: "yield" }
   /** A peer answered after the sync, and follows too. */
   | { readonly _tag: "follow"; readonly peer: PeerId; readonly heads: ReadonlyArray<Head> }
 
@@ -121,8 +125,8 @@ export interface Context {
   readonly isUnusable?: (peer: PeerId, head: Head) => boolean
   /** Set if this node restarted from its journal. */
   readonly restart?: ColdStart.Restart | null
-  /** After an update, the peers that may have the newest log. They are awaited even if they are slow, silent or gone. */
-  readonly required?: ReadonlyArray<PeerId>
+  /** Whether this node has the rules to continue its logs as they are now. Until it has, the sync keeps reading its peers'. */
+  readonly mayBegin?: () => boolean
 }
 
 export interface Step {
@@ -159,11 +163,13 @@ export const step = (state: State, input: Input, context: Context): Step => {
     case "there":
       return { state, outputs: [{ _tag: "ask", peers: [input.peer] }] }
     case "gone":
-      return settle(state.stage === "over" ? without(state, input.peer) : state, context)
+      return settle(state.stage === "over" || state.isWaiting ? without(state, input.peer) : state, context)
     case "accepted": {
       if (state.stage === "over") return { state, outputs: [] }
       const begun: State = { ...state, stage: "begun" }
-      return input.whole && state.quorum === null && !context.required?.length ? over(begun) : settle(begun, context)
+      return input.whole && state.quorum === null && context.mayBegin?.() !== false
+        ? over(begun)
+        : settle(begun, context)
     }
     case "answered": {
       const { forgot, from, heads } = input
@@ -223,13 +229,9 @@ export const awaited = (
   ).map(([peer]) => peer)
 }
 
-/** Whether a required log cannot be read now. None is needed once a peer has resumed play. */
-const lacksRequired = ({ answers }: State, { health, required = [] }: Context): boolean =>
-  required.some((peer) => !answers.has(peer) || health.get(peer)?.state !== "up") && ColdStart.areRestored(answers)
-
 /** Once a majority, or else every awaited peer, has answered, fetches the longest logs and then completes the sync. */
 const settle = (state: State, context: Context): Step => {
-  if (state.stage !== "begun" || lacksRequired(state, context)) return { state, outputs: [] }
+  if (state.stage !== "begun") return { state, outputs: [] }
   const { fetching, quorum, sinceMs } = state
   // A link whose stream has stalled must be closed before the sync gives up on its peer, as on a LAN.
   const withinMs = patienceMs + 2 * resentMs(longestOf(context.health))
@@ -246,12 +248,15 @@ const settle = (state: State, context: Context): Step => {
     if ("end" in next) return { state: now, outputs: [{ _tag: "conclude", ...next }] }
     const { peer, room } = next
     const before = fetching?.peer === peer && fetching.room === room ? fetching.sinceMs : context.nowMs
-    if (isLate(before) && !context.required?.includes(peer)) mute.add(peer)
+    if (isLate(before)) mute.add(peer)
     else if (context.health.get(peer)?.state === "up") {
       return { state: { ...now, fetching: { ...next, sinceMs: before } }, outputs: [{ _tag: "fetch", ...next }] }
     } else now = without(now, peer)
   }
-  return heardEnough(now) ? over(now) : { state: now, outputs: [] }
+  if (!heardEnough(now)) return { state: now, outputs: [] }
+  if (context.mayBegin?.() !== false) return over(now)
+  // A peer that arrives during the wait gets as much time to answer as the others had.
+  return { state: { ...now, isWaiting: true, sinceMs: context.nowMs }, outputs: [{ _tag: "yield" }] }
 }
 
 /**
@@ -299,9 +304,6 @@ const hasIntactMajority = ({ answers, forgetful, quorum, self }: State): boolean
   const remembering = heard.filter((id) => !forgetful.has(id))
   return remembering.length >= majority(quorum.members.length)
 }
-
-/** Whether the sync has taken the peer's logs into account. */
-export const hasRead = ({ answers, mute }: State, peer: PeerId): boolean => answers.has(peer) && !mute.has(peer)
 
 /** A sync that has a majority, but too few intact logs to rule out that a missing member holds a later event. */
 export interface Blocked {

@@ -66,6 +66,8 @@ export interface UpdateStatus {
   readonly hasRules: boolean
   /** The names of the nodes that have to restart, or to return, before it can serve its players. */
   readonly waitsFor: ReadonlyArray<string>
+  /** The rooms that the replica leaves out, stranded ones included. */
+  readonly opaque?: () => ReadonlyArray<RoomState>
   /** Why the room is stranded, if it is. The cause follows a colon, and is not for players. */
   readonly problemOf: (room: RoomState["room"]) => string | null
 }

@@ -28,7 +28,7 @@ export const isSame = (a: RulesId, b: RulesId): boolean =>
 export const isRelated = (a: RulesId, b: RulesId): boolean => a.oldest <= b.version && b.oldest <= a.version
 
 /** Whether these rules may run and show the room. A room that names none comes from a peer with the same version and schemas. */
-export const mayRun = (own: RulesId, { rules, stranded }: RoomState): boolean =>
+export const mayRun = (own: RulesId, { rules, stranded }: Pick<RoomState, "rules" | "stranded">): boolean =>
   stranded === undefined && (rules === undefined || isSame(own, rules))
 
 /** The rules whose schemas the room's state has. */

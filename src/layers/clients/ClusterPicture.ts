@@ -60,7 +60,7 @@ export const make = Effect.gen(function*() {
     const { index, term, voters } = yield* election.status
     const health = yield* detector.health
     const states = yield* nodeStates
-    const { broker, missing, updating } = yield* waitedFor.now
+    const [{ broker, missing }, updating] = [yield* waitedFor.now, replica.update?.().waitsFor]
     const tooSlow = yield* detector.tooSlow
     // Clients move to these nodes when this one fails.
     const peers = (yield* links.peers).filter(({ peerId }) => election.servers?.isRival(peerId) !== true)
@@ -112,9 +112,9 @@ export const make = Effect.gen(function*() {
       },
       ...(broker === null ? {} : { waitsFor: broker }),
       ...(missing.length === 0 ? {} : { missing, voters: voters.length }),
-      ...(!updating?.names.length
+      ...(!updating?.length
         ? {}
-        : { updating: updating.names.slice(0, membersMax).map((name) => nameOf(name, 48)) }),
+        : { updating: updating.slice(0, membersMax).map((name) => nameOf(name, 48)) }),
       ...(unanswered.length === 0 ? {} : { unanswered }),
       ...(diagnoses.length === 0 ? {} : { diagnoses }),
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),

@@ -17,7 +17,6 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
 import * as Supervision from "../faults/Supervision.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import * as Succession from "../ticking/Succession.ts"
 import { ClientRequests } from "./ClientRequests.ts"
@@ -86,7 +85,7 @@ const startHousekeeping = Effect.fnUntraced(
       yield* FailureDetector,
       yield* Rooms
     ]
-    const [{ peerId: self }, { update }, opening] = [yield* NodeIdentity, yield* OtherProtocols.ofNode, yield* openings]
+    const [{ peerId: self }, opening] = [yield* NodeIdentity, yield* openings]
     /** Open when something has changed that may need housekeeping. */
     const changed = yield* Effect.makeLatch(false)
     const queueDue = Effect.gen(function*() {
@@ -102,7 +101,7 @@ const startHousekeeping = Effect.fnUntraced(
         health,
         nowMs: nowMs(),
         opening: yield* opening,
-        isSuperseded: update.isSuperseded,
+        isSuperseded: false,
         hasVerdicts: rooms.log()?.hasVerdicts === true
       })
       for (const wish of wanted) queue.add(wish)

@@ -10,7 +10,6 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import { RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as OldMatch from "./OldMatch.ts"
 import { Rooms } from "./Rooms.ts"
 import * as Tips from "./Tips.ts"
@@ -34,7 +33,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
     yield* NodeIdentity,
     yield* Rooms
   ]
-  const [{ earlier }, { update }] = [groups, yield* OtherProtocols.ofNode]
+  const { earlier } = groups
   if (earlier === undefined) {
     return { last: groups.last, begin: (kept, first) => groups.begin(kept, first), old: Effect.succeed(null) }
   }
@@ -88,7 +87,6 @@ const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
     present = own && stored && { kept: own.kept, tips: tipsOf(stored) }
     const match = stored === null || OldMatch.isAwaiting(stored) ? yield* old : null
     if (match !== null) yield* announce(match)
-    if (typeof match?.state === "string") update.failure = match.state
     if (match !== null && (stored === null || OldMatch.hasMovedOn(match, stored))) {
       const { kept, stored } = match.base
       origin = match.report.age

@@ -19,7 +19,6 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
-import * as Updating from "../health/Updating.ts"
 import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import { HeldBack, waking } from "./HeldBack.ts"
@@ -50,14 +49,13 @@ const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _ta
 /** The failure detector's part of a `Moment`. */
 const healthOf = (
   { cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector,
-  hasJustWoken: boolean,
-  isUpdating: boolean
+  hasJustWoken: boolean
 ) =>
   Effect.map(Effect.all([cutOffMs, health, tooSlow, well, HeldBack]), ([waitMs, peers, tooSlow, well, isHeldBack]) => ({
     silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
     allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
     isCutOff: waitMs > 0 || hasJustWoken,
-    isHeldBack: isHeldBack(peers) || isUpdating,
+    isHeldBack: isHeldBack(peers),
     tooSlow,
     well
   }))
@@ -109,7 +107,7 @@ export const layer = Layer.scoped(
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const detector = yield* FailureDetector
-    const [stalls, woken, updating] = [yield* Stalls, yield* waking, yield* Updating.awaited]
+    const [stalls, woken] = [yield* Stalls, yield* waking]
     const medium = yield* Medium
     const { check } = yield* Invariants
     const [inspector, logSent] = [yield* Inspector, yield* makeLogSent]
@@ -155,7 +153,7 @@ export const layer = Layer.scoped(
     }
 
     const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
-      const health = yield* healthOf(detector, woken.isRecent(), updating() !== null)
+      const health = yield* healthOf(detector, woken.isRecent())
       const now = Number(clock.unsafeCurrentTimeNanos()) / 1e6
       const result = step(state, input, { now, weight: weigh(), ...health })
       state = result.state
@@ -193,7 +191,6 @@ export const layer = Layer.scoped(
       "election stall watcher",
       Stream.runForEach(stalls.changes, () => mailbox.offer({ input: null }))
     )
-    yield* Updating.watch(standings.service)
     yield* post({ _tag: "start" })
 
     return {

@@ -1,16 +1,13 @@
-/** Explains why there is no host: the broker is unavailable, nodes run an older version, or a majority is missing. */
+/** Explains why there is no host: the broker is unavailable, or a majority is missing. */
 import { Effect } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
 import { majority } from "../../core/raft/Quorum.ts"
-import type { AwaitedNodes } from "../../core/sync/Update.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Medium } from "../../services/Medium.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import * as Updating from "../health/Updating.ts"
 import { inline } from "../queues/Subscribers.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 
 /** How many node names are remembered, including those of nodes that have left. */
 const namesMax = 256
@@ -19,10 +16,6 @@ export interface NoHostReason {
   readonly broker: string | null
   /** The names of the missing members. */
   readonly missing: ReadonlyArray<string>
-  /** The nodes that must restart to complete an update of the game. */
-  readonly updating: AwaitedNodes | null
-  /** The names of the updated nodes that went silent or stopped before the host had read their logs. */
-  readonly unread: ReadonlyArray<string>
 }
 
 export const make = Effect.gen(function*() {
@@ -47,14 +40,6 @@ export const make = Effect.gen(function*() {
     const away = voters.filter((voter) => voter !== peerId && health.get(voter)?.state !== "up")
     return voters.length - away.length >= majority(voters.length) ? [] : away.map(nameOf)
   })
-  const updating = yield* Updating.awaited
-  const { nowMs, update } = yield* OtherProtocols.ofNode
-  const now = Effect.zipWith(missing, detector.health, (missing, health): NoHostReason => ({
-    broker: medium.away(),
-    missing,
-    updating: updating(),
-    unread: update.required(Infinity, nowMs()).filter(({ peerId }) => health.get(peerId)?.state !== "up")
-      .map(({ name }) => name)
-  }))
+  const now = Effect.map(missing, (missing): NoHostReason => ({ broker: medium.away(), missing }))
   return { nameOf, now }
 })

@@ -21,7 +21,6 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, type Guard, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as ReignNotes from "../group/ReignNotes.ts"
-import * as Updating from "../health/Updating.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import * as Preempting from "./Preempting.ts"
 import { Standings } from "./Standings.ts"
@@ -162,7 +161,6 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
     Stream.runForEach(stalls.changes, () => post({ _tag: "look" }))
   )
   yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
-  yield* Updating.watch(standings.service)
 
   const wishes = by === "bully" && config.preempt ? yield* Preempting.handoverTargets(standings.service) : Stream.empty
   const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost, hasNoticed }

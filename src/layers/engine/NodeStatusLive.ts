@@ -3,6 +3,8 @@ import { Clock, Effect, Layer, Stream, Struct } from "effect"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import { isFull } from "../../core/Outbox.ts"
 import { type RoomState, standingsOf } from "../../core/Room.ts"
+import type { UpdateStatus } from "../../core/updates/Rollout.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { PeerStatus, Status } from "../../protocol/Status.ts"
@@ -26,7 +28,6 @@ import type { Servers } from "../../services/Servers.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
 import * as Supervision from "../faults/Supervision.ts"
-import * as Updating from "../health/Updating.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { playersIn, playersWith } from "./PlayerStatuses.ts"
@@ -46,6 +47,7 @@ export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId,
   seats: state.seats.length,
   lag: Object.fromEntries(lag),
   ...(state.suspended && { suspended: { rule: state.suspended.rule, sinceMs: state.suspended.atMs } }),
+  ...(state.stranded && { suspended: { rule: "migrations", sinceMs: state.stranded.atMs } }),
   ...(state.outbox && { effects: { pending: state.outbox.pending.length, isFull: isFull(state) } })
 })
 
@@ -91,12 +93,16 @@ const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
   }
 })
 
-const describe = (reason: NoHostReason.NoHostReason, isUnanswered: boolean): string | null => {
-  const { broker, missing, unread, updating } = reason
+const describe = (reason: NoHostReason.NoHostReason, isUnanswered: boolean, update?: UpdateStatus): string | null => {
+  const { broker, missing } = reason
   if (broker !== null) return broker
-  if (updating?.names.length) return Updating.describe(updating)
   if (missing.length > 0) return missing.join(", ")
-  if (unread.length > 0) return `the log of ${unread.join(", ")}`
+  if (update?.hasRules === false) {
+    const { inForce, waitsFor } = update
+    return waitsFor.length > 0
+      ? `${waitsFor.join(", ")} to restart with this version`
+      : `a node with version ${inForce?.version}`
+  }
   return isUnanswered ? "a node that runs the game with this invitation" : null
 }
 
@@ -119,6 +125,7 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
+    const rules = rulesOf(game)
     const { supervisor } = yield* Supervision.ofNode
     const identity = yield* NodeIdentity
     const discovery = yield* Discovery
@@ -166,19 +173,20 @@ export const layer = Layer.scoped(
       const routes = linked && Struct.omit(linked, "diagnoses")
       const isUnanswered = config.guest === true && rooms.length === 0
       const diagnoses = relevant(linked?.diagnoses ?? [], reign !== null)
-      const trouble = replica.trouble?.()
+      const [trouble, update] = [replica.trouble?.(), replica.update?.()]
       const result: Status = {
         peerId: identity.peerId,
         name: identity.name,
         cluster: config.cluster,
         game: game.name,
+        ...(update && { rules: { own: rules, inForce: update.inForce } }),
         shape: clientPort === null ? "mesh" : "cluster",
         role: states.role,
         behind: states.behind,
         epoch: reign?.epoch ?? null,
         host: states.role === "electing" ? null : reign?.host ?? null,
         ...membershipOf(yield* election.status, election.servers),
-        waitsFor: describe(reason, isUnanswered) ?? election.servers?.waitsFor() ?? null,
+        waitsFor: describe(reason, isUnanswered, update) ?? election.servers?.waitsFor() ?? null,
         missing: reason.missing,
         unanswered: yield* unanswered,
         ...(diagnoses.length > 0 && { diagnoses }),
@@ -195,7 +203,7 @@ export const layer = Layer.scoped(
         ...(routes && { routes }),
         players: playersIn(game, supervisor, rooms),
         rooms: yield* Effect.forEach(
-          rooms,
+          [...rooms, ...update?.opaque?.() ?? []],
           (state) => Effect.map(server.lag(state.room), (lag) => roomOf(game, state, lag))
         ),
         reigns: (yield* replica.reigns).map((entry) => seenBy(identity.peerId, entry)),

@@ -5,7 +5,6 @@ import { showsMoves } from "../../core/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
-import { Journal } from "../../services/Journal.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import { Rooms } from "../committed/Rooms.ts"
@@ -20,9 +19,9 @@ const hasPlay = (game: AnyGame, state: RoomState): boolean =>
 /** A room that cannot be read counts as played, and so does the record of one that has ended. */
 export const ticking = Layer.effectDiscard(Effect.gen(function*() {
   const [game, { servers }, { blocking, store }] = yield* Effect.all([CurrentGame, Election, RoomOrdering])
-  const [{ found }, sleeping] = yield* Effect.all([Journal, Sleeping])
+  const sleeping = yield* Sleeping
   servers?.findPlay(() => {
-    if (found.unmigrated?.length || blocking?.rooms.heads.length) return true
+    if (blocking?.rooms.heads.length) return true
     if (store.ids().some((room) => hasPlay(game, store.get(room)!.state))) return true
     for (const { isUnplayed, listing } of sleeping?.all() ?? []) {
       if (listing === null || isUnplayed !== true || takesInputs(game)) return true

@@ -3,7 +3,6 @@ import { Effect } from "effect"
 import * as Founding from "../../core/group/Founding.ts"
 import type { PeerReports } from "../../core/group/PeerReports.ts"
 import { heardStage } from "../../core/group/Stage.ts"
-import type { AwaitedNodes } from "../../core/sync/Update.ts"
 import type { Presence } from "../../protocol/Group.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
@@ -28,8 +27,7 @@ const withoutMajority = "This node cannot join yet, because the cluster's match 
 export const make = (
   state: GroupState,
   { found, freshId, join, leave, recover, resume }: GroupLifecycle,
-  { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">,
-  updating: () => AwaitedNodes | null
+  { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">
 ) => {
   const { peers, nowMs, options, self } = state
 
@@ -76,10 +74,6 @@ export const make = (
   }
 
   return {
-    /** A node that abstains during an update stays out of its group until the others have a leader. */
-    isHeldBack: (): boolean =>
-      updating()?.abstains === true && ![...peers.sights].some(([peer, sight]) => sight?.leader === peer),
-
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
       const [{ dissolved, welcome }, sights] = [peers, candidates()]
       peers.welcome = null
@@ -98,7 +92,7 @@ export const make = (
           return explain(forMs)
         case "found":
           if (!mayFound()) return Effect.void
-          return (guest === true && state.guard.seq() === 0) || updating() !== null ? Effect.void : found
+          return guest === true && state.guard.seq() === 0 ? Effect.void : found
         case "ask":
           return state.ask(step.leader, step.group, "fresh")
       }

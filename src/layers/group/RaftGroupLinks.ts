@@ -13,7 +13,6 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
-import * as Updating from "../health/Updating.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
 import * as GroupFollowing from "./GroupFollowing.ts"
@@ -74,7 +73,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const state = new GroupState(self, name, config.membership === "deliberate", options, links, nowMs, look)
   const { peers } = state
   const lifecycle = yield* GroupLifecycle.make(state, Effect.suspend(() => announce))
-  const following = GroupFollowing.make(state, lifecycle, config, yield* Updating.awaited)
+  const following = GroupFollowing.make(state, lifecycle, config)
   const lead = GroupLeading.make(state, Effect.suspend(() => announce))
   const reports = GroupReports.make(state)
   const rejoin = GroupRejoining.make(state, lifecycle)
@@ -120,7 +119,6 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   })
 
   const run = Effect.gen(function*() {
-    while (following.isHeldBack()) yield* Effect.zipRight(queues.drain("raft"), Effect.sleep(config.repeatMs))
     yield* lifecycle.enterLast
     while (true) {
       yield* work.await

@@ -260,7 +260,6 @@ export class LinkMesh implements LinkOwner {
     link.allowanceMs = allowanceAfter(Number(this.nowNanos() - link.beganAtNanos) / 1e6)
     link.confirm(peer, ++this.serial)
     this.links.set(peerId, link)
-    this.refusals.linked(link)
     if (say !== null) link.say(say)
     this.fork(Effect.logDebug("link up", { peerId, name, remote: link.wire.remote, role: link.role }))
     this.subscribers.publish({ _tag: "up", peer })

@@ -95,12 +95,6 @@ export const otherProtocolOf = ({ detail, reason }: Refusal, ours: boolean): num
   return versions && Number(versions[ours ? 2 : 1])
 }
 
-/** The same for the version of the game. Every release words this refusal in the same way too. */
-export const otherVersionOf = ({ detail, reason }: Refusal, ours: boolean): number | null => {
-  const versions = reason === "game" ? /^version of \S+ (\d{1,9}) here, (\d{1,9}) there$/.exec(detail) : null
-  return versions && Number(versions[ours ? 2 : 1])
-}
-
 const onOff = (is: boolean): string => is ? "on" : "off"
 
 const differ = (reason: RefusalReason, what: string, mine: unknown, theirs: unknown): Refusal => ({

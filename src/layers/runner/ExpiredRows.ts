@@ -9,6 +9,8 @@ import { digest } from "../../core/SeatTokens.ts"
 import * as Expiry from "../../core/sleep/Expiry.ts"
 import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
+import { decide } from "../../games/Change.ts"
 import { copiesListedFromMs, ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
@@ -101,7 +103,7 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, i
       const status = Expiry.nameStatus(game, copy.state.seed, hosted?.state ?? stored)
       if (status === "ending") return null
       if (status === "obsolete") return yield* Effect.as(write(rowOf(shard, room, null, last)), null)
-      const old = status === "taken" ? { detail: Expiry.messages.taken } : reopened(game, copy.version, copy.state)
+      const old = status === "taken" ? { detail: Expiry.messages.taken } : converted(game, copy)
       if ("detail" in old) return yield* giveUp(nameOf(room), old.detail, room)
       if (hosted !== undefined) {
         if (status === "unused") shards.order(hosted, [{ _tag: "ended" }])
@@ -115,4 +117,10 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, i
       return state
     })
   }
+}
+
+const converted = (game: Parameters<typeof decide>[0], { state, version }: ExpiredCopy) => {
+  const options = { rules: rulesOf(game), atMs: 0, mayUndo: () => false }
+  const found = reopened({ game, changeOf: (old) => decide(game, old, options) }, version, state)
+  return "detail" in found ? found : (found.change ?? found).state
 }

@@ -12,7 +12,7 @@ const openMax = 16
 
 /** Returns a function that starts to answer a request. */
 export const make = (parts: Parts, election: ElectionService) => {
-  const { alone, calls, context, isStored, known, run, stored } = parts
+  const { alone, calls, isStored, known, run, stored } = parts
   const isCurrent = (reign: ReignRef): boolean => equals(election.now().reign, reign)
   let open = 0
 
@@ -26,7 +26,7 @@ export const make = (parts: Parts, election: ElectionService) => {
       case "get":
         return { _tag: "get", file: (yield* stored.read(request.room))?.bytes ?? null }
       case "put": {
-        const file = yield* received(context.game, request.file)
+        const file = yield* received(request.file)
         yield* stored.keep(file)
         // A newer host may have been told that the room is awake here, and be about to fetch it.
         if (request.evicts) yield* alone(Effect.sync(() => isCurrent(reign) && dropAwakeCopy(parts, file, reign)))

@@ -56,7 +56,7 @@ const exchanging = (parts: Parts, fetched: (exchange: Exchange, room: RoomId) =>
     const { mine, peer } = exchange
     const reply = yield* calls.call(peer, mine.reign, { _tag: "get", room })
     if (reply.file === null) return exchange.owe(room)
-    const file = yield* received(context.game, reply.file)
+    const file = yield* received(reply.file)
     const settle = Effect.suspend(() => {
       if (context.hosting !== mine) return Effect.void
       progressed(mine)

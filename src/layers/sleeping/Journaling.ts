@@ -45,7 +45,12 @@ export const make = Effect.fnUntraced(
       const before = unexpired.get(state.room)
       unexpired.delete(state.room)
       if (!isExpiring || before?.seed !== state.seed) return
-      const copy = Expiry.copyOf(game, game.version, before, Expiry.latestMs(state, clock.unsafeCurrentTimeMillis()))
+      const copy = Expiry.copyOf(
+        game,
+        markOf(game.version, before).version,
+        before,
+        Expiry.latestMs(state, clock.unsafeCurrentTimeMillis())
+      )
       if (copy !== null) run(Effect.retry(stored.keepExpired(copy), Schedule.spaced(retryEveryMs)))
     }
 

@@ -1,14 +1,14 @@
 /** What the modules of this directory share, and the steps that a host and its peers both take. */
 import { Effect, type Fiber } from "effect"
 import { markOf } from "../../core/sleep/Marks.ts"
-import type { AnyGame } from "../../games/Game.ts"
+import { mayRun, withRules } from "../../core/updates/RulesId.ts"
+import { load } from "../../games/Load.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Mark } from "../../protocol/Sleeper.ts"
 import type { Host } from "../ticking/SleepHooks.ts"
 import type { Calls, Failed } from "./Calls.ts"
 import type { KnownPeers } from "./KnownPeers.ts"
-import { reopened } from "./Reopening.ts"
 import type { Options } from "./SleepDisk.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 import type { SleepStore } from "./SleepStore.ts"
@@ -21,12 +21,10 @@ export interface Parts extends Host, Omit<Options, "disk"> {
   readonly run: (task: Effect.Effect<unknown>) => Fiber.RuntimeFiber<unknown>
 }
 
-/** Decodes a file from a peer. */
-export const received = (game: AnyGame, bytes: Uint8Array): Effect.Effect<SleeperFile.SleeperFile, Failed> => {
+/** Decodes a file from a peer, whatever rules have saved it. */
+export const received = (bytes: Uint8Array): Effect.Effect<SleeperFile.SleeperFile, Failed> => {
   const file = SleeperFile.decode(bytes)
-  return typeof file !== "string" && SleeperFile.isRelated(game, file.sleeper)
-    ? Effect.succeed(file)
-    : Effect.fail({ detail: "a file is invalid, or is of a version that this one has no migration from" })
+  return typeof file === "string" ? Effect.fail({ detail: "a file is invalid" }) : Effect.succeed(file)
 }
 
 export const headOf = ({ reign, room, seed, seq, why }: Mark) => ({ room, reign, seq, seed, ...(why && { why }) })
@@ -42,7 +40,7 @@ export const evict = ({ context, stored }: Parts, room: RoomId): void => {
 
 /** Call it with the lock held, after the file was stored. Drops the awake copy of its room, unless that is newer. */
 export const dropAwakeCopy = (parts: Parts, { sleeper, state }: SleeperFile.SleeperFile, reign: ReignRef): void => {
-  const { context: { game, rooms, store }, stored: { index, outranks } } = parts
+  const { context: { game, rooms, rules, store }, stored: { index, outranks } } = parts
   const [latest, awake] = [index.get(sleeper.room), store.get(sleeper.room)?.state]
   if (latest === undefined || awake === undefined) return
   const mark = markOf(game.version, awake)
@@ -50,8 +48,8 @@ export const dropAwakeCopy = (parts: Parts, { sleeper, state }: SleeperFile.Slee
   // An end stays until clients have seen it.
   if (outranks(mark, latest) || (awake.ended && !isReplaced)) return
   if (latest.ended === true) return rooms.conclude(headOf(latest))
-  const next = isReplaced && state !== null && !outranks(latest, sleeper) && reopened(game, sleeper.version, state)
+  const next = isReplaced && state !== null && !outranks(latest, sleeper) && withRules(state, sleeper.version)
   // This notifies the clients if it undoes play.
-  if (next !== false && "seq" in next) rooms.adopt(next, reign)
+  if (next !== false && (!mayRun(rules, next) || load(game, next)._tag === "ready")) rooms.adopt(next, reign)
   evict(parts, sleeper.room)
 }

@@ -1,9 +1,10 @@
-/** Turns a sleeping room's file into a state of the running game. */
+/** Decides whether the running game can continue a sleeping room. */
 import type { RoomState } from "../../core/Room.ts"
+import { withRules } from "../../core/updates/RulesId.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
+import type { Change } from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"
-import { migrate } from "../../games/Migrate.ts"
 
 /** Why a sleeping room stays closed. `detail` names the room. Players get it only up to its first colon. */
 export interface Barred {
@@ -11,20 +12,30 @@ export interface Barred {
   readonly detail: string
 }
 
+export interface Reopened {
+  readonly state: RoomState
+  /** Set if other rules have saved the room. */
+  readonly change: Change | null
+}
+
+export interface Rules {
+  readonly game: AnyGame
+  readonly changeOf: (state: RoomState) => Change | null
+}
+
 const barred = (detail: string): Barred => ({ reason: "migration", detail })
 
-/** `version` is the one that saved the state, and must be related to the game's. */
-export const reopened = (game: AnyGame, version: number, state: RoomState): RoomState | Barred => {
-  const saved = `Room "${state.room}" was saved by version ${version} of ${game.name}`
-  // The client is not `outdated`: reloading it would not help.
-  if (version > game.version) return barred(`${saved}, but this server runs version ${game.version}.`)
+/** `version` is the one that saved the state. */
+export const reopened = ({ changeOf, game }: Rules, version: number, given: RoomState): Reopened | Barred => {
+  const [state, saved] = [
+    withRules(given, version),
+    `Room "${given.room}" was saved by version ${version} of ${game.name}`
+  ]
   if (wear(state) > wornMax) return barred(`${saved}, but its counters are out of range.`)
-  if (version < game.version) {
-    const migrated = migrate(game, version, state)
-    return typeof migrated === "string" ? barred(migrated) : migrated
-  }
+  const change = changeOf(state)
+  if (change !== null) return change._tag === "stranded" ? barred(change.problem) : { state, change }
   const loaded = load(game, state)
   return loaded._tag !== "blocked"
-    ? state
+    ? { state, change }
     : barred(`${saved}, whose State has changed without a new version: ${loaded.reason}.`)
 }

@@ -59,8 +59,10 @@ export const make = (
     if (expired.find(entry) !== entry) return
     const copy = yield* expired.read(entry.name)
     if (copy === null) return void dismissedBy.set(entry, mine)
-    const state = stored.gapIn(room) ?? reopened(game, copy.version, copy.state)
-    if ("detail" in state) return yield* giveUp(mine, entry, state.detail)
+    const found = stored.gapIn(room) ?? reopened(context, copy.version, copy.state)
+    if ("detail" in found) return yield* giveUp(mine, entry, found.detail)
+    const { state } = found.change ?? found
+    if (state.ended) return void dismissedBy.set(entry, mine)
     yield* alone(Effect.gen(function*() {
       if (context.hosting !== mine || !mine.running || !(yield* isSure(mine))) return
       if (index.get(room) !== file?.sleeper || expired.find(entry) !== entry) return

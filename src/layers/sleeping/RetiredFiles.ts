@@ -11,10 +11,6 @@ import * as SleeperFile from "./SleeperFile.ts"
 
 const dayMs = 86_400_000
 
-/** The last file of another version stays where it is, so that the update can be undone. */
-export const stays = ({ sleeper: old }: Files, { sleeper }: SleeperFile.SleeperFile): boolean =>
-  old !== null && old.version !== sleeper.version
-
 /** Copies a file that `next` does not continue. Call it before `next` is written, so that no crash comes in between. */
 export const keep = Effect.fnUntraced(
   function*(disk: Disk, game: AnyGame, before: Files, next: SleeperFile.SleeperFile) {

@@ -14,7 +14,7 @@ export interface Files {
   /** Null if the latest file cannot be read. */
   readonly sleeper: Sleeper | null
   readonly name: string
-  /** The last file of each other version of the game, with which an update can be undone. */
+  /** Its outdated files of other versions, which release 0.4.0 kept for an undo. */
   readonly others: ReadonlyArray<string>
 }
 

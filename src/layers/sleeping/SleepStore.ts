@@ -20,7 +20,6 @@ import type { Barred } from "./Reopening.ts"
 import * as RetiredFiles from "./RetiredFiles.ts"
 import * as Scanning from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
-import * as Waiting from "./Waiting.ts"
 
 type File = SleeperFile.SleeperFile
 
@@ -54,7 +53,6 @@ export const open = Effect.fnUntraced(
     )
     const index = new SleeperIndex()
     for (const { sleeper } of files.values()) if (sleeper !== null) index.set(sleeper)
-    const waiting = Waiting.make(game, index, journal.unmigrated ?? [])
     const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
     const expired = yield* ExpiredFiles.open(disk, game, names)
     let number = found.lastNumber
@@ -79,9 +77,7 @@ export const open = Effect.fnUntraced(
       const others = before?.others ?? []
       files.set(key, { sleeper, name, others })
       if (wins(sleeper, index.get(sleeper.room))) index.set(sleeper)
-      if (before !== undefined && RetiredFiles.stays(before, file)) {
-        files.set(key, { sleeper, name, others: [...others, before.name] })
-      } else if (before !== undefined) yield* disk.remove(before.name)
+      if (before !== undefined) yield* disk.remove(before.name)
       const kept = expired.find(sleeper)
       if (kept !== undefined && supersedes(game, file, kept)) yield* expired.remove(kept)
     })
@@ -102,10 +98,8 @@ export const open = Effect.fnUntraced(
 
     const forget = Effect.fnUntraced(function*(sleeper: Sleeper, key: string) {
       const stored = files.get(key)
-      if (stored?.sleeper !== sleeper || sleeper.version > game.version) return
-      for (const name of [...stored.others, stored.name]) {
-        if (SleeperFile.parseName(name)!.version <= game.version) yield* disk.remove(name)
-      }
+      if (stored?.sleeper !== sleeper) return
+      for (const name of [...stored.others, stored.name]) yield* disk.remove(name)
       files.delete(key)
       if (index.get(sleeper.room) === sleeper) index.delete(sleeper.room)
     })
@@ -122,14 +116,9 @@ export const open = Effect.fnUntraced(
       isWhole: [...files.values()].every(({ sleeper }) => sleeper !== null),
       /** Set if this node knows of a later state of the room than it can open. The room must then stay closed. */
       gapIn: (room: RoomId): Barred | null =>
-        waiting.barred(room)
-          ?? (index.get(room) === undefined && files.get(SleeperFile.keyOf(room))?.sleeper === null
-            ? { reason: "no-room", detail: `The saved state of room "${room}" is damaged.` }
-            : null),
-      *listed(): Generator<Pick<Sleeper, "listing" | "room">> {
-        yield* index.all()
-        yield* waiting.listed()
-      },
+        index.get(room) === undefined && files.get(SleeperFile.keyOf(room))?.sleeper === null
+          ? { reason: "no-room", detail: `The saved state of room "${room}" is damaged.` }
+          : null,
       /** Stores the file durably, unless this node has one that is as new. */
       keep: (file: File) => withFiles(file.sleeper.room, (key) => write(key, file)),
       /** The room's file, whose `sleeper` is the index entry that it was read for. Null if it is missing or damaged. */

@@ -4,6 +4,7 @@ import { compareHeads, type RoomState } from "../../core/Room.ts"
 import { digest } from "../../core/SeatTokens.ts"
 import { listingOf } from "../../core/sequencer/Sleep.ts"
 import { markOf } from "../../core/sleep/Marks.ts"
+import { originOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { RoomSnapshot } from "../../protocol/Event.ts"
@@ -43,10 +44,16 @@ export const formatOf = (bytes: Uint8Array): number => {
   return first === undefined ? sleeperFormat : formatOfBody(first.body)
 }
 
-const sleeperOf = (game: AnyGame, mark: Mark, savedAtMs: number, listing: Sleeper["listing"]): Sleeper => ({
+const sleeperOf = (
+  game: AnyGame,
+  mark: Mark,
+  savedAtMs: number,
+  listing: Sleeper["listing"],
+  oldest = Infinity
+): Sleeper => ({
   ...mark,
   format: sleeperFormat,
-  oldestVersion: Math.min(game.version, ...Object.keys(game.migrations ?? {}).map(Number)),
+  oldestVersion: Math.min(mark.version, oldest, ...Object.keys(game.migrations ?? {}).map(Number)),
   savedAtMs: Math.max(0, Math.round(savedAtMs)),
   listing
 })
@@ -54,7 +61,10 @@ const sleeperOf = (game: AnyGame, mark: Mark, savedAtMs: number, listing: Sleepe
 /** Null if the file could not be read again, because the state is too large or is not plain data. */
 export const ofState = (game: AnyGame, state: RoomState, wallMs: number): SleeperFile | null => {
   try {
-    const bytes = encode(sleeperOf(game, markOf(game.version, state), wallMs, listingOf(game, state)), state)
+    const bytes = encode(
+      sleeperOf(game, markOf(game.version, state), wallMs, listingOf(game, state), originOf(state)?.oldest),
+      state
+    )
     const file = bytes.length > fileBytesMax ? "damaged" : decode(bytes)
     return typeof file === "string" ? null : file
   } catch {

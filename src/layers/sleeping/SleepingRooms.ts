@@ -51,6 +51,7 @@ const hooksOf = Effect.fnUntraced(
       const send = (rooms: ReadonlyArray<RoomId>) => calls.send(reign.host, ref(reign), { _tag: "watched", rooms })
       return Effect.forEach(Arr.chunksOf(rooms, roomsMax), send)
     }
+    watchers.rules = context
     watchers.added = (room) => void run(Effect.suspend(() => announce([room])))
     yield* organ("watched rooms", every(announceEveryMs, Effect.suspend(() => announce(watchers.rooms))))
 
@@ -96,7 +97,7 @@ const make = Effect.gen(function*() {
   if (options === null) return none.pipe(Context.add(Sleeping, null), Context.add(SleepHooks, null))
   const { disk, stored, ...rest } = options
   const known = yield* KnownPeers.make(disk, stored.strays)
-  const watchers = new Watchers(game, stored)
+  const watchers = new Watchers(stored)
   let copying: Copying.Copying | null = null
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
   const { ended, journal } = yield* Journaling.make(stored, mayBeStale, (room) => copying?.changed(room))
@@ -105,7 +106,7 @@ const make = Effect.gen(function*() {
   return Context.make(Decorated, { journal, replica: (replica) => watchers.replica(replica) }).pipe(
     Context.add(Sleeping, {
       has: (room) => stored.index.get(room)?.listing != null || stored.gapIn(room) !== null,
-      all: stored.listed
+      all: () => stored.index.all()
     }),
     Context.add(SleepHooks, (host) =>
       Effect.flatMap(runner("sleeping rooms"), (fork) => {

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { compareHeads, type RoomState } from "../../core/Room.ts"
 import * as Lifecycle from "../../core/sequencer/Lifecycle.ts"
+import type { Change } from "../../games/Change.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import { compare } from "../../protocol/Reign.ts"
@@ -12,24 +13,27 @@ import { headOf, type Parts } from "./Parts.ts"
 import { reopened } from "./Reopening.ts"
 import type { Resting } from "./Resting.ts"
 import * as Restoring from "./Restoring.ts"
-import * as SleeperFile from "./SleeperFile.ts"
 
 const readsAtOnce = 64
 /** Deadlines leave the other reads to clients. */
 const dueAtOnce = 32
+const sweepEveryMs = 100
 const retryAfterMs = 2_000
 
 /** Returns a function that continues a room's log after its sleep. Call it with the lock held. */
 const resuming = ({ context, ordering: { order }, syncing }: Parts) =>
-  Effect.fnUntraced(function*(mine: Hosting, state: RoomState) {
+  Effect.fnUntraced(function*(mine: Hosting, state: RoomState, change: Change | null = null) {
     const { game, nowMs, rooms, sequencer, store } = context
     const { room } = state
     const now = (): RoomState | undefined => store.get(room)?.state
-    if (!rooms.adopt(state, mine.reign)) return
-    for (const peer of mine.followers.peers) {
-      yield* syncing.onProgress(peer, { _tag: "missing", reign: mine.reign, room, head: null })
+    if (change !== null) yield* syncing.enter(mine, change)
+    else if (rooms.adopt(state, mine.reign)) {
+      for (const peer of mine.followers.peers) {
+        yield* syncing.onProgress(peer, { _tag: "missing", reign: mine.reign, room, head: null })
+      }
+      yield* syncing.continueRoom(mine, room)
     }
-    yield* syncing.continueRoom(mine, room)
+    if (now()?.ended !== false) return
     // Whatever fell due during the sleep comes before any request.
     yield* order(mine, room, sequencer.catchUp(now()!))
     if (now()?.ended === false) yield* order(mine, room, sequencer.absences.due(now()!, nowMs(), false))
@@ -41,7 +45,7 @@ const resuming = ({ context, ordering: { order }, syncing }: Parts) =>
 
 export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   const { alone, context, isSure, known, ordering, run, stored } = parts
-  const { game, rooms, sequencer, store, wallMs } = context
+  const { game, nowMs, rooms, sequencer, store, wallMs } = context
   const { index } = stored
   const resume = resuming(parts)
   const restoring = Restoring.make(parts, copying, resume)
@@ -59,27 +63,20 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     )
   }
 
-  /** The room in this version, and its entry. A migrated room is stored first, so that no older version reopens it. */
   const load = Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
     const file = yield* stored.read(room)
     if (file === null) copying.compareAgain(mine)
     if (file?.state == null) return null
     const { sleeper } = file
-    const state = reopened(game, sleeper.version, file.state)
-    if ("detail" in state) return yield* close(sleeper, state.detail)
-    if (sleeper.version === game.version) return { sleeper, state }
-    const migrated = SleeperFile.ofState(game, state, wallMs())
-    if (migrated === null) return yield* close(sleeper, `Room "${room}" is too large after its migration.`)
-    yield* stored.keep(migrated)
-    copying.changed(room)
-    yield* Effect.annotateLogs(Effect.logInfo("room migrated"), { room, from: sleeper.version, to: game.version })
-    return { sleeper: migrated.sleeper, state }
+    if (!context.mayContinue(sleeper.version)) return null
+    const found = reopened(context, sleeper.version, file.state)
+    return "detail" in found ? yield* close(sleeper, found.detail) : { sleeper, ...found }
   })
 
   const wake = (mine: Hosting, sleeper: Sleeper, isWanted: boolean): void => {
     const { room } = sleeper
     if (reading.has(room) || reading.size >= readsAtOnce || isClosed(sleeper)) return
-    if (stored.gapIn(room) !== null) return
+    if (stored.gapIn(room) !== null || !context.mayContinue(sleeper.version)) return
     // A later host has stored it, so this one is about to be replaced.
     if (compare(sleeper.reign, mine.reign) > 0) return
     reading.add(room)
@@ -90,7 +87,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
         if (context.hosting !== mine || !mine.running || !(yield* isSure(mine))) return
         if (index.get(room) !== loaded.sleeper || store.get(room) !== undefined) return
         resting.used(mine, room, isWanted ? undefined : -Infinity)
-        yield* resume(mine, loaded.state)
+        yield* resume(mine, loaded.state, loaded.change)
       }))
     })
     const retry = ({ detail }: { readonly detail: string }) =>
@@ -98,6 +95,19 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
         Effect.zipRight(Effect.sleep(retryAfterMs))
       )
     run(Effect.map(Effect.catchAll(task, retry), () => reading.delete(room)))
+  }
+
+  let sweptAtMs = -Infinity
+  /** An undo covers the rooms that sleep, or a later deploy would continue their undone play. */
+  const wakeUndone = (mine: Hosting): void => {
+    if (nowMs() - sweptAtMs < sweepEveryMs) return
+    sweptAtMs = nowMs()
+    for (const [version, sleepers] of index.byVersion) {
+      for (const sleeper of version > game.version && context.mayContinue(version) ? sleepers : []) {
+        if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return
+        if (store.get(sleeper.room) === undefined) wake(mine, sleeper, false)
+      }
+    }
   }
 
   const hasSlot = (): boolean => context.hasSlot()
@@ -118,6 +128,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     wakeDue: (mine: Hosting): void => {
       if (known.areAwaited() || copying.isBehind(mine)) return
       restoring.look(mine)
+      wakeUndone(mine)
       for (const sleeper of index.due(wallMs())) {
         if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return
         const untilMs = context.supervisor.retries.asleepUntilMs(sleeper.room, sleeper.listing!.wakeAtMs!)

@@ -1,11 +1,10 @@
 /** The rooms that this node's clients watch. A host cannot tell from a room's log that it has spectators. */
 import { Effect, type Scope, Stream } from "effect"
-import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { SeatError } from "../../services/GameClient.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import type { Rooms } from "../clients/SeatsHeld.ts"
-import { reopened } from "./Reopening.ts"
+import { reopened, type Rules } from "./Reopening.ts"
 import type { SleepStore } from "./SleepStore.ts"
 
 /** A room that can be opened is awake by then, so its file is rarely read twice. */
@@ -16,7 +15,10 @@ export class Watchers {
   /** Called when a room gets its first watcher. */
   added: (room: RoomId) => void = () => {}
 
-  constructor(private readonly game: AnyGame, private readonly stored: SleepStore) {}
+  /** Set once the game server has started. */
+  rules: Rules | null = null
+
+  constructor(private readonly stored: SleepStore) {}
 
   get rooms(): ReadonlyArray<RoomId> {
     return [...this.counts.keys()]
@@ -32,7 +34,9 @@ export class Watchers {
         Effect.gen(this, function*() {
           for (let wasRefused = false; replica.now(room) === null;) {
             yield* Effect.sleep(lookEveryMs)
-            const error = replica.now(room) === null ? yield* this.refusalOf(room) : null
+            const error = replica.now(room) === null && replica.update?.().hasRules !== false
+              ? yield* this.refusalOf(room)
+              : null
             // Another node may be about to supply what this one cannot open.
             if (error !== null && wasRefused) return error
             wasRefused = error !== null
@@ -46,7 +50,7 @@ export class Watchers {
   private refusalOf(room: RoomId): Effect.Effect<SeatError | null> {
     return Effect.map(Effect.orElseSucceed(this.stored.read(room), () => null), (file) => {
       const state = this.stored.gapIn(room)
-        ?? (file?.state == null ? null : reopened(this.game, file.sleeper.version, file.state))
+        ?? (file?.state == null || this.rules === null ? null : reopened(this.rules, file.sleeper.version, file.state))
       if (state === null || !("detail" in state)) return null
       return new SeatError({ reason: state.reason, explanation: state.detail })
     })

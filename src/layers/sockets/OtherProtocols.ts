@@ -1,8 +1,7 @@
-/** The nodes that this one has noticed but cannot link with, because their protocol or game has another version. */
+/** The nodes that this one has noticed but cannot link with, because their protocol has another version. */
 import { Effect } from "effect"
 import { ofOtherProtocol } from "../../core/Advice.ts"
 import { setBounded } from "../../core/BoundedMap.ts"
-import { Update } from "../../core/sync/Update.ts"
 import type { OtherProtocol } from "../../protocol/Discovery.ts"
 import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
 
@@ -15,12 +14,7 @@ export class OtherProtocols {
   private readonly heard = new Map<string, { readonly node: OtherProtocol; readonly atMs: number }>()
   private readonly warned = new Set<string>()
 
-  /** The nodes that have another version of the game. @internal */
-  readonly update: Update
-
-  constructor(readonly nowMs: () => number) {
-    this.update = new Update(nowMs())
-  }
+  constructor(readonly nowMs: () => number) {}
 
   /** Records a node. Returns the warning to log if it is new, and otherwise null. */
   add({ address, name, protocol }: OtherProtocol): Effect.Effect<void> | null {

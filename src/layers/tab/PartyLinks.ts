@@ -3,17 +3,16 @@ import { Context, Effect, Either, Layer } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import type { Facts, Party } from "../../core/tab/Joining.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
+import { mainRoom } from "../../protocol/Ids.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { PartyCall, type Visitor } from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { ClusterMembers, MembersError } from "../../services/ClusterMembers.ts"
-import { Journal } from "../../services/Journal.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica } from "../../services/Replica.ts"
 import { Calls } from "../links/Calls.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 
 export interface Options {
   /** What this tab says of its player. */
@@ -45,8 +44,6 @@ const hasPlay = (room: RoomState): boolean =>
 
 const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) {
   const [calls, links, members, replica] = yield* Effect.all([Calls, PeerLinks, ClusterMembers, Replica])
-  const { update } = yield* OtherProtocols.ofNode
-  const unmigrated = (yield* Journal).found.unmigrated?.find(({ problem }) => problem !== undefined)
   const run = yield* runner("party calls")
   const visitors = new Map<PeerId, Visitor>()
   /** What each linked peer has been sent. */
@@ -93,10 +90,10 @@ const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) 
       })
     }
     const standing = rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting"
-    const migrationFailure = unmigrated?.problem ?? (rooms.length === 0 ? update.failure : null)
+    const migrationFailure = replica.update?.().problemOf(mainRoom) ?? null
     const self = party.people.find(({ isSelf }) => isSelf)?.id
     const hasInput = seats.some(({ lastInput, node }) => node === self && lastInput > 0)
-    const facts = { party, standing, hasInput, isSuperseded: update.isSuperseded, migrationFailure } as const
+    const facts = { party, standing, hasInput, isSuperseded: false, migrationFailure } as const
     if (reported !== (reported = JSON.stringify(facts))) onParty?.(facts)
   })
   yield* organ("party", every(lookEveryMs, look))

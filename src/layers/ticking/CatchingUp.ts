@@ -7,6 +7,7 @@ import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { weightOfEvents } from "../../core/codec/Weight.ts"
 import * as Nonces from "../../core/Nonces.ts"
 import { isEndOf, type StoredRoom } from "../../core/RoomStore.ts"
+import { mayRun } from "../../core/updates/RulesId.ts"
 import { contentCheck, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { Cut, Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
@@ -28,11 +29,13 @@ const isVerdict = (event: Event): boolean =>
   event._tag === "actions" ? event.failed !== undefined : ["suspended", "resumed", "restarted"].includes(event._tag)
 
 /** Release 0.4.0 would run the rules of a suspended room and end it, and an invalid state would cost its link. */
-const isWithheld = ({ game, supervisor }: HostContext, peer: PeerId, state: RoomSnapshot): boolean =>
-  supervisor.olderPeers.has(peer) && (state.suspended !== undefined || contentCheck(game)(state.game) !== null)
+const isWithheld = ({ game, rules, supervisor }: HostContext, peer: PeerId, state: RoomSnapshot): boolean =>
+  supervisor.olderPeers.has(peer) &&
+  (state.suspended !== undefined || !mayRun(rules, state) || contentCheck(game)(state.game) !== null)
 
 /** The events that the peer lacks after this head, or null if it needs a snapshot. */
 const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head: Pick<Head, "reign" | "seq">) => {
+  if (context.deploying.deploy.hasOtherRules(peer)) return null
   const events = sendable(stored.recent.after(head))
   const isOlder = context.supervisor.olderPeers.has(peer)
   return isOlder && (stored.state.suspended !== undefined || events?.some(isVerdict)) ? null : events
@@ -71,7 +74,8 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     if (state === undefined) return Effect.void
     if (isWithheld(context, peer, state)) return Effect.sync(() => mine.followers.lacks(peer, room, "unprotected"))
     counters.snapshotsSent += 1
-    compared.add(state)
+    if (!context.isOpaque(room)) compared.add(state)
+    mine.followers.feeds.get(peer)?.reset(state, nowMs())
     return links.send(peer, "replication", {
       _tag: "snapshot",
       reign: mine.reign,
@@ -113,6 +117,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
 
   return {
     counters,
+    sendSnapshot,
 
     /** Has the follower acknowledge the room again, if no later event will make it do so. */
     askAgain: (mine: Hosting, peer: PeerId, { room, seq }: Cut): Effect.Effect<unknown> =>
@@ -131,7 +136,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     /** Brings a peer that has reported its heads to the end of all logs. From then on it receives every event. */
     activate: (mine: Hosting, peer: PeerId, told: ReadonlyArray<Head>): Effect.Effect<void> =>
       Effect.suspend(() => {
-        mine.followers.add(peer)
+        mine.followers.add(peer, context.deploying.deploy.hasOtherRules(peer))
         const heads = told.filter(({ ended }) => ended !== true)
         // A node that lost its logs trusts them again from the first event that it applies, so all rooms must precede that.
         const kept = mine.sync.quorum !== null && mine.sync.forgetful.has(peer) ? [] : heads

@@ -5,6 +5,7 @@ import { logsCodec, packHeld } from "../../core/codec/Logs.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
+import { RecordReader } from "../../core/updates/RecordFeed.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"
@@ -14,6 +15,7 @@ import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { LogEvents, ProgressMessage, ReplicationMessage } from "../../protocol/Replication.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
+import { type Deploying, received } from "./Deploying.ts"
 import type { Desyncs } from "./Desyncs.ts"
 import type { ReplicaJournal } from "./ReplicaJournal.ts"
 
@@ -26,6 +28,7 @@ export interface Dependencies {
   readonly folding: Folding
   readonly stored: ReplicaJournal
   readonly desyncs: Desyncs
+  readonly deploying: Deploying
   readonly olderPeers: ReadonlySet<PeerId>
   /** A snapshot from this reign has replaced the room. */
   readonly restored: (state: Room.RoomState, reign: ReignRef) => void
@@ -57,12 +60,34 @@ const lacking = ({ folding: { rooms }, links, olderPeers, stored: { blocking, vo
   })
 })
 
+/** Stores the rooms of a host that has other rules. */
+const recording = (deps: Dependencies) => {
+  const { folding, links, restored, stored: { adopt, followed, show, vouch } } = deps
+  const [reader, { reportMissing }] = [new RecordReader(), lacking(deps)]
+  return Effect.fnUntraced(function*(from: PeerId, { records, reign }: MessageOf<"records">) {
+    const held: Array<Cut & { readonly shown: Seq }> = []
+    for (const { room, shown, ...record } of records) {
+      const state = reader.read(folding.rooms.get(room)?.state, record)
+      // A state that these rules would run has to be validated, as a snapshot is.
+      if (state?.room !== room || wear(state) > wornMax || folding.mayRun(state)) {
+        yield* reportMissing(from, reign, room, true)
+      } else if (adopt(state, reign)) {
+        followed()
+        restored(state, reign)
+        held.push({ room, seq: state.seq, shown })
+      }
+    }
+    if (held.length > 0) yield* vouch(links.send(from, "progress", acknowledgement("held", reign, held)))
+    for (const { room, shown } of held) show(room, shown, reign.epoch)
+  })
+}
+
 /** Returns the handler for the host's messages. */
 export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
   const { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch }, links, restored } = deps
   const { rooms } = folding
   const codec = logsCodec(game.Input)
-  const { decline, reportMissing } = lacking(deps)
+  const [{ decline, reportMissing }, onRecords] = [lacking(deps), recording(deps)]
 
   const onEvents = Effect.fnUntraced(
     function*(from: PeerId, reign: ReignRef, logs: ReadonlyArray<LogEvents>, answer: "held" | "holds" | null) {
@@ -94,15 +119,16 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
 
   const onSnapshot = Effect.fnUntraced(function*(
     from: PeerId,
-    { compared, reign, shown, snapshot }: MessageOf<"snapshot">
+    { compared, reign, shown, snapshot: sent }: MessageOf<"snapshot">
   ) {
+    const snapshot = received(deps.deploying, from, sent)
     if (wear(snapshot) > wornMax) return yield* links.reject(from, "invalid room state")
-    const loaded = load(game, snapshot)
-    if (loaded._tag === "blocked") return yield* decline(from, reign, [headOf(snapshot)], loaded.reason)
+    const loaded = folding.mayRun(snapshot) ? load(game, snapshot) : null
+    if (loaded?._tag === "blocked") return yield* decline(from, reign, [headOf(snapshot)], loaded.reason)
     const { room, seq } = snapshot
     if (compared !== undefined) yield* desyncs.answered(compared)
     if (!adopt(snapshot, reign)) return
-    desyncs.agreed(snapshot)
+    if (loaded !== null) desyncs.agreed(snapshot)
     restored(snapshot, reign)
     yield* vouch(links.send(from, "progress", { _tag: "held", reign, logs: [{ room, seq }] }))
     show(room, shown, reign.epoch)
@@ -147,6 +173,8 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
         return onEvents(from, message.reign, message.logs, "held")
       case "snapshot":
         return onSnapshot(from, message)
+      case "records":
+        return onRecords(from, message)
       case "blocked":
         return Effect.void
       case "shown":

@@ -74,8 +74,10 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
     // inputs.
     if (standing.cause !== "handover") buffers.clear()
     // After a handover or a won heal, no other log can be ahead of this node's. The exception is a reign that continues
-    // one of this node's own whose sync had not completed.
-    const whole = standing.over.length > 0
+    // one of this node's own whose sync had not completed, or that a node with other rules has passed on.
+    const isPassedOn = standing.cause === "handover" &&
+      standing.over.some(({ host }) => context.deploying.deploy.hasOtherRules(host))
+    const whole = standing.over.length > 0 && !isPassedOn
       && standing.over.every((ended) => ended.host !== self || equals(ended, context.synced))
     yield* step(hosting, { _tag: "accepted", whole })
   })
@@ -128,7 +130,8 @@ export const layer = Layer.scoped(
 
     const ordering = Ordering.make(context, yield* Moderator)
     const isSure: IsSure = (mine) => Effect.map(stalls.lastEnd, (atMs) => mine.isSure(election, atMs))
-    const syncing = Syncing.make(context, ordering, running, isSure)
+    const giveWay = HandingOver.givingWay(context, election, (to): Effect.Effect<boolean> => handOverTo(to))
+    const syncing = Syncing.make(context, ordering, running, isSure, giveWay)
     const seating = Seating.make(context, ordering, election, isSure, refusals)
     const sleep = yield* SleepHooks
     context.sleep = sleep && (yield* sleep({ context, ordering, syncing, alone, isSure }))
@@ -193,7 +196,7 @@ export const layer = Layer.scoped(
         return reign !== null && role === "host" && seating.takeOwn(say(ref(reign)))
       }),
       refusals: Stream.fromPubSub(refusals),
-      followers: Effect.sync(() => context.hosting?.followers.inStep(store) ?? []),
+      followers: Effect.sync(() => HandingOver.eligibleSuccessors(context)),
       lag: (room) =>
         Effect.sync(() => context.hosting?.followers.lag(room, store.get(room)?.state.seq ?? 0 as Seq) ?? new Map()),
       retire: Effect.suspend(() =>

@@ -3,13 +3,45 @@ import { Duration, Effect, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import { errand } from "../../services/Organs.ts"
+import { successors } from "./ChangingRules.ts"
 import type { HostContext } from "./HostContext.ts"
+import type { Hosting } from "./Hosting.ts"
+import { sendRecords } from "./SendingRecords.ts"
 import * as Succession from "./Succession.ts"
 import type { Syncing } from "./Syncing.ts"
 
 /** The peers that could take over now. */
-export const eligibleSuccessors = ({ hosting, store }: HostContext): ReadonlyArray<PeerId> =>
-  hosting === null ? [] : hosting.followers.inStep(store)
+export const eligibleSuccessors = (context: HostContext): ReadonlyArray<PeerId> => {
+  const [{ deploying: { deploy }, hosting, store }, wanted] = [context, successors(context)]
+  return hosting?.followers.inStep(store).filter((peer) => !deploy.hasOtherRules(peer) || wanted.includes(peer)) ?? []
+}
+
+/** A successor that sees other peers may hand the role back, and play must continue meanwhile. */
+const giveWayEveryMs = 1_000
+
+/** Returns a function that hands over if another node's rules should run. */
+export const givingWay = (
+  context: HostContext,
+  election: ElectionService,
+  handOver: (to: PeerId) => Effect.Effect<boolean>
+) => {
+  let [offeredAtMs, offers] = [-Infinity, 0]
+  const offer = Effect.fnUntraced(function*(mine: Hosting, peers: ReadonlyArray<PeerId>) {
+    if (election.now().role !== "host" || (mine.running && context.nowMs() - offeredAtMs < giveWayEveryMs)) return
+    const health = yield* context.detector.health
+    const ready = peers.filter((peer) => health.get(peer)?.leaving === false && mine.sync.answers.has(peer)).sort()
+    // Successors take turns, in case one of them cannot take over.
+    const to = ready.at(-1 - offers % ready.length)
+    if (to === undefined) return
+    offers++
+    // A host that has ordered nothing has no events to pass on, and its successor syncs for itself.
+    if (yield* mine.running ? handOver(to) : election.handOver(to, [])) offeredAtMs = context.nowMs()
+  })
+  return (mine: Hosting): Effect.Effect<void> => {
+    const peers = successors(context)
+    return peers.length === 0 ? Effect.void : offer(mine, peers)
+  }
+}
 
 /** Returns false if the peer lags or is gone. `running` is reopened if this node keeps hosting. */
 export const handOverTo = (
@@ -21,9 +53,10 @@ export const handOverTo = (
   const { buffers, links, store } = context
   return Effect.fnUntraced(function*(to: PeerId) {
     const mine = context.hosting
-    if (mine === null || !mine.running || !mine.followers.inStep(store).includes(to)) return false
+    if (mine === null || !mine.running || !eligibleSuccessors(context).includes(to)) return false
     if (context.sleep?.owes(mine, to)) return false
     yield* step(mine, { _tag: "suspended" })
+    yield* sendRecords(context, mine, store.ids(), "all")
     const cuts = store.ids().filter((room) => !mine.followers.hasDeclined(to, room)).map((room) => ({
       room,
       seq: store.get(room)!.state.seq

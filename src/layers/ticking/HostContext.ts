@@ -6,13 +6,16 @@ import type { RoomState } from "../../core/Room.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
-import type { Update } from "../../core/sync/Update.ts"
+import { mayUndo } from "../../core/updates/Rollout.ts"
+import { mayRun } from "../../core/updates/RulesId.ts"
+import * as Change from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { ProgressMessage, SyncAnswer } from "../../protocol/Replication.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -23,7 +26,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
 import * as Supervision from "../faults/Supervision.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
+import * as Deploying from "./Deploying.ts"
 import type { Hosting } from "./Hosting.ts"
 
 /** The host's steps that involve sleeping rooms. All are called with the host's lock held. */
@@ -73,7 +76,7 @@ export class HostContext {
     readonly nowMs: () => number,
     /** Milliseconds since 1970. */
     readonly wallMs: () => number,
-    readonly update: Update,
+    readonly deploying: Deploying.Deploying,
     readonly supervisor: Supervisor
   ) {
     this.sequencer = new Sequencer(game, config, wallMs, supervisor)
@@ -85,6 +88,24 @@ export class HostContext {
 
   get store(): HeldRooms {
     return this.rooms.store
+  }
+
+  get rules(): RulesId {
+    return this.deploying.deploy.self.rules
+  }
+
+  /** Whether this node may continue the rooms of that version. Those of a newer one would be undone. */
+  readonly mayContinue = (version: number): boolean =>
+    version <= this.game.version || mayUndo(this.deploying.situation(), version)
+
+  /** Null if this node's rules can continue the room as it is. */
+  readonly changeOf = (state: RoomState): Change.Change | null =>
+    Change.decide(this.game, state, { rules: this.rules, atMs: this.wallMs(), mayUndo: this.mayContinue })
+
+  /** Whether this node holds the room, but may not run it. */
+  isOpaque(room: RoomId): boolean {
+    const state = this.store.get(room)?.state
+    return state !== undefined && !mayRun(this.rules, state)
   }
 
   get periodMs(): number {
@@ -123,6 +144,7 @@ export class HostContext {
 export const make = Effect.gen(function*() {
   const { peerId } = yield* NodeIdentity
   const clock = yield* Clock.clockWith(Effect.succeed)
+  const rooms = yield* RoomOrdering
   return new HostContext(
     peerId,
     yield* ClusterConfig,
@@ -130,12 +152,12 @@ export const make = Effect.gen(function*() {
     yield* CurrentGame,
     yield* PeerLinks,
     yield* FailureDetector,
-    yield* RoomOrdering,
+    rooms,
     yield* Journal,
     yield* Invariants,
     () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
     () => clock.unsafeCurrentTimeMillis(),
-    (yield* OtherProtocols.ofNode).update,
+    rooms.deploying ?? (yield* Deploying.make(rooms.store)),
     (yield* Supervision.ofHost).supervisor
   )
 })

@@ -30,6 +30,7 @@ export class Hosting {
   knownStall: number
   /** Monotonic milliseconds. */
   nextTickAt = 0
+  readonly sinceMs: number
   sync: Sync.State
   readonly followers: Followers
   /** The rooms requested from peers whose journals arrived late (see `LateLogs`). */
@@ -46,6 +47,7 @@ export class Hosting {
     const quorum = needsQuorum ? { members: reign.members, removed: reign.removed, self: rest.self } : null
     this.reign = ref(reign)
     this.cause = cause
+    this.sinceMs = rest.sinceMs
     this.knownStall = knownStall
     this.sync = Sync.initial({ ...rest, quorum })
     this.followers = new Followers(quorum, isStoring)

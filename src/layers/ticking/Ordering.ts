@@ -12,6 +12,7 @@ import { missingBy } from "../../core/sequencer/Absences.ts"
 import { emptyRoomMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
 import { opening } from "../../core/sequencer/Opening.ts"
 import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
+import { mayRun } from "../../core/updates/RulesId.ts"
 import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
@@ -19,11 +20,12 @@ import type { LogEvents } from "../../protocol/Replication.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import { freshSeeds } from "./Seeds.ts"
+import { sendRecords } from "./SendingRecords.ts"
 
 /** If the main room ends, it reopens after this time. */
 const reopenAfterMs = 1_000
 
-/** Sends the events to all followers, each in the encoding that it reads. */
+/** Sends the events to the followers that have these rules, each in the encoding that it reads. */
 const send = (
   { game, links, store, supervisor: { olderPeers } }: HostContext,
   { followers, reign }: Hosting,
@@ -36,11 +38,11 @@ const send = (
     ? logs
     : logs.filter(({ room }) => store.get(room)?.state.suspended === undefined)
   if (running.length < logs.length) {
-    const [newer, older] = Arr.partition(followers.peers, (peer) => olderPeers.has(peer))
+    const [newer, older] = Arr.partition(followers.appliers, (peer) => olderPeers.has(peer))
     const toOlder = links.broadcast(running.length === 0 ? [] : older, "replication", { ...whole, logs: running })
     return Effect.zipRight(links.broadcast(newer, "replication", whole), toOlder)
   }
-  if (!isPackable(logs)) return links.broadcast(followers.peers, "replication", whole)
+  if (!isPackable(logs)) return links.broadcast(followers.appliers, "replication", whole)
   const { asked, plain, unasked } = followers.audience(isTick)
   const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
   if (asked.length + unasked.length === 0) return toPlain
@@ -72,8 +74,9 @@ const logsOf = (context: HostContext) => {
   }
 
   const replicate = (mine: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<void> => {
-    if (logs.length === 0) return Effect.void
-    return Effect.map(mine.followers.size === 0 ? Effect.void : send(context, mine, logs, isTick), () => {
+    const events = logs.length === 0 || mine.followers.size === 0 ? Effect.void : send(context, mine, logs, isTick)
+    const records = () => sendRecords(context, mine, isTick ? store.ids() : logs.map(({ room }) => room), logs)
+    return Effect.map(mine.followers.feeds.size === 0 ? events : Effect.zipRight(records(), events), () => {
       for (const { room } of logs) showWhatIsHeld(mine, room)
     })
   }
@@ -81,7 +84,7 @@ const logsOf = (context: HostContext) => {
   /** Tries the events, appends them to the room's log and replicates them. Returns null if there are none. */
   const order = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<Verdict | null> =>
     Effect.suspend(() => {
-      if (drafts.length === 0) return Effect.succeed(null)
+      if (drafts.length === 0 || context.isOpaque(room)) return Effect.succeed(null)
       const [state, end] = [store.get(room)?.state ?? null, store.head(room) ?? null]
       const verdict = supervisor.judge([{ room, state, end, drafts, reign: mine.reign }])[0]!
       const log = append(mine, verdict)
@@ -114,6 +117,7 @@ export type Ordering = ReturnType<typeof make>
 export const make = (context: HostContext, own: TokenHash | null) => {
   const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store, supervisor } = context
   const { append, compared, order, replicate, showWhatIsHeld } = logsOf(context)
+  const { deploying: { deploy }, rules } = context
   const turns = new RoomTurns()
   const emptySince = new Map<RoomId, number>()
 
@@ -143,7 +147,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
 
   const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): Proposal | null => {
     const state = store.get(room)?.state
-    if (state === undefined || state.ended) return null
+    if (state === undefined || state.ended || !mayRun(rules, state)) return null
     if (!isAbandoned(game, state)) emptySince.delete(room)
     else if (!emptySince.has(room)) emptySince.set(room, now)
     else if (now - emptySince.get(room)! >= emptyRoomMs) {
@@ -152,7 +156,11 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       return { room, state, drafts: [{ _tag: "ended" }], reign: mine.reign }
     }
     if (supervisor.retries.due(state) === null && context.sleep?.rests(mine, state)) return null
-    const keepsSeats = keepsAllSeats(game, config, rooms.restart?.ranMs() ?? Infinity)
+    const keepsSeats = keepsAllSeats(
+      game,
+      config,
+      Math.min(rooms.restart?.ranMs() ?? Infinity, now - deploy.changedAtMs)
+    )
     return { room, state, drafts: sequencer.tick(state, now, keepsSeats, takesInputs), reign: mine.reign }
   }
 
@@ -161,14 +169,15 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     const now = nowMs()
     const health = yield* detector.health
     const states = store.ids().map((room) => store.get(room)!.state)
-    sequencer.absences.isSuperseded = context.update.isSuperseded
+    sequencer.absences.isSuperseded = deploy.isMixed
     sequencer.absences.watch(
       states,
-      (node) => node === self ? null : missingBy(health.get(node)),
+      (node) =>
+        node === self ? null : deploy.isMixed && deploy.hasOtherRules(node) ? "gone" : missingBy(health.get(node)),
       now,
       longestOf(health)
     )
-    supervisor.survey(() => states)
+    supervisor.survey(() => states.filter((state) => mayRun(rules, state)))
     const proposals = turns.tick(store.ids(), (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
     const logs = supervisor.judge(proposals).map((verdict) => append(mine, verdict)).filter((log) => log !== null)
     yield* replicate(mine, logs, true)

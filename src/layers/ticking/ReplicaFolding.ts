@@ -9,6 +9,7 @@ import { Interregna } from "../../core/replica/Interregna.ts"
 import { weigh } from "../../core/replica/Weighing.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
+import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import { ref } from "../../protocol/Reign.ts"
 import { guard } from "../../protocol/Validation.ts"
@@ -21,6 +22,7 @@ import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { handleEach, queued } from "../queues/HandleEach.ts"
+import * as Deploying from "./Deploying.ts"
 import * as Desyncs from "./Desyncs.ts"
 import * as Following from "./Following.ts"
 import * as HostChanges from "./HostChanges.ts"
@@ -79,32 +81,39 @@ export const layer = Layer.scopedContext(
     )
     const reached = new Reached()
     const folded: Following.Dependencies["restored"] = (state, reign) => {
-      const mayRest = game.lifetime !== undefined && !hasPlayers(state)
+      const mayRest = state.stranded !== undefined || (game.lifetime !== undefined && !hasPlayers(state))
       interregna.folded(state.room, reign, state.clock, Number(clock.unsafeCurrentTimeNanos()) / 1e6, mayRest)
       reached.look(rooms)
     }
     const undone = yield* UndonePlay.make(notices)
     const { applier, olderPeers } = (yield* Supervision.ofNode).supervisor
-    const folding: Folding = new Folding(game, guard(game.Input), {
-      folded: (state, reign, event) => {
-        stored.folded(state, event)
-        folded(state, reign)
+    const folding: Folding = new Folding(
+      game,
+      guard(game.Input),
+      {
+        folded: (state, reign, event) => {
+          stored.folded(state, event)
+          folded(state, reign)
+        },
+        shown: (state) => {
+          stored.shown(state.room)
+          screens.publish(state)
+        },
+        lost: (room, lost, shown) => {
+          interregna.parted(room)
+          undone.shown(shown, lost, rooms.get(room)!.state.seed)
+        },
+        ended: yield* RoomEnds.make(notices)
       },
-      shown: (state) => {
-        stored.shown(state.room)
-        screens.publish(state)
-      },
-      lost: (room, lost, shown) => {
-        interregna.parted(room)
-        undone.shown(shown, lost, rooms.get(room)!.state.seed)
-      },
-      ended: yield* RoomEnds.make(notices)
-    }, applier)
-    const { rooms } = folding
+      applier,
+      (state) => mayRun(rules, state)
+    )
+    const [{ rooms }, rules] = [folding, rulesOf(game)]
+    const deploying = yield* Deploying.make(rooms)
     const lossesTold = (): number => folding.counters.lossesTold + undone.counters.storedLosses
     const checked = yield* HostChanges.checking(lossesTold)
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
-    const stored = yield* ReplicaJournal.make(folding, undone)
+    const stored = yield* ReplicaJournal.make(folding, undone, deploying.deploy)
     const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
     const inspector = yield* Inspector
@@ -115,6 +124,7 @@ export const layer = Layer.scopedContext(
       folding,
       stored,
       desyncs,
+      deploying,
       olderPeers,
       restored: folded,
       fenced: (message, sent) => {
@@ -144,9 +154,10 @@ export const layer = Layer.scopedContext(
     }))
 
     const replica: ReplicaService = {
-      rooms: Effect.sync(() => rooms.ids().map((room) => rooms.get(room)!.state)),
-      state: (room) => Effect.sync(() => rooms.get(room)?.state ?? null),
-      now: (room) => rooms.get(room)?.state ?? null,
+      rooms: Effect.sync(() => rooms.ids().flatMap((room) => folding.runnable(room) ?? [])),
+      state: (room) => Effect.sync(() => folding.runnable(room)),
+      now: (room) => folding.runnable(room),
+      update: deploying.status,
       shown: (room) => screens.stream(room),
       follow: (room, listener) => screens.follow(room, listener),
       notices: Stream.fromPubSub(notices),
@@ -156,6 +167,7 @@ export const layer = Layer.scopedContext(
     }
     const ordering: RoomOrderingService = {
       store: rooms,
+      deploying,
       append: (room, drafts, reign, states) => folding.append(room, drafts, reign, states),
       folded: (room, event, reign) => {
         const { state } = rooms.get(room)!

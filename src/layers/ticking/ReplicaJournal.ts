@@ -9,6 +9,7 @@ import { Restored } from "../../core/replica/Restored.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import * as ColdStart from "../../core/sync/ColdStart.ts"
+import type { Deploy } from "../../core/updates/Deploy.ts"
 import type { Event, Head } from "../../protocol/Event.ts"
 import type { Epoch, RoomId, Seq } from "../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
@@ -18,19 +19,17 @@ import { Election } from "../../services/Election.ts"
 import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Stalls } from "../../services/Stalls.ts"
-import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as Blocking from "./Blocking.ts"
 import type { UndonePlay } from "./UndonePlay.ts"
 
 export type ReplicaJournal = Effect.Effect.Success<ReturnType<typeof make>>
 
-export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay) {
+export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay, deploy: Deploy) {
   const journal = yield* Journal
   const election = yield* Election
   const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const { tickRate } = yield* CurrentGame
   const { acceptedBefore, peerId } = yield* NodeIdentity
-  const { update } = yield* OtherProtocols.ofNode
   const { ends, isWhole, rooms: found } = journal.found
 
   // If the node has lost its identity file, its journal has a higher epoch than any that it would claim.
@@ -81,8 +80,14 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   }
   journal.watch(Effect.sync(() => owed.forEach(({ epoch, seq }, room) => show(room, seq, epoch))))
 
+  const followed = (): void => {
+    isAsFound = isIdle = false
+    deploy.hasCaughtUp = true
+  }
+
   return {
     blocking,
+    followed,
     restart,
     show,
     trouble: journal.trouble,
@@ -109,22 +114,25 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
      */
     vouch: quorum ? journal.onceKept : (effect: Effect.Effect<unknown>) => effect,
     folded: (state: RoomState, event: Event): void => {
-      isAsFound = isIdle = false
-      update.unsynced = null
+      followed()
       journal.append(state, event._tag === "opened" ? null : event)
       blocking.lift(state.room)
     },
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {
       if (reign.host === peerId && blocking.rooms.outranks(snapshot)) return false
+      const before = folding.rooms.get(snapshot.room)?.state
       if (!folding.adopt(snapshot, reign)) return false
+      if (before !== undefined && !folding.mayRun(before)) {
+        deploy.changedAtMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+      }
       const now = election.now().reign
       // A recovery gives up what only the missing members held.
       const isSameLine = equals(now?.root ?? null, acceptedBefore?.root ?? null)
         && now?.recoveries === acceptedBefore?.recoveries
       const replaced = restored.replace(snapshot, quorum && isSameLine)
       if (replaced !== null) undone.stored(replaced, snapshot, reign)
-      // A room that the first sync after an update has fetched does not mean that play has resumed.
-      isAsFound &&= update.unsynced !== null && reign.host === peerId
+      // A room that a host has fetched but cannot run does not mean that play has resumed.
+      isAsFound &&= !folding.mayRun(snapshot) && reign.host === peerId
       owed.delete(snapshot.room)
       journal.append(snapshot, null)
       blocking.lift(snapshot.room)

@@ -37,7 +37,9 @@ export const make = (
   const onInputs = (from: PeerId, message: MessageOf<InputMessage, "inputs">): void => {
     if (counts(message) && (context.hosting !== null || equals(context.offered, message.reign))) {
       const state = store.get(message.room)?.state
-      if (state !== undefined) sequencer.offer(state, from, message, message.reign.host === from)
+      if (state !== undefined && !context.isOpaque(message.room)) {
+        sequencer.offer(state, from, message, message.reign.host === from)
+      }
     }
   }
 
@@ -50,6 +52,7 @@ export const make = (
 
   const onInput = Effect.fnUntraced(function*(from: PeerId, message: InputMessage) {
     if (message._tag === "seat-refused") return yield* refusals.publish(message)
+    if (context.deploying.deploy.hasOtherRules(from) || context.isOpaque(message.room)) return
     if (message._tag === "inputs") return onInputs(from, message)
     const mine = context.hosting
     if (!counts(message) || mine === null || !mine.running || !(yield* isSure(mine))) return

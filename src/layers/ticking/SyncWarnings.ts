@@ -1,33 +1,47 @@
 /** Warnings to the operator about logs that a sync waits for, or has given up on. */
 import { Effect } from "effect"
-import * as ColdStart from "../../core/sync/ColdStart.ts"
 import * as Sync from "../../core/sync/Sync.ts"
+import { describe, isSame } from "../../core/updates/RulesId.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 
-/** Warns once per reign if lost or unread logs have blocked the sync for a while. */
-export const reportBlock = ({ nowMs, update }: HostContext, mine: Hosting): Effect.Effect<void> => {
-  const { answers, fetching, sinceMs } = mine.sync
-  if (mine.hasReportedBlock || nowMs() - sinceMs < Sync.patienceMs) return Effect.void
-  const unread = update.required(sinceMs, nowMs())
-    .find(({ peerId }) => !answers.has(peerId) || peerId === fetching?.peer)
-  const block = Sync.blocked(mine.sync)
-  if (block === null && unread === undefined) return Effect.void
-  mine.hasReportedBlock = true
-  return Effect.logWarning(
-    block === null ?
-      `The game is waiting up to a minute for ${unread!.name}, because the match may have continued there.` :
-      `The game is waiting for ${block.missing.join(", ")}, because too many other members have lost their logs. `
-      + `To continue anyway, stop ${block.toStop} of the other nodes, run "hostless recover" here, `
-      + "and start them again."
-  )
+const ofRules = ({ config, deploying, rules }: HostContext): string | null => {
+  const { hasRules, inForce, waitsFor } = deploying.status()
+  if (hasRules || inForce === null) return null
+  if (deploying.awaited(inForce).length > 0) {
+    return `The game is waiting up to a minute for ${waitsFor.join(", ")}, because the match may have continued there.`
+  }
+  return inForce.version <= rules.version ?
+    null :
+    `The rooms run ${describe(inForce)}, but this node has ${describe(rules)}. `
+    + `Start a node with that version or a later one. To undo the update instead, ${
+      config.quorum ? "start this version on all voters, or " : ""
+    }restart this node with --undo-version ${inForce.version}.`
 }
 
-/** Warns if the first sync after an update has given up on a node. Only the host that resumes play does. */
-export const reportUnread = ({ update }: HostContext, { sync }: Hosting): Effect.Effect<void> => {
-  const names = ColdStart.areRestored(sync.answers) ? update.unread((peer) => Sync.hasRead(sync, peer)) : []
+const ofLogs = (block: Sync.Blocked | null): string | null =>
+  block && `The game is waiting for ${block.missing.join(", ")}, because too many other members have lost their logs. `
+    + `To continue anyway, stop ${block.toStop} of the other nodes, run "hostless recover" here, `
+    + "and start them again."
+
+/** Warns once per reign if lost logs or the rooms' rules have blocked the sync for a while. */
+export const reportBlock = (context: HostContext, mine: Hosting): Effect.Effect<void> => {
+  if (mine.hasReportedBlock || mine.hasBegun || context.nowMs() - mine.sinceMs < Sync.patienceMs) return Effect.void
+  const warning = ofLogs(Sync.blocked(mine.sync)) ?? (mine.sync.isWaiting ? ofRules(context) : null)
+  mine.hasReportedBlock = warning !== null
+  return warning === null ? Effect.void : Effect.logWarning(warning)
+}
+
+/** Warns if a host changes the rules without a node that it has waited for. */
+export const reportUnread = (
+  { config, deploying: { deploy, situation }, rules }: HostContext,
+  mine: Hosting
+): Effect.Effect<void> => {
+  const inForce = config.quorum || !mine.sync.isWaiting ? null : situation().inForce
+  const missing = inForce === null || isSame(inForce, rules) ? [] : deploy.missing(inForce)
+  const names = missing.filter(({ untilMs }) => untilMs > mine.sinceMs).map(({ peerId }) => deploy.nameOf(peerId))
+    .sort()
   return names.length === 0 ? Effect.void : Effect.logWarning(
-    `The match continues without the log of ${names.join(", ")}, after waiting for a minute. `
-      + "Any newer play in that log may be lost."
+    `The match continues without the log of ${names.join(", ")}. Any newer play in that log may be lost.`
   )
 }

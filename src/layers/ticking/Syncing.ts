@@ -5,44 +5,27 @@ import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import * as ColdStart from "../../core/sync/ColdStart.ts"
 import * as Sync from "../../core/sync/Sync.ts"
+import { mayRun } from "../../core/updates/RulesId.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
 import { load } from "../../games/Load.ts"
 import type { Head } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
-import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
 import * as Acknowledgements from "./Acknowledgements.ts"
 import * as CatchingUp from "./CatchingUp.ts"
+import * as ChangingRules from "./ChangingRules.ts"
+import { received } from "./Deploying.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting, IsSure } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
-import { freshNonce, saltOf } from "./Seeds.ts"
 import { reportBlock, reportUnread } from "./SyncWarnings.ts"
 import * as UnusableCopies from "./UnusableCopies.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
 export type Syncing = ReturnType<typeof make>
-
-/** Continues the room's log in this reign. */
-const continuing = ({ game, store }: HostContext, { order }: Ordering) =>
-  Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
-    const handler = yield* EffectHandler
-    const { state } = store.get(room)!
-    if (!state.ended && !equals(state.reign, mine.reign)) {
-      yield* order(mine, room, [{
-        _tag: "reigned",
-        reign: mine.reign,
-        cause: mine.cause,
-        nonce: freshNonce(),
-        ...saltOf(game, handler, state)
-      }])
-    }
-    if (handler === null && room === mainRoom && state.outbox !== undefined) yield* Effect.logWarning(unhandled)
-    mine.followers.began(room, store.get(room)!.state.seq)
-  })
 
 /** Stops waiting for a peer's acknowledgements. */
 const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: IsSure) =>
@@ -82,13 +65,13 @@ const whileHostingIn =
 /** Handles the answers to the host's fetches. */
 const receiving = (
   context: HostContext,
-  ordering: Ordering,
+  continueRoom: (mine: Hosting, room: RoomId) => Effect.Effect<void>,
   late: ReturnType<typeof LateLogs.make>,
   unusable: ReturnType<typeof UnusableCopies.make>,
   step: (mine: Hosting, input: Sync.Input) => Effect.Effect<void>
 ) => {
   const { game, rooms, store } = context
-  const [refusal, continueRoom] = [refusing(context), continuing(context, ordering)]
+  const refusal = refusing(context)
 
   const onBlocked = Effect.fnUntraced(
     function*(mine: Hosting, from: PeerId, heads: ReadonlyArray<Head>, reason: string) {
@@ -103,15 +86,16 @@ const receiving = (
   const onSyncState = Effect.fnUntraced(function*(
     mine: Hosting,
     from: PeerId,
-    { snapshot }: MessageOf<"sync-state">
+    message: MessageOf<"sync-state">
   ) {
+    const snapshot = received(context.deploying, from, message.snapshot)
     // A running host only adopts rooms from the other side of a partition, or from a late journal.
     const wins = mine.running && late.wins(mine, from, snapshot)
     if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
     const refused = refusal(from, snapshot)
     if (refused !== null) return yield* Effect.zipRight(refused, step(mine, { _tag: "unusable", from }))
-    const loaded = load(game, snapshot)
-    if (loaded._tag === "blocked") return yield* onBlocked(mine, from, [headOf(snapshot)], loaded.reason)
+    const loaded = mayRun(context.rules, snapshot) ? load(game, snapshot) : null
+    if (loaded?._tag === "blocked") return yield* onBlocked(mine, from, [headOf(snapshot)], loaded.reason)
     if (rooms.blocking?.rooms.outranks(snapshot) && mine.running) return
     const { reign, room, seq } = snapshot
     const own = store.head(room)
@@ -130,13 +114,20 @@ const receiving = (
   return { onBlocked, onSyncState }
 }
 
-export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch, isSure: IsSure) => {
+/** `giveWay` hands over if another node's rules should run. */
+export const make = (
+  context: HostContext,
+  ordering: Ordering,
+  running: Effect.Latch,
+  isSure: IsSure,
+  giveWay: (mine: Hosting) => Effect.Effect<unknown>
+) => {
   const { open, order } = ordering
   const drop = dropping(context, ordering, isSure)
   const { detector, game, links, nowMs, rooms, store } = context
-  const { activate, askAgain, counters, differs, missing } = CatchingUp.make(context, ordering)
+  const { activate, askAgain, counters, differs, missing, sendSnapshot } = CatchingUp.make(context, ordering)
   const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
-  const continueRoom = continuing(context, ordering)
+  const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
   const late = LateLogs.make(context, activate)
   const unusable = UnusableCopies.make(context)
   const whileHosting = whileHostingIn(context)
@@ -147,7 +138,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
         nowMs: nowMs(),
         health,
         restart: rooms.restart,
-        required: context.update.required(mine.sync.sinceMs, nowMs()).map(({ peerId }) => peerId),
+        mayBegin: () => ChangingRules.mayBegin(context),
         isUnusable: (peer, head) => unusable.isUnusable(mine, peer, head),
         head: (room) => store.head(room)
       })
@@ -169,6 +160,8 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
       case "follow":
         if (mine.followers.has(output.peer)) return Effect.void
         return Effect.flatMap(late.welcome(mine, output.peer, output.heads), () => showEnds(mine))
+      case "yield":
+        return giveWay(mine)
       case "begin":
         return begin(mine)
     }
@@ -187,12 +180,13 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     yield* running.open
   })
 
-  const { onBlocked, onSyncState } = receiving(context, ordering, late, unusable, step)
+  const { onBlocked, onSyncState } = receiving(context, continueRoom, late, unusable, step)
 
   return {
     counters,
     step,
     continueRoom,
+    enter,
     onKept: whileHosting(kept),
 
     onProgress: (from: PeerId, message: ProgressMessage) =>
@@ -229,11 +223,11 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
 
     peerThere: (peer: PeerId) => whileHosting((mine) => step(mine, { _tag: "there", peer })),
 
-    /** Repeats the request to peers that have not answered. */
+    /** Repeats the request to peers that have not answered, and checks whose rules should run. */
     askAgain: whileHosting((mine) =>
       unusable.skipOverdue(mine).pipe(
         Effect.zipRight(step(mine, { _tag: "ask" })),
-        Effect.flatMap(() => reportBlock(context, mine))
+        Effect.flatMap(() => mine.running ? Effect.zipRight(retry(mine), giveWay(mine)) : reportBlock(context, mine))
       )
     )
   }

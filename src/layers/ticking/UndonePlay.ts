@@ -3,6 +3,7 @@ import { Effect, type PubSub, type Stream } from "effect"
 import * as Losses from "../../core/replica/Losses.ts"
 import type { Replaced } from "../../core/replica/Restored.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -21,6 +22,7 @@ export const make = Effect.fnUntraced(
     const game = yield* CurrentGame
     const journal = yield* Journal
     const run = yield* runner("undone play reporter")
+    const [rules, unscored] = [rulesOf(game), { tickRate: game.tickRate, outcome: () => ({ standings: [] }) }]
     const counters = { storedLosses: 0 }
 
     const log = (
@@ -46,7 +48,12 @@ export const make = Effect.fnUntraced(
       /** Play from before this node's restart is undone. */
       stored: ({ state, wasAcknowledged }: Replaced, snapshot: RoomState, reign: ReignRef): void => {
         const { room, seed } = snapshot
-        const lost = Losses.lost(game, state, snapshot, reign)
+        const lost = Losses.lost(
+          mayRun(rules, state) && mayRun(rules, snapshot) ? game : unscored,
+          state,
+          snapshot,
+          reign
+        )
         if (!wasAcknowledged && Losses.dropsMoves(snapshot, state)) {
           return log(Effect.logWarning(droppedMessage), state, lost, seed)
         }

@@ -1,0 +1,110 @@
+/** A host's part in a deploy: it decides whether its rules may run, and logs their change in each room. */
+import { Effect } from "effect"
+import * as Rollout from "../../core/updates/Rollout.ts"
+import { describe, isSame } from "../../core/updates/RulesId.ts"
+import * as Change from "../../games/Change.ts"
+import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import { equals } from "../../protocol/Reign.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
+import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
+import type { HostContext } from "./HostContext.ts"
+import type { Hosting } from "./Hosting.ts"
+import type { Ordering } from "./Ordering.ts"
+import { freshNonce, saltOf } from "./Seeds.ts"
+
+/** Whether a host whose sync is complete may order events. One with the rules in force plays until it has handed over. */
+export const mayBegin = ({ deploying, rules }: HostContext): boolean => {
+  const situation = deploying.situation()
+  if (situation.inForce === null || isSame(situation.inForce, rules)) return true
+  const target = Rollout.target(situation)
+  return target !== null && isSame(target, rules) && deploying.awaited(situation.inForce).length === 0
+}
+
+/** The peers to hand over to, because their rules should run instead of this node's. */
+export const successors = ({ deploying, rules }: HostContext): ReadonlyArray<PeerId> => {
+  if (!deploying.deploy.isMixed) return []
+  const situation = deploying.situation()
+  const target = Rollout.target(situation)
+  if (target === null || isSame(target, rules)) return []
+  return situation.reachable.filter((node) => isSame(node.rules, target)).map(({ peerId }) => peerId)
+}
+
+const report = (change: Change.Change, rules: RulesId, replay: string | null): Effect.Effect<void> => {
+  const { _tag, from, old: { nextSeat, room } } = change
+  const line = change._tag === "stranded"
+    ? Effect.logError(
+      `${change.problem} The room is suspended until you deploy ${
+        from.version === rules.version ? "the earlier rules, or a new version with a migration" : "corrected rules"
+      }.`
+    )
+    : _tag === "updated"
+    ? Effect.logInfo(from.version === rules.version ? "room continues with edited rules" : "room migrated")
+    : _tag === "undone"
+    ? Effect.logWarning("room returned to its state from before the update")
+    : nextSeat > 1
+    ? Effect.logWarning("room set aside, because the undone version had opened it")
+    : Effect.logInfo("unused room closed, because the rules have changed")
+  return Effect.annotateLogs(line, {
+    room,
+    from: describe(from),
+    to: describe(rules),
+    ...(replay !== null && { replay })
+  })
+}
+
+type SendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "lag") => Effect.Effect<unknown>
+
+export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, sendSnapshot: SendSnapshot) => {
+  const { buffers, game, journal, rooms, rules, store } = context
+
+  /** Logs the change as the room's first entry in this epoch. */
+  const enter = Effect.fnUntraced(function*(mine: Hosting, change: Change.Change) {
+    const [{ _tag, old: { nextSeat, room, seed }, state }, { cause, reign }] = [change, mine]
+    const entry = Change.entryOf(change, {
+      reign,
+      cause,
+      nonce: freshNonce(),
+      ...saltOf(game, yield* EffectHandler, state)
+    })
+    const replay = (_tag === "undone" || _tag === "aside") && nextSeat > 1 ? journal.keepUndone?.(room, seed) : null
+    if (!rooms.adopt(entry, reign)) return
+    buffers.delete(room)
+    mine.followers.began(room, entry.seq)
+    for (const peer of mine.followers.peers) yield* sendSnapshot(mine, peer, room, "lag")
+    showWhatIsHeld(mine, room)
+    yield* report(change, rules, replay ?? null)
+  })
+
+  /** Continues the room's log in this epoch. A room of a newer version stays as it is, unless that version is undone. */
+  const continueRoom = Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
+    const [handler, state] = [yield* EffectHandler, store.get(room)?.state]
+    if (state === undefined) return
+    if (!state.ended && !equals(state.reign, mine.reign) && context.mayContinue(state.rules?.version ?? 0)) {
+      const change = context.changeOf(state)
+      if (change !== null) return yield* enter(mine, change)
+      const { cause, reign } = mine
+      yield* order(mine, room, [{
+        _tag: "reigned",
+        reign,
+        cause,
+        nonce: freshNonce(),
+        ...saltOf(game, handler, state)
+      }])
+    }
+    if (handler === null && room === mainRoom && state.outbox !== undefined) yield* Effect.logWarning(unhandled)
+    mine.followers.began(room, store.get(room)!.state.seq)
+  })
+
+  return {
+    enter,
+    continueRoom,
+    /** Undoes the rooms that this host has had to leave as they were, once it may. */
+    retry: (mine: Hosting): Effect.Effect<unknown> => {
+      const due = store.ids().filter((room) => {
+        const { ended, rules: { version } = rules } = store.get(room)!.state
+        return version > rules.version && !ended && context.mayContinue(version)
+      })
+      return due.length === 0 ? Effect.void : Effect.forEach(due, (room) => continueRoom(mine, room))
+    }
+  }
+}

@@ -1,0 +1,108 @@
+/** Connects a node's `Deploy` to its peers, its election and its rooms. */
+import { Effect, Option } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import type { HeldRooms } from "../../core/RoomStore.ts"
+import { Deploy } from "../../core/updates/Deploy.ts"
+import * as Rollout from "../../core/updates/Rollout.ts"
+import { isSame, mayRun, rulesOf, withRules } from "../../core/updates/RulesId.ts"
+import * as Change from "../../games/Change.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Election } from "../../services/Election.ts"
+import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
+import { Journal } from "../../services/Journal.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { type DownReason, PeerLinks } from "../../services/PeerLinks.ts"
+import type { RoomOrdering } from "../../services/RoomOrdering.ts"
+import { TabPresence } from "../../services/TabPresence.ts"
+import { undoneVersion } from "../links/OwnIntroduction.ts"
+import { inline } from "../queues/Subscribers.ts"
+
+export type Deploying = NonNullable<RoomOrdering["Type"]["deploying"]>
+
+/** A tab that is closed only falls silent, and its friends are watching. */
+const patienceMs = { server: 60_000, tab: 15_000 }
+
+/** A room that names no rules has those of the peer that sent it. */
+export const received = ({ deploy }: Deploying, from: PeerId, state: RoomState): RoomState =>
+  deploy.hasOtherRules(from) ? withRules(state, deploy.rulesOf(from)) : state
+
+/** The reasons that show that a process has ended. */
+const stops: ReadonlySet<DownReason> = new Set(["left", "closed", "reset"])
+
+const companyOf = (rooms: ReadonlyArray<RoomState>, members: ReadonlyArray<PeerId>): Map<PeerId, string> =>
+  new Map([
+    ...[...members, ...rooms.map(({ reign }) => reign.host)].map((id) => [id, id.slice(0, 8)] as const),
+    ...rooms.flatMap(({ seats }) => seats).filter(({ awaySince }) => awaySince === null)
+      .map(({ node, profile }) => [node, profile.name] as const)
+  ])
+
+const watching = Effect.fnUntraced(function*(rules: RulesId, nowMs: () => number) {
+  const [{ acceptedBefore, incarnation, name, peerId }, { found }] = [yield* NodeIdentity, yield* Journal]
+  const isTab = (yield* TabPresence)() !== null
+  // A returning tab has already waited for its peers (see `core/tab/LastSeenPeers`).
+  const company = isTab ? new Map<PeerId, string>() : companyOf(found.rooms, acceptedBefore?.members ?? [])
+  company.delete(peerId)
+  const deploy = new Deploy(
+    { peerId, name, rules, undoes: yield* undoneVersion, isStored: incarnation > 0 },
+    { atMs: nowMs(), company, patienceMs: isTab ? patienceMs.tab : patienceMs.server }
+  )
+  const observer = inline((change: HealthChange) => {
+    if (change._tag === "up") {
+      deploy.up({ ...change.peer, rules: change.peer.rules ?? rules, isStored: change.peer.incarnation > 0 })
+    } else if (change._tag === "recovered") deploy.recovered(change.peerId)
+    else if (change._tag === "suspected") deploy.gone(change.peerId, true, nowMs())
+    else if (change._tag === "down") deploy.gone(change.peerId, !stops.has(change.reason), nowMs())
+  })
+  const detector = Option.getOrNull(yield* Effect.serviceOption(FailureDetector))
+  yield* detector === null ? (yield* PeerLinks).watch(observer) : detector.watch(observer)
+  return deploy
+})
+
+export const make = Effect.fnUntraced(function*(store: HeldRooms) {
+  const [game, election, clock] = [yield* CurrentGame, yield* Election, yield* Effect.clock]
+  const config = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const [rules, nowMs] = [rulesOf(game), (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6]
+  const deploy = yield* Effect.provideService(watching(rules, nowMs), ClusterConfig, config)
+  const problems = new WeakMap<RoomState, string | null>()
+
+  const voters = (): ReadonlyArray<PeerId> | null => config.quorum ? election.now().reign?.members ?? [] : null
+  const inForce = (): RulesId | null =>
+    Rollout.inForce(store.ids().map((room) => withRules(store.get(room)!.state, rules)))
+  const awaited = (present: RulesId): ReadonlyArray<PeerId> =>
+    config.quorum ? [] : deploy.missing(present).filter(({ untilMs }) => nowMs() < untilMs).map(({ peerId }) => peerId)
+
+  /** Only the host has run the migration, but every node with its rules finds the same problem. Corrected ones find none. */
+  const problemOf = (room: RoomId): string | null => {
+    const state = store.get(room)?.state
+    if (state?.stranded === undefined || state.ended || !isSame(rules, state.rules ?? rules)) return null
+    if (!problems.has(state)) {
+      const change = Change.decide(game, state, { rules, atMs: 0, mayUndo: () => true })
+      problems.set(state, change?._tag === "stranded" ? change.problem : null)
+    }
+    return problems.get(state) ?? null
+  }
+
+  const opaque = (): ReadonlyArray<RoomState> =>
+    store.ids().map((room) => store.get(room)!.state).filter((state) => !mayRun(rules, state) && !state.ended)
+
+  const waitsFor = (present: RulesId): ReadonlyArray<string> => {
+    const reachable = deploy.situation(present, voters()).reachable.map(({ peerId }) => peerId)
+    const absent = voters()?.filter((id) => !reachable.includes(id)) ?? awaited(present)
+    return [...reachable.filter((id) => deploy.hasOtherRules(id)), ...absent]
+      .map((id) => election.servers?.nameOf(id) ?? deploy.nameOf(id)).sort()
+  }
+
+  return {
+    deploy,
+    awaited,
+    situation: () => deploy.situation(inForce(), voters()),
+    status: () => {
+      const present = inForce()
+      const hasRules = present === null || isSame(present, rules)
+      return { inForce: present, hasRules, waitsFor: hasRules ? [] : waitsFor(present), opaque, problemOf }
+    }
+  } satisfies Deploying as Deploying
+})

@@ -1,0 +1,52 @@
+/** Sends state records to the followers that have other rules than their host. */
+import { Effect } from "effect"
+import { snapshotBytesMax } from "../../games/StateProblems.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { LogEvents, ReplicationMessage } from "../../protocol/Replication.ts"
+import type { HostContext } from "./HostContext.ts"
+import type { Hosting } from "./Hosting.ts"
+
+type Records = Extract<ReplicationMessage, { readonly _tag: "records" }>["records"]
+
+/** Records share a message up to this size. */
+const batchBytes = 256 * 1024
+
+/** Sends the records of these rooms that are due. `logs` have just been ordered; `all` leaves no tick out. */
+export const sendRecords = (
+  context: HostContext,
+  mine: Hosting,
+  rooms: ReadonlyArray<RoomId>,
+  logs: ReadonlyArray<LogEvents> | "all" = []
+): Effect.Effect<void> => {
+  const [{ followers, reign }, { links, store }] = [mine, context]
+  if (followers.feeds.size === 0) return Effect.void
+  const [nowMs, isNeeded] = [context.nowMs(), followers.needsFeeds]
+  const ordered = new Map(logs === "all" ? [] : logs.map(({ events, room }) => [room, events]))
+  const sends: Array<Effect.Effect<unknown>> = []
+  for (const [peer, feed] of followers.feeds) {
+    const messages: Array<ReplicationMessage> = []
+    let [records, bytes]: [Array<Records[number]>, number] = [[], Infinity]
+    for (const room of rooms) {
+      const state = store.get(room)?.state
+      const held = logs === "all" ? Infinity : isNeeded ? followers.heldBy(peer, room) : null
+      if (state === undefined || !feed.isDue(state, { events: ordered.get(room) ?? [], held, nowMs })) continue
+      const [record, shown] = [feed.next(state, nowMs), mine.shownThere(state, context.tipOf(state), nowMs)]
+      if (record === null || record.bytes.length > snapshotBytesMax) {
+        // The link turns this into the news that the room is blocked.
+        if (!followers.hasDeclined(peer, room)) {
+          messages.push({ _tag: "snapshot", reign, snapshot: state, shown, why: "lag" })
+        }
+        feed.reset(state, nowMs)
+        continue
+      }
+      if ((bytes += record.bytes.length) > batchBytes) {
+        messages.push({ _tag: "records", reign, records: records = [] })
+        bytes = record.bytes.length
+      }
+      records.push({ room, shown, ...record })
+    }
+    if (rooms.length === store.ids().length) feed.keepOnly((room) => store.get(room) !== undefined)
+    for (const message of messages) sends.push(links.send(peer, "replication", message))
+  }
+  return Effect.all(sends, { discard: true })
+}

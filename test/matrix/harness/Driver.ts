@@ -4,6 +4,7 @@ import type { ConnectOptions } from "../../../src/client/connect.ts"
 import type { HostOptions, Room } from "../../../src/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
+import type { Timeouts } from "../../../src/services/ClusterConfig.ts"
 
 /** What an operator deploys. */
 export interface Release {
@@ -11,8 +12,10 @@ export interface Release {
   readonly hooks: ServerHooks | null
   /** For nodes: the names of the nodes that are given as `--peer`. */
   readonly peers?: ReadonlyArray<string>
-  /** For runners: `--undo-version`. */
-  readonly undoVersion?: number
+  /** For nodes and runners: `--undo-version`. */
+  readonly undoVersion?: number | undefined
+  /** For nodes and runners: other timeouts. */
+  readonly settings?: Partial<Timeouts>
   /** For nodes and runners: `--max-rooms`. */
   readonly roomsMax?: number | undefined
 }

@@ -19,7 +19,13 @@ import type { Driver, Release } from "./Driver.ts"
 import { endpointOf } from "./endpoint.ts"
 
 /** Heartbeats are most of a story's cost, so they are slower than by default. */
-export const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600 }
+export const settingsOf = ({ settings, undoVersion }: Release) => ({
+  beatEveryMs: 150,
+  suspectAfterMs: 450,
+  stallMs: 600,
+  ...settings,
+  ...undoVersion !== undefined && { undoVersion }
+})
 
 interface Program extends Pick<Release, "hooks" | "roomsMax"> {
   readonly peerId: PeerId

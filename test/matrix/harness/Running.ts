@@ -15,7 +15,7 @@ const pollMs = 250
 
 export interface Observer {
   readonly operated: (operation: Operation) => void
-  readonly opened: (player: string, room: Room) => void
+  readonly opened: (player: string, room: Room, version: number) => void
   readonly closed: (player: string) => void
 }
 
@@ -53,9 +53,9 @@ export class Running {
   readonly join = (player: string, options = this.pages.get(player)?.options ?? {}): Promise<Room> => {
     this.close(player)
     if (this.driver.start === null) this.record("start", player)
-    const joining = this.driver.join(player, { game: this.release.game, name: player, room: roomName, ...options })
-    const joined = joining.then((room) => {
-      if (page.isOpen) this.observer?.opened(player, room)
+    const given = { game: this.release.game, name: player, room: roomName, ...options }
+    const joined = this.driver.join(player, given).then((room) => {
+      if (page.isOpen) this.observer?.opened(player, room, given.game.version)
       else room.close()
       return page.room = room
     }, (error: unknown) => {
@@ -169,6 +169,17 @@ export class Running {
       return polls > 2 || undefined
     })
     this.observer?.operated({ type: "settled" })
+  }
+
+  /** Like `settle`, but returns whether the nodes have formed one cluster in time, and watches it for half as long. */
+  async settlesWithin(ms: number): Promise<boolean> {
+    for (let [polls, endMs] = [0, this.world.nowMs + ms]; this.world.nowMs < endMs; await this.world.sleep(pollMs)) {
+      polls = await this.driver.isSettled() ? polls + 1 : 0
+      if (polls < 2) continue
+      this.observer?.operated({ type: "settled" })
+      return true
+    }
+    return false
   }
 
   /** Waits until exactly one node hosts the room, and returns it. */

@@ -1,6 +1,5 @@
 /** The nodes of `hostless play` and `hostless serve`. */
 import { Effect, Layer } from "effect"
-import type { AnyGame } from "../../../src/games/index.ts"
 import * as GameClientReplay from "../../../src/layers/clients/GameClientReplay.ts"
 import { forPlayers } from "../../../src/layers/engine/EngineCommitted.ts"
 import * as Shutdown from "../../../src/layers/engine/Shutdown.ts"
@@ -13,8 +12,8 @@ import { SimulatedDisk } from "../../../src/simulation/SimulatedDisk.ts"
 import type { Thread } from "../../evenings/World.ts"
 import type { Mode } from "../modes.ts"
 import { brokerIn } from "./broker.ts"
-import type { Driver } from "./Driver.ts"
-import { type Processes, settings } from "./Processes.ts"
+import type { Driver, Release } from "./Driver.ts"
+import { type Processes, settingsOf } from "./Processes.ts"
 
 interface DataDirectory {
   readonly rank: number
@@ -47,7 +46,8 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     sleeping: new MemoryDisk({ write: Effect.sleep(1), sync: Effect.sleep(3) })
   })
 
-  const layerOf = (node: string, game: AnyGame, peers: ReadonlyArray<string>) => (thread: Thread) => {
+  const layerOf = (node: string, release: Release) => (thread: Thread) => {
+    const [{ game, peers = [] }, settings] = [release, settingsOf(release)]
     const { disk, rank, sleeping } = directories.get(node)!
     const network = mode.transport === "broker"
       ? throughBroker(lan, node, thread, `10.0.0.${rank + 1}`)
@@ -73,7 +73,8 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
-    start: (node, { game, hooks, peers = [], roomsMax }) => {
+    start: (node, release) => {
+      const { hooks, roomsMax } = release
       if (mode.storage === "none" || !directories.has(node)) directories.set(node, emptyDirectory())
       const { peerId } = directories.get(node)!.disk
       return processes.start(node, {
@@ -81,7 +82,7 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
         hooks,
         roomsMax,
         servesClients: true,
-        layerOf: layerOf(node, game, peers)
+        layerOf: layerOf(node, release)
       })
     },
     end: async (node, how) => {

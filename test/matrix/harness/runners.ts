@@ -8,7 +8,7 @@ import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { VirtualDatabase } from "../../../src/simulation/sharded/VirtualDatabase.ts"
 import type { Mode } from "../modes.ts"
 import { type Driver, isGateway } from "./Driver.ts"
-import { type Processes, settings } from "./Processes.ts"
+import { type Processes, settingsOf } from "./Processes.ts"
 
 /** A runner's id comes from its address, so it outlives the disk. */
 interface Machine {
@@ -43,7 +43,8 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
-    start: (node, { game, hooks, roomsMax, undoVersion }) => {
+    start: (node, release) => {
+      const [{ game, hooks, roomsMax, undoVersion }, settings] = [release, settingsOf(release)]
       const machine = machineOf(node)
       const options = { peerId: machine.peerId, name: node, incarnation: ++machine.starts, game, settings, undoVersion }
       const layerOf = () =>

@@ -3,9 +3,10 @@ import type { World } from "../../evenings/World.ts"
 import { patienceMs, type Running } from "../harness/Running.ts"
 import type { Mode } from "../modes.ts"
 import type { Action, State } from "./game.ts"
-import { entriesOf, type Entry, type History } from "./History.ts"
+import { entriesOf, type Entry, type History, type Intent } from "./History.ts"
 import type { Recorder } from "./Recorder.ts"
-import { verdict, type Violation } from "./verdict.ts"
+import { verdict } from "./verdict.ts"
+import type { Violation } from "./Violation.ts"
 
 export class Ledger {
   constructor(
@@ -26,6 +27,11 @@ export class Ledger {
 
   view(player: string): State {
     return this.recorder.pages.get(player)!.room.view as State
+  }
+
+  note(intent: Intent): void {
+    this.world.log(`story: ${Object.values(intent).join(" ")}`)
+    this.recorder.operated(intent)
   }
 
   /** Sends one move. Resolves to null once it is acknowledged, or else to the reason why it failed. */

@@ -9,8 +9,18 @@ import type { Entry, Observation, Operation } from "./History.ts"
 interface Page {
   readonly number: number
   readonly room: Room
+  readonly version: number
+  migratedTo?: number
   /** For each move without a result, the function that records one. */
   readonly pending: Set<(reason: string | null) => void>
+}
+
+interface Acknowledged {
+  readonly player: string
+  readonly room: string
+  readonly move: string
+  isShown: boolean
+  rules?: string
 }
 
 export class Recorder implements Observer {
@@ -20,7 +30,7 @@ export class Recorder implements Observer {
   readonly hooks: ServerHooks = {
     onEffect: (effect, { key, room }) => this.record({ type: "effect", room, effect, key })
   }
-  private readonly acknowledged: Array<{ player: string; room: string; move: string; isShown: boolean }> = []
+  private readonly acknowledged: Array<Acknowledged> = []
   private loads = 0
   private moves = 0
 
@@ -30,12 +40,13 @@ export class Recorder implements Observer {
     this.history.push({ ...operation, atMs: this.world.nowMs })
   }
 
-  opened(player: string, room: Room): void {
-    this.pages.set(player, { number: ++this.loads, room, pending: new Set() })
+  opened(player: string, room: Room, version: number): void {
+    const page: Page = { number: ++this.loads, room, version, pending: new Set() }
+    this.pages.set(player, page)
     room.onRollback(({ cause, seconds }) => this.record({ type: "rollback", player, room: room.id, cause, seconds }))
     room.onError(({ reason }) => this.record({ type: "error", player, room: room.id, reason }))
-    room.onView(() => this.compare(player, room))
-    this.compare(player, room)
+    room.onView(() => this.compare(player, page))
+    this.compare(player, page)
   }
 
   closed(player: string): void {
@@ -47,13 +58,13 @@ export class Recorder implements Observer {
     const page = this.pages.get(player)
     if (page === undefined) throw new Error(`story: ${player} has no page that shows a room`)
     const [move, room] = [`${player}-${++this.moves}`, page.room.id]
-    this.record({ type: "sent", player, room, move, page: page.number })
+    this.record({ type: "sent", player, room, move, page: page.number, version: page.version })
     return new Promise((resolve) => {
       const finish = (reason: string | null): void => {
         if (!page.pending.delete(finish)) return
         this.record(reason === null ? { type: "acknowledged", move } : { type: "failed", move, reason })
         if (reason === null) this.acknowledged.push({ player, room, move, isShown: true })
-        this.compare(player, page.room)
+        this.compare(player, page)
         resolve(reason)
       }
       page.pending.add(finish)
@@ -61,12 +72,19 @@ export class Recorder implements Observer {
     })
   }
 
-  private compare(player: string, { id, view }: Room): void {
-    const shown = new Set((view as State).moves)
+  private compare(player: string, page: Page): void {
+    const { room: { id: room, view }, version } = page
+    const { appliedBy, moves, version: migratedTo } = view as State
+    if (appliedBy !== undefined && migratedTo !== page.migratedTo) {
+      this.record({ type: "shown", player, room, version, migratedTo: page.migratedTo = migratedTo })
+    }
+    const shown = new Map(moves.map((move, at) => [move, appliedBy?.[at]]))
     for (const one of this.acknowledged) {
-      if (one.player !== player || one.room !== id) continue
-      if (one.isShown && !shown.has(one.move)) this.record({ type: "vanished", move: one.move })
-      one.isShown = shown.has(one.move)
+      if (one.player !== player || one.room !== room) continue
+      const [{ move }, rules] = [one, shown.get(one.move)]
+      if (one.isShown && !shown.has(move)) this.record({ type: "vanished", move })
+      if (rules !== undefined && rules !== one.rules) this.record({ type: "applied", move, rules: one.rules = rules })
+      one.isShown = shown.has(move)
     }
   }
 

@@ -4,8 +4,9 @@ import { type AnyGame, define, emit, refuse, setDeadline } from "../../../src/ga
 import type { Mode } from "../modes.ts"
 
 const Names = Schema.Array(Schema.String)
-const State = Schema.Struct({ moves: Names, deadlines: Names, armedBy: Schema.String, version: Schema.Int })
-export type State = typeof State.Type
+export const State = Schema.Struct({ moves: Names, deadlines: Names, armedBy: Schema.String, version: Schema.Int })
+/** In the histories of deploys, the state also names the rules that applied each move. */
+export type State = typeof State.Type & { readonly appliedBy?: ReadonlyArray<string> }
 
 const Action = Schema.Struct({
   move: Schema.String,

@@ -14,7 +14,7 @@ const [start, stop, kill, cutPower] = [on("start"), on("stop"), on("kill"), on("
 const wipe = (nodes: string) => [...kill(nodes), ...on("wipe")(nodes), ...start(nodes)]
 const cut = (...side: Array<string>): Step => ({ type: "cut", side })
 const [heal, settled] = [{ type: "heal" }, { type: "settled" }] as const
-const sent = (move: string, page = 1): Step => ({ type: "sent", ...ada, move, page })
+const sent = (move: string, page = 1, version = 1): Step => ({ type: "sent", ...ada, move, page, version })
 const acked = (move: string, page = 1): Array<Step> => [sent(move, page), { type: "acknowledged", move }]
 const failed = (move: string, reason: string): Array<Step> => [sent(move), { type: "failed", move, reason }]
 const effect = (name: string, key = name): Step => ({ type: "effect", room: "table", effect: name, key })

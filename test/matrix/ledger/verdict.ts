@@ -1,24 +1,9 @@
 /** Judges a finished history. This is pure, and knows nothing about the engines. */
 import type { Mode } from "../modes.ts"
+import { isUndone, ofRules, ofUndos } from "./changes.ts"
 import { entriesOf, type EntryOf, type History } from "./History.ts"
 import { mayLose } from "./losses.ts"
-
-/** README.md explains each kind. */
-export type Kind =
-  | "lost"
-  | "untold"
-  | "repeated"
-  | "reordered"
-  | "phantom"
-  | "unanswered"
-  | "diverged"
-  | "unread"
-  | "effect missing"
-  | "effect repeated"
-  | "effect undone"
-  | "key reused"
-
-export type Violation = `${Kind}: ${string}`
+import type { Violation } from "./Violation.ts"
 
 type Final = EntryOf<"final">
 
@@ -42,7 +27,8 @@ function* ofLosses(mode: Mode, history: History, final: Final): Iterable<Violati
       )
       const [from, to] = [acknowledged, missed].map(({ atMs }) => (atMs / 1_000).toFixed(3))
       const loss = `${move} in ${room} was acknowledged at ${from} s, but missing from a view at ${to} s`
-      if (!mayLose(mode, history, acknowledged, missed)) yield `lost: ${loss}, which this mode does not allow`
+      const isAllowed = isUndone(history, move, missed) || mayLose(mode, history, acknowledged, missed)
+      if (!isAllowed) yield `lost: ${loss}, which this mode does not allow`
       else if (!isTold) yield `untold: ${loss}, but ${player} got no notice`
     }
   }
@@ -82,7 +68,9 @@ function* ofEffects(mode: Mode, history: History, final: Final): Iterable<Violat
     )
     if (firsts.length === 0) yield `effect missing: ${effect} of ${room} never reached the backend`
     else if (lasting.length > 1) yield `effect repeated: ${effect} of ${room} came with ${firsts.length} keys`
-    else if (lasting.length > 0 && !due.has(effect)) yield `effect undone: ${effect} was handled, but is not in ${room}`
+    else if (lasting.length > 0 && !due.has(effect) && !isUndone(history, effect, final)) {
+      yield `effect undone: ${effect} was handled, but is not in ${room}`
+    }
   }
 }
 
@@ -105,6 +93,7 @@ function* ofRoom(mode: Mode, history: History, room: string): Iterable<Violation
   if (final === undefined) return yield `unread: nobody saw ${room} at the end`
   yield* ofLosses(mode, history, final)
   yield* ofMoves(history, final)
+  yield* ofUndos(history, final)
   for (const { deadlines, moves, player } of others) {
     if (`${moves};${deadlines}` !== `${final.moves};${final.deadlines}`) {
       yield `diverged: ${player} and ${final.player} see different play in ${room}`
@@ -116,5 +105,10 @@ function* ofRoom(mode: Mode, history: History, room: string): Iterable<Violation
 /** Every promise that the history breaks. */
 export const verdict = (mode: Mode, history: History): ReadonlyArray<Violation> => {
   const rooms = new Set(history.flatMap((entry) => "room" in entry ? [entry.room] : []))
-  return [...[...rooms].flatMap((room) => [...ofRoom(mode, history, room)]), ...ofAnswers(history), ...ofKeys(history)]
+  return [
+    ...ofRules(mode, history),
+    ...[...rooms].flatMap((room) => [...ofRoom(mode, history, room)]),
+    ...ofAnswers(history),
+    ...ofKeys(history)
+  ]
 }

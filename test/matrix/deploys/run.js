@@ -1,0 +1,19 @@
+/** `npm run deploys`: runs `main.ts` as one bundle, which is much faster than Vitest's modules. */
+import { build } from "esbuild"
+import { rmSync } from "node:fs"
+import { join } from "node:path"
+import { pathToFileURL } from "node:url"
+
+const outfile = join(import.meta.dirname, "../../../node_modules/.cache/hostless-deploys", `${process.pid}.mjs`)
+await build({
+  entryPoints: [join(import.meta.dirname, "main.ts")],
+  outfile,
+  bundle: true,
+  platform: "node",
+  format: "esm",
+  mainFields: ["module", "main"],
+  banner: { js: `const require = process.getBuiltinModule("node:module").createRequire(import.meta.url);` },
+  logLevel: "error"
+})
+process.on("exit", () => rmSync(outfile))
+await import(pathToFileURL(outfile).href)

@@ -11,6 +11,7 @@ import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { Registry, Shard, shardCount, ShardGroup } from "./Registry.ts"
 import { membersMax } from "./Reign.ts"
+import { RulesId } from "./RulesId.ts"
 import { RoomSummary } from "./Session.ts"
 
 const upTo = <A, I>(most: number, item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(most))
@@ -32,6 +33,9 @@ export const Pulse = Schema.TaggedStruct("pulse", {
 })
 export type Pulse = typeof Pulse.Type
 
+/** The sender's. If the owner has another one, it sends records instead of events. */
+const { fingerprint } = RulesId.fields
+
 export const ShardMessage = Schema.Union(
   // Owner to standby. A shard's changes are numbered as steps, restarting in each epoch. A `copy` replaces all steps up
   // to its own.
@@ -47,13 +51,26 @@ export const ShardMessage = Schema.Union(
     omitted: optional(upTo(roomsMax, RoomId))
   }),
   // Standby to owner: `[shard, epoch, step, turn]`, where `turn` identifies the copy that the standby started from.
-  Schema.TaggedStruct("held", { by: Count, shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)) }),
+  Schema.TaggedStruct("held", {
+    by: Count,
+    shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)),
+    fingerprint
+  }),
+  // Owner to a standby or gateway with other rules (`core/updates/StateRecords`). For a gateway, `to` and `step` are 0.
+  Schema.TaggedStruct("record", {
+    to: Count,
+    room: RoomId,
+    epoch: Epoch,
+    step: Count,
+    bytes: bytesUpTo(bodyBytesMax),
+    sum: optional(Schema.Int)
+  }),
   // Gateway to runner. `accounts` is set if the gateway has `onAuth`.
   Schema.TaggedStruct("gateway", {
     group: ShardGroup,
     accounts: Schema.optionalWith(Schema.Literal(true), { exact: true })
   }),
-  Schema.TaggedStruct("watch", { room: RoomId, epoch: Epoch, head: Schema.NullOr(Head) }),
+  Schema.TaggedStruct("watch", { room: RoomId, epoch: Epoch, head: Schema.NullOr(Head), fingerprint }),
   Schema.TaggedStruct("unwatch", { room: RoomId }),
   // Runner to gateway: only what clients may see.
   Schema.TaggedStruct("events", logs),

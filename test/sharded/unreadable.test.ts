@@ -22,7 +22,7 @@ it(
   withPools(Effect.fnUntraced(function*({ database, pool }) {
     const { run } = yield* pool(game)
     yield* run(stay("north", "Ada", 1))
-    yield* Effect.sleep(1_000)
+    yield* Effect.sleep(600)
     const rows = database.store.journal(groupOf(game), RoomId.make("north"))
     assert.deepEqual([game, { ...game, step: typo }].map((rules) => restore(rules, rows)._tag), ["ready", "blocked"])
   }))

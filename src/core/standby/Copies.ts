@@ -5,8 +5,11 @@ import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Lock } from "../../protocol/Registry.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
+import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { Applier } from "../faults/Applier.ts"
 import * as Room from "../Room.ts"
+import { wear, wornMax } from "../Wear.ts"
+import { RecordStream } from "./RecordStream.ts"
 
 /** At least this many of a room's latest events are kept, if the copy is that old. */
 const recentMin = 16
@@ -21,6 +24,7 @@ export interface Copy {
   readonly omitted?: ReadonlySet<RoomId>
   /** The events that led to each room's state. After a takeover, a gateway that lacks them needs no snapshot. */
   recent?: Map<RoomId, Array<Event>>
+  records?: RecordStream<RoomId>
 }
 
 const remember = (copy: Copy, room: RoomId, events: ReadonlyArray<Event>): void => {
@@ -65,6 +69,19 @@ export class Copies {
     copy!.step = step
     remember(copy!, room, events)
     return "held"
+  }
+
+  /** Like `follow`, for a step that other rules have ordered. */
+  adopt(shard: number, { epoch, room, step, ...record }: ShardMessageOf<"record">): void {
+    const copy = this.byShard.get(shard)
+    if (copy?.epoch !== epoch || copy.step !== step - 1) return
+    if (copy.omitted?.has(room) !== true) {
+      const state = (copy.records ??= new RecordStream()).read(room, record)
+      if (state?.room !== room || !copy.rooms.has(room) || wear(state) > wornMax) return
+      copy.rooms.set(room, state)
+      copy.recent?.delete(room)
+    }
+    copy.step = step
   }
 
   /** Drops the copies of shards for which this runner is not the standby and can no longer become it. */

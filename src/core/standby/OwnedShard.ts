@@ -35,6 +35,7 @@ const follower = (number: number): Follower => ({ number, held: -1, sent: -1, si
 
 export class OwnedShard {
   step = 0
+  private droppedAt = 0
   private readonly pending: Array<Step> = []
   private followers: ReadonlyArray<Follower>
 
@@ -58,7 +59,7 @@ export class OwnedShard {
 
   drop(room: RoomId): void {
     this.rooms.delete(room)
-    this.step++
+    this.droppedAt = ++this.step
     this.copyAgain()
   }
 
@@ -101,6 +102,11 @@ export class OwnedShard {
   isReplicated(room: RoomId): boolean {
     const last = this.pending.findLast(({ state }) => state.room === room)
     return last === undefined || this.followers.every(({ held }) => held >= last.step)
+  }
+
+  /** Whether a follower that could take over may still have a room that is not among `rooms`. */
+  get hasStaleCopies(): boolean {
+    return this.followers.some(({ held }) => held < this.droppedAt)
   }
 
   /** Whether no steps are waiting. */

@@ -14,6 +14,8 @@ export const groupOf = (game: AnyGame): string => `v${game.version}-${gameShape(
 
 export const versionOf = (group: string): number => parseInt(group.slice(1))
 
+export const shapeOf = (group: string): number => Number(group.split("-")[1])
+
 export const entityIdOf = (group: string, room: RoomId): string => `${group}/${room}`
 
 /** Zero-based; @effect/cluster numbers shards from 1. */

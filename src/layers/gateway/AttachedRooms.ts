@@ -9,7 +9,9 @@ import { Folding, type Observer } from "../../core/replica/Folding.ts"
 import type { ReignChange } from "../../core/replica/ReignHistory.ts"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
+import { areOrderedBy, RecordStream } from "../../core/standby/RecordStream.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"
@@ -18,6 +20,7 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Registry } from "../../protocol/Registry.ts"
 import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { guard } from "../../protocol/Validation.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
@@ -60,9 +63,12 @@ interface Dependencies extends Omit<Observer, "folded"> {
 export class AttachedRooms {
   readonly all = new Map<RoomId, Attached>()
   readonly folding: Folding
+  private readonly rules: RulesId
+  private readonly records = new RecordStream<RoomId>()
 
   constructor(private readonly deps: Dependencies) {
     const { ended, game, shown } = deps
+    this.rules = rulesOf(game)
     const lost: Observer["lost"] = (room, what, seen) => {
       const { last } = this.all.get(room)!
       if (last !== null) last.isLost = true
@@ -112,7 +118,7 @@ export class AttachedRooms {
     const lock = this.lockOf(attached)
     const reign = attached.reign = lock && { epoch: lock.epoch, host: memberOf(registry(), lock.owner)!.peerId }
     attached.heardAtMs = post.nowMs()
-    if (reign !== null) post.send(reign.host, { _tag: "watch", room, epoch: reign.epoch, head: from && headOf(from) })
+    if (reign !== null) this.subscribe(reign.host, room, reign.epoch, from)
   }
 
   /**
@@ -120,13 +126,12 @@ export class AttachedRooms {
    * rooms at their standbys, which hold the requests until then. A standby ignores a request for any other epoch.
    */
   expectTakeover(owner: PeerId): void {
-    const { post } = this.deps
     const registry = this.deps.registry()
     const epoch = registry.version + 1 as Epoch
     for (const [room, attached] of this.all) {
       if (attached.reign?.host !== owner) continue
       const [standby, state] = [memberOf(registry, this.lockOf(attached)?.standby ?? 0), this.stateOf(room)]
-      if (standby !== undefined) post.send(standby.peerId, { _tag: "watch", room, epoch, head: state && headOf(state) })
+      if (standby !== undefined) this.subscribe(standby.peerId, room, epoch, state)
     }
   }
 
@@ -145,6 +150,7 @@ export class AttachedRooms {
       if (users === 0 && nowMs - usedAtMs > lingerMs) {
         this.all.delete(room)
         this.folding.forget(room)
+        this.records.forget(room)
         if (reign !== null) post.send(reign.host, { _tag: "unwatch", room })
       } else if (
         this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || nowMs - heardAtMs > againMs
@@ -157,6 +163,9 @@ export class AttachedRooms {
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
     const nowMs = post.nowMs()
+    if (!areOrderedBy(this.rules, read.logs, this.stateOf)) {
+      return read.logs.forEach(({ room }) => this.watch(room, null))
+    }
     this.folding.prepare(read.logs)
     for (const [at, log] of read.logs.entries()) {
       if (this.isOwner(from, log.room, epochs[at]!)) this.follow(log, epochs[at]!, nowMs)
@@ -169,6 +178,19 @@ export class AttachedRooms {
     const before = this.stateOf(state.room)
     if (before !== null && Room.compareHeads(state, before) < 0) return
     if (this.folding.adopt(state, state.reign)) this.show(state, this.deps.post.nowMs())
+  }
+
+  /** The owner's code differs, but its version and schemas do not, so its states can be shown here. */
+  record(from: PeerId, { epoch, room, ...record }: ShardMessageOf<"record">): void {
+    if (!this.isOwner(from, room, epoch)) return
+    const state = this.records.read(room, record)
+    if (state !== null) this.room(from, { _tag: "room", epoch, state })
+    else if (record.sum !== undefined) this.watch(room, null)
+  }
+
+  private subscribe(runner: PeerId, room: RoomId, epoch: Epoch, from: Room.RoomState | null): void {
+    const [{ fingerprint }, head] = [this.rules, from && headOf(from)]
+    this.deps.post.send(runner, { _tag: "watch", room, epoch, head, ...(fingerprint && { fingerprint }) })
   }
 
   private lockOf({ shard }: Attached) {

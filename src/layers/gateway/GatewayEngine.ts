@@ -67,6 +67,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         return rooms.events(from, message)
       case "room":
         return rooms.room(from, message)
+      case "record":
+        return rooms.record(from, message)
       case "absent":
         // A standby also answers this if the expected takeover did not happen.
         return rooms.all.get(message.room)?.reign?.host === from && wake(message.room)

@@ -170,7 +170,7 @@ export const statementsOf = (
         INSERT INTO hostless_journal
         SELECT ${cluster}, ${quote(from)}, ${
         quote(row.room)
-      }, ${movedEpoch}, 0, false, ${last.shard}, '' WHERE ${isAllowed};
+      }, ${movedEpoch}, 0, false, ${last.shard}, '' WHERE ${isAllowed} AND ${from !== to};
         DELETE FROM hostless_journal WHERE ${own(to)} AND ${isAllowed};
         ${hasListings ? `DELETE FROM hostless_rooms WHERE (${own(from)} OR ${own(to)}) AND ${isAllowed};` : ""}
         ${appending(to, [row], isAllowed)}`

@@ -6,6 +6,9 @@ import type { HostedRoom } from "./HostedRoom.ts"
 
 const retryAfterMs = 20
 
+export const longestWaitingFirst = (hosted: ReadonlyMap<RoomId, HostedRoom>): ReadonlyArray<HostedRoom> =>
+  [...hosted.values()].sort((a, b) => a.writtenAtMs - b.writtenAtMs || 0)
+
 export class ActionWrites {
   private waiting = new Set<HostedRoom>()
   private readonly work = Effect.unsafeMakeLatch(false)
@@ -25,14 +28,14 @@ export class ActionWrites {
   /** `write` may fail or leave rooms out. They are tried again for as long as they are hosted. */
   run(
     hosted: ReadonlyMap<RoomId, HostedRoom>,
-    write: (rooms: ReadonlyArray<HostedRoom>) => Effect.Effect<void>
+    write: (rooms: ReadonlyArray<HostedRoom>) => Effect.Effect<boolean>
   ): Effect.Effect<never> {
     return repeatedly(this.work.whenOpen(Effect.suspend(() => {
       const rooms = [...this.waiting].filter((room) =>
         hosted.get(room.state.room) === room && room.awaitsJournal(room.state)
       )
       this.waiting.clear()
-      const all = this.includesAll ? [...new Set([...rooms, ...hosted.values()])] : rooms
+      const all = this.includesAll ? [...new Set([...rooms, ...longestWaitingFirst(hosted)])] : rooms
       const isIdle = rooms.length === 0 && !this.includesAll
       this.includesAll = false
       if (isIdle) {
@@ -41,7 +44,8 @@ export class ActionWrites {
       }
       const before = rooms.map(({ journal }) => journal.kept)
       // The rooms that this write leaves out must come first in the next.
-      return Effect.flatMap(write(all), () => {
+      return Effect.flatMap(write(all), (isCutOff) => {
+        this.includesAll ||= isCutOff && all !== rooms
         const left = rooms.filter(({ journal }, at) => journal.kept === before[at])
         this.waiting = new Set([...left, ...this.waiting])
         return left.length > 0 && left.length === rooms.length ? Effect.sleep(retryAfterMs) : Effect.void

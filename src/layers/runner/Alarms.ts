@@ -1,5 +1,5 @@
 /**
- * Wakes the stored rooms that have something to do: those whose listing is due, and those that an older version has left
+ * Wakes the stored rooms that have something to do: those whose listing is due, and those that another group has left
  * with waiting effects. The storage keeps listings in order of time, so rooms that sleep on cost nothing here.
  */
 import { Effect } from "effect"
@@ -86,7 +86,7 @@ export const make = (
     if (shards.owned.size === 0 || shards.isStopped) return
     for (const [room, atMs] of refusedAtMs) if (nowMs() - atMs > retryAfterMs) refusedAtMs.delete(room)
     if (keepsTime(game)) yield* wakeDue(group)
-    for (const from of (yield* versions.sources) ?? []) {
+    for (const from of yield* versions.sources) {
       if (versions.isRunning(from)) orphans.delete(from)
       else {
         if (keepsTime(game)) yield* wakeDue(from)

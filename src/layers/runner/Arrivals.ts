@@ -1,37 +1,43 @@
-/**
- * Takes a room over from another version of the game. The storage's `transfer` is the single step at which the room
- * changes sides, and it succeeds for one group only. It needs the room to be sealed, or its shard to have no owner.
- */
+/** Finds the one history of a name among all groups, and stores it in this group, under this runner's rules. */
 import { Effect } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
-import { migrate } from "../../games/Migrate.ts"
+import { originOf } from "../../core/updates/RulesId.ts"
+import { roomsMax } from "../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
-import type { JournalRow } from "../../protocol/Registry.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
 import { versionOf } from "../cluster/Ring.ts"
 import * as RoomCalling from "../cluster/RoomCalling.ts"
-import { away } from "../cluster/RoomEntity.ts"
-import type { OutboxIndex } from "./OutboxIndex.ts"
-import { hasMoved, snapshotRow, wholeState } from "./RoomJournal.ts"
-import type { RunnerContext } from "./Shards.ts"
-import type { Storing } from "./Storing.ts"
+import { away, unloadable } from "../cluster/RoomEntity.ts"
+import { isClaim, isLive, isReleased, isUnused, latestOf, type Namesake, ranked } from "./Namesakes.ts"
+import * as RulesChange from "./RulesChange.ts"
+import type { RunnerContext, Shards } from "./Shards.ts"
+import type { Transfers } from "./Transfers.ts"
 import type { Versions } from "./Versions.ts"
-
-type Rows = ReadonlyArray<JournalRow>
 
 /** Gateways ask twice a second, and each attempt pauses the old room. */
 const retryAfterMs = 5_000
-const failuresMax = 1_024
+const searchesMax = 6
+const lostName = "another room has the same name"
 
 export const outdated = new PlacementError({
   reason: "outdated",
   detail: "This room has moved to a newer version of the game."
 })
 
-export const answered = <A>(request: Effect.Effect<A | null>): Effect.Effect<A, PlacementError> =>
-  Effect.filterOrFail(request, (found): found is A => found !== null, () => away)
+/**
+ * - `ready`: this runner may host the state.
+ * - `free`: there is no room. `end` is the last one of that name, and `own` is what this group has stored under it.
+ * - `blocked`: the room cannot continue under these rules.
+ */
+export type Arrival =
+  | { readonly _tag: "ready"; readonly state: RoomState; readonly cause: "migrated" | "woken" }
+  | { readonly _tag: "free"; readonly end: RoomState | null; readonly own: Namesake | undefined }
+  | { readonly _tag: "blocked"; readonly error: PlacementError; readonly room: Namesake }
+
+/** Null if the storage has changed, and has to be searched again. */
+type Step = Effect.fn.Return<Arrival | null, PlacementError>
 
 /** The extra number makes gateways replace the sealed state that they hold. */
 const unsealed = ({ sealed: _, ...state }: RoomState): RoomState => {
@@ -39,114 +45,125 @@ const unsealed = ({ sealed: _, ...state }: RoomState): RoomState => {
   return { ...state, seq, unsealedAt: seq }
 }
 
-export type Arrivals = Effect.Effect.Success<ReturnType<typeof make>>
+/** Logs each room's problem once, and remembers it for a moment. */
+const failuresOf = ({ measure, nowMs }: RunnerContext) => {
+  const all = new Map<RoomId, { readonly error: PlacementError; readonly reason: string; readonly atMs: number }>()
+  return {
+    recent: (room: RoomId): PlacementError | null =>
+      nowMs() - (all.get(room)?.atMs ?? -Infinity) < retryAfterMs ? all.get(room)!.error : null,
+    add: Effect.fnUntraced(function*(room: RoomId, reason: string, isMigration: boolean) {
+      const error = isMigration ? new PlacementError({ reason: "migration", detail: reason }) : unloadable
+      if (all.get(room)?.reason !== reason) {
+        measure("unmigrated", 1)
+        const remedy = "Deploy the rules that saved it, or a new version that migrates it. " +
+          `To discard the match, send DELETE /api/rooms/${room} to a gateway.`
+        const message = isMigration ? "migration failed" : "cannot load a stored room"
+        yield* Effect.annotateLogs(Effect.logError(message), { room, reason, remedy })
+      }
+      setBounded(all, room, { error, reason, atMs: nowMs() }, roomsMax)
+      return error
+    })
+  }
+}
+
+/** Hold the room's lock, and call it only while the room is not in memory. */
+export type Fetch = (shard: OwnedShard, room: RoomId) => Effect.Effect<Arrival, PlacementError>
 
 export const make = Effect.fnUntraced(
-  function*(context: RunnerContext, storing: Storing, versions: Versions, index: OutboxIndex | null) {
-    const { game, group, measure, nowMs, undoVersion } = context
-    const call = yield* RoomCalling.make
-    const failures = new Map<RoomId, { readonly error: PlacementError; readonly atMs: number }>()
+  function*(context: RunnerContext, shards: Shards, versions: Versions, transfers: Transfers) {
+    const { game, group } = context
+    const [call, failures] = [yield* RoomCalling.make, failuresOf(context)]
 
-    const fail = Effect.fnUntraced(function*(room: RoomId, detail: string) {
-      const error = new PlacementError({ reason: "migration", detail })
-      if (failures.get(room)?.error.detail !== detail) {
-        measure("unmigrated", 1)
-        yield* Effect.annotateLogs(Effect.logError("migration failed"), { room, reason: detail })
-      }
-      setBounded(failures, room, { error, atMs: nowMs() }, failuresMax)
-      return yield* error
-    })
+    /** The runner of another group that may be hosting the room. */
+    const holderOf = (one: Namesake) =>
+      one.group === group || isReleased(one) ? undefined : versions.ownerOf(one.group, one.last.room)
 
-    /** Returns whether the room now belongs to this group. */
-    const transfer = Effect.fnUntraced(function*(shard: OwnedShard, from: string, rows: Rows, state: RoomState) {
-      if (index !== null && !(yield* index.include(shard, state))) return yield* away
-      const { epoch, seq, shard: old } = rows.at(-1)!
-      const request = {
-        from,
-        last: { shard: old, epoch, seq },
-        isSealed: wholeState(rows)?.sealed !== undefined,
-        to: group,
-        row: snapshotRow(game, shard.shard, shard.lock.epoch, state)
-      }
-      return yield* answered(storing.rooms("append", (all) => all.transfer(request)))
-    })
-
-    /** The room's rows in an older group, once no runner of that group can add to them. Null if it has no such room. */
-    const released = Effect.fnUntraced(function*(from: string, room: RoomId) {
-      const isGone = (rows: Rows): boolean => rows.length === 0 || hasMoved(rows) || wholeState(rows)?.ended === true
-      const rows = yield* answered(storing.journal(from, room))
-      const owner = versions.ownerOf(from, room)
-      if (isGone(rows)) return null
-      if (owner === undefined || wholeState(rows)?.sealed !== undefined) return rows
-      const answer = yield* call(owner, { _tag: "give", room, version: game.version })
-      if (answer._tag === "none") return null
-      if (answer._tag === "refused") return yield* fail(room, answer.detail)
-      const sealed = answer._tag === "done" ? yield* answered(storing.journal(from, room)) : []
-      return wholeState(sealed)?.sealed === undefined ? yield* away : sealed
-    })
-
-    const fromOlder = Effect.fnUntraced(function*(shard: OwnedShard, from: string, room: RoomId) {
-      const [version, askedAtMs] = [versionOf(from), nowMs()]
-      const rows = yield* released(from, room)
-      if (rows === null || hasMoved(rows)) return null
-      const old = wholeState(rows)
-      const state = old === null
-        ? `Room "${room}" has events that only version ${version} of ${game.name} can apply. It was left untouched. ` +
-          `Start a runner of version ${version}, and wait until it logs "interrupted rooms stored".`
-        : migrate(game, version, old)
-      if (typeof state === "string") return yield* fail(room, state)
-      if (!(yield* transfer(shard, from, rows, state))) return yield* away
-      const details = {
-        room,
-        from: version,
-        to: game.version,
-        seq: state.seq,
-        took_ms: Math.round(nowMs() - askedAtMs)
-      }
-      yield* Effect.annotateLogs(Effect.logInfo("room migrated"), details)
-      return state
-    })
-
-    /** Continues from the state that the room had before it moved. The newer version's rows stay in the storage. */
-    const undo = Effect.fnUntraced(function*(shard: OwnedShard, from: string, own: RoomState) {
-      const rows = yield* answered(storing.journal(from, own.room))
-      if (rows.length === 0 || hasMoved(rows) || versions.isRunning(from)) return null
-      if (!(yield* transfer(shard, from, rows, unsealed(own)))) return yield* away
-      return unsealed(own)
-    })
-
-    return {
-      /**
-       * Looks for a room that this group does not have, and returns its state once the storage has it here. `rows` are
-       * what this group has under that name.
-       */
-      fetch: Effect.fnUntraced(function*(shard: OwnedShard, room: RoomId, rows: Rows) {
-        const own = hasMoved(rows) ? wholeState(rows) : null
-        const failure = failures.get(room)
-        if (failure !== undefined && nowMs() - failure.atMs < retryAfterMs) return yield* failure.error
-        const sources = yield* answered(versions.sources)
-        // A room can move up past the search, which starts with the newest group. A second search finds it.
-        for (const from of sources.length > 1 ? [...sources, ...sources] : sources) {
-          const state = versionOf(from) !== undoVersion
-            ? yield* fromOlder(shard, from, room)
-            : own && (yield* undo(shard, from, own))
-          if (state !== null) return state
-        }
-        // So can a transfer to this group, if an earlier attempt that timed out takes effect only now.
-        const now = sources.length === 0 ? rows : yield* answered(storing.journal(group, room))
-        return now.at(-1)?.epoch === rows.at(-1)?.epoch && now.at(-1)?.seq === rows.at(-1)?.seq ? null : yield* away
-      }),
-
-      /** For a room that this group has sealed but nobody has taken: reminds the successor, or else takes it back. */
-      reclaim: Effect.fnUntraced(function*(shard: OwnedShard, rows: Rows, state: RoomState) {
-        const [{ room }, successor] = [state, versions.successor()]
-        if (successor !== undefined) {
-          const owner = versions.ownerOf(successor, room)
-          const answer = owner && (yield* call(owner, { _tag: "take", room, version: game.version }))
-          if (answer === undefined || answer._tag === "later") return yield* outdated
-        }
-        return (yield* transfer(shard, group, rows, unsealed(state))) ? unsealed(state) : yield* outdated
-      })
+    /** Whether the room stays with newer rules. */
+    const isAhead = ({ group: from, state }: Namesake): boolean => {
+      if (state?.stranded === undefined && versions.isRunning(from) && versions.isNewer(from)) return true
+      const version = state === null ? versionOf(from) : originOf(state)!.version
+      return from !== group && version > game.version && !versions.mayUndo(version) &&
+        (state === null || !isUnused(state))
     }
+
+    const blocked = (room: Namesake, reason: string, isMigration: boolean): Effect.Effect<Arrival> =>
+      Effect.map(failures.add(room.last.room, reason, isMigration), (error) => ({ _tag: "blocked", error, room }))
+
+    /** Asks another group's runner to seal the room. If this group has sealed it, reminds the successor instead. */
+    const negotiate = Effect.fnUntraced(function*(one: Namesake) {
+      const [{ room }, holder, successor] = [one.last, holderOf(one), versions.successor()]
+      if (holder !== undefined) {
+        yield* failures.recent(room) ?? Effect.void
+        const answer = yield* call(holder, { _tag: "give", room, version: game.version })
+        if (answer._tag === "refused") return yield* Effect.flip(failures.add(room, answer.detail, true))
+        return answer._tag === "later" ? yield* away : "changed"
+      }
+      if (one.group !== group || one.state?.sealed === undefined || successor === undefined) return "free"
+      const owner = versions.ownerOf(successor, room)
+      const answer = owner && (yield* call(owner, { _tag: "take", room, version: game.version }))
+      return answer?._tag === "refused" || answer?._tag === "none" ? "free" : yield* outdated
+    })
+
+    /** Logs the change of rules that the room needs, if any. That replaces `own`. */
+    const convert = Effect.fnUntraced(function*(shard: OwnedShard, one: Namesake, own: Namesake | undefined): Step {
+      const state = one.group === group && one.state!.sealed !== undefined ? unsealed(one.state!) : one.state!
+      const change = RulesChange.decide(context, state, (version) => versions.mayUndo(version) || isUnused(state))
+      if (change === null && state === one.state && one.group === group) return { _tag: "ready", state, cause: "woken" }
+      const mayPlayOn = one.group !== group && versions.isRunning(one.group)
+      if (change?._tag === "stranded" && (state.stranded !== undefined || mayPlayOn)) {
+        return yield* blocked(one, change.problem, change.from.version !== game.version)
+      }
+      const rival = own !== one && own !== undefined && isLive(own) ? own : undefined
+      if (rival?.problem != null) return yield* blocked(rival, rival.problem, false)
+      if (change?._tag === "undone" || change?._tag === "aside") {
+        yield* transfers.setAside(shard, one, "its version was undone")
+      }
+      if (change?._tag === "aside" && rival !== undefined && !isReleased(rival)) {
+        return yield* Effect.as(transfers.put(shard, one, rival.state!), null)
+      }
+      if (rival !== undefined) yield* transfers.setAside(shard, rival, lostName)
+      const entry = change === null ? state : RulesChange.entryOf(context, change, shards.reignOf(shard), "start")
+      yield* transfers.put(shard, one, entry)
+      if (change !== null) yield* RulesChange.log(context, change)
+      return null
+    })
+
+    const step = Effect.fnUntraced(function*(shard: OwnedShard, room: RoomId, all: ReadonlyArray<Namesake>): Step {
+      const [live, own] = [ranked(all, group), all.find((one) => one.group === group)]
+      if (live.length === 0) return { _tag: "free", end: latestOf(all.filter(({ isMoved }) => !isMoved)), own }
+      const best = isAhead(live[0]!) ? live.find((one) => one === own) : live[0]
+      if (best === undefined) return yield* outdated
+      if (best !== live[0] && isClaim(best)) {
+        yield* transfers.put(shard, best, { ...best.state!, seq: best.last.seq + 1 as Seq, ended: true })
+        return yield* outdated
+      }
+      if ((yield* negotiate(best)) === "changed") return null
+      if (best.problem !== null) return yield* blocked(best, best.problem, false)
+      const arrival = yield* convert(shard, best, own)
+      if (arrival?._tag !== "ready") return arrival
+      // Two groups may have claimed the name at once. Each searches after its write, so at least one sees the other.
+      if (isClaim(best) && !(yield* transfers.isComplete(room, all))) return null
+      for (const loser of live.slice(live.indexOf(best) + 1).filter((one) => holderOf(one) === undefined)) {
+        yield* transfers.setAside(shard, loser, lostName)
+        yield* transfers.put(shard, loser, arrival.state)
+      }
+      return arrival
+    })
+
+    const fetch: Fetch = Effect.fnUntraced(function*(shard, room) {
+      for (let count = 0, wasElsewhere = false; count < searchesMax; count++) {
+        const all = yield* transfers.search(room)
+        wasElsewhere ||= !all.some((one) => one.group === group && isLive(one))
+        if (shards.owned.get(shard.shard) !== shard) break
+        const arrival = yield* step(shard, room, all)
+        if (arrival !== null) {
+          return arrival._tag === "ready" && wasElsewhere
+            ? { ...arrival, cause: "migrated" }
+            : arrival
+        }
+      }
+      return yield* away
+    })
+    return fetch
   }
 )

@@ -1,5 +1,5 @@
 /**
- * Gives rooms to a newer version of the game. A room pauses while the new owner tries its migration, so one that fails
+ * Gives rooms to a newer group. A room pauses while the new owner tries its migration, so one that fails
  * plays on here. Otherwise the room is sealed: first in its log, which binds the standby, and then in the storage.
  */
 import { Effect } from "effect"
@@ -8,7 +8,6 @@ import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as RoomCalling from "../cluster/RoomCalling.ts"
-import { unloadable } from "../cluster/RoomEntity.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
@@ -31,7 +30,7 @@ export const make = Effect.fnUntraced(function*(
   storing: Storing,
   { index, versions, wake }: { readonly index: OutboxIndex | null; readonly versions: Versions; readonly wake: Wake }
 ) {
-  const { game, group, nowMs, undoVersion } = context
+  const { game, group, nowMs } = context
   const [call, known] = yield* Effect.all([RoomCalling.make, KnownRegistry])
   const isHosted = (room: HostedRoom): boolean => shards.rooms.get(room.state.room) === room
 
@@ -69,11 +68,11 @@ export const make = Effect.fnUntraced(function*(
   })
 
   const give = Effect.fnUntraced(function*({ room, version }: RoomCallOf<"give">, to: PeerId) {
-    if (version <= game.version || version === undoVersion || !storing.hasRooms) {
+    if (version < game.version || versions.isWithdrawn(version) || !storing.hasRooms) {
       return { _tag: "refused", detail: `Version ${game.version} gives no rooms to version ${version}.` } as RoomAnswer
     }
     const hosted = shards.rooms.get(room) ?? (yield* Effect.merge(wake(room)))
-    if (hosted === unloadable) {
+    if ("reason" in hosted && hosted.reason === "migration") {
       const detail =
         `Version ${game.version} cannot load room "${room}". It can be migrated once those runners have stopped.`
       return { _tag: "refused", detail } as RoomAnswer

@@ -9,8 +9,8 @@ import { digest } from "../../core/SeatTokens.ts"
 import * as Expiry from "../../core/sleep/Expiry.ts"
 import { sleepersMax } from "../../core/sleep/SleeperIndex.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
-import { rulesOf } from "../../core/updates/RulesId.ts"
-import { decide } from "../../games/Change.ts"
+import { withRules } from "../../core/updates/RulesId.ts"
+import { load } from "../../games/Load.ts"
 import { copiesListedFromMs, ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
@@ -18,14 +18,14 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
 import { away } from "../cluster/RoomEntity.ts"
-import { reopened } from "../sleeping/Reopening.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
-import { answered } from "./Arrivals.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
-import type { OutboxIndex } from "./OutboxIndex.ts"
-import { hasMoved, listingAt, reservedName, restore, snapshotRow } from "./RoomJournal.ts"
+import type { Namesake } from "./Namesakes.ts"
+import { listingAt, reservedName } from "./RoomJournal.ts"
+import * as RulesChange from "./RulesChange.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import { answered, type Transfers } from "./Transfers.ts"
 
 const roomsAtOnce = 3
 const readCopy = bodyReader(ExpiredCopy)
@@ -42,9 +42,17 @@ export const rowOf = (shard: OwnedShard, room: RoomId, copy: ExpiredCopy | null,
   listing: listingAt(copy && copiesListedFromMs + copy.dueAtMs)
 })
 
+/** The copy under this runner's rules, or why they cannot take it. */
+const reopened = (context: RunnerContext, { state, version }: ExpiredCopy): RoomState | string => {
+  const change = RulesChange.decide(context, withRules(state, version))
+  if (change !== null) return change._tag === "stranded" ? change.problem : change.state
+  const loaded = load(context.game, state)
+  return loaded._tag === "blocked" ? loaded.reason : { ...state, rules: context.rules }
+}
+
 export type ExpiredRows = ReturnType<typeof make>
 
-export const make = (context: RunnerContext, shards: Shards, storing: Storing, index: OutboxIndex | null) => {
+export const make = (context: RunnerContext, shards: Shards, storing: Storing, transfers: Transfers) => {
   const { game, group, nowMs, wallMs } = context
   /** The rows that this runner cannot use, and why. */
   const dismissed = new Map<RoomId, string>()
@@ -67,9 +75,8 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, i
 
   const keep = Effect.fnUntraced(function*(hosted: HostedRoom) {
     const { room, seed } = hosted.state
-    const rows = yield* answered(storing.journal(group, room))
-    const stored = hasMoved(rows) ? null : restore(game, rows)
-    const copy = stored?._tag === "ready" && stored.state.seed === seed
+    const stored = yield* transfers.read(group, room)
+    const copy = stored?.problem === null && !stored.isMoved && stored.state?.seed === seed
       ? Expiry.copyOf(game, game.version, stored.state, Expiry.latestMs(hosted.state, wallMs()))
       : null
     if (copy !== null) yield* write(rowOf(hosted.shard, room, copy, (yield* read(nameOf(room))).last))
@@ -93,9 +100,9 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, i
 
     /**
      * Stores and returns the expired room of this name if it was not due. Call it with the room's lock held. `stored` is
-     * the latest room of that name, which counts unless there is one in memory.
+     * the latest room of that name, which counts unless there is one in memory. `own` is what it replaces in the storage.
      */
-    recover: Effect.fnUntraced(function*(shard: OwnedShard, room: RoomId, stored: RoomState | null) {
+    recover: Effect.fnUntraced(function*(shard: OwnedShard, room: RoomId, stored: RoomState | null, own?: Namesake) {
       const { copy, last } = yield* read(nameOf(room))
       if (copy === null || !Expiry.wasEarly(copy, wallMs())) return null
       if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return yield* away
@@ -103,24 +110,18 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, i
       const status = Expiry.nameStatus(game, copy.state.seed, hosted?.state ?? stored)
       if (status === "ending") return null
       if (status === "obsolete") return yield* Effect.as(write(rowOf(shard, room, null, last)), null)
-      const old = status === "taken" ? { detail: Expiry.messages.taken } : converted(game, copy)
-      if ("detail" in old) return yield* giveUp(nameOf(room), old.detail, room)
+      const old = status === "taken" ? Expiry.messages.taken : reopened(context, copy)
+      if (typeof old === "string") return yield* giveUp(nameOf(room), old, room)
       if (hosted !== undefined) {
         if (status === "unused") shards.order(hosted, [{ _tag: "ended" }])
         return null
       }
       const now = { reign: shards.reignOf(shard), salt: (yield* freshSeeds(game)).salt, wallMs: wallMs() }
       const state = Expiry.returned(old, stored, now)
-      if (index !== null && !(yield* index.include(shard, state))) return yield* away
-      yield* write(snapshotRow(game, shard.shard, shard.lock.epoch, state), rowOf(shard, room, null, last))
+      yield* transfers.put(shard, own, state)
+      yield* write(rowOf(shard, room, null, last))
       yield* Effect.annotateLogs(Effect.logWarning(Expiry.messages.returned), { room })
       return state
     })
   }
-}
-
-const converted = (game: Parameters<typeof decide>[0], { state, version }: ExpiredCopy) => {
-  const options = { rules: rulesOf(game), atMs: 0, mayUndo: () => false }
-  const found = reopened({ game, changeOf: (old) => decide(game, old, options) }, version, state)
-  return "detail" in found ? found : (found.change ?? found).state
 }

@@ -12,6 +12,7 @@ import * as Sleep from "../../core/sequencer/Sleep.ts"
 import { isExpiring } from "../../core/sleep/Expiry.ts"
 import { Audience } from "../../core/standby/Audience.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { RecordStream } from "../../core/standby/RecordStream.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -37,6 +38,9 @@ export interface RoomContext {
 export class HostedRoom {
   readonly audience = new Audience()
   readonly journal: RoomJournal
+  readonly records = new RecordStream<PeerId>()
+  /** When the journal writer last took a row. */
+  writtenAtMs = -Infinity
   /** When the room last had a player or spectator. */
   usedAtMs: number
   /** The last event after which effects were waiting, or 0. */
@@ -67,13 +71,13 @@ export class HostedRoom {
   }
 
   /**
-   * Whether the journal lacks something that may be stored. A seal may not be until the standby holds it: the standby
-   * would otherwise continue a room that the new version has opened.
+   * Whether the journal lacks something that may be stored. A seal or an end may not be until the standby holds it: the standby
+   * would otherwise continue a room whose name another group has taken.
    */
   get needsWrite(): boolean {
     const { journal, shard, state } = this
     if (this.needsCopy) return false
-    return journal.lacks(state) && (state.sealed === undefined || shard.isReplicated(state.room))
+    return journal.lacks(state) && ((state.sealed === undefined && !state.ended) || shard.isReplicated(state.room))
   }
 
   /** Whether clients must not see this state of the room yet, because it acknowledges an action that is not stored. */
@@ -120,11 +124,12 @@ export class HostedRoom {
   append({ events, proposal, state }: Verdict, nowMs: number): void {
     // A step without events announces a new room.
     if (events.length === 0 && proposal.drafts.length > 0 && this.shard.rooms.has(proposal.room)) return
+    const before = this.state
     this.state = state!
     this.isCopied &&= isExpiring(this.context.game, this.state)
     for (const event of events) {
       if (event._tag === "tick") this.context.counters.inputsApplied += event.inputs.length
-      this.journal.push(event)
+      this.journal.push(before, event, this.state)
     }
     if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
     this.shard.push(events, this.state, nowMs)

@@ -13,7 +13,8 @@ import { RoomId, type Seq } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { duePerPage, type JournalRow, type NamesQuery, shardCount } from "../../protocol/Registry.ts"
 import { shardOf } from "../cluster/Ring.ts"
-import { hasMoved, isReserved, reservedName, restore } from "./RoomJournal.ts"
+import * as Namesakes from "./Namesakes.ts"
+import { isReserved, reservedName } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
@@ -143,7 +144,7 @@ export class OutboxIndex {
 
   /** Returns whether the room has to be loaded. */
   private check(shard: OwnedShard, list: List, room: RoomId): Effect.Effect<boolean> {
-    const { context: { game, group }, shards, storing } = this
+    const { context: { group }, shards, storing } = this
     const strike = (): false => {
       list.rooms.delete(room)
       list.blocked.delete(room)
@@ -153,16 +154,17 @@ export class OutboxIndex {
     return Effect.suspend(() => {
       const hosted = shards.rooms.get(room)
       if (hosted !== undefined) return Effect.succeed(hosted.journal.kept > hosted.pendingAtSeq && strike())
-      if (list.blocked.has(room)) return Effect.succeed(false)
+      if (list.blocked.has(room) || shards.unstored.has(room)) return Effect.succeed(false)
       return Effect.map(storing.journal(group, room), (rows) => {
         if (rows === null || shards.owned.get(shard.shard) !== shard) return false
-        const stored = hasMoved(rows) ? null : restore(game, rows)
-        if (stored?._tag === "blocked") {
+        const stored = Namesakes.read(this.context, group, rows)
+        if (stored === undefined || !Namesakes.isLive(stored)) return strike()
+        if (stored.problem !== null || stored.state!.stranded !== undefined) {
           // It stays on the list for a runner that can load it. One attempt here logs the reason.
           list.blocked.add(room)
           return true
         }
-        return (stored?._tag === "ready" && !stored.state.ended && pendingIn(stored.state).length > 0) || strike()
+        return pendingIn(stored.state!).length > 0 || strike()
       })
     })
   }

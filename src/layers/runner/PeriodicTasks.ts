@@ -10,6 +10,7 @@ import { summaryOf } from "../clients/ClusterPicture.ts"
 import { Pace } from "../ticking/Pace.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { ticksBehindMax } from "../ticking/TickLoop.ts"
+import { longestWaitingFirst } from "./ActionWrites.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
@@ -44,33 +45,39 @@ export const ticking = Effect.fnUntraced(
   }
 )
 
-/** Writes the pending events of all rooms, or `only` of some. Must not run concurrently with itself. */
+/**
+ * Writes the pending events of all rooms, or `only` of some, and returns whether it has left some for another write. Must
+ * not run concurrently with itself.
+ */
 export const journaling = (
-  { group }: RunnerContext,
+  { group, nowMs }: RunnerContext,
   shards: Shards,
   { append, mayAppend }: Storing,
   index: OutboxIndex | null,
   only?: ReadonlyArray<HostedRoom>
-): Effect.Effect<void> =>
+): Effect.Effect<boolean> =>
   Effect.suspend(() => {
     const taken = new Map<HostedRoom, JournalRow>()
     let bytes = 0
-    if (!mayAppend()) return Effect.void
-    for (const room of only ?? shards.rooms.values()) {
+    if (!mayAppend()) return Effect.succeed(false)
+    const atMs = nowMs()
+    for (const room of only ?? longestWaitingFirst(shards.rooms)) {
       if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
       taken.set(room, row)
+      room.writtenAtMs = atMs
       if ((bytes += row.bytes.length) > writeBytesMax) break
     }
     const lists = index?.rows()
     const rows = [...taken.values(), ...lists?.rows ?? []]
-    return rows.length === 0 ? Effect.void : Effect.map(append(group, rows), (isKept) => {
+    return rows.length === 0 ? Effect.succeed(false) : Effect.map(append(group, rows), (isKept) => {
       if (isKept === true) lists?.stored()
       for (const [room, row] of taken) {
         room.journal.written(row, isKept === true)
         if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
       }
       shards.flush()
+      return isKept === true && bytes > writeBytesMax
     })
   })
 

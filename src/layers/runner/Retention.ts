@@ -10,7 +10,7 @@ import { duePerPage, type DueRoom, type JournalRow } from "../../protocol/Regist
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterStorage } from "../../services/ClusterStorage.ts"
 import { every, organ } from "../../services/Organs.ts"
-import { shardOf, versionOf } from "../cluster/Ring.ts"
+import { shardOf } from "../cluster/Ring.ts"
 import { type ExpiredRows, rowOf } from "./ExpiredRows.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Versions } from "./Versions.ts"
@@ -28,7 +28,7 @@ export const start = Effect.fnUntraced(function*(
   { expired, versions, wake }: { readonly expired: ExpiredRows; readonly versions: Versions; readonly wake: Wake }
 ) {
   yield* organ("copies of expiring rooms", paced(copyEveryMs, idleMs, expired.keepAll))
-  // Not through `Storing`: a voter of 0.3.0 cannot answer, and that is no storage problem.
+  // Not through `Storing`: a slow search for old rooms is no storage problem.
   const { rooms: storage } = yield* ClusterStorage
   if (storage === undefined) return
 
@@ -65,7 +65,7 @@ export const start = Effect.fnUntraced(function*(
 
   const retired = Effect.map(
     versions.sources,
-    (all) => (all ?? []).filter((from) => versionOf(from) < game.version && !versions.isRunning(from))
+    (all) => all.filter((from) => !versions.isRunning(from))
   )
 
   const restore = Effect.fnUntraced(function*(shard: OwnedShard, copy: ExpiredCopy) {

@@ -1,4 +1,7 @@
-/** A room's rows in the cluster journal: a snapshot and the events after it. */
+/**
+ * A room's rows in the cluster journal: a snapshot, which is its state record, and the plain ticks after it. A write that
+ * has any other event is a snapshot. That needs no new format, so earlier releases read the same rows.
+ */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvent } from "../../core/codec/Weight.ts"
@@ -6,6 +9,7 @@ import { attempt, Failed } from "../../core/faults/TimeLimit.ts"
 import { after } from "../../core/journal/Recorded.ts"
 import { apply, type RoomState } from "../../core/Room.ts"
 import { listingOf } from "../../core/sequencer/Sleep.ts"
+import { needsRecord, recordLagMaxMs } from "../../core/updates/StateRecords.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { blocked, load, type Loaded } from "../../games/Load.ts"
 import { type Event, RoomSnapshot } from "../../protocol/Event.ts"
@@ -17,6 +21,8 @@ import { type JournalRow, movedEpoch } from "../../protocol/Registry.ts"
 
 /** Maximum number of events between snapshots. */
 const snapshotEvery = 600
+/** A larger state is not written again for ticks that change only its clock. */
+const idleBytesMax = 16 * 1024
 
 const readSnapshot = bodyReader(RoomSnapshot)
 
@@ -33,12 +39,18 @@ const replayed = (game: AnyGame, state: RoomState, event: Event): RoomState => {
   return typeof next === "string" ? { ...state, seq: event.seq } : next
 }
 
-/** Rebuilds a room from its last snapshot and the consecutive events after it. */
+/** The room's last snapshot, or why there is none. */
+export const lastRecord = (rows: ReadonlyArray<JournalRow>): RoomState | string => {
+  const row = rows.findLast(({ isSnapshot }) => isSnapshot)
+  return row === undefined ? "its snapshot is missing" : readSnapshot(row.bytes) ?? "its snapshot cannot be decoded"
+}
+
+/** Rebuilds a room from its last snapshot and the consecutive events after it. The game must have ordered them. */
 export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded => {
   if (rows.length === 0) return { _tag: "absent" }
   const [first, ...rest] = rows.slice(rows.findLastIndex(({ isSnapshot }) => isSnapshot))
-  const state = first!.isSnapshot ? readSnapshot(first!.bytes) : null
-  if (state === null) return blocked(first!.isSnapshot ? "its snapshot cannot be decoded" : "its snapshot is missing")
+  const state = lastRecord(rows)
+  if (typeof state === "string") return blocked(state)
   const snapshot = load(game, state)
   if (snapshot._tag !== "ready" || rest.length === 0) return snapshot
   const events: Array<Event> = []
@@ -59,12 +71,6 @@ export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded 
 /** Whether the room has moved to another version. The rows before the mark are its last ones in this version. */
 export const hasMoved = (rows: ReadonlyArray<JournalRow>): boolean => rows.at(-1)?.epoch === movedEpoch
 
-/** The room's state if it can be read without its rules, because no events follow the last snapshot. Otherwise null. */
-export const wholeState = (rows: ReadonlyArray<JournalRow>): RoomState | null => {
-  const last = rows.findLast(({ epoch }) => epoch !== movedEpoch)
-  return last?.isSnapshot ? readSnapshot(last.bytes) : null
-}
-
 export const listingAt = (wakeAtMs: number | null): Listing => ({
   wakeAtMs,
   deadlineAtMs: null,
@@ -74,11 +80,14 @@ export const listingAt = (wakeAtMs: number | null): Listing => ({
 
 /**
  * The listing to store with a state. A sealed room keeps its last one until it moves. A room that keeps no time is listed
- * only while it is suspended, so that the Raft storage does not evict it.
+ * only while it is suspended, so that the Raft storage does not evict it. A stranded room is always due, so that
+ * new rules try it at once.
  */
 const listed = (game: AnyGame, state: RoomState): Pick<JournalRow, "listing"> =>
   state.sealed !== undefined
     ? {}
+    : state.stranded !== undefined && !state.ended
+    ? { listing: { ...listingOf(game, state), wakeAtMs: state.stranded.atMs, deadlineAtMs: null } }
     : { listing: state.time ? listingOf(game, state) : listingAt(state.ended ? null : state.suspended?.atMs ?? null) }
 
 export const snapshotRow = (game: AnyGame, shard: number, epoch: Epoch, state: RoomState): JournalRow => ({
@@ -98,6 +107,9 @@ export class RoomJournal {
   /** Null if the next row must be a snapshot. */
   private unwritten: Array<Event> | null = null
   private weight = 0
+  /** The ticks that other rules would drop, and the size of the snapshot before them. */
+  private lag = 0
+  private recordBytes = 0
   /** The sequence numbers of the last snapshot known to be stored, and of the one that `close` has asked for. */
   private wholeAt = 0
   private wantedAt = 0
@@ -105,7 +117,13 @@ export class RoomJournal {
 
   constructor(private readonly game: AnyGame, private readonly shard: number, private readonly epoch: Epoch) {}
 
-  push(event: Event): void {
+  push(before: RoomState, event: Event, state: RoomState): void {
+    const { ordering, tickRate } = this.game
+    const isIdle = state.game === before.game && state.seats === before.seats && this.recordBytes > idleBytesMax
+    if (this.lag > 0 || !isIdle) this.lag++
+    const isLagging = this.lag * 1_000 >= recordLagMaxMs * tickRate
+    // A committed game's ticks carry its acknowledged moves.
+    if (ordering === "committed" || needsRecord(before, event, state) || isLagging) this.unwritten = null
     // Offset by shard, so that rooms opened together do not all snapshot at once.
     const isDue = (event.seq + 10 * this.shard) % snapshotEvery === 0
     this.weight += weightOfEvent(event)
@@ -118,7 +136,7 @@ export class RoomJournal {
     return this.kept !== seq || (this.wantedAt === seq && this.wholeAt !== seq)
   }
 
-  /** Asks for the journal to end with a snapshot, which any later version can migrate. Returns whether it does. */
+  /** Asks for the journal to end with a snapshot, so that other rules lose no tick. Returns whether it does. */
   close({ seq }: RoomState): boolean {
     this.wantedAt = seq
     return this.wholeAt === seq
@@ -132,8 +150,11 @@ export class RoomJournal {
     this.weight = 0
     const [before, now] = [this.listing, listed(game, state)]
     this.listing = JSON.stringify(now.listing)
-    if (events === null || this.wantedAt === seq || state.ended || state.sealed !== undefined) {
-      return snapshotRow(game, shard, epoch, state)
+    if (events === null || this.wantedAt === seq || state.ended) {
+      const row = snapshotRow(game, shard, epoch, state)
+      this.lag = 0
+      this.recordBytes = row.bytes.length
+      return row
     }
     const bytes = logsCodec(game.Input).pack({ epoch, logs: [{ room, events, after: null, shown: seq, digest: null }] })
     return { room, shard, epoch, seq, isSnapshot: false, bytes, ...(this.listing !== before && now) }

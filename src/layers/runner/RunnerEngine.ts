@@ -3,6 +3,7 @@ import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import { Membership } from "../../core/standby/Membership.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
 import { load } from "../../games/Load.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"
@@ -50,8 +51,8 @@ export interface Options {
    */
   readonly journalSync?: number | "actions" | "ack" | undefined
   /**
-   * Takes back the rooms that have moved to this newer version of the game, as they were before the migration. All runners
-   * of that version must have stopped.
+   * Takes back the rooms that have moved to this newer version of the game, as they were before the migration. It begins
+   * once all runners of that version have stopped.
    */
   readonly undoVersion?: number | undefined
   /**
@@ -81,15 +82,16 @@ const makeContext = Effect.fnUntraced(
     const [group, handler] = [groupOf(game), yield* EffectHandler]
     const { address, port } = links.place
     const logRefusal = StateAudit.refusals(game)
-    const measure = yield* ClusterMetrics.make
+    const [config, measure] = [yield* ClusterConfig, yield* ClusterMetrics.make]
     return {
       game,
       group,
       post,
       released,
-      config: yield* ClusterConfig,
+      config,
       measure,
-      undoVersion,
+      rules: rulesOf(game),
+      undoVersion: undoVersion ?? config.undoVersion,
       membership: new Membership(
         { peerId, name, group, address, port, ...advertised, process: nonce() },
         (yield* ClusterStorage).outageMs,
@@ -145,8 +147,9 @@ const listen = Effect.fnUntraced(
     yield* post.watch((peer, isFresh) => {
       post.spread()
       if (isFresh) shards.relinked(peer)
-      if (!post.health.has(peer) && gateways.delete(peer)) {
-        for (const { audience } of shards.rooms.values()) audience.watchers.delete(peer)
+      if (!post.health.has(peer)) {
+        gateways.delete(peer)
+        shards.unlinked(peer)
       }
       if (isRunner(peer)) enrolment.changed()
       placing.changed()
@@ -156,6 +159,8 @@ const listen = Effect.fnUntraced(
       switch (message._tag) {
         case "steps":
           return shards.steps(from, message)
+        case "record":
+          return shards.record(from, message)
         case "held":
           return shards.held(from, message)
         case "copy":
@@ -217,7 +222,7 @@ const retire = Effect.fnUntraced(
       () => [...shards.rooms.values()].every(({ journal, state }) => journal.kept === state.seq),
       lastWriteWithinMs
     )
-    // The next runner may have a newer version of the game, which can migrate a snapshot but cannot apply events.
+    // The next runner may have other rules, which would drop the ticks after the last snapshot.
     const isClosed = () => [...shards.rooms.values()].filter(({ journal, state }) => !journal.close(state)).length === 0
     if (storing.trouble() === null && !isClosed()) yield* until(isClosed, snapshotsWithinMs)
     if (membership.me !== undefined) {
@@ -252,7 +257,10 @@ export const layer = (options: Options = {}) =>
       : usualWriteMs
     const write = (rooms?: ReadonlyArray<HostedRoom>) =>
       PeriodicTasks.journaling(context, shards, storing, index, rooms)
-    yield* organ("journal writer", paced(writeEveryMs, idleMs, actionWrites?.includeAll ?? write()))
+    yield* organ(
+      "journal writer",
+      paced(writeEveryMs, idleMs, actionWrites?.includeAll ?? Effect.repeat(write(), { while: (isCutOff) => isCutOff }))
+    )
     if (actionWrites !== undefined) yield* organ("action writer", actionWrites.run(shards.rooms, write))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
@@ -281,6 +289,8 @@ export const layer = (options: Options = {}) =>
             ? "this runner is draining"
             : !hasLease
             ? "this runner has not joined the cluster, or is cut off from it"
+            : stored.isUndoing()
+            ? "this runner is undoing an update"
             : placing.isReady()
             ? null
             : "shards are still moving or being copied to their standbys",

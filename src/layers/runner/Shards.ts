@@ -15,13 +15,16 @@ import { oversized } from "../../core/standby/CopySize.ts"
 import type { Membership } from "../../core/standby/Membership.ts"
 import { MoveTiming } from "../../core/standby/MoveTiming.ts"
 import { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { areOrderedBy } from "../../core/standby/RecordStream.ts"
 import { empty, locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { mayRun } from "../../core/updates/RulesId.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
-import { roomsMax } from "../../protocol/Event.ts"
+import { type EventOf, roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { Lock, Registry } from "../../protocol/Registry.ts"
 import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import type { Post } from "../cluster/Post.ts"
@@ -29,12 +32,14 @@ import { shardOf } from "../cluster/Ring.ts"
 import { Bundles } from "./Bundles.ts"
 import { HostedRoom, type RoomContext } from "./HostedRoom.ts"
 import { RoomLocks } from "./RoomLocks.ts"
+import * as RulesChange from "./RulesChange.ts"
 
 /** The most watch requests that wait for a newer registry. Gateways repeat those that are dropped. */
 const earlyMax = 4 * roomsMax
 
 export interface RunnerContext extends RoomContext {
   readonly group: string
+  readonly rules: RulesId
   /** A newer version whose rooms this runner takes back. */
   readonly undoVersion: number | undefined
   readonly post: Post
@@ -44,7 +49,7 @@ export interface RunnerContext extends RoomContext {
   readonly measure: Measure
   readonly isValid: (state: RoomState) => boolean
   /** The event with which this runner continues a room. */
-  readonly reigned: (state: RoomState, reign: ReignRef, cause: ReignCause) => Draft
+  readonly reigned: (state: RoomState, reign: ReignRef, cause: ReignCause) => Omit<EventOf<"reigned">, "seq">
   /** Whether an event must be in the journal before clients see it. */
   readonly waitsForJournal: boolean
   /** Called with each state when it becomes visible to clients, and the time since it was ordered. */
@@ -59,6 +64,8 @@ export interface RunnerContext extends RoomContext {
 export class Shards {
   readonly owned = new Map<number, OwnedShard>()
   readonly rooms = new Map<RoomId, HostedRoom>()
+  /** The rooms that came with a shard but that these rules cannot host, until they are in the journal. */
+  readonly unstored = new Map<RoomId, { readonly shard: OwnedShard; readonly state: RoomState }>()
   readonly moveTiming: MoveTiming
   readonly roomLocks = new RoomLocks()
   /** Once set, no more events are ordered. */
@@ -77,6 +84,8 @@ export class Shards {
   private readonly early = new Map<string, readonly [PeerId, ShardMessageOf<"watch">]>()
   /** For each shard, the latest epoch that began without a copy. Rooms from before it have come from the journal. */
   private readonly coldStarts = new Map<number, Epoch>()
+  /** The standbys and gateways whose code differs from this runner's. */
+  private readonly withOtherRules = new Set<PeerId>()
   private readonly toStandbys: Bundles<number>
   private readonly toGateways: Bundles<PeerId>
 
@@ -196,6 +205,14 @@ export class Shards {
     for (const shard of this.owned.values()) shard.copyAgain(number)
   }
 
+  unlinked(peer: PeerId): void {
+    this.withOtherRules.delete(peer)
+    for (const { audience, records } of this.rooms.values()) {
+      audience.watchers.delete(peer)
+      records.forget(peer)
+    }
+  }
+
   // ---------------------------------------------------------------- gateways
 
   watch(from: PeerId, message: ShardMessageOf<"watch">): void {
@@ -209,6 +226,8 @@ export class Shards {
       return this.context.post.send(from, { _tag: "absent", room })
     }
     if (hosted.reign.epoch !== epoch) return
+    this.noteRules(from, message.fingerprint)
+    if (head === null) hosted.records.forget(from)
     hosted.audience.watchers.set(from, head)
     if (head !== null) hosted.wasShown(head)
     this.changed.add(hosted.shard)
@@ -231,12 +250,12 @@ export class Shards {
   // ---------------------------------------------------------------- other runners
 
   copy(from: PeerId, { epoch, omitted = [], rooms, shard, step, to, turn }: ShardMessageOf<"copy">): void {
-    const { group, isValid, refused, reject } = this.context
+    const { group, isValid, refused, reject, rules } = this.context
     if (to !== this.self || !this.follows(from, shard, epoch)) return
     if (rooms.some(({ room }) => shardOf(group, room) !== shard)) return reject(from, "a room of another shard")
     const copy = { epoch, turn, step, rooms: new Map<RoomId, RoomState>(), omitted: new Set(omitted) }
     for (const state of rooms) {
-      if (isValid(state) && wear(state) <= wornMax) copy.rooms.set(state.room, state)
+      if ((!mayRun(rules, state) || isValid(state)) && wear(state) <= wornMax) copy.rooms.set(state.room, state)
       else {
         copy.omitted.add(state.room)
         refused(state)
@@ -248,14 +267,13 @@ export class Shards {
   }
 
   steps(from: PeerId, { bits, epochs, steps, to }: ShardMessageOf<"steps">): void {
-    const { game, group, measure, reject } = this.context
+    const { game, group, measure, reject, rules } = this.context
     if (to !== this.self) return
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
-    this.context.supervisor.applier.prepare(
-      read.logs,
-      (room) => this.copies.byShard.get(shardOf(group, room))?.rooms.get(room)
-    )
+    const stateOf = (room: RoomId) => this.copies.byShard.get(shardOf(group, room))?.rooms.get(room)
+    if (!areOrderedBy(rules, read.logs, stateOf)) return
+    this.context.supervisor.applier.prepare(read.logs, stateOf)
     for (const [at, log] of read.logs.entries()) {
       const shard = shardOf(group, log.room)
       if (!this.follows(from, shard, epochs[at]!)) continue
@@ -265,8 +283,16 @@ export class Shards {
     }
   }
 
-  held(from: PeerId, { by, shards }: ShardMessageOf<"held">): void {
+  record(from: PeerId, message: ShardMessageOf<"record">): void {
+    const shard = shardOf(this.context.group, message.room)
+    if (message.to !== this.self || !this.follows(from, shard, message.epoch)) return
+    this.copies.adopt(shard, message)
+    this.unconfirmed.add(shard)
+  }
+
+  held(from: PeerId, { by, fingerprint, shards }: ShardMessageOf<"held">): void {
     if (memberOf(this.registry, by)?.peerId !== from) return
+    if (this.noteRules(from, fingerprint)) this.relinked(from)
     const [nowMs, { waitsForJournal }] = [this.context.nowMs(), this.context]
     for (const [number, epoch, step, turn] of shards) {
       const shard = this.owned.get(number)
@@ -285,13 +311,25 @@ export class Shards {
     for (const shard of changed) this.replicate(shard, now)
     changed.clear()
     toStandbys.flush()
-    for (const { audience, reign: { epoch } } of shown) {
+    for (const { audience, records, reign: { epoch } } of shown) {
       audience.send((to, state, events) =>
-        events === null ? post.send(to, { _tag: "room", epoch, state }) : toGateways.add(to, epoch, events, state)
+        this.withOtherRules.has(to)
+          ? post.send(to, { _tag: "record", to: 0, room: state.room, epoch, step: 0, ...records.write(to, state) })
+          : events === null
+          ? post.send(to, { _tag: "room", epoch, state })
+          : toGateways.add(to, epoch, events, state)
       )
     }
     shown.clear()
     toGateways.flush()
+  }
+
+  /** Returns whether the peer has just turned out to have other rules, and so has ignored the events that it was sent. */
+  private noteRules(peer: PeerId, fingerprint: string | undefined): boolean {
+    const isKnown = this.withOtherRules.delete(peer)
+    if (fingerprint === undefined || (this.context.rules.fingerprint ?? fingerprint) === fingerprint) return false
+    this.withOtherRules.add(peer)
+    return !isKnown
   }
 
   private peerOf(number: number): PeerId {
@@ -308,6 +346,7 @@ export class Shards {
     const { lock: { epoch, turn }, rooms, shard, step } = held
     this.owned.delete(shard)
     this.changed.delete(held)
+    for (const [room, one] of this.unstored) if (one.shard === held) this.unstored.delete(room)
     for (const room of rooms.keys()) {
       const hosted = this.rooms.get(room)
       const shown = hosted?.audience.shown
@@ -323,14 +362,32 @@ export class Shards {
     const shard = new OwnedShard(number, lock, new Map())
     this.owned.set(number, shard)
     // Tick immediately: the old owner's last tick and this runner's next one may each be a whole period away.
-    this.tick(states.map((state) => {
-      const room = this.host(shard, state, [this.context.reigned(state, this.reignOf(shard), cause)])
+    this.tick(states.flatMap((state) => {
+      const room = this.inherit(shard, state)
+      if (room === null) return []
       const restored = state.lineage.findIndex(({ reign }) => reign.epoch >= (this.coldStarts.get(number) ?? Infinity))
       if (restored > 0) room.restoredAtSeq = state.lineage[restored]!.seq
-      room.audience.recall(this.copies.byShard.get(number)!.recent?.get(state.room) ?? [])
       return room
     }))
     if (states.length > 0) this.context.measure("takeovers", states.length, cause)
+  }
+
+  /** Continues a room from this runner's copy. Other rules cannot continue a sealed room, so they only store it. */
+  private inherit(shard: OwnedShard, state: RoomState): HostedRoom | null {
+    const [{ context }, { cause }, reign] = [this, shard.lock, this.reignOf(shard)]
+    const change = RulesChange.decide(context, state)
+    if (change === null) {
+      const room = this.host(shard, state, [context.reigned(state, reign, cause)])
+      room.audience.recall(this.copies.byShard.get(shard.shard)!.recent?.get(state.room) ?? [])
+      return room
+    }
+    const entry = state.sealed === undefined ? RulesChange.entryOf(context, change, reign, cause) : state
+    if (change._tag === "updated" && entry !== state) {
+      context.post.run(RulesChange.log(context, change))
+      return this.host(shard, entry, [])
+    }
+    this.unstored.set(state.room, { shard, state: entry })
+    return null
   }
 
   /**
@@ -338,7 +395,7 @@ export class Shards {
    * without knowing.
    */
   private confirm(nowMs: number): void {
-    const { copies, context: { group, membership, post }, unconfirmed } = this
+    const { copies, context: { group, membership, post, rules: { fingerprint } }, unconfirmed } = this
     if (unconfirmed.size === 0 || !membership.hasLease(nowMs)) return
     const byOwner = new Map<number, Array<readonly [number, Epoch, number, number]>>()
     for (const shard of unconfirmed) {
@@ -348,7 +405,9 @@ export class Shards {
       byOwner.get(lock.owner)!.push([shard, lock.epoch, copy.step, copy.turn])
     }
     unconfirmed.clear()
-    for (const [owner, shards] of byOwner) post.send(this.peerOf(owner), { _tag: "held", by: this.self, shards })
+    for (const [owner, shards] of byOwner) {
+      post.send(this.peerOf(owner), { _tag: "held", by: this.self, shards, ...(fingerprint && { fingerprint }) })
+    }
   }
 
   private readonly isKept = (state: RoomState): boolean => {
@@ -361,8 +420,13 @@ export class Shards {
     const { membership, post, released } = this.context
     const { lock: { epoch, turn }, rooms, shard } = owned
     owned.send(nowMs, (to, next) => {
-      if (next !== null) this.toStandbys.add(to, epoch, next.events, next.state, next.step)
+      if (next !== null && this.withOtherRules.has(this.peerOf(to))) {
+        const [peer, { state, step }] = [this.peerOf(to), next]
+        const record = this.rooms.get(state.room)!.records.write(peer, state)
+        post.send(peer, { _tag: "record", to, room: state.room, epoch, step, ...record })
+      } else if (next !== null) this.toStandbys.add(to, epoch, next.events, next.state, next.step)
       else if (post.health.get(this.peerOf(to)) === "up") {
+        for (const room of rooms.keys()) this.rooms.get(room)!.records.forget(this.peerOf(to))
         const omitted = oversized([...rooms.values()])
         for (const room of omitted) this.rooms.get(room)!.isOmitted = true
         post.send(this.peerOf(to), {

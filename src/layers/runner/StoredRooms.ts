@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { keepsTime } from "../../core/RoomTime.ts"
 import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
 import { isRetiring } from "../../core/standby/Registry.ts"
-import { migrate, migratesFrom } from "../../games/Migrate.ts"
+import { withRules } from "../../core/updates/RulesId.ts"
 import { ownRoomsMax } from "../../protocol/Listing.ts"
 import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
@@ -19,9 +19,11 @@ import * as Departures from "./Departures.ts"
 import * as ExpiredRows from "./ExpiredRows.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import * as Retention from "./Retention.ts"
+import * as RulesChange from "./RulesChange.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 import * as Sweeping from "./Sweeping.ts"
+import * as Transfers from "./Transfers.ts"
 import * as UndoneRows from "./UndoneRows.ts"
 import * as Versions from "./Versions.ts"
 import * as Waking from "./Waking.ts"
@@ -37,13 +39,14 @@ const problemOf = ({ game, undoVersion }: RunnerContext, { hasRooms }: Storing):
     : null
 
 const answering = (
-  { game }: RunnerContext,
+  context: RunnerContext,
   shards: Shards,
   storing: Storing,
   wake: Waking.Wake,
   departures: Departures.Departures,
   keepUndone: UndoneRooms.Keep
 ): Answering => {
+  const { game, rules } = context
   const take = ({ room }: RoomCallOf<"take">): Effect.Effect<RoomAnswer> =>
     Effect.match(wake(room), {
       onSuccess: () => ({ _tag: "done" }),
@@ -52,8 +55,8 @@ const answering = (
     })
 
   const offer = ({ state, version }: RoomCallOf<"offer">): RoomAnswer => {
-    const result = migrate(game, version, state)
-    return typeof result === "string" ? { _tag: "refused", detail: result } : { _tag: "done" }
+    const change = RulesChange.decide(context, withRules(state, version))
+    return change?._tag === "stranded" ? { _tag: "refused", detail: change.problem } : { _tag: "done" }
   }
 
   /** Without a lifetime, only rooms in memory have seats. */
@@ -72,24 +75,34 @@ const answering = (
       ? keepUndone(call)
       : call._tag === "give"
       ? departures.give(call, from)
-      : !migratesFrom(game, call.version)
+      : call.version < rules.oldest || call.version > rules.version
       ? Effect.succeed({ _tag: "none" })
       : call._tag === "take"
       ? take(call)
       : Effect.sync(() => offer(call))
 }
 
+const storeUnhosted = ({ roomLocks, unstored }: Shards, { put }: Transfers.Transfers): Effect.Effect<void> =>
+  Effect.gen(function*() {
+    for (const [room, one] of unstored) {
+      const isStored = yield* Effect.isSuccess(roomLocks.hold(room, put(one.shard, undefined, one.state)))
+      if (isStored && unstored.get(room) === one) unstored.delete(room)
+    }
+  })
+
 export const start = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, storing: Storing, index: OutboxIndex | null) {
     const detail = problemOf(context, storing)
     if (detail !== null) return yield* Effect.die(new ClusterStorageError({ reason: "refused", detail }))
-    const { game, group, undoVersion } = context
+    const { game, group } = context
     const versions = yield* Versions.make(context, storing)
-    const arrivals = yield* Arrivals.make(context, storing, versions, index)
-    const expired = ExpiredRows.make(context, shards, storing, index)
-    const wake = yield* Waking.make(context, shards, storing, arrivals, expired)
+    const transfers = Transfers.make(context, shards, storing, { index, versions })
+    const fetch = yield* Arrivals.make(context, shards, versions, transfers)
+    yield* organ("rooms that cannot be hosted", paced(sendEveryMs, idleMs, storeUnhosted(shards, transfers)))
+    const expired = ExpiredRows.make(context, shards, storing, transfers)
+    const wake = yield* Waking.make(context, shards, storing, { expired, fetch, transfers })
     yield* Retention.start(context, shards, { expired, versions, wake })
-    const sweeping = yield* Sweeping.make(context, shards, storing, versions, arrivals)
+    const sweeping = yield* Sweeping.make(context, shards, storing, { fetch, transfers, versions })
     yield* organ("room sweep", paced(Sweeping.everyMs, Sweeping.everyMs, sweeping.look))
     const departures = yield* Departures.make(context, shards, storing, { index, versions, wake })
     const keepUndone = UndoneRows.make(context, shards, storing)
@@ -105,7 +118,7 @@ export const start = Effect.fnUntraced(
         )
       )
     }
-    if (keepsTime(game) || (game.migrations ?? undoVersion) !== undefined) {
+    if (keepsTime(game) || index !== null) {
       yield* organ(
         "room alarms",
         paced(Alarms.everyMs, Alarms.everyMs, Alarms.make(context, shards, storing, { index, versions, wake }))
@@ -121,7 +134,8 @@ export const start = Effect.fnUntraced(
     )
     return {
       wake,
-      isDone: (): boolean => departures.isDone() && sweeping.isDone(),
+      isDone: (): boolean => departures.isDone() && sweeping.isDone() && shards.unstored.size === 0,
+      isUndoing: sweeping.isUndoing,
       answer: answering(context, shards, storing, wake, departures, keepUndone)
     }
   }

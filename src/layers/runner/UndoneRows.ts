@@ -6,14 +6,17 @@ import { Effect } from "effect"
 import * as Losses from "../../core/replica/Losses.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { digest } from "../../core/SeatTokens.ts"
+import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import type { JournalRow } from "../../protocol/Registry.ts"
 import type { RoomAnswer } from "../../protocol/RoomCalls.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import { later } from "../cluster/RoomCalling.ts"
 import type { Keep } from "../cluster/UndoneRooms.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
-import { reservedName, restore } from "./RoomJournal.ts"
+import * as Namesakes from "./Namesakes.ts"
+import { reservedName } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
@@ -22,18 +25,20 @@ const done: RoomAnswer = { _tag: "done" }
 const nameOf = ({ reign, room, seed }: RoomState): RoomId =>
   reservedName(`un-${digest(`${room} ${seed} ${reign.epoch}`).slice(0, 28)}`)
 
-export const make = ({ game, group }: RunnerContext, shards: Shards, storing: Storing): Keep => {
+export const undoneRow = ({ lock: { epoch }, shard }: OwnedShard, state: RoomState): JournalRow => (
+  { room: nameOf(state), shard, epoch, seq: state.seq, isSnapshot: true, bytes: encodeBody(state, "msgpack") }
+)
+
+export const make = (context: RunnerContext, shards: Shards, storing: Storing): Keep => {
+  const { group } = context
   const keep = Effect.fnUntraced(function*(state: RoomState) {
     const [{ room, seq }, name] = [state, nameOf(state)]
     const [rows, copies] = [yield* storing.journal(group, room), yield* storing.journal(group, name)]
     const owned = shards.owned.get(shardOf(group, room))
     if (rows === null || copies === null || owned === undefined) return later
-    const stored = restore(game, rows)
-    const present = shards.rooms.get(room)?.state ?? (stored._tag === "ready" ? stored.state : undefined)
+    const present = shards.rooms.get(room)?.state ?? Namesakes.read(context, group, rows)?.state ?? undefined
     if (Losses.outlives(present, state) || copies.some((copy) => copy.seq >= seq)) return done
-    const { lock: { epoch }, shard } = owned
-    const row = { room: name, shard, epoch, seq, isSnapshot: true, bytes: encodeBody(state, "msgpack") }
-    if ((yield* storing.append(group, [row])) !== true) return later
+    if ((yield* storing.append(group, [undoneRow(owned, state)])) !== true) return later
     return yield* Effect.as(Effect.annotateLogs(Effect.logWarning(undoneMessage), { room, row: name }), done)
   })
   return ({ state }) => shards.roomLocks.hold(nameOf(state), keep(state))

@@ -1,40 +1,68 @@
-/** What a runner knows about the other versions of its game: which have runners, and which have stored rooms. */
+/** What a runner knows about the other groups of its game: which have runners, and which have stored rooms. */
 import { Effect } from "effect"
-import { locksOf, memberOf } from "../../core/standby/Registry.ts"
-import { migratesFrom } from "../../games/Migrate.ts"
+import { isRetiring, locksOf, memberOf } from "../../core/standby/Registry.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { Registry } from "../../protocol/Registry.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { membersOf, shardOf, versionOf } from "../cluster/Ring.ts"
 import type { RunnerContext } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
-const newestFirst = (groups: Iterable<string>): ReadonlyArray<string> =>
-  [...new Set(groups)].sort((a, b) => versionOf(b) - versionOf(a))
+/** Positive if rooms move from `b` to `a` while both have runners. Within a version, they go to the later deploy. */
+const compare = (registry: Registry, a: string, b: string): number => {
+  const joinedAt = (group: string): number => membersOf(registry, group)[0]?.number ?? 0
+  return versionOf(a) - versionOf(b) || Number(isRetiring(registry, b)) - Number(isRetiring(registry, a))
+    || joinedAt(a) - joinedAt(b)
+}
 
 export type Versions = Effect.Effect.Success<ReturnType<typeof make>>
 
-export const make = Effect.fnUntraced(function*({ game, undoVersion }: RunnerContext, storing: Storing) {
+export const make = Effect.fnUntraced(function*(context: RunnerContext, storing: Storing) {
+  const { game, group: own, membership, rules, undoVersion = 0 } = context
   const known = yield* KnownRegistry
   /** A group gains stored rooms only while it has runners, so they are read again whenever one has joined or left. */
   let stored = { members: "", groups: [] as ReadonlyArray<string> }
-  const membersNow = (): string => `${known.now.joined} ${known.now.members.length}`
+
+  /** An undo begins when the version's last runner has gone. If that version joins again later, it is a new deploy. */
+  let undo: "waiting" | "begun" | "over" = undoVersion > 0 ? "waiting" : "over"
+  const isWithdrawn = (version: number): boolean => undo !== "over" && version > game.version && version <= undoVersion
+  const followUndo = ({ members }: Registry): void => {
+    const isRunning = members.some(({ group }) => isWithdrawn(versionOf(group)))
+    if (undo === "begun" && isRunning) undo = "over"
+    if (undo === "waiting" && !isRunning && membership.me !== undefined) undo = "begun"
+  }
+  known.watch(followUndo)
+  followUndo(known.now)
+
+  const isRunning = (group: string): boolean => membersOf(known.now, group).length > 0
+  const isNewer = (group: string): boolean => compare(known.now, group, own) > 0
+
+  const others = Effect.gen(function*() {
+    if (!storing.hasRooms) return []
+    const { joined, members: running } = known.now
+    const members = `${joined} ${running.length}`
+    const groups = stored.members === members ? stored.groups : yield* storing.rooms("journal", (all) => all.groups)
+    if (groups === null) return null
+    stored = { members, groups }
+    return [...new Set([...groups, ...running.map(({ group }) => group)])]
+      .filter((group) => group !== own && versionOf(group) >= rules.oldest).sort()
+  })
 
   return {
-    /** The groups whose rooms this runner takes over, newest first. Null if the storage does not answer. */
-    sources: Effect.gen(function*() {
-      if (game.migrations === undefined && undoVersion === undefined) return []
-      const members = membersNow()
-      const groups = stored.members === members ? stored.groups : yield* storing.rooms("journal", (all) => all.groups)
-      if (groups === null) return null
-      stored = { members, groups }
-      return newestFirst([...groups, ...known.now.members.map(({ group }) => group)])
-        .filter((group) => migratesFrom(game, versionOf(group)) || versionOf(group) === undoVersion)
-    }),
-    isRunning: (group: string): boolean => membersOf(known.now, group).length > 0,
+    /** The groups that may hold rooms of related rules. Null if the storage does not answer. */
+    others,
+    /** Those of them whose rooms need no undo to come here. */
+    sources: Effect.map(others, (all) => (all ?? []).filter((group) => versionOf(group) <= game.version)),
+    isRunning,
+    isNewer,
+    isWithdrawn,
+    undo: () => undo,
+    mayUndo: (version: number): boolean => undo === "begun" && isWithdrawn(version),
     /** The newest group above this one that has a runner which is not draining. */
     successor: (): string | undefined =>
-      newestFirst(known.now.members.flatMap(({ group, isDraining }) => isDraining ? [] : group))
-        .find((group) => versionOf(group) > game.version && versionOf(group) !== undoVersion),
+      known.now.members.flatMap(({ group, isDraining }) => isDraining ? [] : group)
+        .sort((a, b) => compare(known.now, b, a))
+        .find((group) => isNewer(group) && !isWithdrawn(versionOf(group))),
     ownerOf: (group: string, room: RoomId): PeerId | undefined =>
       memberOf(known.now, locksOf(known.now, group)[shardOf(group, room)]?.owner ?? 0)?.peerId
   }

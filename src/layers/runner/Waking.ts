@@ -1,6 +1,6 @@
 /** Brings a room into memory on its owner: from this group's journal, from another version, or newly opened. */
 import { Effect } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
+import type { RoomState } from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { keepsTime } from "../../core/RoomTime.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
@@ -8,21 +8,23 @@ import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycl
 import { opening, type Seeds } from "../../core/sequencer/Opening.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { isRetiring } from "../../core/standby/Registry.ts"
-import { type Head, roomsMax } from "../../protocol/Event.ts"
-import type { RoomId, Seq } from "../../protocol/Ids.ts"
+import type { Head } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
-import { shardOf, versionOf } from "../cluster/Ring.ts"
-import { away, failedOpening, unloadable } from "../cluster/RoomEntity.ts"
+import { shardOf } from "../cluster/Ring.ts"
+import { away, failedOpening } from "../cluster/RoomEntity.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
-import { type Arrivals, outdated } from "./Arrivals.ts"
+import { type Fetch, outdated } from "./Arrivals.ts"
 import type { ExpiredRows } from "./ExpiredRows.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
-import { hasMoved, restore, wholeState } from "./RoomJournal.ts"
+import type { Namesake } from "./Namesakes.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import { answered, type Transfers } from "./Transfers.ts"
 
 const refusals = {
   "no-room": "The room does not exist, or the game does not accept these options.",
@@ -45,52 +47,41 @@ export type Wake = (
   purpose?: Demand | "close"
 ) => Effect.Effect<HostedRoom, PlacementError>
 
+interface Parts {
+  readonly expired: ExpiredRows
+  readonly fetch: Fetch
+  readonly transfers: Transfers
+}
+
+type End = Pick<Head, "seed" | "seq" | "why">
+
+const opened = (
+  { game, supervisor }: RunnerContext,
+  { end, reign, room }: { readonly end: End | null; readonly reign: ReignRef; readonly room: RoomId },
+  seeds: Seeds,
+  given: RoomOptions | null
+): Effect.Effect<RoomState, PlacementError> => {
+  const options = game.match && Boundary.options(game, given ?? game.match.defaults)
+  if (options === null) return refuse("no-room")
+  const drafts = [opening(room, seeds, options, null, end ?? undefined)]
+  const { isUndecided, state } = supervisor.judge([{ room, state: null, end, drafts, reign }])[0]!
+  return state !== null ? Effect.succeed(state) : isUndecided ? away : failedOpening
+}
+
 export const make = Effect.fnUntraced(
-  function*(context: RunnerContext, shards: Shards, storing: Storing, arrivals: Arrivals, expired: ExpiredRows) {
-    const { game, group, measure, nowMs, supervisor } = context
+  function*(context: RunnerContext, shards: Shards, storing: Storing, { expired, fetch, transfers }: Parts) {
+    const { game, group, measure, nowMs } = context
     const [known, capacity] = yield* Effect.all([KnownRegistry, Capacity])
     const services = yield* Effect.context<Effect.Effect.Context<ReturnType<typeof freshSeeds>>>()
+    /** The new rooms that have a slot, and are waiting for the storage. */
+    const claiming = new Set<RoomId>()
 
-    const isNewest = (): boolean => known.now.members.every((one) => versionOf(one.group) <= game.version)
-    const warnOfMove = yield* Effect.once(
-      Effect.logWarning(
-        "Rooms have moved to a newer version of the game. Start it, or take them back with --undo-version."
-      )
-    )
-
-    const logged = new Map<RoomId, string>()
-    const block = Effect.fnUntraced(function*(room: RoomId, reason: string) {
-      if (logged.get(room) !== reason) {
-        setBounded(logged, room, reason, roomsMax)
-        measure("unmigrated", 1)
-        const remedy = "Deploy the rules that saved it, or a new version that migrates it. " +
-          `To discard the match, send DELETE /api/rooms/${room} to a gateway.`
-        yield* Effect.annotateLogs(Effect.logError("cannot load a stored room"), { room, reason, remedy })
-      }
-      return yield* unloadable
-    })
-
-    const begin = (
-      shard: OwnedShard,
-      room: RoomId,
-      seeds: Seeds,
-      given: RoomOptions | null,
-      before: Pick<Head, "seed" | "seq" | "why"> | null
-    ): Effect.Effect<HostedRoom, PlacementError> => {
-      const options = game.match && Boundary.options(game, given ?? game.match.defaults)
-      if (isRetiring(known.now, group)) return refuse("version")
-      if (options === null) return refuse("no-room")
-      const drafts = [opening(room, seeds, options, null, before ?? undefined)]
-      const { isUndecided, state } = supervisor.judge([{
-        room,
-        state: null,
-        end: before,
-        drafts,
-        reign: shards.reignOf(shard)
-      }])[0]!
-      if (state === null) return isUndecided ? away : failedOpening
-      measure("placements", 1, "opened")
-      return Effect.succeed(shards.host(shard, state, []))
+    /** Ask again after every wait. */
+    const admit = (shard: OwnedShard, room: RoomId, demand: Demand): Effect.Effect<void, PlacementError> => {
+      if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return away
+      const isFree = claiming.has(room) ||
+        hasSlot(shards.rooms.size + claiming.size, () => suspendedIn(shards.states()), capacity.rooms, demand)
+      return isFree ? Effect.void : refuse("too-many-rooms")
     }
 
     const load = Effect.fnUntraced(
@@ -99,48 +90,43 @@ export const make = Effect.fnUntraced(
         // An ended room is unloaded as soon as its last event is in the journal.
         if (hosted?.state.sealed !== undefined) return yield* outdated
         if (hosted !== undefined) return hosted.state.ended ? yield* away : hosted
-        if (shard === undefined) return yield* away
-        /** Ask again after every wait. */
-        const mayHost = (): boolean => shards.owned.get(shard.shard) === shard && shards.mayOrder(shard, nowMs())
-        const seeds = yield* freshSeeds(game)
-        const rows = yield* storing.journal(group, room)
-        if (rows === null || !mayHost()) return yield* away
-        const isFree = hasSlot(
-          shards.rooms.size,
-          () => suspendedIn(shards.states()),
-          capacity.rooms,
-          purpose === "close" ? "due" : purpose
-        )
-        if (!isFree) return yield* refuse("too-many-rooms")
-        const [stored, isMoved] = [restore(game, rows), hasMoved(rows)]
-        if (stored._tag === "blocked" && !isMoved) {
-          // A sealed room belongs to the version that it is moving to.
-          return yield* purpose === "close" && wholeState(rows)?.sealed === undefined
-            ? begin(shard, room, seeds, null, { seq: rows.at(-1)!.seq as Seq })
-            : block(room, stored.reason)
+        if (shard === undefined || shards.unstored.has(room)) return yield* away
+        const admitted = Effect.suspend(() => admit(shard, room, purpose === "close" ? "due" : purpose))
+        const resume = (state: RoomState, cause?: "migrated" | "woken") =>
+          Effect.map(admitted, () => shards.resume(shard, state, cause))
+
+        /** The room is stored before it is hosted, and then has to be the only one of its name. */
+        const open = Effect.fnUntraced(function*(replaced: Namesake | undefined, end: End | null) {
+          yield* isRetiring(known.now, group) ? refuse("version") : admitted
+          claiming.add(room)
+          const place = { room, end, reign: shards.reignOf(shard) }
+          const state = yield* opened(context, place, yield* freshSeeds(game), options ?? null)
+          yield* transfers.put(shard, replaced, state)
+          const winner = yield* fetch(shard, room)
+          if (winner._tag !== "ready") return yield* away
+          if (winner.state.seed !== state.seed || winner.state.seq !== state.seq) return yield* resume(winner.state)
+          yield* admitted
+          measure("placements", 1, "opened")
+          return shards.host(shard, state, [])
+        }, Effect.ensuring(Effect.sync(() => claiming.delete(room))))
+
+        yield* admitted
+        const found = yield* fetch(shard, room)
+        if (found._tag === "blocked") {
+          return yield* purpose === "close" ? open(found.room, { seq: found.room.last.seq }) : found.error
         }
-        const own = stored._tag === "ready" ? stored.state : null
-        const isHere = own !== null && !own.ended && !isMoved
-        const recover = Effect.filterOrFail(expired.recover(shard, room, own), mayHost, () => away)
-        const followsExpiry = isHere && own.sealed === undefined && own.predecessor?.why === "expired"
-        if (followsExpiry) return shards.resume(shard, (yield* recover) ?? own)
-        if (isHere && own.sealed === undefined) return shards.resume(shard, own)
-        const arrived = yield* isHere
-          ? arrivals.reclaim(shard, rows, own)
-          : arrivals.fetch(shard, room, rows)
-        if (arrived !== null) {
-          return mayHost()
-            ? shards.resume(shard, arrived, isHere ? undefined : "migrated")
-            : yield* away
+        if (found._tag === "ready") {
+          const followsExpiry = found.state.predecessor?.why === "expired"
+          const recovered = followsExpiry ? yield* expired.recover(shard, room, found.state) : null
+          return yield* resume(recovered ?? found.state, found.cause)
         }
-        if (isMoved) return yield* Effect.zipRight(isNewest() ? warnOfMove : Effect.void, outdated)
-        const mayHaveExpired = keepsTime(game) || (own?.why ?? own?.predecessor?.why) === "expired"
-        const recovered = mayHaveExpired ? yield* recover : null
-        if (recovered !== null) return shards.resume(shard, recovered)
+        const { end, own } = found
+        const mayHaveExpired = keepsTime(game) || (end?.why ?? end?.predecessor?.why) === "expired"
+        const recovered = mayHaveExpired ? yield* expired.recover(shard, room, end, own) : null
+        if (recovered !== null) return yield* resume(recovered)
         if (options === undefined) return yield* refuse("no-room")
-        const isFull = keepsTime(game) && (yield* storing.rooms("journal", (all) => all.isFull))
-        if (isFull === null || !mayHost()) return yield* away
-        return yield* isFull ? storageFull : begin(shard, room, seeds, options, own && headOf(own))
+        const isFull = keepsTime(game) && (yield* answered(storing.rooms("journal", (all) => all.isFull)))
+        return yield* isFull ? storageFull : open(own, end && headOf(end))
       }
     )
 

@@ -1,0 +1,40 @@
+/** One end of the state records that an owner sends to peers whose rules differ. Each record builds on the one before. */
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { LogEvents } from "../../protocol/Replication.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
+import type { RoomState } from "../Room.ts"
+import { isSame } from "../updates/RulesId.ts"
+import { applyRecord, decodeState, encodeState, recordOf, type StateRecord } from "../updates/StateRecords.ts"
+
+/** Whether a standby or gateway with these rules may apply the events. Otherwise it needs records. */
+export const areOrderedBy = (
+  own: RulesId,
+  logs: ReadonlyArray<LogEvents>,
+  stateOf: (room: RoomId) => RoomState | null | undefined
+): boolean =>
+  logs.every(({ events, room }) =>
+    isSame(own, stateOf(room)?.rules ?? own)
+    && events.every((event) => event._tag !== "reigned" || isSame(own, event.rules ?? own))
+  )
+
+export class RecordStream<Key> {
+  private readonly bases = new Map<Key, Uint8Array>()
+
+  write(key: Key, state: RoomState): StateRecord {
+    const [base, encoded] = [this.bases.get(key), encodeState(state)]
+    this.bases.set(key, encoded)
+    return recordOf(base, encoded)
+  }
+
+  /** Null if a record before this one is missing. */
+  read(key: Key, record: StateRecord): RoomState | null {
+    const encoded = applyRecord(this.bases.get(key), record)
+    if (encoded !== null) this.bases.set(key, new Uint8Array(encoded))
+    return encoded && decodeState(encoded)
+  }
+
+  /** Makes the next record a whole state. */
+  forget(key: Key): void {
+    this.bases.delete(key)
+  }
+}

@@ -1,0 +1,33 @@
+/** Turns a room that other rules have run into the entry with which this runner continues it. */
+import { Effect } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import { describe } from "../../core/updates/RulesId.ts"
+import * as Change from "../../games/Change.ts"
+import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
+import type { RunnerContext } from "./Shards.ts"
+
+/** Null if the room needs no change. */
+export const decide = (
+  { game, rules, wallMs }: RunnerContext,
+  state: RoomState,
+  mayUndo: (version: number) => boolean = () => false
+): Change.Change | null => Change.decide(game, state, { rules, atMs: wallMs(), mayUndo })
+
+/** A room can return to a shard within the epoch in which it left. A lineage names each epoch once, so it forgets that stay. */
+export const entryOf = (
+  context: RunnerContext,
+  change: Change.Change,
+  reign: ReignRef,
+  cause: ReignCause
+): RoomState => {
+  const { state } = change
+  const lineage = state.lineage.slice(state.lineage.findLastIndex((entry) => equals(entry.reign, reign)) + 1)
+  return Change.entryOf({ ...change, state: { ...state, lineage } }, context.reigned(state, reign, cause))
+}
+
+export const log = ({ rules }: RunnerContext, { _tag, from, old: { room, seq } }: Change.Change): Effect.Effect<void> =>
+  _tag !== "updated"
+    ? Effect.void
+    : from.version < rules.version
+    ? Effect.annotateLogs(Effect.logInfo("room migrated"), { room, from: from.version, to: rules.version, seq })
+    : Effect.annotateLogs(Effect.logInfo("room updated"), { room, from: describe(from), to: describe(rules), seq })

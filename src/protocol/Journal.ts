@@ -4,9 +4,13 @@ import { Event, Head, LineageEntry, RoomSnapshot } from "./Event.ts"
 import { Count, Name, Profile, RoomId, roomText, SeatId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
+import { bytesUpTo } from "./PlainData.ts"
+import { RulesId } from "./RulesId.ts"
 
 /** Increased with every change that older releases cannot read. */
 export const formatVersion = 1
+/** The write-ahead log has had its own format since it got state records. */
+export const logFormatVersion = 2
 
 /** The first record of every file. Its layout stays the same in all future formats. */
 export const Header = Schema.TaggedStruct("header", {
@@ -14,7 +18,10 @@ export const Header = Schema.TaggedStruct("header", {
   game: Name,
   version: Count,
   /** The hash of the codec that encodes the events. */
-  codec: Count
+  codec: Count,
+  /** In a write-ahead log: the rules of the node that wrote it, and any higher version that has run on this storage. */
+  rules: optional(RulesId),
+  highestVersion: optional(Count)
 })
 export type Header = typeof Header.Type
 
@@ -67,11 +74,14 @@ export const PlainRecord = Schema.Union(
   Schema.TaggedStruct("end", { head: Head }),
   /**
    * The preceding records supersede all older files of the write-ahead log. With `onlyTicksFollow`, the file has no
-   * other event from here to its next checkpoint or its end.
+   * other event from here to its next checkpoint or its end. Only the tabs of release 0.4.0 set it.
    */
   Schema.TaggedStruct("checkpoint", { onlyTicksFollow: optional(Schema.Literal(true)) })
 )
 export type PlainRecord = typeof PlainRecord.Type
+
+/** A state record in a write-ahead log (see `core/updates/StateRecords`). Its frame limits its size. */
+export const StoredState = Schema.Struct({ room: RoomId, bytes: bytesUpTo(2 ** 24), sum: optional(Count) })
 
 /** One room's history in a journal. `id` is the room's name and seed, such as `main-3fa1c2d0`. */
 export const Recording = Schema.Struct({

@@ -3,11 +3,9 @@
  * A journal never delays a tick or stops its node. The default journal stores nothing.
  */
 import { Context, Effect, Schema } from "effect"
-import type { Unmigrated } from "../core/journal/Carrying.ts"
 import type { Segment } from "../core/journal/Segment.ts"
 import type { Held } from "../core/journal/WriteAhead.ts"
 import type { RoomState } from "../core/Room.ts"
-import type { RecentPeer } from "../core/sync/RecentPeers.ts"
 import type { Event, Head } from "../protocol/Event.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Recording, Trouble } from "../protocol/Journal.ts"
@@ -16,29 +14,30 @@ import { Told } from "./Told.ts"
 /** `disk`: a disk operation failed. `format`: the journal was written in another release's format. */
 export class JournalError extends Told<JournalError>()("JournalError", { reason: Schema.Literal("disk", "format") }) {}
 
+interface Unmigrated {
+  readonly old: RoomState
+  readonly problem?: string
+  readonly events: ReadonlyArray<Event> | null
+}
+
 export interface JournalService {
   /**
    * The journal's contents at start-up. `isWhole` is true if nothing that it had confirmed as stored is known to be
-   * missing. If the node last ran an older version that the game migrates from, `before` has that version's rooms,
-   * including those that could not be migrated.
+   * missing. Each room names its rules. Those of other rules are neither converted nor validated.
    */
   readonly found: Held & {
     readonly isWhole: boolean
     /** The highest related version that has run on this storage, if that is above the running one. @internal */
     readonly highestVersion?: number
+    /** @deprecated Never set, because the host migrates the rooms. */
     readonly before?: ReadonlyArray<RoomState>
+    /** @deprecated Never set. These rooms are in `rooms`. */
     readonly unmigrated?: ReadonlyArray<Unmigrated>
-    /** Set if a node with peers has returned to the log from before an update, and has not played since. @internal */
-    readonly isUndo?: true
-    /** @internal */
-    readonly peers?: ReadonlyArray<RecentPeer>
     /** The rooms that exist, but cannot be loaded. @internal */
     readonly blocked?: ReadonlyArray<Head>
   }
   /** Durably stores the head that `current` returns for a blocked room, or that the room is no longer blocked. @internal */
   readonly keepBlocked?: (room: RoomId, current: () => Head | undefined) => Effect.Effect<void>
-  /** Sets the peers that the journal stores when it closes, and that the next start finds. @internal */
-  readonly keepPeers?: (peers: ReadonlyArray<RecentPeer>) => void
   /**
    * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the
    * earlier state. Never blocks: once 4,800 of a room's events are queued for the disk, a snapshot replaces them, which

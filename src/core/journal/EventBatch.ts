@@ -13,6 +13,10 @@ export class EventBatch {
   readonly hashes: Array<number> = []
   /** Whether the history that ends with this batch was replaced by another one. */
   isUndone = false
+  /** Whether it may only be written together with a record of `to`. */
+  needsRecord = false
+  /** False if the states between `from` and `to` are unknown, so that `hashes` is incomplete. */
+  hasHashes = true
   /** An upper bound on the size of the events in bytes. */
   weight = 0
   /**
@@ -27,6 +31,14 @@ export class EventBatch {
     this.to = from
   }
 
+  /** The stored events between two state records. */
+  static between(from: RoomState, events: ReadonlyArray<Event>, to: RoomState): EventBatch {
+    const batch = new EventBatch(from, false)
+    batch.hasHashes = false
+    for (const event of events) batch.push(event, to)
+    return batch
+  }
+
   get length(): number {
     return this.to.seq - this.from.seq
   }
@@ -34,6 +46,11 @@ export class EventBatch {
   /** Whether only the clock has advanced. */
   get isIdle(): boolean {
     return this.busy.length === 0 && this.to.game === this.from.game
+  }
+
+  /** Whether it is only a snapshot, which the next one makes unnecessary. */
+  get isReplaceable(): boolean {
+    return this.length === 0 && !this.isUndone && !this.to.ended
   }
 
   get events(): ReadonlyArray<Event> {
@@ -50,7 +67,7 @@ export class EventBatch {
   }
 
   push(event: Event, state: RoomState): void {
-    if (event.seq % hashEvery === 0) this.hashes.push(hashOf(state))
+    if (event.seq % hashEvery === 0 && this.hasHashes) this.hashes.push(hashOf(state))
     if (!isIdle(event)) {
       this.busy.push(event)
       this.weight += weightOfEvent(event)
@@ -63,6 +80,7 @@ export class EventBatch {
     if (next.isNew || !this.takes(next.length, next.weight)) return false
     for (const event of next.busy) this.busy.push(event)
     for (const hash of next.hashes) this.hashes.push(hash)
+    this.hasHashes &&= next.hasHashes
     this.to = next.to
     this.weight += next.weight
     this.isUndone = next.isUndone

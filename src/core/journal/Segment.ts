@@ -18,7 +18,7 @@ export interface Segment {
   /** The clock and the state hash after the last event. */
   readonly clock: Clock
   readonly hash: number
-  /** The state hash after every `hashEvery`th event. Empty for an idle segment. */
+  /** The state hash after every `hashEvery`th event. Empty for an idle segment, and for one that was read from the log. */
   readonly hashes: ReadonlyArray<number>
   /** `printOf` after each event in an exported replay; otherwise empty. */
   readonly prints: Uint8Array
@@ -38,7 +38,7 @@ export const of = (game: RecordedGame, batch: EventBatch, standsAlone: boolean):
     last: to.seq,
     clock: to.clock,
     hash: hashOf(to),
-    hashes: isIdle ? [] : batch.hashes,
+    hashes: isIdle || !batch.hasHashes ? [] : batch.hashes,
     prints: new Uint8Array(0),
     bits: out.taken()
   }
@@ -85,20 +85,30 @@ export const read = (from: BitReader): Segment => {
   }
 }
 
-/** Whether the second segment starts from the first one's final state. */
+/**
+ * If this state can be the entry of a change of rules, which begins an epoch: the last event of the history that it
+ * continues. Otherwise null.
+ */
+export const entryAfter = ({ lineage, seq, unsealedAt }: RoomState): number | null =>
+  lineage.at(-1)!.seq === seq || unsealedAt === seq ? lineage.at(-1)!.seq - 1 : null
+
+/** Whether the second segment starts from the first one's final state, or from an entry that has left it as it was. */
 export const continues = (before: Segment, { first, from }: Segment): boolean =>
-  first === before.last + 1 && (from === null || hashOf(from) === before.hash)
+  (first === before.last + 1 || (from !== null && entryAfter(from) !== null)) &&
+  (from === null || hashOf(from) === before.hash)
 
 /**
  * Joins segments, given in the order they were written, into one history. For example, a node has events 1 to 600 and
  * 601 to 1,200, and then adopts a snapshot at event 900 from the other side of a partition: the second segment is
  * dropped.
  */
-export const joined = (segments: Iterable<Segment>): ReadonlyArray<Segment> => {
-  const all: Array<Segment> = []
+export const joined = <S extends Segment>(segments: Iterable<S>): ReadonlyArray<S> => {
+  const all: Array<S> = []
   for (const segment of segments) {
     const { first, from } = segment
-    if (from !== null) all.length = 1 + all.findLastIndex(({ clock, last }) => last < first && clock <= from.clock)
+    // An undo returns to an earlier state, but takes a later position.
+    const end = from?.unsealedAt === first - 1 ? entryAfter(from)! : first - 1
+    if (from !== null) all.length = 1 + all.findLastIndex(({ clock, last }) => last <= end && clock <= from.clock)
     if (from !== null || all.at(-1)?.last === first - 1) all.push(segment)
   }
   return all

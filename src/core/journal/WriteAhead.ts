@@ -6,15 +6,13 @@
 import { type Event, type Head, roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { setBounded } from "../BoundedMap.ts"
-import type { Run } from "../codec/Logs.ts"
-import { eventsWeightMax } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
+import { needsRecord, recordLagMaxMs } from "../updates/StateRecords.ts"
 import { isWornOut } from "../Wear.ts"
 import { needsSync } from "./Durability.ts"
 import { EventBatch } from "./EventBatch.ts"
-import { Reapplying } from "./Reapplying.ts"
-import type { RecordedGame } from "./Recorded.ts"
+import { PendingWrite } from "./PendingWrite.ts"
 import type { Record } from "./Records.ts"
 
 type Changes = Map<RoomId, Array<EventBatch | Head>>
@@ -25,6 +23,8 @@ type Changes = Map<RoomId, Array<EventBatch | Head>>
  */
 const waitingMax = 4
 const unarchivedMax = 64
+/** Leaves time for the write. */
+const recordAfterMs = recordLagMaxMs - 100
 
 /** All rooms at one point of the log. */
 export interface Held {
@@ -33,7 +33,7 @@ export interface Held {
 }
 
 /** Ends come first, because a room may have the name of one that has ended. */
-export const recordsOf = ({ ends, rooms }: Held): ReadonlyArray<Record> => [
+const recordsOf = ({ ends, rooms }: Held): ReadonlyArray<Record> => [
   ...ends.map((head): Record => ({ _tag: "end", head })),
   ...rooms.map((state): Record => ({ _tag: "snapshot", state }))
 ]
@@ -52,11 +52,12 @@ export class WriteAhead {
   /** Rooms that leave the log once their waiting changes have been taken. */
   private readonly released = new Set<RoomId>()
   private unarchived = new Map<RoomId, Array<EventBatch>>()
-  private readonly reapplying = new Reapplying()
+  /** The rooms whose taken events are ahead of their last state record, the longest first. */
+  private readonly unrecorded = new Map<RoomId, { readonly sinceMs: number; state: RoomState }>()
 
-  /** What the rules threw in the rooms that `replay` could not bring to their last event. */
-  get failures(): ReadonlyMap<RoomId, unknown> {
-    return this.reapplying.failures
+  /** When `take` has a state record to return even without a change. */
+  get recordDueAtMs(): number {
+    return (this.unrecorded.values().next().value?.sinceMs ?? Infinity) + recordAfterMs
   }
 
   get hasWaiting(): boolean {
@@ -73,11 +74,14 @@ export class WriteAhead {
     if (state.ended) this.newest.delete(state.room)
     else this.newest.set(state.room, state)
     const changes = this.changesOf(state.room)
-    if (event === null || before === undefined) changes.push(new EventBatch(state, true))
-    else {
-      let last = changes.at(-1)
+    let last = changes.at(-1)
+    if (event === null || before === undefined) {
+      if (last instanceof EventBatch && last.isReplaceable) changes.pop()
+      changes.push(new EventBatch(state, true))
+    } else {
       if (!(last instanceof EventBatch && last.takes(1))) changes.push(last = new EventBatch(before, false))
       last.push(event, state)
+      last.needsRecord ||= needsRecord(before, event, state)
     }
     if (changes.length <= waitingMax) return
     for (const change of changes.splice(0, Infinity, new EventBatch(state, true))) {
@@ -118,35 +122,26 @@ export class WriteAhead {
     return Math.min(keptBefore(this.onItsWay?.get(room)), keptBefore(this.waiting.get(room)))
   }
 
-  /** Returns the records of all waiting changes, which count as in flight until `kept` is called. */
-  take(): ReadonlyArray<Record> {
-    const records: Array<Record> = []
-    let runs: Array<Run> | null = null
-    let weight = 0
+  /**
+   * Returns the records of all waiting changes, which count as in flight until `kept` is called. Encode them at once, and
+   * write them atomically. Without a time, every room's events end with a state record.
+   */
+  take(nowMs: number = Infinity): ReadonlyArray<Record> {
+    const write = new PendingWrite()
+    const due: Array<RoomId> = []
     for (const [room, changes] of this.waiting) {
-      for (const change of changes) {
-        const isStretch = change instanceof EventBatch
-        if (!isStretch || change.isNew) {
-          records.push(isStretch ? { _tag: "snapshot", state: change.from } : { _tag: "end", head: change })
-          runs = null
-        }
-        if (isStretch && change.length > 0) {
-          weight += change.weight
-          if (runs === null || weight > eventsWeightMax) {
-            records.push({ _tag: "runs", runs: runs = [] })
-            weight = change.weight
-          }
-          runs.push({ room, events: change.events })
-        }
-        if (isStretch) this.advance(change)
-        else this.end(change)
-      }
+      for (const change of changes) if (this.takeChange(write, room, change, nowMs)) due.push(room)
       if (this.released.delete(room)) this.rooms.delete(room)
+    }
+    for (const room of due) this.record(write, room)
+    for (const [room, { sinceMs }] of this.unrecorded) {
+      if (nowMs < sinceMs + recordAfterMs) break
+      this.record(write, room)
     }
     this.onItsWay = this.waiting
     this.waiting = new Map()
     this.isSyncDue = false
-    return records
+    return write.records
   }
 
   kept(): void {
@@ -167,43 +162,47 @@ export class WriteAhead {
     return { stretches, records: [...recordsOf(this.held), { _tag: "checkpoint" }] }
   }
 
-  /**
-   * Applies a file's records as if they had just been written, and returns the rooms that it had to cut short. A room
-   * stops at an unreadable record or at an event that does not follow, until its next snapshot. `only` limits it to one
-   * room.
-   */
-  replay(game: RecordedGame, records: ReadonlyArray<Record>, only?: RoomId): ReadonlySet<RoomId> {
-    const cut = new Set<RoomId>()
-    const stop = (room: RoomId): void => {
-      cut.add(room)
-      this.newest.delete(room)
-    }
-    for (const record of records) {
-      if (record._tag === "snapshot") this.append(record.state, null)
-      if (record._tag === "end") this.conclude(record.head)
-      if (record._tag === "unreadable") stop(record.room)
-      if (record._tag === "snapshot" || record._tag === "end") {
-        this.reapplying.failures.delete(record._tag === "end" ? record.head.room : record.state.room)
-      }
-      const runs = record._tag === "runs" ? record.runs.filter(({ room }) => room === (only ?? room)) : []
-      for (const { events, room, states } of this.reapplying.apply(game, runs, (one) => this.newest.get(one))) {
-        if (!this.appendAll(events, states)) stop(room)
-      }
-      this.take()
-      this.kept()
-    }
-    for (const [room, state] of this.rooms) this.newest.set(room, state)
-    return cut
+  /** Adds a change that is on the disk already. */
+  restore(change: EventBatch | Head): void {
+    const { room } = change instanceof EventBatch ? change.to : change
+    if (change instanceof EventBatch) this.advance(change)
+    else this.end(change)
+    if (this.rooms.has(room)) this.newest.set(room, this.rooms.get(room)!)
+    else this.newest.delete(room)
   }
 
-  private appendAll(events: ReadonlyArray<Event>, states: ReadonlyArray<RoomState>): boolean {
-    try {
-      states.forEach((state, at) => this.append(state, events[at]!))
-      return states.length === events.length
-    } catch {
-      // The state cannot be hashed, for example because it is nested too deeply.
+  /** Takes over a room that another log has restored, with its events for the archive. */
+  adopt(other: WriteAhead, room: RoomId): void {
+    for (const batch of other.unarchived.get(room) ?? []) this.restore(batch)
+    if (!other.rooms.has(room)) this.restore(other.ends.get(room)!)
+  }
+
+  /**
+   * Returns whether the write must end with a record of the room. That includes any write with an earlier state, which the
+   * rules may have changed in place since.
+   */
+  private takeChange(write: PendingWrite, room: RoomId, change: EventBatch | Head, nowMs: number): boolean {
+    if (!(change instanceof EventBatch)) {
+      this.record(write, room)
+      write.add({ _tag: "end", head: change })
+      this.end(change)
       return false
     }
+    // Each of the archive's stretches ends with a record, so that recovery can rebuild it without the rules.
+    const hasRecorded = !this.advance(change) && this.record(write, room)
+    if (change.isNew) write.add({ _tag: "snapshot", state: change.from })
+    if (change.length === 0) return false
+    write.addEvents(change)
+    const known = this.unrecorded.get(room)
+    if (known === undefined) this.unrecorded.set(room, { sinceMs: nowMs, state: change.to })
+    else known.state = change.to
+    return change.needsRecord || change.isNew || hasRecorded
+  }
+
+  private record(write: PendingWrite, room: RoomId): boolean {
+    const state = this.unrecorded.get(room)?.state
+    if (state !== undefined) write.add({ _tag: "snapshot", state })
+    return this.unrecorded.delete(room)
   }
 
   private changesOf(room: RoomId): Array<EventBatch | Head> {
@@ -212,14 +211,18 @@ export class WriteAhead {
     return changes
   }
 
-  private advance(batch: EventBatch): void {
+  /** Returns whether the batch has extended the room's last stretch. */
+  private advance(batch: EventBatch): boolean {
     const { to } = batch
-    const all = this.unarchived.get(to.room)
-    if (all === undefined) this.unarchived.set(to.room, [batch])
-    else if (!all.at(-1)!.absorbs(batch) && all.push(batch) > unarchivedMax) all.shift()
+    let all = this.unarchived.get(to.room)
+    if (all === undefined) this.unarchived.set(to.room, all = [])
+    if (batch.isNew && all.at(-1)?.isReplaceable) all.pop()
+    const isAbsorbed = all.at(-1)?.absorbs(batch) === true
+    if (!isAbsorbed && all.push(batch) > unarchivedMax) all.shift()
     if (!to.ended) this.rooms.set(to.room, to)
     else if (isWornOut(to)) this.rooms.delete(to.room)
     else this.end(headOf(to))
+    return isAbsorbed
   }
 
   private end(head: Head): void {

@@ -1,6 +1,7 @@
 /** Finds the notable moments of a replay, for the timeline and `hostless replay show`. */
 import type { Mark } from "../../protocol/Showing.ts"
 import type { RecordedGame } from "../journal/Recorded.ts"
+import { continues } from "../journal/Segment.ts"
 import { type RoomState, standingsOf } from "../Room.ts"
 import type { Replay } from "./Replay.ts"
 import { ReplayCursor } from "./ReplayCursor.ts"
@@ -24,11 +25,14 @@ const gains = (game: RecordedGame, before: RoomState, state: RoomState): Readonl
 /** Yields the marks in order. It also yields null regularly, so that the caller can spread the work over time. */
 export function* marksOf(game: RecordedGame, replay: Pick<Replay, "segments">): Generator<Mark | null> {
   const cursor = new ReplayCursor(game, replay)
+  const gaps = new Set(
+    replay.segments.slice(1).flatMap((next, at) => continues(replay.segments[at]!, next) ? [] : next.first)
+  )
   let [before, scored] = [cursor.state, cursor.state]
   for (let event = cursor.step(); event !== null; before = cursor.state, event = cursor.step()) {
     const { state } = cursor
     const { clock } = state
-    if (event.seq !== before.seq + 1) yield { kind: "gap", clock, who: "" }
+    if (event.seq !== before.seq + 1 && gaps.has(event.seq)) yield { kind: "gap", clock, who: "" }
     if (event._tag === "seated") yield { kind: "joined", clock, who: event.profile.name }
     if (event._tag === "left" || event._tag === "away") {
       yield { kind: event._tag, clock, who: nameIn(before, event.seat) }

@@ -1,10 +1,12 @@
-/** A replay of a match that was migrated has one part per version of its game, each from a header to a trailer. */
+/** A replay of a match whose rules changed has one part for each game that played it, each from a header to a trailer. */
 import type { Header } from "../../protocol/Journal.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 import { type Frame, FrameWriter, readFrames } from "../journal/Frames.ts"
-import { headerIn } from "../journal/Records.ts"
+import { headerIn, plainOf, rulesIn } from "../journal/Records.ts"
 
 export interface Part {
   readonly header: Header
+  readonly rules: RulesId
   /** The part as a replay file of its own. */
   readonly bytes: Uint8Array
 }
@@ -30,7 +32,8 @@ export const partsIn = (bytes: Uint8Array): ReadonlyArray<Part> => {
     const own = fileOf(
       ending === "whole" || at < parts.length - 1 ? frames : [...frames, { kind: 0, body: bytes.subarray(0, 0) }]
     )
-    return { header, bytes: own }
+    const first = frames.slice(0, 3).map(plainOf).find((record) => record?._tag === "snapshot")?.state.rules
+    return { header, rules: first?.version === header.version ? first : rulesIn(header), bytes: own }
   })
 }
 

@@ -10,6 +10,7 @@ import * as Records from "../journal/Records.ts"
 import * as Segment from "../journal/Segment.ts"
 import type { Folded } from "../replica/CheckedStates.ts"
 import type { RoomState } from "../Room.ts"
+import { isSame, rulesOf } from "../updates/RulesId.ts"
 import { partsIn, versionsOf } from "./Parts.ts"
 
 export const extension = ".hostless-replay"
@@ -134,14 +135,16 @@ export const gameIn = (bytes: Uint8Array): string | null => Records.headerIn(byt
 /** Decodes as much of a file as is intact. Of a migrated match, it decodes the part of this version. Never throws. */
 export const decode = (game: RecordedGame, file: Uint8Array): Replay | NoReplay => {
   const parts = partsIn(file)
-  const { bytes = file, header = null } = parts.find(({ header }) => header.version === game.version) ?? parts[0] ?? {}
+  const own = parts.filter(({ header }) => header.version === game.version)
+  const { bytes = file, header = null } = own.find(({ rules }) => isSame(rules, rulesOf(game))) ?? own[0] ?? parts[0] ??
+    {}
   if (parts.length > 1 && header!.game === game.name && header!.version !== game.version) {
     const versions = versionsOf(parts.map((part) => part.header.version))
     return new NoReplay(`was saved by ${versions} of ${game.name}, but this is version ${game.version}`)
   }
   const misfit = header === null ? "is not a replay, or its header is damaged" : Records.misfitOf(game, header)
   if (misfit !== null) return new NoReplay(misfit)
-  const { ending, records } = Records.read(game, bytes, "segments")
+  const { ending, records } = Records.read(game, bytes)
   const segments = Segment.joined(Records.segmentsIn(records))
   if (segments.length === 0) return new NoReplay("is damaged or cut short before its first tick")
   const last = records.at(-1)!

@@ -127,6 +127,10 @@ export const verify = (game: RecordedGame, given: Replay | Uint8Array, options: 
         `The snapshot of tick ${next.clock} does not follow from tick ${state.clock}: either the node missed events or the snapshot is forged.`
       if (options.allowGaps !== true) return flaw("gap", state.clock + 1, detail)
       state = next
+    } else if (segment.first !== state.seq + 1) {
+      // The entry of a change of rules has the same hash, which does not cover these.
+      const { options, secret, seed } = state
+      state = { ...segment.from!, options, seed, ...(secret && { secret }) }
     }
     const saved = options.twice === true ? decodeBody(encodeBody(state, "msgpack")) as RoomState : null
     const end = through(game, segment, state)

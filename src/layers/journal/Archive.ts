@@ -4,7 +4,7 @@
 import { Clock, Effect, Option } from "effect"
 import type { EventBatch } from "../../core/journal/EventBatch.ts"
 import { type Frame, FrameWriter } from "../../core/journal/Frames.ts"
-import type { RecordedGame } from "../../core/journal/Recorded.ts"
+import { type RecordedGame, withoutSecrets } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
 import * as Segment from "../../core/journal/Segment.ts"
 import { appendSynced, archiveName, type Disk, type FileInfo, idOf, type Numbered, undoneIdOf } from "./Disk.ts"
@@ -23,12 +23,17 @@ interface OpenFile {
   readonly last: number
 }
 
+/** A node may have nothing but the last state of an undone history, if other rules have played it. */
+const recordsOf = (game: RecordedGame, stretch: EventBatch, standsAlone: boolean): ReadonlyArray<Records.Record> =>
+  stretch.length === 0
+    ? [{ _tag: "snapshot", state: withoutSecrets(stretch.to) }]
+    : Records.ofSegment(Segment.of(game, stretch, standsAlone))
+
 /** Null if the stretch cannot be encoded, which must not stop the other rooms from being archived. */
 const framesOf = (game: RecordedGame, stretch: EventBatch, standsAlone: boolean): ReadonlyArray<Frame> | null => {
-  if (stretch.length === 0) return []
-  const segment = Option.liftThrowable(Segment.of)(game, stretch, standsAlone)
-  if (Option.isNone(segment)) return null
-  const frames = Records.ofSegment(segment.value).map((record) => Records.storableFrameOf(game, record))
+  const records = Option.liftThrowable(recordsOf)(game, stretch, standsAlone)
+  if (Option.isNone(records)) return null
+  const frames = records.value.map((record) => Records.storableFrameOf(game, record))
   return frames.every((frame) => frame !== null) ? frames : null
 }
 

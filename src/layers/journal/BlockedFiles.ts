@@ -1,7 +1,5 @@
 /** One small file for each blocked room. It has a line for each head that the node has learnt, and the last one counts. */
 import { Array as Arr, Effect, Schema } from "effect"
-import type { AnyGame } from "../../games/Game.ts"
-import { migratesFrom } from "../../games/Migrate.ts"
 import { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { appendSynced, type Disk, type FileInfo, wholeName } from "./Disk.ts"
@@ -15,7 +13,6 @@ type Line = typeof Line.Type
 
 export interface Entry extends Line {
   readonly name: string
-  readonly version: number
 }
 
 const decode = Schema.decodeOption(Schema.parseJson(Line))
@@ -28,14 +25,14 @@ export const nameOf = (room: RoomId, version: number, ownerTag: string): string 
 
 /** A version without a migration starts afresh, so it ignores the files of the others. */
 export const read = Effect.fnUntraced(
-  function*(disk: Disk, files: ReadonlyArray<FileInfo>, game: AnyGame, tag: string) {
+  function*(disk: Disk, files: ReadonlyArray<FileInfo>, tag: string, oldest: number, highest: number) {
     const entries: Array<Entry> = []
     for (const { name } of files) {
       const [, digits, owner] = /^room-.+\.v(\d+)\.(\w+)\.blocked$/.exec(name) ?? []
       const version = Number(digits)
-      if (owner !== tag || !(version === game.version || migratesFrom(game, version))) continue
+      if (owner !== tag || version < oldest || version > highest) continue
       const lines = Arr.filterMap(new TextDecoder().decode(yield* disk.read(name)).split("\n"), (line) => decode(line))
-      if (lines.length > 0) entries.push({ name, version, head: lines.at(-1)!.head, log: lines[0]!.log })
+      if (lines.length > 0) entries.push({ name, head: lines.at(-1)!.head, log: lines[0]!.log })
     }
     return entries as ReadonlyArray<Entry>
   }

@@ -53,11 +53,12 @@ export const roomOf = (id: string): RoomId => matchOf(id).replace(/-[0-9a-f]{8}$
 
 /**
  * Why a file of the write-ahead log was moved out of it:
- * - `aside`: it belongs to another version of the game, cluster or node. It is continued when that one starts again.
+ * - `aside`: it belongs to an unrelated version of the game, or another cluster or node. It is continued when that one starts again.
  * - `damaged`: it could not be read to its end.
  * - `replaced`: a longer match was continued instead.
+ * - `kept`: it was continued, but has a blocked room, or events for replays that only other rules can read.
  */
-export type Moved = "aside" | "damaged" | "replaced"
+export type Moved = "aside" | "damaged" | "replaced" | "kept"
 
 /** `ownerTag` records which node and cluster may continue an `aside` file. */
 export const movedName = (number: number, kind: Moved, ownerTag: string): string => `${number}.${ownerTag}.${kind}`
@@ -75,7 +76,7 @@ export interface Numbered extends FileInfo {
 export const numbered = (files: ReadonlyArray<FileInfo>): ReadonlyArray<Numbered> =>
   files.flatMap((file) => {
     const [, number, id = "", kind = "log"] =
-      /^(\d{1,15})\.(?:log|(.+)\.(room|aside|damaged|replaced))$/.exec(file.name.normalize("NFC")) ?? []
+      /^(\d{1,15})\.(?:log|(.+)\.(room|aside|damaged|replaced|kept))$/.exec(file.name.normalize("NFC")) ?? []
     if (number === undefined || (kind !== "log" && !isRecordingId(id))) return []
     return [{ ...file, number: Number(number), kind: kind as Numbered["kind"], id }]
   }).sort((a, b) => a.number - b.number)

@@ -3,11 +3,11 @@
  * `core/journal/WriteAhead` decides what is written; this module decides when.
  */
 import { Cause, Deferred, Effect, Layer, Mailbox, Option, Schedule } from "effect"
-import type { FreshStates } from "../../core/journal/FreshStates.ts"
+import { headerOf } from "../../core/journal/Records.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
-import type { Trouble } from "../../protocol/Journal.ts"
+import { logFormatVersion, type Trouble } from "../../protocol/Journal.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, type JournalError, type JournalService } from "../../services/Journal.ts"
@@ -19,10 +19,8 @@ import * as BlockedFiles from "./BlockedFiles.ts"
 import { type Disk, idOf, undoneIdOf, wholeName } from "./Disk.ts"
 import * as LogFiles from "./LogFiles.ts"
 import { tagOf } from "./Owner.ts"
-import * as PeersFile from "./PeersFile.ts"
 import * as Reading from "./Reading.ts"
 import * as Recovery from "./Recovery.ts"
-import * as UndoFile from "./UndoFile.ts"
 
 export interface Options {
   /**
@@ -47,6 +45,7 @@ export const usualKeep = { bytes: 256e6 }
 
 /** A sync starts this often, which leaves it 20 of the promised 100 ms to finish. */
 const syncEveryMs = 80
+const recordSlackMs = 50
 const checkpointEveryMs = 10_000
 /**
  * A write that takes longer marks the disk as slow. Clients then stop waiting for it, unless they wait for syncs.
@@ -68,21 +67,18 @@ const retryEveryMs = 2_000
 
 type Task = Effect.Effect<unknown, JournalError>
 
-const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshStates | null) {
+const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
   const game = yield* CurrentGame
   const { cluster, guest, invitation, quorum } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
   const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
-  const { before, beginsUndo, blocked, files: present, isWhole, log, plan, unmigrated } = yield* Recovery.recover(
-    disk,
-    game,
-    owner,
-    guest,
-    quorum
-  )
-  const files = LogFiles.make(disk, game, keep, present, plan, states)
-  const peers = yield* PeersFile.open(disk)
-  const isUndo = peers.found.length > 0 && (yield* UndoFile.check(disk, log.held.rooms, beginsUndo))
+  const recovered = yield* Recovery.recover(disk, game, owner, guest, quorum)
+  const { blocked: { entries: blocked }, highestVersion, isMarked, isWhole, log, plan, rules } = recovered
+  // Remove the marker before the next checkpoint makes the log look intact.
+  if (isMarked && !isWhole) yield* disk.remove(wholeName)
+  const higher = highestVersion > game.version && { highestVersion }
+  const header = { ...headerOf(game), format: logFormatVersion, rules, ...higher }
+  const files = LogFiles.make(disk, game, keep, recovered.files, plan, header)
   /** Writes snapshots of all rooms as they are now. */
   const restart = Effect.suspend(() => {
     log.take()
@@ -93,17 +89,13 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep, states: FreshSt
     game,
     log,
     files,
-    peers,
     restart,
     keepBlocked: BlockedFiles.keeper(disk, blocked, game.version, tagOf(owner)),
     found: {
       ...log.held,
       isWhole,
-      ...(before && { before }),
-      ...(blocked.length > 0 && { blocked: blocked.map(({ head }) => head) }),
-      ...(isUndo && { isUndo }),
-      ...(unmigrated.length > 0 && { unmigrated }),
-      ...(peers.found.length > 0 && { peers: peers.found })
+      ...higher,
+      ...(blocked.length > 0 && { blocked: blocked.map(({ head }) => head) })
     }
   }
 })
@@ -114,6 +106,16 @@ const untilOneFails = Effect.fnUntraced(function*(tasks: ReadonlyArray<Task>) {
   for (const task of tasks) yield* errand("journal task", Effect.intoDeferred(repeatedly(task), failure))
   return yield* Deferred.await(failure)
 }, Effect.scoped)
+
+/** Wakes the writer for the state record of a room that has come to rest. While rooms tick, their writes come first. */
+const recordWhenDue = (log: WriteAhead, nowMs: () => number, unrecorded: Effect.Latch, work: Effect.Latch): Task =>
+  Effect.suspend(() => {
+    const leftMs = log.recordDueAtMs - nowMs()
+    if (leftMs <= 0) work.unsafeOpen()
+    if (leftMs > 0 && leftMs < Infinity) return Effect.sleep(leftMs + recordSlackMs)
+    unrecorded.unsafeClose()
+    return Effect.void
+  })
 
 const stoppedBy = (cause: Cause.Cause<JournalError>, quorum: boolean): Trouble => ({
   what: "stopped",
@@ -137,125 +139,129 @@ const markUndone = (log: WriteAhead, room: RoomId, seed: number): string | null 
   return undoneIdOf(state)
 }
 
-/** `states` needs a disk whose appends are atomic. */
-export const make = Effect.fnUntraced(function*(
-  disk: Disk,
-  { keep = usualKeep, sync = "100ms" }: Options,
-  states: FreshStates | null = null
-) {
-  const { files, found, game, keepBlocked, log, peers, restart } = yield* open(disk, keep, states)
-  const { quorum } = yield* ClusterConfig
-  const isStrict = sync === "ack" || sync === "actions" || quorum
-  const clock = yield* Effect.clock
-  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
-  const tasks = yield* Mailbox.make<Task>(1)
-  const watchers: Array<Effect.Effect<unknown>> = []
-  /** Effects waiting for the write in flight, and for the next write. */
-  let [first, next]: [typeof watchers, typeof watchers] = [[], []]
-  let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
-  let hasApplied = false
-  let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
+/** `_states` is deprecated and ignored, because every journal has state records. */
+export const make = Effect.fnUntraced(
+  function*(disk: Disk, { keep = usualKeep, sync = "100ms" }: Options, _states?: unknown) {
+    const { files, found, game, keepBlocked, log, restart } = yield* open(disk, keep)
+    const { quorum } = yield* ClusterConfig
+    const isStrict = sync === "ack" || sync === "actions" || quorum
+    const clock = yield* Effect.clock
+    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
+    const unrecorded = Effect.unsafeMakeLatch(false)
+    const tasks = yield* Mailbox.make<Task>(1)
+    const watchers: Array<Effect.Effect<unknown>> = []
+    /** Effects waiting for the write in flight, and for the next write. */
+    let [first, next]: [typeof watchers, typeof watchers] = [[], []]
+    let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
+    let hasApplied = false
+    let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
 
-  const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
-  const notifyKept = () =>
-    inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
-  const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
-    if (Cause.isInterruptedOnly(cause)) return
-    yield* Effect.ignore(disk.remove(wholeName))
-    ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause, quorum), false, false, null]
-    if (quorum) next.unshift(...first.splice(0))
-    else first.push(...next.splice(0))
-    yield* Effect.logWarning(stopped.detail)
-    yield* notifyKept()
-  }))
+    const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
+    const notifyKept = () =>
+      inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
+    const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
+      if (Cause.isInterruptedOnly(cause)) return
+      yield* Effect.ignore(disk.remove(wholeName))
+      ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause, quorum), false, false, null]
+      if (quorum) next.unshift(...first.splice(0))
+      else first.push(...next.splice(0))
+      yield* Effect.logWarning(stopped.detail)
+      yield* notifyKept()
+    }))
 
-  const write = Effect.fnUntraced(function*() {
-    work.unsafeClose()
-    if (!log.hasWaiting) return
-    ;[first, next, writingSinceMs] = [next, first, nowMs()]
-    const [isArchiveDue, hasEvent, isSyncDue] = [hasUndone, hasApplied, isStrict && log.isSyncDue]
-    yield* files.write(log, writingSinceMs)
-    if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
-    else unsynced.unsafeOpen()
-    // A node that applies events has caught up with a host, or is the host.
-    if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
-    const atMs = nowMs()
-    ;[isWhole, wasSlow, writingSinceMs] = [isWhole || hasEvent, atMs - writingSinceMs > patienceMs, null]
-    log.kept()
-    yield* notifyKept()
-    // An undone history is archived at once, since only the archive records that it was undone.
-    if (checkpointAtMs === Infinity || (atMs < checkpointAtMs && !isArchiveDue)) return
-    ;[checkpointAtMs, writingSinceMs, hasUndone] = [Infinity, atMs, false]
-    const rest = yield* files.checkpoint(log)
-    writingSinceMs = null
-    tasks.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
-    yield* notifyKept()
-  })
+    const write = Effect.fnUntraced(function*() {
+      work.unsafeClose()
+      if (!log.hasWaiting && nowMs() < log.recordDueAtMs) return
+      ;[first, next, writingSinceMs] = [next, first, nowMs()]
+      const [hasEvent, isSyncDue] = [hasApplied, isStrict && log.isSyncDue]
+      // An undone history is archived at once, since only the archive records that it was undone.
+      const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || hasUndone)
+      const written = files.write(isLast ? log.take() : log.take(writingSinceMs))
+      const checkpoint = isLast ? files.checkpoint(log) : null
+      hasUndone &&= !isLast
+      unrecorded.unsafeOpen()
+      yield* written
+      if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
+      else unsynced.unsafeOpen()
+      // A node that applies events has caught up with a host, or is the host.
+      if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
+      const atMs = nowMs()
+      ;[isWhole, wasSlow, writingSinceMs] = [isWhole || hasEvent, atMs - writingSinceMs > patienceMs, null]
+      log.kept()
+      yield* notifyKept()
+      if (checkpoint === null) return
+      ;[checkpointAtMs, writingSinceMs] = [Infinity, atMs]
+      const rest = yield* checkpoint
+      writingSinceMs = null
+      tasks.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
+      yield* notifyKept()
+    })
 
-  const syncThenPause = Effect.suspend(() => {
-    const untilMs = nowMs() + syncEveryMs
-    unsynced.unsafeClose()
-    return Effect.flatMap(files.sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
-  })
+    const syncThenPause = Effect.suspend(() => {
+      const untilMs = nowMs() + syncEveryMs
+      unsynced.unsafeClose()
+      return Effect.flatMap(files.sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
+    })
 
-  const running = untilOneFails([
-    Effect.flatMap(work.await, write),
-    Effect.flatten(Effect.orDie(tasks.take)),
-    ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause)] : []
-  ])
+    const running = untilOneFails([
+      Effect.flatMap(work.await, write),
+      unrecorded.whenOpen(recordWhenDue(log, nowMs, unrecorded, work)),
+      Effect.flatten(Effect.orDie(tasks.take)),
+      ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause)] : []
+    ])
 
-  const resume = Effect.gen(function*() {
-    yield* tasks.clear
-    yield* Effect.sleep(retryEveryMs)
-    yield* Effect.retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
-    ;[stopped, checkpointAtMs] = [null, nowMs() + checkpointEveryMs]
-    if (!log.hasWaiting) first.push(...next.splice(0))
-    work.unsafeOpen()
-    yield* notifyKept()
-    yield* Effect.logWarning(`The journal in ${disk.place} has resumed.`)
-  })
-
-  yield* orStop(restart)
-  yield* Effect.addFinalizer(() => {
-    log.take()
-    const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
-    return lastWrite(Effect.zip(peers.flush, last, { concurrent: true }), disk.place)
-  })
-  yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
-
-  return {
-    found,
-    keepBlocked,
-    keepPeers: peers.keep,
-    append: (state, event) => {
-      hasApplied ||= event !== null
-      log.append(state, event)
+    const resume = Effect.gen(function*() {
+      yield* tasks.clear
+      yield* Effect.sleep(retryEveryMs)
+      yield* Effect.retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
+      ;[stopped, checkpointAtMs] = [null, nowMs() + checkpointEveryMs]
+      if (!log.hasWaiting) first.push(...next.splice(0))
       work.unsafeOpen()
-    },
-    conclude: (end) => {
-      log.conclude(end)
-      work.unsafeOpen()
-    },
-    release: (room) => log.release(room),
-    keepUndone: (room, seed) => {
-      hasUndone ||= log.newestOf(room) !== undefined
-      return markUndone(log, room, seed)
-    },
-    keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
-    onceKept: (effect) =>
-      Effect.suspend(() => {
-        if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect
-        const waiting = log.hasWaiting || stopped !== null ? next : first
-        if (waiting.push(effect) > deferredMax) waiting.shift()
-        return Effect.void
-      }),
-    watch: (effect) => void watchers.push(effect),
-    trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null),
-    recordings: Reading.recordings(disk),
-    read: (id) => Reading.read(disk, game, id)
-  } satisfies JournalService as JournalService
-})
+      yield* notifyKept()
+      yield* Effect.logWarning(`The journal in ${disk.place} has resumed.`)
+    })
+
+    yield* orStop(restart)
+    yield* Effect.addFinalizer(() => {
+      log.take()
+      const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
+      return lastWrite(last, disk.place)
+    })
+    yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
+
+    return {
+      found,
+      keepBlocked,
+      append: (state, event) => {
+        hasApplied ||= event !== null
+        log.append(state, event)
+        work.unsafeOpen()
+      },
+      conclude: (end) => {
+        log.conclude(end)
+        work.unsafeOpen()
+      },
+      release: (room) => log.release(room),
+      keepUndone: (room, seed) => {
+        hasUndone ||= log.newestOf(room) !== undefined
+        return markUndone(log, room, seed)
+      },
+      keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
+      onceKept: (effect) =>
+        Effect.suspend(() => {
+          if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect
+          const waiting = log.hasWaiting || stopped !== null ? next : first
+          if (waiting.push(effect) > deferredMax) waiting.shift()
+          return Effect.void
+        }),
+      watch: (effect) => void watchers.push(effect),
+      trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null),
+      recordings: Reading.recordings(disk),
+      read: (id) => Reading.read(disk, game, id)
+    } satisfies JournalService as JournalService
+  }
+)
 
 /** Fails if the disk cannot be read or holds a journal in another format. Later failures only stop the journal. */
 export const layer = (disk: Disk, options: Options = {}) => Layer.scoped(Journal, make(disk, options))

@@ -4,11 +4,11 @@
  */
 import { Effect } from "effect"
 import type { EventBatch } from "../../core/journal/EventBatch.ts"
-import { FrameWriter } from "../../core/journal/Frames.ts"
-import type { FreshStates } from "../../core/journal/FreshStates.ts"
+import { LogWriter } from "../../core/journal/LogWriter.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
-import * as Records from "../../core/journal/Records.ts"
+import type { Record } from "../../core/journal/Records.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
+import type { Header } from "../../protocol/Journal.ts"
 import * as Archive from "./Archive.ts"
 import { appendSynced, type Disk, logName, type Numbered } from "./Disk.ts"
 import * as Owner from "./Owner.ts"
@@ -23,19 +23,16 @@ export const make = (
   keep: Archive.Keep,
   found: ReadonlyArray<Numbered>,
   plan: Plan,
-  states: FreshStates | null
+  header: Header
 ) => {
-  let number = found.at(-1)?.number ?? 0
+  let { number } = plan
   const names = [...plan.logs]
   const writes = [...plan.writes]
-  const notes = [...plan.notes]
   const past = found.filter(({ kind, name }) => kind !== "log" && !names.includes(name) && !plan.spared.includes(name))
   const archive = Archive.make(disk, game, keep, past, () => ++number)
   /** If the node stops before these are archived, its last checkpoint archives them. */
   let unarchived: ReadonlyArray<EventBatch> = []
-  let writer = new FrameWriter()
-  const bytesOf = (records: ReadonlyArray<Records.Record>) =>
-    writer.write(records.flatMap((record) => Records.framesInLog(game, record)))
+  let writer: LogWriter | undefined
 
   /** Carries out what is left of the plan. */
   const prepare = Effect.gen(function*() {
@@ -48,41 +45,34 @@ export const make = (
     }
   })
 
-  const note = Effect.suspend(() =>
-    Effect.forEach(notes.slice(), ({ bytes, name }) => Effect.map(appendSynced(disk, name, bytes), () => notes.shift()))
-  )
-
-  const begin = Effect.fnUntraced(function*(log: WriteAhead) {
+  /** Call it right after `take`. It encodes the states at once, because the rules may change them in place. */
+  const begin = (log: WriteAhead) => {
     const { records, stretches } = log.checkpoint()
     if (unarchived.length < unarchivedMax) unarchived = [...unarchived, ...stretches]
-    yield* prepare
-    const [older, name] = [[...names], logName(++number)]
-    writer = new FrameWriter()
-    const bytes = bytesOf([Records.headerOf(game), ...states?.marked(records) ?? records])
-    yield* Effect.tapError(disk.append(name, bytes), () => Effect.ignore(disk.remove(name)))
-    names.push(name)
-    return {
-      store: Effect.zipRight(disk.sync(name), Effect.map(archive.store(unarchived), () => unarchived = [])),
-      tidy: Effect.zipRight(note, Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift())))
-    }
-  })
+    const { start } = writer = new LogWriter(game, [header, ...records], writer)
+    return Effect.gen(function*() {
+      yield* prepare
+      const [older, name] = [[...names], logName(++number)]
+      yield* Effect.tapError(disk.append(name, start), () => Effect.ignore(disk.remove(name)))
+      names.push(name)
+      return {
+        store: Effect.zipRight(disk.sync(name), Effect.map(archive.store(unarchived), () => unarchived = [])),
+        tidy: Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift()))
+      }
+    })
+  }
 
   return {
-    write: (log: WriteAhead, nowMs: number) => {
-      const records = log.take()
-      const fresh = states?.after(records, log.held, nowMs) ?? []
-      const bytes = bytesOf([...records, ...fresh])
-      if (fresh.length > 0) states?.written(bytes.length, nowMs)
-      return disk.append(names.at(-1)!, bytes)
-    },
+    write: (records: ReadonlyArray<Record>) => disk.append(names.at(-1)!, writer!.write(records)),
     sync: Effect.suspend(() => disk.sync(names.at(-1)!)),
     /** Starts the next file. Returns the slow remainder of the work, which writes need not wait for. */
     checkpoint: (log: WriteAhead) => Effect.map(begin(log), ({ store, tidy }) => Effect.zipRight(store, tidy)),
     /** A whole checkpoint while nothing else is written. If it fails, its file is removed, so it can be retried. */
-    restart: Effect.fnUntraced(function*(log: WriteAhead) {
-      const { store, tidy } = yield* begin(log)
-      yield* Effect.tapError(store, () => Effect.ignore(disk.remove(names.pop()!)))
-      yield* tidy
-    })
+    restart: (log: WriteAhead) =>
+      Effect.flatMap(
+        begin(log),
+        ({ store, tidy }) =>
+          Effect.zipRight(Effect.tapError(store, () => Effect.ignore(disk.remove(names.pop()!))), tidy)
+      )
   }
 }

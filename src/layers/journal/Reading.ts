@@ -1,89 +1,17 @@
-/** Reads a journal's files, at start-up and for replays. Replays can be read while a node is writing. */
+/** Reads a journal's recordings. That is possible while a node is writing. */
 import { Effect } from "effect"
+import { matchesIn } from "../../core/journal/LogReader.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
+import { Restoring } from "../../core/journal/Restoring.ts"
 import * as Segment from "../../core/journal/Segment.ts"
-import { WriteAhead } from "../../core/journal/WriteAhead.ts"
-import type { RoomSnapshot } from "../../protocol/Event.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
-import { formatVersion, type Recording } from "../../protocol/Journal.ts"
-import { JournalError } from "../../services/Journal.ts"
+import { type Played, splitByRules } from "../../core/replay/Changes.ts"
+import { isSame, rulesOf, withRules } from "../../core/updates/RulesId.ts"
+import type { Header, Recording } from "../../protocol/Journal.ts"
+import type { JournalError } from "../../services/Journal.ts"
 import { type Disk, idOf, matchOf, type Numbered, numbered, roomOf } from "./Disk.ts"
-import * as RoomLists from "./RoomLists.ts"
-
-export interface File extends Numbered {
-  readonly content: Uint8Array
-  /** Why this game cannot use the file, as the end of a sentence. It has no records then. */
-  readonly misfit: string | null
-  /** The rooms whose states this game rejects, in a log whose other rooms it can continue. */
-  readonly misfits: ReadonlyArray<RoomId>
-  readonly isOtherFormat: boolean
-  readonly records: ReadonlyArray<Records.Record>
-  /** Whether bytes changed after they were written. A torn end is no damage: every power cut leaves one. */
-  readonly isDamaged: boolean
-  /** Its snapshots, even if it does not fit the game. */
-  readonly snapshots: () => ReadonlyArray<RoomSnapshot>
-}
-
-export const readFile = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, file: Numbered) {
-  const content = yield* disk.read(file.name)
-  const header = Records.headerIn(content)
-  const snapshots = () => Records.snapshotsIn(content)
-  const base = { ...file, content, snapshots, isOtherFormat: header !== null && header.format !== formatVersion }
-  const unfit = (misfit: string): File => ({ ...base, misfit, misfits: [], records: [], isDamaged: false })
-  const misfit = header && Records.misfitOf(game, header)
-  if (misfit !== null) return unfit(misfit)
-  const { ending, records } = Records.read(game, content, file.kind === "room" ? "segments" : "log")
-  const misfits = new Set(records.flatMap((one) => one._tag === "unreadable" && one.isMisfit ? [one.room] : []))
-  const hasOthers = records.some((one) => one._tag === "snapshot" && !misfits.has(one.state.room))
-  // A log that was set aside returns only when all its rooms fit.
-  if (misfits.size > 0 && !(hasOthers && file.kind === "log")) {
-    return unfit(`holds a state that does not match the State schema of this ${game.name}`)
-  }
-  return { ...base, misfit: null, misfits: [...misfits], records, isDamaged: ending === "damaged" } satisfies File
-})
-
-export const checkFormat = (disk: Disk, { isOtherFormat, misfit, name }: File): Effect.Effect<void, JournalError> =>
-  isOtherFormat
-    ? new JournalError({
-      reason: "format",
-      detail: `${name} in ${disk.place} ${misfit}. Use the release of hostless that wrote it, or another directory.`
-    })
-    : Effect.void
-
-/**
- * Replays a write-ahead log. It has two files if the node stopped during a checkpoint. `only` limits it to one room.
- * `damaged` lists the files that could not be used in full, each with the rooms that were cut short.
- */
-export const replay = (game: RecordedGame, files: ReadonlyArray<File>, only?: RoomId) => {
-  const log = new WriteAhead()
-  const damaged = new Map(files.filter(({ isDamaged }) => isDamaged).map((file) => [file, [] as Array<RoomId>]))
-  const applied: Array<File> = []
-  let hasCheckpoint = false
-  for (const file of files) {
-    const isComplete = file.records.some(({ _tag }) => _tag === "checkpoint")
-    // A partial checkpoint may hold the end of an earlier room but not the snapshot of its successor of the same name.
-    if (hasCheckpoint && !isComplete) continue
-    hasCheckpoint = isComplete
-    applied.push(file)
-    const cut = [...log.replay(game, file.records, only), ...only === undefined ? rewind(game, log, file) : []]
-      .filter((room) => !file.misfits.includes(room))
-    if (cut.length > 0) damaged.set(file, [...new Set(cut)])
-  }
-  return { log, applied, damaged, hasCheckpoint }
-}
-
-/**
- * Earlier releases logged inputs that lead to a state which can be neither stored nor sent. Such a room returns to its
- * last snapshot. Returns these rooms.
- */
-const rewind = (game: RecordedGame, log: WriteAhead, { records }: File): ReadonlyArray<RoomId> =>
-  log.held.rooms.filter((state) => state.isTried !== true && !Records.readsBack(game, state)).map(({ room }) => {
-    log.replay(game, records.filter((one) => one._tag === "snapshot" && one.state.room === room).slice(-1))
-    return room
-  })
-
-const isMoved = ({ kind }: Numbered): boolean => kind !== "log" && kind !== "room"
+import * as Legacy from "./Legacy.ts"
+import { checkFormat, readLog, type StoredLog } from "./StoredLog.ts"
 
 /** See `Journal.recordings`. */
 export const recordings = Effect.fnUntraced(function*(disk: Disk) {
@@ -94,52 +22,84 @@ export const recordings = Effect.fnUntraced(function*(disk: Disk) {
     all.set(id, { ...before, id, atMs: newest, bytes: bytes + (before?.bytes ?? 0), ...(note && { note }) })
   }
   for (const file of numbered(yield* disk.list)) {
-    const { id, kind, name, number } = file
+    const { id, kind, number } = file
     if (kind === "log") continue
     if (kind === "room") add(id, file, matchOf(id) === id ? undefined : "undone")
     else {
-      const ids = new Set(Records.snapshotsIn(yield* disk.read(name)).map(idOf))
-      const continued = yield* RoomLists.continued(disk, number)
+      const ids = new Set(matchesIn(yield* readLog(disk, file)).map(idOf))
+      const continued = yield* Legacy.continued(disk, number)
       for (const match of ids.size > 0 ? ids : [`unreadable-${number}`]) {
-        add(match, file, kind === "aside" && continued.has(roomOf(match)) ? undefined : kind)
+        add(match, file, kind === "kept" || (kind === "aside" && continued.has(roomOf(match))) ? undefined : kind)
       }
     }
   }
   return [...all.values()].sort((a, b) => b.atMs - a.atMs)
 })
 
-/** See `Journal.read`. */
-export const read = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, id: string) {
+const playedIn = (header: Header, segments: ReadonlyArray<Segment.Segment>): ReadonlyArray<Played> =>
+  segments.map(({ from, ...rest }) => ({ ...rest, header, from: from && withRules(from, header.version) }))
+
+const ofArchive = Effect.fnUntraced(function*(disk: Disk, { name }: Numbered) {
+  const bytes = yield* disk.read(name)
+  const [header, { ending, records }] = [Records.headerIn(bytes), Records.read(null, bytes)]
+  yield* checkFormat(disk, name, header)
+  if (ending === "damaged") {
+    yield* Effect.logWarning(`${name} in ${disk.place} is damaged after ${records.length} records.`)
+  }
+  return header === null ? [] : playedIn(header, Records.segmentsIn(records))
+})
+
+/** The last ticks of a kept log were dropped when it was continued. */
+const ofLog = Effect.fnUntraced(function*(game: RecordedGame, file: StoredLog, match: string) {
+  const room = roomOf(match)
+  const { failures, log } = new Restoring(game, [file], { room, hasLastTicks: file.kind !== "kept" })
+  if (failures.has(room) && idOf(log.newestOf(room)!) === match) {
+    yield* Effect.logWarning(`The rules fail at events of ${match} in ${file.name} with ${failures.get(room)}`)
+  }
+  const stretches = log.checkpoint().stretches.filter(({ length, to }) => length > 0 && idOf(to) === match)
+  return playedIn(file.header!, stretches.map((stretch) => Segment.of(game, stretch, true)))
+})
+
+/** A recording's segments under all rules, in the order of their writes, and the versions of logs that no game can read. */
+export const written = Effect.fnUntraced(function*(disk: Disk, games: ReadonlyArray<RecordedGame>, id: string) {
   const match = matchOf(id)
-  const readAll = (wanted: (file: Numbered) => boolean) =>
-    Effect.flatMap(disk.list, (all) => Effect.forEach(numbered(all).filter(wanted), (one) => readFile(disk, game, one)))
-  const segmentsOf = Effect.fnUntraced(function*(logs: ReadonlyArray<File>) {
-    const [{ log }, room] = [replay(game, logs, roomOf(id)), roomOf(id)]
-    if (log.failures.has(room) && idOf(log.newestOf(room)!) === id) {
-      yield* Effect.logWarning(
-        `The rules fail at events of ${id} in ${logs.at(-1)!.name} with ${log.failures.get(room)}`
-      )
-    }
-    return log.checkpoint().stretches
-      .filter(({ length, to }) => length > 0 && idOf(to) === id)
-      .map((stretch) => Segment.of(game, stretch, true))
-  })
+  const [segments, unread]: [Array<Played>, Array<number>] = [[], []]
+  const segmentsOf = (file: StoredLog): Effect.Effect<ReadonlyArray<Played>> => {
+    const { hasEvents, header } = file
+    if (header === null || !hasEvents) return Effect.succeed([])
+    const able = games.filter((game) => Records.misfitOf(game, header) === null)
+    const game = able.find((one) => isSame(rulesOf(one), Records.rulesIn(header))) ?? able[0]
+    if (game === undefined && matchesIn(file).some((state) => idOf(state) === match)) unread.push(header.version)
+    return game === undefined ? Effect.succeed([]) : ofLog(game, file, match)
+  }
 
   // Read the log first: any event that leaves it meanwhile is then already in the archive.
-  const logs = yield* readAll(({ kind }) => kind === "log")
-  const archive = yield* readAll((file) => file.kind === "room" && (file.id === id || file.id === match))
-  for (const file of [...logs, ...archive]) yield* checkFormat(disk, file)
+  const current = numbered(yield* disk.list).filter(({ kind }) => kind === "log")
+  const logs = yield* Effect.forEach(current, (file) => readLog(disk, file))
+  for (const { header, name } of logs) yield* checkFormat(disk, name, header)
+  const files = numbered(yield* disk.list)
   // An undone history shares the match's files up to its own.
-  const own = archive.slice(0, 1 + archive.findLastIndex((file) => file.id === id))
-  for (const { isDamaged, misfit, name, records } of own) {
-    if (misfit !== null) yield* Effect.logWarning(`${name} in ${disk.place} ${misfit}, so it was skipped.`)
-    if (isDamaged) yield* Effect.logWarning(`${name} in ${disk.place} is damaged after ${records.length} records.`)
+  for (const file of id === match ? files : files.slice(0, 1 + files.findLastIndex((one) => one.id === id))) {
+    if (file.kind === "kept") segments.push(...yield* segmentsOf(yield* readLog(disk, file)))
+    else if (file.id === id || file.id === match) segments.push(...yield* ofArchive(disk, file))
   }
-  const segments = [...own.flatMap(({ records }) => Records.segmentsIn(records)), ...yield* segmentsOf(logs)]
+  if (id !== match) return { segments, unread }
+  for (const file of logs) segments.push(...yield* segmentsOf(file))
   // A moved log holds the last seconds of its matches, unless they were continued.
-  for (const file of yield* readAll(isMoved)) {
+  for (const file of files.filter(({ kind }) => kind === "aside" || kind === "damaged" || kind === "replaced")) {
     const last = segments.at(-1)?.last ?? 0
-    segments.push(...(yield* segmentsOf([file])).filter(({ first }) => first > last))
+    segments.push(...(yield* segmentsOf(yield* readLog(disk, file))).filter(({ first }) => first > last))
   }
-  return Segment.joined(segments)
+  return { segments, unread }
 })
+
+/** See `Journal.read`. */
+export const read = (
+  disk: Disk,
+  game: RecordedGame,
+  id: string
+): Effect.Effect<ReadonlyArray<Segment.Segment>, JournalError> =>
+  Effect.map(
+    written(disk, [game], id),
+    ({ segments }) => splitByRules([game], segments).findLast((part) => part.game !== undefined)?.segments ?? []
+  )

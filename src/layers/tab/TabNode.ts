@@ -1,7 +1,6 @@
 /** A complete node for a browser tab's Worker. Nothing that it imports needs Node. */
 import { Effect, Layer } from "effect"
 import { withSource } from "../../core/faults/Revision.ts"
-import { FreshStates } from "../../core/journal/FreshStates.ts"
 import { tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
@@ -84,7 +83,7 @@ export const layer = <E>(
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
       : Layer.provide(
-        Layer.scoped(Journal, JournalOver.make(yield* StoredDisk.make(store), journal, new FreshStates())),
+        Layer.scoped(Journal, JournalOver.make(yield* StoredDisk.make(store), journal)),
         asFounder
       )
     const screens = Layer.scoped(Screens, Serving.make(noGate))

@@ -24,7 +24,7 @@ const options = {
 
 const wordsOf = ({ flaw, migratedFrom, start, ticks }: Verdict, allowGaps: boolean): string => {
   if (flaw !== null) return readable(flaw.detail) + (flaw.kind === "gap" ? " Add --allow-gaps to check the rest." : "")
-  const first = start === "opening"
+  const first = start === "opening" || start === "edit"
     ? ""
     : start === "migration"
     ? ` So does the migration from version ${migratedFrom}.`

@@ -4,6 +4,7 @@ import { Config, Console, Effect, Option } from "effect"
 import { readFile, rename, stat, writeFile } from "node:fs/promises"
 import * as Parts from "../../core/replay/Parts.ts"
 import * as Replay from "../../core/replay/Replay.ts"
+import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { games } from "../../games/index.ts"
 import type { History } from "../../layers/journal/History.ts"
@@ -47,11 +48,14 @@ const builtIn = (name: string, needs = ""): Effect.Effect<AnyGame, ReplayError> 
 /** The game that the user named, or else a built-in one. A name read from a replay never causes code to be loaded. */
 export const gamesFor = Effect.fnUntraced(function*(given: ReadonlyArray<string>, name: string, needs = "") {
   const all = given.length === 0 ? [yield* builtIn(name, needs)] : yield* Effect.forEach(given, gameOf)
+  const rules = all.map(rulesOf)
   for (const [at, { version }] of all.entries()) {
-    const first = all.findIndex((game) => game.version === version)
+    const first = rules.findIndex((other) => isSame(other, rules[at]!))
     if (first === at) continue
     return yield* new ReplayError({
-      detail: `${given[first]} and ${given[at]} both have version ${version}. Give one file for each version.`
+      detail: `${given[first]} and ${
+        given[at]
+      } both have version ${version}, and the same rules. Give one file for each version.`
     })
   }
   return all

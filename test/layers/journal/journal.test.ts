@@ -11,13 +11,13 @@ import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../../src/services/CurrentGame.ts"
 import { JournalError, type JournalService } from "../../../src/services/Journal.ts"
-import { history } from "../../../src/simulation/BotMatch.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyOf } from "../../cluster/tally.ts"
 import { often, slow } from "../../setup/often.ts"
+import { copyOf, matchOf } from "./disks.ts"
 
 const tally = tallyOf()
-const played = [...history(tally, 1, 6_000)]
+const played = matchOf(tally, 6_000)
 const periodMs = 20
 const stateAt = (seq: number) => played[seq - 2]?.state ?? played[0]!.before
 
@@ -26,13 +26,6 @@ const open = (disk: MemoryDisk, options: JournalOver.Options = {}) =>
     Effect.provide(Layer.merge(ClusterConfig.layer(), CurrentGame.layer(tally))),
     Logger.withMinimumLogLevel(LogLevel.None)
   )
-
-/** What a new process would find if this one were killed now. */
-const copyOf = ({ files }: MemoryDisk): MemoryDisk => {
-  const copy = new MemoryDisk()
-  for (const [name, file] of files) copy.files.set(name, { ...file, writes: [...file.writes] })
-  return copy
-}
 
 const foundOn = (disk: MemoryDisk) => Effect.scoped(Effect.map(open(disk), ({ found }) => found))
 
@@ -200,9 +193,9 @@ describe("a journal", () => {
       yield* Effect.scoped(Effect.flatMap(open(disk), (journal) => play(journal, 0, 5)))
 
       logOf(disk).writes = [
-        new FrameWriter().write([Records.frameOf(tally, { ...Records.headerOf(tally), format: 2 })])
+        new FrameWriter().write([Records.frameOf(tally, { ...Records.headerOf(tally), format: 3 })])
       ]
-      assert.match((yield* Effect.flip(open(disk))).detail, /is in format 2, and this hostless reads format 1/)
+      assert.match((yield* Effect.flip(open(disk))).detail, /is in format 3, and this hostless reads formats 1 and 2/)
     })))
 })
 

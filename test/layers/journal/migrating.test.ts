@@ -1,7 +1,6 @@
 /** A journal that is opened by a newer version of its game. */
 import { Effect, Layer, Logger, LogLevel, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { FreshStates } from "../../../src/core/journal/FreshStates.ts"
 import { after } from "../../../src/core/journal/Recorded.ts"
 import type { Draft, RoomState } from "../../../src/core/Room.ts"
 import { numbered } from "../../../src/core/Room.ts"
@@ -40,9 +39,9 @@ interface Start extends JournalOver.Options {
 }
 
 /** Opens the journal, plays and stops cleanly. `killed` is the disk just before the stop. */
-const run = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, { cluster, isTab, play, ...options }: Start = {}) {
+const run = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, { cluster, play, ...options }: Start = {}) {
   const warnings: Array<string> = []
-  const journal = yield* JournalOver.make(disk, options, isTab ? new FreshStates() : null).pipe(Effect.provide([
+  const journal = yield* JournalOver.make(disk, options).pipe(Effect.provide([
     ClusterConfig.layer({ cluster: cluster ?? "lan" }),
     CurrentGame.layer(game),
     NodeIdentityFixed.layer({ peerId: idOf(1) }),

@@ -1,5 +1,5 @@
 /** A log that a node cannot use is kept, reported and listed, and is continued by the node that can. */
-import { Effect, Layer, Logger, LogLevel, Schema } from "effect"
+import { Effect, Layer, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
@@ -9,14 +9,14 @@ import * as Reading from "../../../src/layers/journal/Reading.ts"
 import { ClusterConfig, type ClusterSettings } from "../../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../../src/services/CurrentGame.ts"
 import { JournalError } from "../../../src/services/Journal.ts"
-import { history } from "../../../src/simulation/BotMatch.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { idOf } from "../../cluster/cluster.ts"
 import { tallyOf } from "../../cluster/tally.ts"
 import { invitation, otherInvitation } from "../../private/nodes.ts"
+import { matchOf } from "./disks.ts"
 
 const tally = tallyOf()
-const played = [...history(tally, 1, 50)]
+const played = matchOf(tally, 50)
 const [match, last] = ["main-00000007", played.at(-1)!.state]
 
 interface Start extends JournalOver.Options, Pick<ClusterSettings, "guest" | "invitation"> {
@@ -44,8 +44,9 @@ const run = Effect.fnUntraced(
         )
       ])
     )
-    if (events > 0) journal.append(played[0]!.before, null)
-    for (const { event, state } of played.slice(0, events)) {
+    const own = matchOf(game, 50)
+    if (events > 0) journal.append(own[0]!.before, null)
+    for (const { event, state } of own.slice(0, events)) {
       journal.append(state, event)
       yield* Effect.sleep(20)
     }
@@ -64,8 +65,6 @@ describe("a stored match", () => {
   const others: ReadonlyArray<readonly [string, Start, RegExp]> = [
     ["another version", version2, /version 1 of tally, but this is version 2.*Start the version/],
     ["another game", { game: { ...tally, name: "other" } }, /saved by tally, not by other/],
-    ["another Input schema", { game: { ...tally, Input: Schema.Literal("x", "y", "z") } }, /another Input schema/],
-    ["another State schema", { game: { ...tally, State: Schema.Struct({ other: Schema.Int }) } }, /State schema/],
     ["another cluster name", { cluster: "class" }, /--cluster lan to continue/],
     ["an invitation to join", { invitation, guest: true }, /without --join to continue/],
     ["another identity", { node: 2 }, /identity\.json to continue/]
@@ -91,7 +90,7 @@ describe("a stored match", () => {
     VirtualTime.runSync(Effect.gen(function*() {
       const first = yield* run((yield* run(yield* stored, version2, 10)).left)
       assert.deepEqual(first.rooms, [last])
-      assert.deepEqual((yield* run(first.left, version2)).rooms, [played[9]!.state])
+      assert.deepEqual((yield* run(first.left, version2)).rooms, [matchOf(version2.game, 50)[9]!.state])
     })))
 
   it("is left where it is while the disk is too full to move it", () =>

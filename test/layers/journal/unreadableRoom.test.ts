@@ -9,6 +9,7 @@ import { marksOf } from "../../../src/core/replay/Marks.ts"
 import * as Replay from "../../../src/core/replay/Replay.ts"
 import { verify } from "../../../src/core/replay/Verify.ts"
 import * as Room from "../../../src/core/Room.ts"
+import { rulesOf } from "../../../src/core/updates/RulesId.ts"
 import { type AnyGame, define } from "../../../src/games/Game.ts"
 import { migrate } from "../../../src/games/Migrate.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
@@ -53,7 +54,10 @@ const open = Effect.fnUntraced(function*(disk: MemoryDisk, rules: AnyGame = game
   ]))
   /** Appends events without the boundary's checks, as earlier releases did. */
   const room = (name: string, marks: object = {}) => {
-    const opened = Room.numbered({ _tag: "opened", room: name as RoomId, seed: 1, ...marks }, null)
+    const opened = Room.numbered(
+      { _tag: "opened", room: name as RoomId, seed: 1, rules: rulesOf(game), ...marks },
+      null
+    )
     const one = {
       state: Room.apply(game, null, opened, reign) as Room.RoomState,
       append: (draft: object) => {

@@ -4,7 +4,7 @@ import { attempt } from "../../../src/core/faults/TimeLimit.ts"
 import { Electing } from "../../../src/core/group/Electing.ts"
 import { mayChange } from "../../../src/core/group/Membership.ts"
 import { accepts } from "../../../src/core/group/Regrouping.ts"
-import { WriteAhead } from "../../../src/core/journal/WriteAhead.ts"
+import { Reapplying } from "../../../src/core/journal/Reapplying.ts"
 import { BlockedRooms } from "../../../src/core/replica/BlockedRooms.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { RoomStore } from "../../../src/core/RoomStore.ts"
@@ -142,12 +142,9 @@ export const rules: Record<Rule["rule"], () => string | null> = {
   replay: () => {
     const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, isTried: true }, null)
     const state = Room.apply(Gather, null, opened, reignOf(1, three)) as Room.RoomState
-    const [log, events] = [new WriteAhead(), [Room.numbered({ _tag: "tick", inputs: [] }, state)]]
-    log.replay({ ...Gather, step: () => JSON.parse("") }, [{ _tag: "snapshot", state }, {
-      _tag: "runs",
-      runs: [{ room: mainRoom, events }]
-    }])
-    return log.held.ends.length > 0 ? "lost: edited rules end a stored match" : null
+    const events = [Room.numbered({ _tag: "tick", inputs: [] }, state)]
+    const applied = new Reapplying().apply({ ...Gather, step: () => JSON.parse("") }, state, events)
+    return applied.at(-1)?.state.ended ? "lost: edited rules end a stored match" : null
   },
 
   frozen: () => {

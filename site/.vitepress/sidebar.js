@@ -60,7 +60,7 @@ const sidebars = {
     "Contribute": [
       "project/contributing.md",
       ...guide(
-        ...["index", "modules", "walks", "rooms", "tabs", "webrtc", "servers", "cluster"].map((name) =>
+        ...["index", "modules", "walks", "rooms", "updates", "tabs", "webrtc", "servers", "cluster"].map((name) =>
           `architecture/${name}`
         )
       ),

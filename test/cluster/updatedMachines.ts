@@ -33,7 +33,11 @@ const machineOn = (lan: VirtualLan.VirtualLan, mode: Mode, n: number, saves = tr
   const losses: Array<unknown> = []
   const warnings: Array<string> = []
   const logger = Logger.make(({ message }) => warnings.push(String(message)))
-  const stateOf = (room: RoomId) => Effect.suspend(() => Context.get(running.context, Replica).state(room))
+  const stateOf = (room: RoomId) =>
+    Effect.sync(() => {
+      const { now, update } = Context.get(running.context, Replica)
+      return now(room) ?? update!().opaque!().find((one) => one.room === room) ?? null
+    })
   const state = stateOf(mainRoom)
   const play = Effect.fnUntraced(function*(room: RoomId) {
     const player = { token: `${n}`.repeat(32) as SeatToken, profile: { name: `player ${n}`, color: `#${n}00000` } }
@@ -110,19 +114,21 @@ export const test = (
     ))
 
 /** Checks that all play on from this state, each on its own seat. */
-export const continues = Effect.fnUntraced(function*(all: ReadonlyArray<Machine>, last: Room.RoomState, upgrades = 1) {
-  for (const { losses, state } of all) {
-    const now = (yield* state)!
-    assert.isTrue(now.seed === last.seed && Room.contains(now, last) && now.seq > last.seq, "the match continues")
-    assert.equal((now.game as { upgrades?: number }).upgrades ?? 0, upgrades)
-    const present = now.seats.filter(({ awaySince }) => awaySince === null)
-    assert.lengthOf(present, all.length)
-    for (const { profile, seat, tokenHash } of last.seats) {
-      assert.equal(now.seats.find((one) => one.tokenHash === tokenHash)?.seat, seat, profile.name)
+export const continues = Effect.fnUntraced(
+  function*(all: ReadonlyArray<Machine>, last: Room.RoomState, upgrades = 1, isUndo = false) {
+    for (const { losses, state } of all) {
+      const now = (yield* state)!
+      assert.isTrue(now.seed === last.seed && Room.contains(now, last) && now.seq > last.seq, "the match continues")
+      assert.equal((now.game as { upgrades?: number }).upgrades ?? 0, upgrades)
+      const present = now.seats.filter(({ awaySince }) => awaySince === null)
+      assert.lengthOf(present, all.length)
+      for (const { profile, seat, tokenHash } of last.seats) {
+        assert.equal(now.seats.find((one) => one.tokenHash === tokenHash)?.seat, seat, profile.name)
+      }
+      if (!isUndo) assert.isEmpty(losses)
     }
-    assert.isEmpty(losses)
   }
-})
+)
 
 export const faulty = tallyAt(2, () => ({}))
 

@@ -4,29 +4,17 @@ import { assert, describe } from "vitest"
 import * as Room from "../../src/core/Room.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { advance } from "./cluster.ts"
-import { tallyAt } from "./tally.ts"
 import { continues, faulty, orders, rollOut, test, v1, v2, v3 } from "./updatedMachines.ts"
-
-/** A version whose migration fails for the states on one side of this tick. */
-const failing = (side: "before" | "after", tick: number) =>
-  tallyAt(2, (old) => old.ticks < tick === (side === "before") ? {} : { ...old, upgrades: 1 })
 
 describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) => {
   for (const order of mode === "bully" ? orders : [orders[0], orders[mode === "raft" ? 3 : 5]]) {
     test(`continues from the last node to restart, in the order ${order}`, mode, function*(all) {
       const [first, second, last] = order.map((at) => all[at]) as typeof all
-      for (const machine of [first, second]) {
-        const { seq } = yield* machine.stop
-        yield* machine.start(v3)
-        yield* advance(4_000)
-        assert.isAtMost((yield* machine.state).seq, seq)
-        assert.match((yield* machine.status).waitsFor, RegExp(`node ${order[2] + 1}.* to restart with this version`))
-      }
-      const newest = yield* last.stop
-      assert.isAbove(newest.seq, (yield* second.state).seq + 20)
-      yield* advance(20_000)
-      yield* last.start(v3)
-      yield* advance(5_000)
+      yield* rollOut([first], v3)
+      assert.match((yield* first.status).waitsFor, RegExp(`node ${order[2] + 1}.* to restart with this version`))
+      yield* rollOut([second], v3)
+      assert.equal((yield* last.status).rules.inForce.version, mode === "bully" ? 1 : 3)
+      const newest = yield* rollOut([last], v3, 20_000)
       yield* continues(all, newest, 2)
       assert.isNull((yield* first.status).waitsFor)
     })
@@ -61,28 +49,14 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
       function*(all) {
         const newest = yield* rollOut(all, faulty)
         yield* advance(70_000)
-        const { waitsFor } = yield* all[0].status
+        const { rooms } = yield* all[0].status
         yield* rollOut(order.map((at) => all[at]), corrected, 3_000)
         yield* advance(3_000)
         yield* continues(all, newest, corrected.version - 1)
-        assert.equal(waitsFor, "node 1, node 2, node 3 to restart with a corrected migration")
+        assert.equal(rooms[0].suspended.rule, "migrations")
       }
     )
   }
-
-  test("does not continue from an older log if only the newest one fails", mode, function*(all) {
-    const newest = yield* rollOut(all, failing("after", (yield* all[0].state).game.ticks + 40))
-    yield* advance(70_000)
-    yield* rollOut([all[1], all[2]], v2, 3_000)
-    yield* advance(3_000)
-    yield* continues(all, newest)
-  })
-
-  test("continues if only an older log fails", mode, function*(all) {
-    const newest = yield* rollOut(all, failing("before", (yield* all[0].state).game.ticks + 40))
-    yield* advance(3_000)
-    yield* continues(all, newest)
-  })
 
   test("returns to the old version after two failed attempts", mode, function*(all) {
     const newest = yield* rollOut(all, faulty)
@@ -97,7 +71,7 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     const newcomer = spare()
     yield* newcomer.start(v2)
     yield* advance(70_000)
-    assert.isNull(yield* newcomer.state)
+    assert.equal((yield* newcomer.state).rules.version, 1)
     let newest!: Room.RoomState
     for (const { start, stop } of all) newest = yield* Effect.zipLeft(stop, Effect.zipRight(start(v2), advance(1_000)))
     yield* advance(5_000)
@@ -114,8 +88,8 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     const before = yield* restart(v2)
     yield* continues(all, before)
     yield* restart(v1)
-    yield* continues(all, before, 0)
-    yield* continues(all, yield* restart(v3), 2)
+    yield* continues(all, before, 0, true)
+    yield* continues(all, yield* restart(v3), 2, true)
   })
 
   test("is over once it has played, whatever old node turns up", mode, function*(all, spare) {
@@ -145,32 +119,20 @@ test("the old version keeps the seat of an updated player for longer than usual"
 
 test("an update goes on without a node that has not returned after a minute", "bully", function*([first, ...others]) {
   const own = yield* first.stop
-  yield* first.start(v2)
-  yield* advance(3_000)
   for (const { stop } of others) yield* stop
-  yield* advance(55_000)
-  assert.isNull((yield* first.status).host)
+  yield* Effect.zipRight(first.start(v2), advance(55_000))
+  assert.equal((yield* first.state).seq, own.seq)
   yield* advance(10_000)
   yield* continues([first], own)
 })
 
-test("an update goes on a minute after a node has linked and died", "bully", function*([first, second, last]) {
-  const own = yield* rollOut([first, second], v2)
-  yield* Effect.all([last.stop, last.start(v2), advance(100), last.kill, advance(55_000)])
-  assert.isAtMost((yield* first.state).seq, own.seq)
-  yield* advance(12_000)
-  yield* continues([first, second], own)
-})
-
-test("an update does not wait for a stopped node that had no journal", "bully", function*(all, spare) {
-  const [, , newest] = yield* Effect.forEach(all, ({ stop }) => stop)
-  const guest = spare(false)
-  yield* guest.start(v1)
-  for (const { start } of all) yield* start(v2)
-  yield* advance(10_000)
-  assert.isNull((yield* all[0].status).host)
-  yield* guest.stop
-  yield* advance(8_000)
+test("an outdated node that is left alone undoes nothing", "bully", function*(all) {
+  const [outdated, ...others] = all
+  yield* Effect.all([outdated.stop, rollOut(others, v2), outdated.start(v1), advance(3_000)])
+  const [, newest] = yield* Effect.forEach(others, ({ stop }) => stop)
+  yield* Effect.all([advance(70_000), rollOut([outdated], v1), advance(70_000)])
+  assert.match(outdated.warnings.join(), /--undo-version 2/)
+  yield* rollOut([...others, outdated], v2)
   yield* continues(all, newest)
 })
 
@@ -195,7 +157,6 @@ for (const isSilent of [false, true]) {
       const newest = yield* server.stop
       // A second start must not forget the server.
       for (const _ of [1, 2]) yield* Effect.all([first.stop, first.start(v2), advance(8_000)])
-      assert.include((yield* first.status).waitsFor, "node 4 to restart with this version")
       yield* Effect.zipRight(server.start(v2, false), advance(5_000))
       assert.isTrue(Room.contains(yield* first.state, newest))
       assert.isEmpty(server.losses)

@@ -10,6 +10,8 @@ export const servers: Bounds = { ...large, FAULTS: 0, SERVERS: 1 }
 export const founding: Bounds = { ...small, model: "founding" }
 export const rivals: Bounds = { ...founding, OPERATOR: 1 }
 export const fiveFounders: Bounds = { ...founding, NODES: 5, EPOCHS: 2, FAULTS: 2 }
+export const updates: Bounds = { ...small, model: "updates", EPOCHS: 3, MOVES: 1 }
+export const longerUpdates: Bounds = { ...updates, EPOCHS: 4, MOVES: 2 }
 
 export interface Rule {
   /** The assertion that fails without the rule. */
@@ -46,5 +48,9 @@ export const rules: Readonly<Record<string, Rule>> = {
   THREE_REMAIN: rule("onlyCopy", "keeping three voters", threeServers),
   FOUND_BY_MAJORITY: rule("twoClusters", "a majority for founding", founding),
   PLAY_NEVER_YIELDS: rule("discardedPlay", "keeping a cluster that has play", rivals),
-  YIELD_AFTER_PAUSE: rule("discardedPlay", "pausing before a cluster yields", rivals)
+  YIELD_AFTER_PAUSE: rule("discardedPlay", "pausing before a cluster yields", rivals),
+  RECORD_WITH_MOVE: rule("lostEvent", "a state record with every move", updates),
+  OWN_RULES_ONLY: rule("foreignEvent", "applying events only with their own rules", updates),
+  RULES_IN_FORCE: rule("canaryDecides", "keeping the rules in force", updates),
+  UNDO_BY_ALL: rule("lostEvent", "the operator's request for an undo", updates)
 }

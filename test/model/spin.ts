@@ -10,7 +10,7 @@ export type Bounds = Readonly<
   & Partial<Record<"POWER_CUTS" | "SERVERS" | "OPERATOR", 1>>
   & {
     /** The default is `majority`. */
-    model?: "founding"
+    model?: "founding" | "updates"
   }
 >
 

@@ -1,7 +1,7 @@
 import { assert, describe, test } from "vitest"
 import { previousCommand, whyNoPrevious } from "../compat/previous.ts"
 import { threeServers } from "./durableServers.ts"
-import { sleep } from "./nodes.ts"
+import { eventually, sleep } from "./nodes.ts"
 
 describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
   test("after a clean stop of all three servers, any two continue the match", async () => {
@@ -14,6 +14,30 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
       await start(pair!)
     }
     await move()
+  })
+
+  test("after all three are killed during play, version 2 has every move, and each effect has one key", async () => {
+    const { allVote, install, keysOf, nodes, open, start } = threeServers(kind)
+    await start("ABC").then(allVote)
+    const [before, acknowledged] = [await open(), [] as Array<number>]
+    const play = async () => {
+      for (let move = 0;; move++) await before.send(move).then(() => acknowledged.push(move))
+    }
+    const playing = play().catch(() => {})
+    await eventually("forty moves", async () => acknowledged.length >= 40)
+    await Promise.all(Object.values(nodes).map((node) => node.kill()))
+    const { seat } = before
+    before.close()
+    await playing
+    install(2)
+    await start("ABC")
+    const after = await open()
+    await after.send(1_000_000)
+    const moves = after.view as Array<number>
+    assert.deepEqual([after.seat, moves.slice(0, acknowledged.length)], [seat, acknowledged])
+    await eventually("all effects", async () => moves.every((move) => keysOf(move) > 0))
+    await sleep(1_000)
+    assert.isEmpty([-1, ...moves].filter((move) => keysOf(move) !== 1))
   })
 
   test("a cluster of 0.4.0 is upgraded one server at a time during play", async ({ skip }) => {

@@ -10,21 +10,41 @@ import { keptSeats } from "./journey.ts"
 import { relaxed } from "./machine.ts"
 import { agreed, Lan, type Launcher, RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
-const rules = (ordering: string) =>
+/** Version 2 has another state and other effects, but the same view. */
+const rules = (ordering: string, version: number) =>
   `import { Schema } from "effect"
-import { define } from "hostless/games"
+import { define, emit } from "hostless/games"
+const [wrap, unwrap] = ${
+    version === 1 ? "[(moves) => moves, (moves) => moves]" : "[(moves) => ({ moves }), ({ moves }) => moves]"
+  }
 export default define({
-  name: "list", version: 1, tickRate: 10, seats: { min: 1, max: 2 }, ordering: "${ordering}",
-  State: Schema.Array(Schema.Int), Input: Schema.Null, Action: Schema.Int,
-  initial: () => [], join: (moves) => moves, leave: (moves) => moves, step: (moves) => moves, view: (moves) => moves,
-  onAction: (moves, move) => [...moves, move], outcome: () => ({ standings: [], over: false, winner: null })
+  name: "list", version: ${version}, tickRate: 10, seats: { min: 1, max: 2 }, ordering: "${ordering}",
+  ${
+    version === 1
+      ? "State: Schema.Array(Schema.Int)"
+      : "State: Schema.Struct({ moves: Schema.Array(Schema.Int) }), migrations: { 1: wrap }"
+  },
+  Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int,
+  initial: () => wrap([]), join: (state) => state, leave: (state) => state, step: (state) => state, view: unwrap,
+  onAction: (state, move) => emit(wrap([...unwrap(state), move]), ${version === 1 ? "" : "-1, "}move),
+  outcome: () => ({ standings: [], over: false, winner: null })
 })`
+
+const server = (sink: string) =>
+  `import { appendFileSync } from "node:fs"
+export default { onEffect: (move, { key }) => appendFileSync(${JSON.stringify(sink)}, move + " " + key + "\\n") }`
 
 const flags = { Raft: ["--election", "raft"], quorum: ["--quorum"], committed: [] }
 export const patiently = { timeoutMs: 90_000 }
 
 export const threeServers = (kind: keyof typeof flags) => {
-  const file = join(projectWith({ "game.mjs": rules(kind === "committed" ? kind : "tick") }), "game.mjs")
+  const sink = join(temporaryDirectory(), "effects")
+  const release = (version: number) =>
+    join(
+      projectWith({ "game.mjs": rules(kind === "committed" ? kind : "tick", version), "server.mjs": server(sink) }),
+      "game.mjs"
+    )
+  let file = release(1)
   /** A program refuses a project that has another release installed. */
   const fileFor = (launcher?: Launcher): string => {
     if (launcher === undefined) return file
@@ -44,15 +64,31 @@ export const threeServers = (kind: keyof typeof flags) => {
     const args = [
       ...`serve --name ${name} --ip ${ip} --http-port 0 --cluster ${lan.cluster}`.split(" "),
       ...`--discovery-port ${new Lan().discoveryPort} --control-port 50010`.split(" "),
-      ...Object.entries({ "--game": fileFor(launcher), "--data-dir": disk }).flat(),
+      ...Object.entries({ "--game": fileFor(launcher), "--server": join(file, "../server.mjs"), "--data-dir": disk })
+        .flat(),
       ...[...machines.values()].flatMap((peer) => ["--peer", peer.ip]),
       ...flags[kind]
     ]
     nodes[name] = await new RealNode(name, ip, args, { ...relaxed(), ...keptSeats }, launcher).up()
   }
 
+  const home = new Map<string, string>()
+  const storage = { getItem: (key: string) => home.get(key) ?? null, setItem: home.set.bind(home) }
+  const open = async () => {
+    const { default: game } = await import(pathToFileURL(file).href)
+    const url = () => running().map(({ page }) => page)
+    const room = await connect({ game, url, storage, room: "table", ...patiently, WebSocket: WebSocket as never })
+    onTestFinished(room.close)
+    return room
+  }
+
   return {
     nodes,
+    open,
+    /** Servers and pages run this version from their next start. */
+    install: (version: number) => void (file = release(version)),
+    keysOf: (move: number) =>
+      new Set(readFileSync(sink, "utf8").split("\n").filter((line) => line.startsWith(`${move} `))).size,
     start: (names: string, launcher?: Launcher) => Promise.all([...names].map((name) => launch(name, launcher))),
     stop: async (names: string) => {
       for (const name of names) {
@@ -72,12 +108,9 @@ export const threeServers = (kind: keyof typeof flags) => {
       run(["voters", command, "--url", nodes[name]!.page, ...args]),
     /** Returns a function that makes a move, and checks that all earlier ones are there. */
     enter: async () => {
-      const { default: game } = await import(pathToFileURL(file).href)
-      const url = () => running().map(({ page }) => page)
-      const room = await connect({ game, url, room: "table", ...patiently, WebSocket: WebSocket as never })
+      const room = await open()
       const [moves, rollbacks]: [Array<number>, Array<unknown>] = [[], []]
       room.onRollback((rollback) => rollbacks.push(rollback))
-      onTestFinished(room.close)
       return async () => {
         await room.send(moves.push(moves.length) - 1)
         assert.deepEqual([room.view, rollbacks], [moves, []])

@@ -1,5 +1,5 @@
 /** Real servers with data directories are restarted with a newer version of their game. */
-import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs"
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, it } from "vitest"
 import { WebSocket } from "ws"
@@ -77,17 +77,16 @@ it("a server keeps its match through a crash, a bad migration, a good one and it
   const [lan, directory, home, { broken, v1, v2 }] = [new Lan(), temporaryDirectory(), new Map(), project()]
   const serve = async (game: string) => {
     const node = await lan.start({ command: ["serve", "--game", game], args: ["--data-dir", directory], env })
-    await untilAll("a host", [node], ({ host, rooms }) => host !== null && rooms.length > 0)
+    await untilAll(
+      "a host",
+      [node],
+      ({ host, rooms, waitsFor }) => host !== null && rooms.length > 0 && waitsFor === null
+    )
     return node
   }
   let node = await serve(v1)
   const ada = await play(v1, [node], home)
   await node.kill()
-
-  node = await serve(v2)
-  await says(node, /Cannot migrate room .+main.+start version 1 once/)
-  await stop(node)
-  await stop(await serve(v1))
 
   node = await serve(broken)
   await says(node, /Room .+main.+ cannot be migrated from version 1 to 2 of counting.*points/)
@@ -98,7 +97,6 @@ it("a server keeps its match through a crash, a bad migration, a good one and it
   const later = await play(v2, [node], home)
   assert.deepInclude(later, { seat: ada.seat, score: 10_000 })
   await stop(node)
-  assert.isNotEmpty(readdirSync(join(directory, "journal/counting")).filter((name) => name.endsWith(".aside")))
 
   assert.deepEqual(playerOf(await (await serve(v1)).status()), ada)
 })
@@ -124,8 +122,11 @@ it.each(["bully", "raft"])(
         await untilAll("the updated majority to play", nodes.slice(0, 2), agreed)
         continue
       }
-      await says(nodes[at]!, /Waiting for .*c.* to restart with this version/)
-      assert.isNull((await nodes[at]!.status()).host)
+      await untilAll(
+        "the old version to play on",
+        [nodes[at]!],
+        ({ host, waitsFor }) => host !== null && /c to restart/.test(`${waitsFor}`)
+      )
     }
     const [status] = await untilAll("one cluster", nodes, (one, all) => agreed(one, all) && one.firstViewMs !== null)
     assert.deepInclude(playerOf(status!), { seat: ada.seat, score: 10_000 })

@@ -48,28 +48,10 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^refusal/
   },
   {
-    lacks: "storing a room as soon as it is migrated",
-    edits: [
-      edit(
-        "layers/sleeping/Waking.ts",
-        "if (sleeper.version === game.version) return { sleeper, state }",
-        "if (true) return { sleeper, state }"
-      )
-    ],
-    scenario: { name: "an older version does not reopen a room that was awake in a newer one" },
-    caughtBy: /^refusal/
-  },
-  {
-    lacks: "keeping the file from before a migration",
-    edits: [edit("layers/sleeping/RetiredFiles.ts", "old !== null && old.version !== sleeper.version", "false")],
-    scenario: { name: "an update migrates a room for its deadline, and can be undone" },
+    lacks: "undoing the rooms that sleep",
+    edits: [edit("layers/sleeping/Waking.ts", "wakeUndone(mine)", "")],
+    scenario: { name: "an undo covers the rooms that sleep through it, and keeps those that were opened later" },
     caughtBy: /^moves/
-  },
-  {
-    lacks: "refusing a newer version's room",
-    edits: [edit("layers/sleeping/Reopening.ts", "if (version > game.version)", "if (false)")],
-    scenario: { name: "an older version does not reopen a room that was awake in a newer one" },
-    caughtBy: /^refusal/
   },
   {
     lacks: "continuing the numbering after a stored end",

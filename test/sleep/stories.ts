@@ -204,33 +204,32 @@ export const alone = {
     const { seat, stamps } = await servers.visit("ann", "a", { move: 2 })
     check("migration", [seat, stamps], [1, 7])
     await servers.asleep("a")
-    const { files, sleeping } = servers.at(1)
     await restart(servers, post)
-    await refused(servers.visit("ann", "a"), /saved by version 2 of post, but this server runs version 1/)
-    check("files", servers.at(1).files, files)
-    await servers.stop(1)
-    for (const name of files) if (name.includes(".v2.")) sleeping.files.delete(name)
-    await servers.start(1)
     await hasMoves(servers, "a", [1])
   }),
 
-  "an older version does not reopen a room that was awake in a newer one": told({}, async (servers) => {
-    await servers.start(1)
-    await moved(servers, "a", 1)
-    await restart(servers, stamped)
-    await servers.visit("ann", "a", { move: 2 })
-    await restart(servers, post)
-    await refused(servers.visit("ann", "a"), /saved by version 2 of post, but this server runs version 1/)
-    await restart(servers, stamped)
-    await hasMoves(servers, "a", [1, 2])
-  }),
+  "an undo covers the rooms that sleep through it, and keeps those that were opened later": told(
+    {},
+    async (servers, world) => {
+      await servers.start(1)
+      await moved(servers, "a", 1)
+      await restart(servers, stamped)
+      for (const room of ["a", "b"]) await moved(servers, room, 2)
+      await restart(servers, post)
+      await world.sleep(3_000)
+      await restart(servers, stamped)
+      await hasMoves(servers, "a", [1])
+      await hasMoves(servers, "b", [])
+      check("copies", [...servers.at(1).sleeping.files.keys()].filter((name) => name.endsWith(".undone")).length, 2)
+    }
+  ),
 
   "a crash during a migration loses nothing": told({}, async (servers, world) => {
     await servers.start(1)
     await moved(servers, "a", 1, 15_000)
     servers.at(1).syncMs = 60_000
     await restart(servers, stamped)
-    await world.sleep(10_000)
+    await world.sleep(20_000)
     servers.kill(1)
     servers.at(1).sleeping.cutPower((bytes) => bytes - 5)
     servers.at(1).syncMs = 3
@@ -261,9 +260,9 @@ export const alone = {
     for (const room of ["b", mainRoom]) await servers.visit("ann", room, { move: 2 })
     for (let start = 0; start < 2; start++) {
       await restart(servers, { ...second(null), version: 1 })
-      await isClosed(servers, ["a", "b"], /State has changed without a new version(?!.*stamps)/)
+      await isClosed(servers, ["a", "b", mainRoom], /State has changed without a new version(?!.*stamps)/)
     }
-    logged(servers, /stamps: is missing.*raise/)
+    logged(servers, /stamps: is missing.*new version with a migration/)
     await restart(servers, stamped)
     await hasMoves(servers, "a", [1])
     for (const room of ["b", mainRoom]) await hasMoves(servers, room, [2])
@@ -279,7 +278,7 @@ export const alone = {
     await hasMoves(servers, "a", [1])
   }),
 
-  "a room that cannot be migrated after a crash stays listed": told({ signsIn: true }, async (servers, world) => {
+  "awake rooms are migrated after a crash": told({ signsIn: true }, async (servers, world) => {
     await servers.start(1)
     await servers.join("ann", { room: "a" })
     await world.sleep(12_000)
@@ -288,9 +287,7 @@ export const alone = {
     servers.kill(1)
     servers.game = stamped
     await servers.start(1)
-    await isClosed(servers, ["a", "b"], /did not stop cleanly/)
-    await restart(servers, post)
-    await restart(servers, stamped)
+    check("migration", (await servers.visit("ann", "a")).stamps, 7)
     await hasMoves(servers, "b", [1])
   }),
 

@@ -24,6 +24,23 @@ import type { UndonePlay } from "./UndonePlay.ts"
 
 export type ReplicaJournal = Effect.Effect.Success<ReturnType<typeof make>>
 
+const showing = Effect.fnUntraced(function*(folding: Folding) {
+  const [journal, election] = [yield* Journal, yield* Election]
+  /** What clients may see as soon as the journal has written it. */
+  const owed = new Map<RoomId, { readonly seq: Seq; readonly epoch: Epoch }>()
+  const show = (room: RoomId, seq: Seq, epoch: Epoch): void => {
+    const kept = journal.keptUpTo(room)
+    if (kept < seq) owed.set(room, { seq, epoch })
+    else owed.delete(room)
+    // A log that was closed at its current end may hold events that are not in the host's log.
+    if (kept < seq && folding.rooms.get(room)?.state.ended === true) return
+    // If a newer reign was accepted meanwhile, that reign decides what clients see.
+    if ((election.now().reign?.epoch ?? 0) <= epoch) folding.show(room, Math.min(seq, kept) as Seq)
+  }
+  journal.watch(Effect.sync(() => owed.forEach(({ epoch, seq }, room) => show(room, seq, epoch))))
+  return { owed, show }
+})
+
 export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay, deploy: Deploy) {
   const journal = yield* Journal
   const election = yield* Election
@@ -67,19 +84,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   }
   if (restart !== null) yield* Effect.logInfo("restored from the journal", { rooms: rooms.map(({ room }) => room) })
 
-  /** What clients may see as soon as the journal has written it. */
-  const owed = new Map<RoomId, { readonly seq: Seq; readonly epoch: Epoch }>()
-  const show = (room: RoomId, seq: Seq, epoch: Epoch): void => {
-    const kept = journal.keptUpTo(room)
-    if (kept < seq) owed.set(room, { seq, epoch })
-    else owed.delete(room)
-    // A log that was closed at its current end may hold events that are not in the host's log.
-    if (kept < seq && folding.rooms.get(room)?.state.ended === true) return
-    // If a newer reign was accepted meanwhile, that reign decides what clients see.
-    if ((election.now().reign?.epoch ?? 0) <= epoch) folding.show(room, Math.min(seq, kept) as Seq)
-  }
-  journal.watch(Effect.sync(() => owed.forEach(({ epoch, seq }, room) => show(room, seq, epoch))))
-
+  const { owed, show } = yield* showing(folding)
   const followed = (): void => {
     isAsFound = isIdle = false
     deploy.hasCaughtUp = true

@@ -17,7 +17,7 @@ const head = (epoch: number, seq: number, room = main): Head =>
 class Host {
   state: Sync.State
   nowMs = 0
-  required: ReadonlyArray<PeerId> = []
+  hasRules = true
   readonly health = new Map<PeerId, { readonly state: "up" | "suspect"; readonly silentMs?: number }>()
   readonly heads = new Map<RoomId, Head>()
 
@@ -42,11 +42,11 @@ class Host {
   }
 
   step(input: Sync.Input): ReadonlyArray<Sync.Output> {
-    const { nowMs, health, heads, required } = this
+    const { nowMs, health, heads } = this
     const { outputs, state } = Sync.step(this.state, input, {
       nowMs,
       health,
-      required,
+      mayBegin: () => this.hasRules,
       head: (room) => heads.get(room)
     })
     this.state = state
@@ -203,29 +203,18 @@ describe("the adopted log", () => {
   })
 })
 
-describe("a peer that an update requires", () => {
-  const stored = (seq: number, room = main): Head => ({ ...head(6, seq, room), restored: true })
-  const fetching = () => {
-    const host = new Host([b], [stored(1), stored(1, side)])
-    host.required = [b]
-    host.accepted()
-    assert.deepStrictEqual(host.answered(b, [stored(9), stored(9, side)]), fetch(b))
-    return host
-  }
-
-  it("may take longer than the timeout to send its room, until it is no longer required", () => {
-    const host = fetching()
+describe("a host that may not run its logs yet", () => {
+  it("reads a peer again that has been away meanwhile, however long that took", () => {
+    const host = Object.assign(new Host([b], [head(6, 1)]), { hasRules: false })
+    assert.deepStrictEqual(host.accepted(true), nothing)
+    assert.deepStrictEqual(host.answered(b, [head(6, 1)]), [{ _tag: "yield" }])
     host.nowMs = 2 * Sync.patienceMs
-    assert.deepStrictEqual(host.step({ _tag: "ask" }), fetch(b))
-    host.required = []
-    assert.deepStrictEqual(host.step({ _tag: "ask" }), begin)
-    assert.isFalse(Sync.hasRead(host.state, b))
-  })
-
-  it("is awaited if it goes after sending only one of its rooms", () => {
-    const host = fetching()
-    assert.deepStrictEqual(host.taken(head(6, 9)), fetch(b, side))
-    assert.deepStrictEqual(host.gone(b, "down"), nothing)
+    host.gone(b, "down")
+    host.health.set(b, { state: "up" })
+    host.hasRules = true
+    assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b))
+    assert.deepStrictEqual(host.answered(b, [head(7, 9)]), fetch(b))
+    assert.deepStrictEqual(host.taken(head(7, 9)), begin)
   })
 })
 

@@ -15,6 +15,7 @@ import { Listeners } from "./Listeners.ts"
 import type { Opening, Options } from "./Opening.ts"
 import { OptimisticViews } from "./OptimisticViews.ts"
 import { Orders } from "./Orders.ts"
+import { PassingOver } from "./PassingOver.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { withRoom } from "./RoomLink.ts"
@@ -42,6 +43,7 @@ export class ConnectedRoom implements Room {
   readonly news: RoomNotices
   readonly queue: SeatQueue
   private readonly events: Events
+  private readonly passing: PassingOver
   private readonly position: PositionWriter
   private readonly optimism: OptimisticViews | undefined
   readonly updates = new Listeners<void>()
@@ -94,6 +96,7 @@ export class ConnectedRoom implements Room {
           : this.positionIn(this.client.session.room)
     })
     this.queue = new SeatQueue(this.client, tab?.node, game)
+    this.passing = new PassingOver(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
     this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
     this.unwatchTab = tab === null
@@ -261,6 +264,7 @@ export class ConnectedRoom implements Room {
     this.error = error
     for (const stop of this.unwatchTab) stop()
     this.queue.leave()
+    this.passing.reset()
     this.client.close()
     this.news.tell()
     // The updated page finds out whether the play so far has survived the update.
@@ -329,6 +333,7 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
+      if (this.opening.tab === null) this.passing.look()
     } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
     else if (output._tag === "viewed") {
       this.news.showing(this.opening.tab?.node.place.match ?? "")
@@ -385,6 +390,7 @@ export class ConnectedRoom implements Room {
     const mismatch = mismatchOf(node, game)
     if (mismatch !== null) return this.end(mismatch)
     this.error = null
+    this.passing.reset()
     if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
       this.client.use({ ...this.setup, game }, node.tickRate)
     }

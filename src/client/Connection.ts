@@ -42,7 +42,7 @@ export class Connection {
   cable: Cable = (_direction, _bytes, deliver) => deliver()
   private socket: Socket | null = null
   /** Ends the current socket. Another one follows, unless the connection is closed. */
-  hangUp = (): void => {}
+  hangUp: (left?: boolean) => void = () => {}
   private isClosed = false
 
   constructor(private readonly events: ConnectionEvents, private readonly clock: Clock) {

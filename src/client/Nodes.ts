@@ -46,7 +46,7 @@ export class Nodes {
   /** Stored, so that a reload finds the cluster even if the first node has died since. */
   private advertised: ReadonlyArray<string>
   private misses = 0
-  /** The addresses of nodes with an older version of the game, in the order in which to try them again. */
+  /** The addresses of nodes with other rules, in the order in which to try them again. */
   private behind: ReadonlyArray<string> = []
 
   constructor(

@@ -130,6 +130,11 @@ export const all = {
     "stores this node's id and rooms here, so that it restarts as the same node, matches survive a shutdown of every machine, and replays are kept"
   ),
   ...JournalOptions.all,
+  undoVersion: OptionChecks.optional(
+    OptionChecks.integer("undo-version", 2, Number.MAX_SAFE_INTEGER),
+    "N",
+    "undoes the update to this newer version of the game once no reachable node runs it, even if some nodes are missing"
+  ),
   share: Options.boolean("share").pipe(
     Options.withDescription("lets other machines and phones open this node's page, and shows a QR code of its address")
   ),
@@ -271,6 +276,7 @@ export const layerOptions = (
   peers: given.peer,
   dataDir: Option.getOrUndefined(given.dataDir),
   journal: { sync: Option.getOrUndefined(given.journalSync), keep: Option.getOrUndefined(given.journalKeep) },
+  undoVersion: Option.getOrUndefined(given.undoVersion),
   share: given.share,
   operatorToken: given.operatorToken,
   perAddress: given.perAddress,

@@ -56,7 +56,7 @@ export const checkApp = (app: Given["app"], dataDir: Given["dataDir"] = Option.n
 
 /** Rejects conflicting options before anything starts. */
 export const check = Effect.fnUntraced(function*(
-  { app, dataDir, election, journalKeep, journalSync, peer, scene, transport }: Given & {
+  { app, dataDir, election, journalKeep, journalSync, peer, scene, transport, undoVersion }: Given & {
     readonly transport: string | object
   },
   game: AnyGame
@@ -71,6 +71,12 @@ export const check = Effect.fnUntraced(function*(
   }
   if (Option.isNone(dataDir) && (Option.isSome(journalSync) || Option.isSome(journalKeep))) {
     return yield* new StartError({ detail: "A journal needs a directory. Add --data-dir." })
+  }
+  if (Option.exists(undoVersion, (undone) => undone <= game.version)) {
+    return yield* new StartError({
+      detail:
+        `--undo-version takes a newer version than this game's, which is ${game.version}. Remove it after the undo.`
+    })
   }
   if (typeof transport === "object" && peer.length > 0) {
     return yield* new StartError({ detail: "Nodes find each other through the broker. Remove --peer." })

@@ -2,6 +2,7 @@
 import * as Advice from "../core/Advice.ts"
 import { english } from "../core/diagnosis/English.ts"
 import { paragraphOf, routeText } from "../core/diagnosis/Explain.ts"
+import * as RulesId from "../core/updates/RulesId.ts"
 import { readable } from "../protocol/Ids.ts"
 import type { PeerStatus, ReignStatus, Status } from "../protocol/Status.ts"
 import type { VotersStatus } from "../protocol/Voters.ts"
@@ -174,6 +175,13 @@ const counters = (status: Status, ink: Ink): string => {
 const otherProtocols = (status: Status, ink: Ink): ReadonlyArray<string> =>
   status.otherProtocols?.map((node) => ink.odd(Advice.ofOtherProtocol(node))) ?? []
 
+const otherRules = ({ rules }: Status, ink: Ink): ReadonlyArray<string> =>
+  rules?.inForce == null || RulesId.isSame(rules.own, rules.inForce) ? [] : [ink.odd(readable(
+    `the rooms run ${RulesId.describe(rules.inForce)}; this node has ${
+      RulesId.describe(rules.own)
+    }, and only stores them`
+  ))]
+
 const seat = (many: number): string => many === 1 ? "1 player" : `${many} players`
 
 /** The state of this node's link to a runner. */
@@ -275,6 +283,7 @@ export const format = (status: Status, ink: Ink): string => {
       }, `
         + `${seat(status.players.length)}; up for ${span(status.uptimeMs)}, ${first}`
     ),
+    ...otherRules(status, ink),
     ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),
     ...(status.missing.length === 0 ? [] : [ink.quiet("if they are permanently gone, run \"hostless recover\"")]),
     ...(status.voters?.conflict === undefined ? [] : [ink.bad(`conflict: ${readable(status.voters.conflict)}`)]),

@@ -12,6 +12,7 @@
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
 import { NodeState, Trouble } from "./Condition.ts"
+import { Deploy } from "./Deploy.ts"
 import { Diagnosis, Label } from "./Diagnosis.ts"
 import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./Ids.ts"
@@ -51,6 +52,8 @@ export const NodeView = Schema.Struct({
   route: optional(Label),
   /** On the route `player`, the name of the node that forwards. */
   via: optional(Name),
+  /** Set if the node does not have the rules in force. */
+  lacksRules: optional(Schema.Literal(true)),
   /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
   /** The last epoch that the node is known to have accepted. */
@@ -90,13 +93,15 @@ export const LogView = Schema.Struct({
 })
 export type LogView = typeof LogView.Type
 
-/** Sent to every client as soon as it connects. */
+/** Sent to every client as soon as it connects, and again when the node gains or loses the rules in force. */
 export const Welcome = Schema.TaggedStruct("welcome", {
   version: Schema.Int,
   cluster: Name,
   game: Name,
   /** The version of the game's rules. Older releases do not send it. */
   gameVersion: optional(Schema.Int),
+  /** If it is set, `gameVersion` only serves clients of 0.4.0: it is the version in force, or 0 to send them elsewhere. */
+  deploy: optional(Deploy),
   tickRate: Schema.Int,
   peerId: PeerId,
   name: Name,
@@ -142,8 +147,9 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   isStorageFailing: optional(Schema.Literal(true)),
   /** The names of the missing members, when their absence leaves no majority and so no host. */
   missing: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),
-  /** The nodes or players whose older version of the game may have a newer match. Play begins once they have updated. */
+  /** The nodes that have to restart or return before an update of the game lets this one serve its players. */
   updating: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),
+  deploy: optional(Deploy),
   /** The total number of voters. Set only while members are missing. */
   voters: optional(Count),
   /** Nodes that announce themselves but do not answer when dialled. */

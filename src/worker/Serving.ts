@@ -59,7 +59,7 @@ const run = Effect.fnUntraced(
   function*(engine: TabEngine, game: AnyGame, { ask, inbox, limitRules, openDatabase, post }: Surroundings) {
     const start = (yield* inbox.take) as Start
     const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
-    if (start.fingerprint !== undefined) limitRules?.(ruleTimeoutMs)
+    if (start.codeHash !== undefined) limitRules?.(ruleTimeoutMs)
     let [{ tab, visitor }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
     const learn = (news: Partial<Facts>): void => {
       facts = { ...facts, ...news }

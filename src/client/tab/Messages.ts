@@ -13,6 +13,7 @@ export interface Start {
   /** Whether the node has played on while its database could not be written. */
   readonly isOutdated: boolean
   readonly fingerprint: string | undefined
+  readonly codeHash?: string | undefined
   readonly tab: TabState
   readonly visitor: Visitor
   readonly timeouts: Readonly<Record<string, number>>

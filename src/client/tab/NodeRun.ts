@@ -73,10 +73,10 @@ export class NodeRun {
     page.watch((tab) => this.post({ _tag: "tab", tab }), () => this.end(null), signal)
 
     const { isFounder, isOutdated, name: database } = slot
-    const { browser: label, fingerprint } = page
+    const { browser: label, codeHash, fingerprint } = page
     const invitation = Redacted.value(clusterOf(place))
     const start = { invitation, isFounder, isOutdated, label, database, bridge, fingerprint, timeouts, visitor }
-    this.post({ _tag: "start", ...start, tab: page.state() }, bridge)
+    this.post({ _tag: "start", ...start, codeHash, tab: page.state() }, bridge)
   }
 
   get isOver(): boolean {

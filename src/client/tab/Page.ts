@@ -24,8 +24,9 @@ export interface Page {
   readonly isEmbedded: boolean
   /** The directory of the site, or the page's own path if `hostless build` has not written it. */
   readonly site: string
-  /** The fingerprint of the rules, in a page that `hostless build` has written. */
+  /** The fingerprint of the rules and the hash of their built code, in a page that `hostless build` has written. */
   readonly fingerprint?: string | undefined
+  readonly codeHash?: string | undefined
   /** Whether the site still serves the build that this page runs. Null if that cannot be told. */
   readonly isPublished: () => Promise<boolean | null>
   readonly browser: string
@@ -94,7 +95,8 @@ export const browserPage = (): Page => ({
   replaceUrl: (url) => history.replaceState(history.state, "", url),
   isEmbedded: window.top !== window,
   site: new URL(metaOf("hostless-site")?.concat("..") ?? "", location.href).pathname,
-  fingerprint: metaOf("hostless-rules"),
+  fingerprint: metaOf("hostless-fingerprint"),
+  codeHash: metaOf("hostless-rules"),
   isPublished,
   browser: [["Firefox", "Firefox"], ["Edg", "Edge"], ["Chrome", "Chrome"], ["Safari", "Safari"]]
     .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser",

@@ -6,6 +6,7 @@ import type { Own } from "../../core/tab/Matches.ts"
 import type { NodeRun } from "./NodeRun.ts"
 import type { Page } from "./Page.ts"
 import type { TabStatus } from "./TabStatus.ts"
+import { VersionCheck } from "./VersionCheck.ts"
 
 interface Choices {
   readonly inviter: string | null
@@ -25,12 +26,14 @@ const swappedMs = 25_000
 
 export class Progress {
   own: Own = { standing: "waiting", hasHost: false, players: [] }
-  private outdated: TabStatus["outdated"] = null
+  private readonly version: VersionCheck
   private hasPlayed = false
   private hostedSinceMs: number | null = null
   private dialledAtMs: number | null = null
 
-  constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {}
+  constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {
+    this.version = new VersionCheck(page)
+  }
 
   /** `follow` is the match to change to, if any. */
   look(facts: Facts): { readonly status: TabStatus; readonly follow: string | null } {
@@ -52,21 +55,19 @@ export class Progress {
     const [other] = standing === "played" || stage === "unreachable" ? run.matches.others(clock.dateMs()) : []
     const wording = wordingFor(languages)
     const playerAt = (node: string): string => people.find((one) => one.node === node)?.name ?? wording.somebody
-    const outdated = this.checkVersion(facts)
+    const version = this.version.look(facts)
     const others = online.filter(({ isSelf }) => !isSelf).map(({ name }) => name)
     const status: TabStatus = {
       stage,
       majority: stage === "no-majority" ? facts.majority : null,
       // Players who have another version are not absent, and a tab without a match has nothing to continue.
-      absent: outdated === null && standing !== "waiting" ? facts.absent : null,
+      absent: version.outdated === null && standing !== "waiting" ? facts.absent : null,
       waiting: isWaiting ? { inviter, others, startWithout: () => switchTo(null) } : null,
       // A match that has not been played comes over by itself.
       otherMatch: other !== undefined && (other.standing === "played" || !hasHost)
         ? { id: other.match, players: other.players, join: () => switchTo(other.match) }
         : null,
-      outdated,
-      // Without a migration the match would end, so its players decide when to reload.
-      ...(outdated === "here" && facts.isSuperseded === true && { mustReload: true }),
+      ...version,
       migrationFailure: facts.migrationFailure,
       isReconnecting,
       ...(stage === "playing" && this.isCutOff(facts) && { isCutOff: true }),
@@ -92,15 +93,5 @@ export class Progress {
   private standingOf({ hasHost, standing }: Facts, stage: Stage): Own["standing"] {
     if (standing === "stored") return stage === "nobody" ? "waiting" : "played"
     return standing === "waiting" && !hasHost ? "waiting" : this.run.slot.hasPlay() ? "played" : "fresh"
-  }
-
-  /** Asks the site once for each time that another version appears. */
-  private checkVersion({ diagnoses }: Facts): Exclude<TabStatus["outdated"], undefined> {
-    if (!diagnoses.some(({ code }) => code === "other-version")) return this.outdated = null
-    if (this.outdated !== null) return this.outdated ?? "unknown"
-    void this.page.isPublished().then((isPublished) => {
-      if (this.outdated === "unknown" && isPublished !== null) this.outdated = isPublished ? "there" : "here"
-    })
-    return this.outdated = "unknown"
   }
 }

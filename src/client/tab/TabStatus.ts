@@ -42,9 +42,9 @@ export interface TabStatus {
   /** Set in the stage `nobody`, unless the tab has a match of its own. */
   readonly waiting?: Waiting | null
   readonly otherMatch?: OtherMatch | null
-  /** Set while a player has another version of the game: whose page is older than the site, as far as can be told. */
+  /** Set while a player has another version of the game: whose page differs from the site's, as far as can be told. */
   readonly outdated?: "here" | "there" | "unknown" | null
-  /** Set if a newer version is published that continues this match, and a player has it. The room is then `outdated`. */
+  /** Set if the site has other rules that continue this match, and a player has them. The room is then `outdated`. */
   readonly mustReload?: true
   /** Set if this version's migration cannot convert the stored match, which is kept for a corrected one. It says why. */
   readonly migrationFailure?: string | null | undefined

@@ -91,11 +91,11 @@ export interface Counters {
 
 export interface State {
   readonly options: Options
-  /** Whether a node has sent its welcome on the current connection. */
+  /** Whether a node has sent its welcome on the current connection, and has the rules in force. */
   readonly isWelcome: boolean
   /** The codec for packed views, once it is known. */
   readonly codec: Codec<SharedView> | null
-  /** The latest node's welcome. Nodes that run a different game from the first are rejected. */
+  /** The latest node's welcome, with this client's `gameVersion`. Nodes with another game than the first are rejected. */
   readonly node: typeof Welcome.Type | null
   /** The latest cluster report. */
   readonly cluster: Cluster | null
@@ -172,7 +172,7 @@ export type Output =
   | { readonly _tag: "welcomed"; readonly node: typeof Welcome.Type }
   /** The node runs a different game, so the session cannot continue there. */
   | { readonly _tag: "stranger"; readonly game: string }
-  /** The node runs an older version of the game, as during a deploy. Close the connection and try again. */
+  /** The node runs another version of the game, as during a deploy. Close the connection and try again. */
   | { readonly _tag: "behind"; readonly detail: string }
   | { readonly _tag: "viewed"; readonly shown: Views.ReceivedView }
   | { readonly _tag: "seated"; readonly seat: SeatId }

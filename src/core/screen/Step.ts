@@ -11,6 +11,7 @@ import * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
 import * as Positions from "./Positions.ts"
 import { type Input, missingMs, type Output, type Player, releaseAtMs, type Seat, seatIn, type State } from "./State.ts"
+import { mismatchOf } from "./Versions.ts"
 import * as Views from "./Views.ts"
 
 type Message<Tag extends NodeMessage["_tag"]> = Extract<NodeMessage, { readonly _tag: Tag }>
@@ -203,16 +204,14 @@ const seenFrom = (own: string | null, cluster: Cluster): Cluster => {
 const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
   const { node: before, options: { versionOf }, subscription } = draft.state
   if (before !== null && before.game !== node.game) return draft.out({ _tag: "stranger", game: node.game })
-  const ours = versionOf?.(node.game) ?? before?.gameVersion
-  const theirs = node.gameVersion ?? ours
-  if (ours !== undefined && theirs !== ours) {
-    const detail = `The node runs ${node.game} version ${theirs}, but this app has version ${ours}. `
-    return theirs! < ours
-      ? draft.out({ _tag: "behind", detail: `${detail}Update the node.` })
-      : refused(draft, { reason: "version", cause: "outdated", detail: `${detail}Reload or update the app.` })
-  }
-  // Subscriptions from the previous connection are now stale.
-  draft.set({ node, isWelcome: true, since: subscription + 1 })
+  const own = versionOf?.(node.game)
+  const ours = own ?? before?.gameVersion ?? node.deploy?.version ?? node.gameVersion
+  const mismatch = ours === undefined ? null : mismatchOf(ours, own !== undefined, node)
+  draft.set({ isWelcome: mismatch === null && node.deploy?.lacksRules !== true })
+  if (mismatch?._tag === "behind") return draft.out({ _tag: "behind", detail: mismatch.detail })
+  if (mismatch !== null) return refused(draft, { reason: "version", cause: "outdated", detail: mismatch.detail })
+  // Subscriptions from before this welcome are now stale.
+  draft.set({ node: node.deploy ? { ...node, gameVersion: ours! } : node, since: subscription + 1 })
   draft.out({ _tag: "welcomed", node })
   draft.resendActions()
   draft.join()

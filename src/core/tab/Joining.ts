@@ -63,8 +63,10 @@ export interface Facts {
   readonly absent: ReadonlyArray<string | null> | null
   /** Whether the tab was frozen and has not caught up yet. */
   readonly isReconnecting: boolean
-  /** Whether a player has a newer version of the game, which can continue this match. */
-  readonly isSuperseded?: boolean
+  /** Describes the rules of each linked node that has others than this one. Either side's can continue the match. */
+  readonly otherRules?: ReadonlyArray<string>
+  /** Whether the node holds a match that runs under other rules. */
+  readonly lacksRules?: boolean
   /** Why the stored match cannot continue in this version of the game. */
   readonly migrationFailure?: string | null
   readonly diagnoses: ReadonlyArray<Diagnosis>
@@ -87,6 +89,7 @@ export const stageOf = (facts: Facts, waitedMs: number, dialledMs: number = wait
   const isLate = waitedMs >= searchMs
   if (majority !== null && isLate) return "no-majority"
   if (facts.diagnoses.some(({ code, peer }) => peer !== null || code.startsWith("other-"))) return "unreachable"
+  if (facts.lacksRules === true) return "syncing"
   // Other guests may be waiting too.
   if (linked > 0 && linked >= heard) return isLate ? "nobody" : "syncing"
   if (heard > 0) {

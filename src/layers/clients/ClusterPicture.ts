@@ -2,18 +2,21 @@
 import { Effect } from "effect"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { Deploys } from "../../core/screen/Deploys.ts"
+import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
 import { type AnyGame, seatsMax } from "../../games/Game.ts"
-import { nameOf } from "../../protocol/Ids.ts"
+import { nameOf, type PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { NodeView, RoomSummary } from "../../protocol/Session.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
+import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica } from "../../services/Replica.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import * as NodeStates from "../election/NodeStates.ts"
@@ -42,6 +45,25 @@ export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
   ...(state.suspended && { isSuspended: true })
 })
 
+/** Returns a function that finds what a deploy means for this node's clients. */
+const deployReader = Effect.gen(function*() {
+  const [own, replica, { name }] = [rulesOf(yield* CurrentGame), yield* Replica, yield* NodeIdentity]
+  const deploys = new Deploys(own, (yield* ClusterConfig).undoVersion)
+  const rulesAt = (peer?: Peer) => peer?.rules ?? own
+  return (hostId: PeerId | null, peers: ReadonlyArray<Peer>, rooms: ReadonlyArray<RoomState>) => {
+    const { hasRules = true, inForce = null, waitsFor = [] } = replica.update?.() ?? {}
+    const host = hostId === null ? null : rulesAt(peers.find(({ peerId }) => peerId === hostId))
+    const awaited = hasRules || waitsFor.length > 0 ? waitsFor : [name]
+    return {
+      deploy: deploys.look({ hasRules, host, inForce, peers: peers.map(rulesAt), rooms }),
+      updating: awaited.slice(0, membersMax).map((one) => nameOf(one, 48)),
+      /** A host with other rules is of no use to this node's clients. */
+      isHosted: hasRules && host !== null && isSame(host, own),
+      lacksRules: (peer: Peer): boolean => !isSame(rulesAt(peer), inForce ?? own)
+    }
+  }
+})
+
 export const make = Effect.gen(function*() {
   const game = yield* CurrentGame
   const identity = yield* NodeIdentity
@@ -54,13 +76,14 @@ export const make = Effect.gen(function*() {
   const page = yield* SharedPage
   const clientPort = yield* ClientPort
   const moderator = yield* Moderator
+  const readDeploy = yield* deployReader
 
   const collect = Effect.gen(function*() {
     const { reign, role } = yield* election.standing
     const { index, term, voters } = yield* election.status
     const health = yield* detector.health
     const states = yield* nodeStates
-    const [{ broker, missing }, updating] = [yield* waitedFor.now, replica.update?.().waitsFor]
+    const { broker, missing } = yield* waitedFor.now
     const tooSlow = yield* detector.tooSlow
     // Clients move to these nodes when this one fails.
     const peers = (yield* links.peers).filter(({ peerId }) => election.servers?.isRival(peerId) !== true)
@@ -68,6 +91,8 @@ export const make = Effect.gen(function*() {
     const routes = yield* links.routes ?? Effect.succeed(null)
     const diagnoses = relevant(routes?.diagnoses ?? [], reign !== null)
     const host = role === "electing" || reign === null ? null : reign.host
+    const rooms = yield* replica.rooms
+    const { deploy, isHosted, lacksRules, updating } = readDeploy(host, peers, rooms)
     const nodes: Array<NodeView> = peers.map((peer) => {
       const { behind, state } = states.of(peer.peerId)
       const { route, via } = routes?.peers.find(({ peerId }) => peerId === peer.peerId) ?? {}
@@ -82,6 +107,7 @@ export const make = Effect.gen(function*() {
         rttMs: round(health.get(peer.peerId)?.rttMs ?? null),
         ...(route && { route }),
         ...(via && { via: waitedFor.nameOf(via) }),
+        ...(lacksRules(peer) && { lacksRules: true }),
         clientPort: peer.clientPort,
         epoch: health.get(peer.peerId)?.reign?.epoch ?? null
       }
@@ -95,6 +121,7 @@ export const make = Effect.gen(function*() {
       state: states.state,
       ...behindOf(states.behind),
       rttMs: null,
+      ...(deploy?.lacksRules && { lacksRules: true }),
       clientPort,
       epoch: reign?.epoch ?? null
     })
@@ -104,7 +131,7 @@ export const make = Effect.gen(function*() {
     const view: ClusterView = {
       ...(clusterId !== undefined && { clusterId }),
       epoch: reign?.epoch ?? null,
-      host: host === null ? null : {
+      host: host === null || !isHosted ? null : {
         peerId: host,
         name: waitedFor.nameOf(host),
         self: host === identity.peerId,
@@ -112,24 +139,24 @@ export const make = Effect.gen(function*() {
       },
       ...(broker === null ? {} : { waitsFor: broker }),
       ...(missing.length === 0 ? {} : { missing, voters: voters.length }),
-      ...(!updating?.length
-        ? {}
-        : { updating: updating.slice(0, membersMax).map((name) => nameOf(name, 48)) }),
+      ...(updating.length > 0 && { updating }),
+      ...(deploy && { deploy }),
       ...(unanswered.length === 0 ? {} : { unanswered }),
       ...(diagnoses.length === 0 ? {} : { diagnoses }),
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),
       ...behindOf(states.behind),
       ...(trouble && { trouble: trouble.what }),
       nodes,
-      rooms: (yield* replica.rooms).map((state) => ({
+      rooms: rooms.map((state) => ({
         ...summaryOf(game, state),
         ...(moderator !== null && state.moderation?.moderator === moderator ? { isOurs: true as const } : {})
       })),
       log: term === null || index === null ? null : { term, index, voters: voters.length },
-      pages: [
-        ...(page === null ? [] : [{ name: identity.name, page }]),
-        ...peers.flatMap((peer) => peer.page === null ? [] : [{ name: peer.name, page: peer.page }])
-      ]
+      // Nodes without the rules in force must not send their pages back and forth between them.
+      pages: (deploy?.lacksRules
+        ? peers.filter((peer) => !lacksRules(peer))
+        : [{ name: identity.name, page }, ...peers])
+        .flatMap((one) => one.page === null ? [] : [{ name: one.name, page: one.page }])
     }
     return view
   })

@@ -4,11 +4,12 @@ import { mainRoom } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
-import { GameClient } from "../../services/GameClient.ts"
+import { type ClusterView, GameClient } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
 import { inline } from "../queues/Subscribers.ts"
+import { BarredByRules } from "./BarredByRules.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
@@ -21,6 +22,11 @@ const clusterEveryMs = 1_000
  * Changes within this time are reported together. A failover is over before anyone could read its intermediate states.
  */
 const settleMs = 20
+/** How often the rules in force are checked while they may change. */
+const rulesEveryMs = 50
+
+const isDeploying = ({ deploy, nodes }: ClusterView): boolean =>
+  (deploy !== undefined && deploy.inForce === undefined) || nodes.some(({ lacksRules }) => lacksRules)
 
 export const layer = Layer.scoped(
   GameClient,
@@ -31,10 +37,17 @@ export const layer = Layer.scoped(
     const replica = ServiceDefaults.ofReplica(yield* Replica)
     const server = yield* GameServer
     const { lookAround, nameOf } = yield* ClusterPicture.make
-    const { client, giveUpOrphans } = yield* OverReplica.make(replica, server, nameOf)
+    const [bars, clock] = [new BarredByRules(replica), yield* Effect.clock]
+    const { client, giveUpOrphans } = yield* OverReplica.make({ ...replica, barred: bars.barred }, server, nameOf)
 
     const cluster = yield* SubscriptionRef.make(yield* lookAround)
-    const refresh = Effect.flatMap(lookAround, (view) => SubscriptionRef.set(cluster, view))
+    const deploying = yield* Effect.makeLatch(false)
+    const refresh = Effect.flatMap(lookAround, (view) => {
+      if (isDeploying(view)) deploying.unsafeOpen()
+      else deploying.unsafeClose()
+      bars.look(view, clock.unsafeCurrentTimeMillis())
+      return SubscriptionRef.set(cluster, view)
+    })
     /** Open when something has changed since the last refresh. */
     const changed = yield* Effect.makeLatch(false)
     yield* election.watch(inline(() => changed.unsafeOpen()))
@@ -43,6 +56,11 @@ export const layer = Layer.scoped(
     if (game.ordering === "committed") {
       yield* replica.follow(mainRoom, () => changed.unsafeOpen())
     }
+    let rules = ""
+    const checkRules = (): void => {
+      if (rules !== (rules = JSON.stringify(replica.update?.() ?? null))) changed.unsafeOpen()
+    }
+    yield* organ("deploy watcher", every(rulesEveryMs, Effect.map(deploying.await, checkRules)))
     yield* organ("cluster view timer", every(clusterEveryMs, changed.open))
     yield* organ(
       "cluster view",

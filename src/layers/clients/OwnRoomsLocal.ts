@@ -4,17 +4,28 @@ import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { type Listing, ownRoomsMax } from "../../protocol/Listing.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Election } from "../../services/Election.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
 import { Replica } from "../../services/Replica.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
+import { heldRooms } from "./HeldRooms.ts"
+
+const lookEveryMs = 50
 
 export const layer = Layer.effect(
   OwnRooms,
   Effect.gen(function*() {
-    const [game, replica, sleeping] = yield* Effect.all([CurrentGame, Replica, Sleeping])
+    const [game, election, replica, sleeping] = yield* Effect.all([CurrentGame, Election, Replica, Sleeping])
+    /** A node that has neither a room nor a host has only just started. */
+    const held = Effect.gen(function*() {
+      for (;; yield* Effect.sleep(lookEveryMs)) {
+        const rooms = yield* heldRooms(replica)
+        if (rooms.length > 0 || election.now().role !== "electing") return rooms
+      }
+    })
     return {
       of: (accountId) =>
-        Effect.map(replica.rooms, (awake) => {
+        Effect.map(held, (awake) => {
           const listings = new Map<RoomId, Listing>()
           for (const { listing, room } of sleeping?.all() ?? []) {
             if (listing?.players.some(({ id }) => id === accountId)) listings.set(room, listing)

@@ -49,15 +49,16 @@ export const layer = Layer.scoped(
     const ticking = Option.getOrNull(yield* Effect.serviceOption(RoomOrdering))
     const committed = Option.getOrNull(yield* Effect.serviceOption(CommittedRooms))
     const isBlocked = (room: RoomId): boolean =>
-      ticking?.blocking?.rooms.isClosed(room) ?? committed?.log()?.blocked.has(room) ?? false
+      replica.update?.().opaque?.().some((state) => state.room === room) === true ||
+      (ticking?.blocking?.rooms.isClosed(room) ?? committed?.log()?.blocked.has(room) ?? false)
     const isThere = (room: RoomId): boolean =>
-      isBlocked(room) || replica.now(room)?.ended === false || sleeping?.has(room) === true
+      replica.now(room)?.ended === false || sleeping?.has(room) === true || isBlocked(room)
     const pause = Effect.sleep(Duration.millis(lookEveryMs))
 
     const exists = Effect.fnUntraced(function*(room: RoomId) {
       for (let waitedMs = 0; !isThere(room); yield* pause) {
         const { reign, role } = election.now()
-        const isCurrent = role !== "electing" &&
+        const isCurrent = role !== "electing" && replica.update?.().hasRules !== false &&
           (isBlocked(mainRoom) || replica.now(mainRoom)?.reign.epoch === reign?.epoch)
         waitedMs = isCurrent ? waitedMs + lookEveryMs : 0
         if (waitedMs > appearsWithinMs) return false

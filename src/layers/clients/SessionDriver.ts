@@ -161,6 +161,7 @@ export class SessionDriver {
       )
     )
     this.clusters.publish(this.cluster)
+    if (message.deploy?.lacksRules) this.server?.close("the server does not have the rules in force")
   }
 
   private refused({ detail, reason }: Extract<Session.Output, { readonly _tag: "refused" }>): void {

@@ -118,7 +118,7 @@ const linksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDia
     Layer.provide(DiscoveryStatic.layer({ peers }))
   )
 
-const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
+const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity: Layer.Layer<NodeIdentity>) =>
   Layer.mergeAll(
     identity,
     SharedLayers.below(options.game),
@@ -126,7 +126,8 @@ const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
       cluster: options.cluster ?? ClusterConfig.defaults.cluster,
       announceEveryMs: 500,
       invitation: options.invitation,
-      guest: options.guest
+      guest: options.guest,
+      undoVersion: options.undoVersion
     }),
     LanNode.limitsOf(options, ofServer),
     RuleTimeouts.layer,

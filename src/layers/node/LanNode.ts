@@ -39,7 +39,7 @@ import * as NodeTransport from "./NodeTransport.ts"
 import * as Rehearsal from "./Rehearsal.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
 
-export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "guest" | "invitation"> {
+export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "guest" | "invitation" | "undoVersion"> {
   readonly game: AnyGame
   /**
    * The node's display name.
@@ -235,6 +235,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
         isInternet: options.webrtc !== undefined,
         cluster: options.cluster ?? ClusterConfig.defaults.cluster,
         preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
+        undoVersion: options.undoVersion,
         textbook: options.textbook ?? false,
         election: byRaft(options) ? "raft" : "bully",
         quorum: byRaft(options) || (options.quorum ?? ClusterConfig.defaults.quorum)

@@ -72,12 +72,12 @@ export const make = Effect.fnUntraced(function*(screens: ReadonlySet<Screen>, no
   let latest: Edition | null = null
   let sentAtMs = -Infinity
 
-  const nearbyOf = ({ nodes, pages: shared }: ClusterView): Effect.Effect<ReadonlyArray<Elsewhere>> =>
+  const nearbyOf = ({ deploy, nodes, pages: shared }: ClusterView): Effect.Effect<ReadonlyArray<Elsewhere>> =>
     nodes.length < 2 || ![...screens].some(({ isNearby }) => isNearby)
       ? Effect.succeed([])
       : Effect.map(nearbyPages, (pages) =>
-        nodes.flatMap(({ name, peerId, self }) => {
-          const page = pages.get(peerId)
+        nodes.flatMap(({ lacksRules, name, peerId, self }) => {
+          const page = deploy?.lacksRules && lacksRules ? undefined : pages.get(peerId)
           return self || page === undefined || shared.some((one) => one.page === page) ? [] : [{ name, page }]
         }))
 

@@ -6,14 +6,12 @@
 import { Effect, Stream } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
-import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
@@ -22,40 +20,15 @@ import * as ClientMessages from "./ClientMessages.ts"
 import * as ClusterUpdates from "./ClusterUpdates.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
-import { PageStore } from "./PageStore.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
-import { encode, Screen } from "./Screen.ts"
+import { Screen } from "./Screen.ts"
 import * as ScreenNotices from "./ScreenNotices.ts"
 import * as ScreenPresence from "./ScreenPresence.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
+import * as Welcomes from "./Welcomes.ts"
 
 /** The minimum capacity for clients on this machine, however low the limit for remote ones. */
 const ownLeast = 2_048
-
-const welcomeOf = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offers"]) {
-  const [game, { cluster, invitation }, { name, peerId }] = yield* Effect.all([
-    CurrentGame,
-    ClusterConfig,
-    NodeIdentity
-  ])
-  return encode({
-    _tag: "welcome",
-    version: protocolVersion,
-    cluster,
-    game: game.name,
-    gameVersion: game.version,
-    tickRate: game.tickRate,
-    peerId,
-    name,
-    seatKeptMs: keptMs,
-    ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
-    pingsInInputs: true,
-    hasBots: game.bot !== undefined,
-    isPrivate: invitation !== undefined,
-    saves: (yield* PageStore) !== null,
-    ...offers
-  })
-})
 
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const client = yield* GameClient
@@ -94,9 +67,16 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     gate.entered(screen)
     cluster.entered(screen)
   }
-  const receive = yield* ClientMessages.make(feeds, seats, quotas, { ...gate, entered }, metrics, now)
-
-  const welcome = yield* welcomeOf(keptMs, gate.offers)
+  const welcomes = yield* Welcomes.make(keptMs, gate.offers)
+  const pass: Gate["pass"] = (screen, message, handle) => {
+    if (!welcomes.turnsAway(screen, message)) gate.pass(screen, message, handle)
+  }
+  const receive = yield* ClientMessages.make(feeds, seats, quotas, { ...gate, entered, pass }, metrics, now)
+  const welcomeAgain = (screen: Screen): void => {
+    feeds.unwatch(screen)
+    seats.release(screen)
+    welcomes.greet(screen)
+  }
 
   let unnamed = 0
   const unnamedSource = (): Source => ({ name: `client ${++unnamed}`, isHere: false })
@@ -109,7 +89,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     })
     screens.add(screen)
     metrics.screens(screens.size)
-    screen.send(welcome)
+    welcomes.greet(screen)
     if (gate.offers.accounts !== true) admit(screen)
     return {
       receive: (body) => {
@@ -144,7 +124,10 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
         view.rooms.map(({ room }) => room),
         view.rooms.flatMap(({ isSuspended, room }) => isSuspended ? room : [])
       )
-      return cluster.publish(view)
+      return Effect.flatMap(welcomes.follow(view), (isNews) => {
+        if (isNews) screens.forEach(welcomeAgain)
+        return cluster.publish(view)
+      })
     })
   )
   const storedLosses = yield* ScreenNotices.forward(client, admitted, now)

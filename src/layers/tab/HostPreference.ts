@@ -1,11 +1,14 @@
 /** Makes a hosting tab hand over when `HostChoice` says so. */
 import { Clock, Effect, Layer } from "effect"
 import { successorOf } from "../../core/tab/HostChoice.ts"
+import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 
 /** A phone gives a hidden page only a moment before it suspends it. */
@@ -21,6 +24,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const server = yield* GameServer
   const presence = yield* TabPresence
   const { peerId: self } = yield* NodeIdentity
+  const [links, own] = [yield* PeerLinks, rulesOf(yield* CurrentGame)]
   let hosting: { readonly epoch: number; readonly sinceMs: number } | null = null
 
   const look = Effect.gen(function*() {
@@ -29,7 +33,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     const nowMs = yield* Clock.currentTimeMillis
     if (hosting?.epoch !== reign.epoch) hosting = { epoch: reign.epoch, sinceMs: nowMs }
     const [health, tooSlow] = [yield* detector.health, yield* detector.tooSlow]
-    const followers = (yield* server.followers).flatMap((peerId) => {
+    const able = new Set((yield* links.peers).flatMap(({ peerId, rules = own }) => isSame(rules, own) ? peerId : []))
+    const followers = (yield* server.followers).filter((peerId) => able.has(peerId)).flatMap((peerId) => {
       const peer = health.get(peerId)
       // Only a heartbeat shows whether the peer is a tab, and the round trip is known once one has arrived.
       return peer?.state !== "up" || peer.leaving || peer.rttMs === null

@@ -2,16 +2,18 @@
 import { Context, Effect, Either, Layer } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import type { Facts, Party } from "../../core/tab/Joining.ts"
+import { describe, isSame, rulesOf } from "../../core/updates/RulesId.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import { mainRoom } from "../../protocol/Ids.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { PartyCall, type Visitor } from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { ClusterMembers, MembersError } from "../../services/ClusterMembers.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica } from "../../services/Replica.ts"
+import { heldRooms } from "../clients/HeldRooms.ts"
 import { Calls } from "../links/Calls.ts"
 
 export interface Options {
@@ -19,7 +21,9 @@ export interface Options {
   readonly visitor?: (() => Visitor) | undefined
   /** Called whenever a value changes. `standing` is `waiting` while the node has no room. */
   readonly onParty?:
-    | ((facts: Pick<Facts, "hasInput" | "isSuperseded" | "migrationFailure" | "party" | "standing">) => void)
+    | ((
+      facts: Pick<Facts, "hasInput" | "lacksRules" | "migrationFailure" | "otherRules" | "party" | "standing">
+    ) => void)
     | undefined
   /** Called when the moderator asks this tab to continue under a new invitation. */
   readonly onMove?: ((invitation: Invitation.Invitation) => void) | undefined
@@ -44,6 +48,7 @@ const hasPlay = (room: RoomState): boolean =>
 
 const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) {
   const [calls, links, members, replica] = yield* Effect.all([Calls, PeerLinks, ClusterMembers, Replica])
+  const ownRules = rulesOf(yield* CurrentGame)
   const run = yield* runner("party calls")
   const visitors = new Map<PeerId, Visitor>()
   /** What each linked peer has been sent. */
@@ -78,7 +83,7 @@ const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) 
       sent.set(peerId, JSON.stringify(own()))
       run(ask(peerId, () => ({ _tag: "visitor", ...own() })))
     }
-    const [list, rooms] = [yield* Effect.orDie(members.list), yield* replica.rooms]
+    const [list, rooms] = [yield* Effect.orDie(members.list), yield* heldRooms(replica)]
     for (const id of visitors.keys()) if (!list.members.some(({ peerId }) => peerId === id)) visitors.delete(id)
     const seats = rooms.flatMap(people)
     const party: Party = {
@@ -90,10 +95,15 @@ const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) 
       })
     }
     const standing = rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting"
-    const migrationFailure = replica.update?.().problemOf(mainRoom) ?? null
+    const update = replica.update?.()
+    const lacksRules = update?.hasRules === false
+    const migrationFailure = lacksRules ? null : rooms.flatMap(({ room }) => update?.problemOf(room) ?? [])[0] ?? null
+    const otherRules = (yield* links.peers).flatMap(({ rules = ownRules }) =>
+      isSame(rules, ownRules) ? [] : describe(rules)
+    )
     const self = party.people.find(({ isSelf }) => isSelf)?.id
     const hasInput = seats.some(({ lastInput, node }) => node === self && lastInput > 0)
-    const facts = { party, standing, hasInput, isSuperseded: false, migrationFailure } as const
+    const facts = { party, standing, hasInput, lacksRules, otherRules, migrationFailure } as const
     if (reported !== (reported = JSON.stringify(facts))) onParty?.(facts)
   })
   yield* organ("party", every(lookEveryMs, look))

@@ -10,6 +10,7 @@ import { FailureDetector, type PeerHealth } from "../../services/FailureDetector
 import { every, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica } from "../../services/Replica.ts"
+import { heldRooms } from "../clients/HeldRooms.ts"
 import { HeldBack } from "../election/HeldBack.ts"
 import { Awaited } from "../health/Awaited.ts"
 import { put, type Store } from "./Store.ts"
@@ -47,7 +48,7 @@ const linkRecord = (store: Store) =>
 
 /** The players at these nodes. A node without a known player counts as one without a name. */
 const namesAt = (nodes: ReadonlyArray<PeerId>) =>
-  Effect.map(Effect.flatMap(Replica, ({ rooms }) => rooms), (rooms) => {
+  Effect.map(Effect.flatMap(Replica, heldRooms), (rooms) => {
     const seats = rooms.flatMap((room) => room.seats).filter(({ profile }) => profile.bot !== true)
     return nodes.map((id) => seats.findLast(({ node }) => node === id)?.profile.name ?? null)
   })
@@ -81,7 +82,7 @@ export const make = Effect.fnUntraced(function*(store: Store, self: PeerId, isCo
     const { beatEveryMs, suspectAfterMs } = yield* ClusterConfig
     heardWithinMs = Math.max(1_000, 4 * beatEveryMs)
     lastSeen.suspectAfterMs = suspectAfterMs
-    const position = Effect.map(replica.rooms, (rooms) => rooms.reduce((sum, { seq }) => sum + seq, 0))
+    const position = Effect.map(heldRooms(replica), (rooms) => rooms.reduce((sum, { seq }) => sum + seq, 0))
     const last = { position: yield* position, record: JSON.stringify(present), wait: "" }
     const look = Effect.gen(function*() {
       lastSeen.look(nowMs())

@@ -35,8 +35,10 @@ export interface Options<E> extends Returning.Options, PartyLinks.Options {
   readonly invitation: Invitation
   /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
   readonly isFounder: boolean
-  /** Identifies the code of the rules. Two tabs that have different ones do not link. */
+  /** See `RulesId`. */
   readonly fingerprint?: string | undefined
+  /** The hash of the built rules. A tab of 0.4.0 links only if it has the same one. */
+  readonly codeHash?: string | undefined
   /** The start of the node's name. */
   readonly label: string
   readonly timeouts?: Partial<Timeouts> | undefined
@@ -53,7 +55,9 @@ const asFounder = Layer.effect(ClusterConfig, Effect.map(ClusterConfig, (config)
 
 /** Provides `Screens`, `GameClient` and the engine's other services. A host hands over when the scope closes. */
 export const layer = <E>(
-  { engine, fingerprint, game, invitation, isFounder, label, store, timeouts, transport, ...hooks }: Options<E>
+  { codeHash, engine, fingerprint, game, invitation, isFounder, label, store, timeouts, transport, ...hooks }: Options<
+    E
+  >
 ) =>
   Layer.unwrapEffect(Effect.gen(function*() {
     const { identity, moderator } = yield* StoredIdentity.make(store, label)
@@ -69,11 +73,13 @@ export const layer = <E>(
         election: isCommitted ? "raft" : "bully",
         quorum: isCommitted
       }),
-      CurrentGame.layer(fingerprint === undefined ? game : withSource(game, () => ({ digest: fingerprint }))),
+      CurrentGame.layer(
+        fingerprint === undefined ? game : withSource(game, () => ({ digest: codeHash ?? fingerprint, fingerprint }))
+      ),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
       Layer.succeed(Affiliation, {
-        introduce: () => fingerprint === undefined ? {} : { fingerprint },
+        introduce: () => codeHash === undefined ? {} : { fingerprint: codeHash },
         judge: () => null
       }),
       returning.before,

@@ -1,0 +1,7 @@
+/** During an update, a node holds rooms that it may not run. */
+import { Effect } from "effect"
+import type { ReplicaService, RoomState } from "../../services/Replica.ts"
+
+/** All of the node's rooms, whatever their rules. Do not read their games' states. */
+export const heldRooms = (replica: ReplicaService): Effect.Effect<ReadonlyArray<RoomState>> =>
+  Effect.map(replica.rooms, (rooms) => [...rooms, ...replica.update?.().opaque?.() ?? []])

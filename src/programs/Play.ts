@@ -12,6 +12,7 @@ import { afterMatch } from "../layers/clients/LateJoin.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../layers/node/ProcessMetrics.ts"
 import { mainRoom, type Profile, type SeatToken } from "../protocol/Ids.ts"
+import { GameClient } from "../services/GameClient.ts"
 import { JoinCommand } from "../services/JoinCommand.ts"
 import { Moderator } from "../services/Moderator.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
@@ -125,10 +126,21 @@ const run = Effect.fnUntraced(
     yield* NodeProgram.showPage
     yield* Invitations.show(given.privacy, false)
     yield* Commentary.start(given)
+    yield* Effect.forkScoped(adviseIfSuspended)
     if (!given.headless) yield* NodeProgram.openBrowser(yield* NodeProgram.pageToOpen)
     yield* NodeProgram.untilInterrupted(startBots(given.bots, record))
   }
 )
+
+/** The log says how to save the match. A developer who has just edited `State` usually wants a new one. */
+const adviseIfSuspended = Effect.gen(function*() {
+  const { reason } = yield* (yield* GameClient).barred?.(mainRoom) ?? Effect.never
+  if (reason !== "migration") return
+  yield* Console.error(
+    "hostless: These rules cannot continue the match in the main room. To start a new one, stop all nodes and start "
+      + "them without this --data-dir, or raise the game's version and remove its migrations."
+  )
+})
 
 /** Logs the bots' inputs and acknowledgements as JSON lines. Writes are synchronous, so they survive a kill. */
 const openBotLog = (file: string) =>

@@ -5,8 +5,8 @@ import { build, type ViteDevServer } from "vite"
 import { DevCluster, type DevNode } from "./DevCluster.ts"
 import { writeForNode } from "./Rules.ts"
 
-/** What a node reports if it cannot apply a change while it runs (see programs/rules/Reloading.ts). */
-const needsRestart = /Restart to apply that/
+/** What a node reports if it cannot apply a change while it runs (see programs/rules/Reloading.ts and programs/Play.ts). */
+const needsRestart = /Restart to apply that|cannot continue the match in the main room/
 const hasReloaded = /Reloaded \S+ Play continues/
 const isMistake = /Cannot reload|\brules\b|\bschema\b/
 

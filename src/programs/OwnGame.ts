@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process"
 import { statSync } from "node:fs"
 import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
-import { withSource } from "../core/faults/Revision.ts"
+import { sourceOf, withSource } from "../core/faults/Revision.ts"
 import { type AnyGame, define } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as RuleWarnings from "../games/RuleWarnings.ts"
@@ -13,6 +13,7 @@ import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import * as ProjectVite from "../vite/ProjectVite.ts"
 import * as ChildNode from "./ChildNode.ts"
 import * as Compiled from "./rules/Compiled.ts"
+import { fingerprintOf } from "./rules/Fingerprint.ts"
 import * as Libraries from "./rules/Libraries.ts"
 import { misspellings } from "./rules/Misspellings.ts"
 import * as MutationWatch from "./rules/MutationWatch.ts"
@@ -103,7 +104,11 @@ const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reload
 /** Loads the game once. Fails with a message for the user. */
 export const load = (file: string): Effect.Effect<AnyGame, string> =>
   Effect.tryPromise({
-    try: () => read(file).then(({ game, module }) => RulesModules.attach(game, module, false)),
+    try: async () => {
+      const { game, module } = await read(file)
+      const source = { ...sourceOf(game)!, fingerprint: await fingerprintOf(module) }
+      return RulesModules.attach(withSource(game, () => source), module, false)
+    },
     catch: (error) => loadFailure(file, error)
   })
 

@@ -6,6 +6,7 @@ import { mkdirSync, renameSync, writeFileSync } from "node:fs"
 import { basename, dirname, isAbsolute } from "node:path"
 import type * as Vite from "vite"
 import { commonJsInPlace, ownLocation } from "./OwnLocation.ts"
+import { hashing, withHashes } from "./SourceHashes.ts"
 
 /** The first line of a compiled module, which is never compiled again. */
 export const compiledMark = "// Game rules, compiled by hostless.\n"
@@ -17,13 +18,17 @@ const transformsOf = ({ plugins }: Vite.ResolvedConfig): Array<Vite.Plugin> =>
       ({ enforce, load, name, resolveId, transform }) as Vite.Plugin
     )
 
+const constantsOf = (config: Vite.ResolvedConfig): Record<string, unknown> => {
+  const env = Object.entries({ ...config.env, SSR: false })
+    .map(([name, value]) => [`import.meta.env.${name}`, JSON.stringify(value)])
+  return { ...Object.fromEntries(env), ...config.define }
+}
+
 const compile = async (
   vite: Pick<typeof Vite, "build">,
   config: Vite.ResolvedConfig,
   { build, plugins = [] }: Vite.InlineConfig
 ): Promise<Vite.Rollup.OutputChunk> => {
-  const env = Object.entries({ ...config.env, SSR: false })
-    .map(([name, value]) => [`import.meta.env.${name}`, JSON.stringify(value)])
   const { envDir, envPrefix, esbuild, json, mode, resolve: { alias, extensions }, root } = config
   const { output } = await vite.build({
     configFile: false,
@@ -36,7 +41,7 @@ const compile = async (
     esbuild,
     json,
     resolve: { alias, extensions },
-    define: { ...Object.fromEntries(env), ...config.define },
+    define: constantsOf(config),
     plugins: [...transformsOf(config), ...plugins],
     // Listed because Vite would bundle a linked package.
     ssr: { external: ["hostless", "effect"] },
@@ -63,8 +68,9 @@ export const writeForNode = async (
   output: string,
   kind: "local" | "portable"
 ): Promise<ReadonlyArray<string>> => {
+  const hashes = new Set<string>()
   const { code, map, moduleIds } = await compile(vite, config, {
-    plugins: kind === "local" ? [ownLocation, commonJsInPlace] : [],
+    plugins: [hashing(game, constantsOf(config), hashes), ...kind === "local" ? [ownLocation, commonJsInPlace] : []],
     build: {
       ssr: game,
       target: "node20",
@@ -75,7 +81,8 @@ export const writeForNode = async (
   })
   // A semicolon stands for the line of the mark.
   if (map !== null) writeWhole(`${output}.map`, JSON.stringify({ ...map, mappings: `;${map.mappings}` }))
-  writeWhole(output, compiledMark + code + (map === null ? "" : `\n//# sourceMappingURL=${basename(output)}.map\n`))
+  const link = map === null ? "" : `//# sourceMappingURL=${basename(output)}.map\n`
+  writeWhole(output, withHashes(compiledMark + code, hashes) + link)
   return moduleIds.map((id) => id.replace(/\?.*/, "")).filter((id) => isAbsolute(id))
 }
 

@@ -25,7 +25,7 @@ const resourcesOf = (html: string): ReadonlyArray<string> =>
 /** `later` has the modules that the page itself loads on demand, but always needs. Returns warnings. */
 export const markPages = async (
   site: string,
-  { fingerprint, name: folder }: NodeFolder,
+  { codeHash, fingerprint, name: folder }: NodeFolder,
   later: ReadonlyArray<string>
 ): Promise<ReadonlyArray<string>> => {
   const needed = [...await closureOf(site, [`${folder}/shell.js`, `${folder}/node.js`, ...later])]
@@ -38,7 +38,8 @@ export const markPages = async (
       const preloads = (path === "index.html" ? needed : needed.slice(0, 1))
         .filter((one) => !resources.some((url) => `/${url}`.endsWith(`/${one}`)))
         .map((one) => `<link rel="modulepreload" fetchpriority="low" href="${Html.escaped(top + one)}">`)
-      const rules = fingerprint === null ? "" : `<meta name="hostless-rules" content="${fingerprint}">`
+      const rules = Object.entries({ rules: codeHash, fingerprint })
+        .map(([name, hash]) => hash === null ? "" : `<meta name="hostless-${name}" content="${hash}">`).join("")
       const loading = Html.withHeadTags(
         html,
         "end",

@@ -1,6 +1,7 @@
 /** The site's folder with the shell, the node's Worker and the game's rules. */
 import { readFileSync } from "node:fs"
 import { basename, join } from "node:path"
+import { sourceOf } from "../../core/faults/Revision.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as RulesFiles from "../../layers/assets/RulesFiles.ts"
 import * as ProjectVite from "../../vite/ProjectVite.ts"
@@ -16,7 +17,9 @@ export interface NodeFolder {
   readonly files: ReadonlyMap<string, string>
   /** The file that exports the user's own game. */
   readonly rules: string | null
-  /** A hash of the code of the user's own rules. */
+  /** A hash of the built code of the user's own rules, which tabs of 0.4.0 compare. */
+  readonly codeHash: string | null
+  /** See `RulesId`. */
   readonly fingerprint: string | null
 }
 
@@ -85,19 +88,27 @@ const builtInEntry = ({ name, ordering }: AnyGame): string =>
   `import { runBuiltIn } from "./built-in-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
 
 /** `code` has the modules of the user's own rules. */
-const folderOf = (prebuilt: string, own: Files, rules: string | null, code?: Iterable<string>): NodeFolder => {
+const folderOf = (
+  game: AnyGame,
+  prebuilt: string,
+  own: Files,
+  rules: string | null,
+  code?: Iterable<string>
+): NodeFolder => {
   const files = new Map([...read(prebuilt, ["licences.md", "loading.js", "shell.css"]), ...own])
-  const fingerprint = code === undefined
+  const codeHash = code === undefined
     ? null
     : hashOf(Array.from(code, (text) => text.replaceAll("\r\n", "\n")).sort(), 12)
-  return { name: `hostless-${hashOf([...files], 12)}`, files, rules, fingerprint }
+  // Tabs with different fingerprints find out by this name which of them has to reload.
+  const fingerprint = sourceOf(game)?.fingerprint ?? null
+  return { name: `hostless-${hashOf([...files, fingerprint], 12)}`, files, rules, codeHash, fingerprint }
 }
 
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
 export const make = async (game: AnyGame, file: string | undefined, prebuilt: string): Promise<NodeFolder> => {
   if (file === undefined) {
     const files = withChunks(prebuilt, [`built-in-${game.ordering}`])
-    return folderOf(prebuilt, [...files, ["node.js", builtInEntry(game)]], null)
+    return folderOf(game, prebuilt, [...files, ["node.js", builtInEntry(game)]], null)
   }
   const { entry, sources } = await rulesOf(file, prebuilt)
   const node = ownEntry(game, `./run-${game.ordering}.js`, `./${entry}`)
@@ -105,12 +116,13 @@ export const make = async (game: AnyGame, file: string | undefined, prebuilt: st
   const guarded: Files = await Promise.all(
     Array.from(sources, async ([name, text]) => [name, String(await withLoopGuards(text))] as const)
   )
-  return folderOf(prebuilt, [...files, ...guarded, ["node.js", node]], entry, sources.values())
+  return folderOf(game, prebuilt, [...files, ...guarded, ["node.js", node]], entry, sources.values())
 }
 
 /** The folder of a site whose app was built with the shell, the Worker and the rules. */
 export const leadingTo = ({ code, rules, shell, worker }: Entries, game: AnyGame, prebuilt: string): NodeFolder =>
   folderOf(
+    game,
     prebuilt,
     [
       ["shell.js", `export * from "../${shell}"\n`],

@@ -1,7 +1,6 @@
-/** The entries and snapshots with which a committed game's log carries its match over to a new version of the game. */
+/** The entries and snapshots with which 0.4.0 carried a committed match over to a new version of the game. */
 import { Schema } from "effect"
 import { Count, PeerId } from "./Ids.ts"
-import { optional } from "./Optional.ts"
 import { membersMax } from "./Reign.ts"
 
 export const format = 4
@@ -43,8 +42,6 @@ export const Tip = Schema.Struct({
   /** When it was written, in milliseconds since 1970. */
   atMs: Schema.Number,
   /** A snapshot of the rooms, or `Awaiting`. */
-  state: Schema.Uint8ArrayFromSelf,
-  /** The age of the earlier version's log that this one continues. */
-  origin: optional(Age)
+  state: Schema.Uint8ArrayFromSelf
 })
 export type Tip = typeof Tip.Type

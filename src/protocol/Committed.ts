@@ -1,8 +1,7 @@
 /**
  * The commands in the Raft log of a game with `ordering: "committed"`. The log cannot hold room events directly,
  * because a proposer does not know what will be committed before its entry, and so cannot know which seat is free or
- * which number is next. Instead nodes submit requests ("wishes"), and every node derives the same events from the state
- * at that log position.
+ * which number is next. Instead nodes submit requests ("wishes"), and verdicts with the states that result from them.
  */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
@@ -14,6 +13,7 @@ import { optional } from "./Optional.ts"
 import { salt, Settlement } from "./Outbox.ts"
 import { MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
+import { RulesId } from "./RulesId.ts"
 import { formats, formatUpTo } from "./StoredFormat.ts"
 import { Attempt, Cause } from "./Suspension.ts"
 
@@ -23,13 +23,19 @@ export const wishesMax = 256
 /** From the first command of this format on, a request takes effect only with a `RoomVerdict`. */
 export const verdictFormat = 5
 
-/** Counts the commands from the switch to `verdictFormat` on. It is 0 for all earlier ones. */
+/** Counts the commands from the switch to `verdictFormat` on. */
 const Position = Count
 
-const Halt = Schema.Union(
-  Schema.TaggedStruct("suspended", { ...Cause.fields, atMs: Count }),
-  Schema.TaggedStruct("ended", { why: Schema.Literal("rules", "expired") })
-)
+const Bytes = Schema.Uint8ArrayFromSelf
+
+const Reigns = Schema.TaggedStruct("reigns", {
+  reign: ReignRef,
+  cause: ReignCause,
+  salt,
+  nonce: Reigned.fields.nonce,
+  /** The latest epoch that the leader has seen in the log. A change of rules counts only directly after it. */
+  follows: optional(Count)
+})
 
 export const Wish = Schema.Union(
   /** Inputs from the node's seats. Those that are next in sequence for their seat are applied as one tick. */
@@ -39,16 +45,13 @@ export const Wish = Schema.Union(
   }),
   /** A batch of game actions from a client of the node. */
   Schema.TaggedStruct("actions", { room: RoomId, ...Action.Request.fields }),
-  /** The node cannot continue the room, and asks another for its state. */
-  Schema.TaggedStruct("lacks", { room: RoomId, from: PeerId }),
-  /** Part of the answer: a snapshot of that one room at position `asOf`. */
-  Schema.TaggedStruct("part", { room: RoomId, asOf: Position, at: Count, of: Count, bytes: Schema.Uint8ArrayFromSelf }),
   /** What becomes of a room whose rules have failed. */
   Schema.TaggedStruct("fault", {
     room: RoomId,
     ...Attempt.fields,
     event: Schema.Union(
-      ...Halt.members,
+      Schema.TaggedStruct("suspended", { ...Cause.fields, atMs: Count }),
+      Schema.TaggedStruct("ended", { why: Schema.Literal("rules", "expired") }),
       Schema.TaggedStruct("resumed", { atMs: Count }),
       Schema.TaggedStruct("restarted", { atMs: Count })
     )
@@ -77,10 +80,10 @@ export const Wish = Schema.Union(
   /** An action by the moderator. */
   Schema.TaggedStruct("moderate", { room: RoomId, moderator: TokenHash, measure: Measure }),
   /**
-   * The leader is the host from here on. Ignored if the reign is older than the current one, as is any request from an
-   * older reign.
+   * The leader is the host from here on, and its rules are in force. Ignored if the reign is older than the current one,
+   * as is any request from an older reign.
    */
-  Schema.TaggedStruct("reigns", { reign: ReignRef, cause: ReignCause, salt, nonce: Reigned.fields.nonce }),
+  Reigns,
   /** From the leader: the node is not responding, so its players are marked as away. With verdicts, it names a room. */
   Schema.TaggedStruct("absent", { reign: ReignRef, node: PeerId, room: optional(RoomId) }),
   /** From the leader: frees a seat whose player has been away for too long. */
@@ -90,38 +93,6 @@ export const Wish = Schema.Union(
 )
 export type Wish = typeof Wish.Type
 export type WishOf<T extends Wish["_tag"]> = Extract<Wish, { readonly _tag: T }>
-
-/** What happens instead of a request's own events. */
-const Ruling = Schema.Struct({
-  /** A number is the index of one of those events. */
-  events: Schema.Array(Schema.Union(Count, Halt)).pipe(Schema.maxItems(1_024)),
-  /** The actions at which the rules have failed. */
-  failed: Schema.Array(Count).pipe(Schema.maxItems(Action.actionsPerBatchMax)),
-  /** The rules have failed to open the room or to seat the player. */
-  isRefused: Schema.Boolean
-})
-export type Ruling = typeof Ruling.Type
-
-/**
- * The node has tried `count` requests on the room's state at `asOf`: those that were waiting then, followed by those in
- * its own command. All have succeeded, except those whose index has a ruling.
- */
-const RoomVerdict = Schema.Struct({
-  room: RoomId,
-  asOf: Position,
-  count: Count,
-  rulings: Schema.Array(Schema.Tuple(Count, Ruling)).pipe(Schema.maxItems(wishesMax))
-})
-export type RoomVerdict = typeof RoomVerdict.Type
-
-/** A batch of requests from one node, applied in order. */
-export const Command = Schema.Struct({
-  format: formatUpTo(formats.committed),
-  node: PeerId,
-  wishes: Schema.Array(Wish).pipe(Schema.maxItems(wishesMax)),
-  verdicts: optional(Schema.Array(RoomVerdict).pipe(Schema.maxItems(2 * roomsMax)))
-})
-export type Command = typeof Command.Type
 
 /**
  * The result of a request. `nothing` means that it was already satisfied or is not allowed, `waiting` that it has no
@@ -147,22 +118,13 @@ export const Outcomes = Schema.Array(Outcome).pipe(Schema.maxItems(wishesMax))
 const Logged = Schema.Struct({ position: Position, node: PeerId, wish: Wish })
 export type Logged = typeof Logged.Type
 
-/** A request that takes effect at `position`, with everything outside its room that the result depends on. */
-const Step = Schema.Struct({
-  ...Logged.fields,
-  reign: ReignRef,
-  moderator: Schema.NullOr(TokenHash),
-  ruling: optional(Ruling)
-})
-export type Step = typeof Step.Type
-
 const EndedRoom = Schema.Struct({ room: RoomId, seq: Seq, ...Predecessor.fields })
 export type EndedRoom = typeof EndedRoom.Type
 
 const byRoom = <A, I>(value: Schema.Schema<A, I>) =>
   Schema.Array(Schema.Tuple(RoomId, value)).pipe(Schema.maxItems(2 * roomsMax))
 
-/** The state that results from applying a log's commands. */
+/** The state of a log before `verdictFormat`. */
 export const CommittedSnapshot = Schema.Struct({
   format: formatUpTo(formats.committed),
   reign: Schema.NullOr(ReignRef),
@@ -170,15 +132,77 @@ export const CommittedSnapshot = Schema.Struct({
   moderator: optional(TokenHash),
   rooms: Schema.Array(RoomSnapshot).pipe(Schema.maxItems(roomsMax)),
   /** The most recently ended rooms, oldest first, each with the number of its last event. */
-  ended: optional(Schema.Array(EndedRoom).pipe(Schema.maxItems(roomsMax))),
-  /** See `core/committed/Backlog`. */
+  ended: optional(Schema.Array(EndedRoom).pipe(Schema.maxItems(roomsMax)))
+})
+export type CommittedSnapshot = typeof CommittedSnapshot.Type
+
+/** Why a room is stranded. */
+const problem = optional(Schema.String)
+
+/** The state of a log from `verdictFormat` on. See `core/committed/RecordedRooms`. */
+const Records = Schema.Struct({
+  epoch: Schema.NullOr(Reigns),
+  inForce: Schema.NullOr(RulesId),
+  moderator: optional(TokenHash),
+  rooms: Schema.Array(Schema.Struct({ room: RoomId, bytes: Bytes, problem })).pipe(Schema.maxItems(roomsMax)),
+  ended: Schema.Array(EndedRoom).pipe(Schema.maxItems(roomsMax)),
   backlog: optional(Schema.Struct({
     position: Position,
     waiting: byRoom(Schema.Array(Logged).pipe(Schema.maxItems(wishesMax))),
     changedAt: byRoom(Position),
     allChangedAt: Position
-  })),
-  /** The steps that the snapshot's node could not apply. They follow the state in `rooms`. */
-  missed: optional(byRoom(Schema.Array(Step)))
+  }))
 })
-export type CommittedSnapshot = typeof CommittedSnapshot.Type
+export type Records = typeof Records.Type
+
+/** A room's encoded state, or its difference from the previous one. */
+const RoomRecord = Schema.Struct({ isWhole: Schema.Boolean, bytes: Bytes })
+export type RoomRecord = typeof RoomRecord.Type
+
+/**
+ * The node has tried requests on the room's state at `asOf`: the first of those that were waiting then, or else those in
+ * its own command. There is an outcome for each, and a record if the state has changed.
+ */
+const RoomVerdict = Schema.Struct({
+  room: RoomId,
+  asOf: Position,
+  outcomes: Outcomes,
+  record: optional(RoomRecord),
+  end: optional(EndedRoom),
+  problem
+})
+export type RoomVerdict = typeof RoomVerdict.Type
+
+/** A part of the command whose checksum is `sum`. */
+const Fragment = Schema.Struct({
+  sum: Schema.Int,
+  at: Count,
+  of: Count.pipe(Schema.lessThanOrEqualTo(4_096)),
+  bytes: Bytes
+})
+export type Fragment = typeof Fragment.Type
+
+/** A batch of requests from one node, applied in order. The fields after `wishes` need `verdictFormat`. */
+export const Command = Schema.Struct({
+  format: formatUpTo(formats.committed),
+  node: PeerId,
+  wishes: Schema.Array(Wish).pipe(Schema.maxItems(wishesMax)),
+  /** The node's rules. Unless they are in force, only a `reigns` request counts. */
+  rules: optional(RulesId),
+  verdicts: optional(Schema.Array(RoomVerdict).pipe(Schema.maxItems(2 * roomsMax))),
+  /** The result of all commands in earlier formats. */
+  base: optional(Records),
+  fragment: optional(Fragment)
+})
+export type Command = typeof Command.Type
+
+/** See `layers/committed/RoomsMachine`. */
+export const LogSnapshot = Schema.Struct({
+  format: Schema.Literal(verdictFormat),
+  content: Schema.Union(
+    Records,
+    Schema.Struct({ state: Bytes, unapplied: Schema.Array(Bytes), isClosed: Schema.Boolean })
+  ),
+  incomplete: Schema.Array(Schema.Tuple(PeerId, Schema.Array(Fragment)))
+})
+export type LogSnapshot = typeof LogSnapshot.Type

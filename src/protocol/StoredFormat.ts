@@ -7,8 +7,8 @@ import { bodyReader } from "./Reading.ts"
 export const formats = {
   /**
    * The entries and snapshots of a committed game's log. From format 2, moving a seat needs its token. Format 3 is
-   * written only for accounts, effects and quick match, and format 4 only during a migration. From format 5, a
-   * rule that fails no longer ends its room.
+   * written only for accounts, effects and quick match, and format 4 only by 0.4.0, during a migration. From format 5,
+   * the log holds the rooms' states.
    */
   committed: 5,
   /** The registry of a cluster of runners. */

@@ -2,6 +2,7 @@
 import { Context, type Effect } from "effect"
 import type { Stored } from "../core/raft/Entry.ts"
 import type { GroupId } from "../protocol/Ids.ts"
+import type { RulesId } from "../protocol/RulesId.ts"
 import type { LogCopy } from "./LogCopy.ts"
 import type { RaftStorageError, RaftStorageService } from "./RaftStorage.ts"
 
@@ -11,6 +12,8 @@ export interface KeptGroup {
   readonly welcomedAt: number
   /** The groups that this node knows to have dissolved. A member that missed the news learns it from this node. */
   readonly dissolved?: ReadonlyArray<GroupId> | undefined
+  /** The rules under which a committed game's log began. Entries of earlier releases do not name them. @internal */
+  readonly rules?: RulesId
 }
 
 /** The log of an earlier version of a committed game. */
@@ -29,13 +32,18 @@ export interface RaftGroupStorageService {
    */
   readonly setAside?: Effect.Effect<LogCopy, RaftStorageError>
   /**
-   * The logs of the versions that the running game can migrate. They are never changed. A storage that does not outlive
-   * its node leaves this out.
+   * The logs that 0.4.0 has set aside for versions that the running game can migrate. They are never changed. A storage
+   * that has none leaves this out.
    */
   readonly earlier?: Effect.Effect<ReadonlyArray<EarlierLog>, RaftStorageError>
   /** The group that this node was in when it last stopped, with its storage, or null. Read once. */
   readonly last: Effect.Effect<
-    { readonly kept: KeptGroup; readonly storage: RaftStorageService } | null,
+    {
+      readonly kept: KeptGroup
+      readonly storage: RaftStorageService
+      /** The highest version of a committed game that has opened this log. @internal */
+      readonly highestVersion?: number | undefined
+    } | null,
     RaftStorageError
   >
   /**

@@ -18,7 +18,7 @@ export class RaftStorageError extends Told<RaftStorageError>()("RaftStorageError
 
 /**
  * The part of a write that is persisted. `tip` describes the state at the end of the log and replaces the previous one.
- * A storage may ignore it, but a committed game can then not be migrated.
+ * Only the logs of 0.4.0 have one, and a storage may ignore it.
  */
 export type StoredWrite = Pick<Write, "hardState" | "snapshot" | "keepTo" | "entries"> & Pick<Stored, "tip">
 

@@ -16,6 +16,8 @@ export interface StateMachineService {
   readonly snapshot: () => Uint8Array
   /** Replaces the state with a snapshot from another node or an earlier run. */
   readonly restore: (snapshot: Uint8Array) => void
+  /** Whether the log should be compacted now, however short it is. @internal */
+  readonly wantsSnapshot?: () => boolean
 }
 
 export class StateMachine extends Context.Tag("hostless/StateMachine")<StateMachine, StateMachineService>() {

@@ -3,9 +3,10 @@ import { Effect, Schema } from "effect"
 import { Supervisor } from "../../src/core/faults/Supervisor.ts"
 import type { Failure } from "../../src/core/faults/Trial.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
+import { decodeOutcomes } from "../../src/layers/committed/Commands.ts"
+import type { Origin } from "../../src/layers/committed/EarlierRooms.ts"
 import { ProposalQueue } from "../../src/layers/committed/ProposalQueue.ts"
 import * as Rooms from "../../src/layers/committed/Rooms.ts"
-import { RoomSupply } from "../../src/layers/committed/RoomSupply.ts"
 import { Vetting } from "../../src/layers/committed/Vetting.ts"
 import type { PeerId, RoomId } from "../../src/protocol/Ids.ts"
 import { CurrentGame } from "../../src/services/CurrentGame.ts"
@@ -42,12 +43,15 @@ const gameWith = (bug: Bug): AnyGame => {
   })
 }
 
-/** Node 1 leads, and is the one that the others ask for a room. */
-export const nodeOf = (n: number, bug: Bug = ignore) => {
-  const [self, game, failures, group] = [idOf(n), gameWith(bug), [] as Array<Failure>, { isSupported: false }]
+/** Node 1 leads at first. */
+export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> = {}, origin?: Origin) => {
+  const [self, game, failures] = [idOf(n), { ...gameWith(bug), ...changes }, [] as Array<Failure>]
+  const group = { isSupported: false, isLeader: n === 1 }
   const rooms = Effect.runSync(Rooms.Rooms.pipe(Effect.provide(Rooms.layer), Effect.provideService(CurrentGame, game)))
+  rooms.origin = origin ?? rooms.origin
   const supervisor = new Supervisor(game, {
     self,
+    rules: rooms.rules,
     hasOperator: true,
     isStored: true,
     nowMs: () => 0,
@@ -57,7 +61,7 @@ export const nodeOf = (n: number, bug: Bug = ignore) => {
     requestHalt: ignore,
     resumed: ignore
   })
-  const membership = { self, isLeader: () => n === 1, isSupported: () => group.isSupported }
+  const membership = { self, isLeader: () => group.isLeader, maySwitch: () => group.isSupported, changed: ignore }
   const queue = new ProposalQueue(self, 4, new Vetting(membership, game, rooms, supervisor))
   const propose = (...wishes: ReadonlyArray<object>) => {
     for (const wish of wishes) queue.add(wish as never)
@@ -74,7 +78,10 @@ export const nodeOf = (n: number, bug: Bug = ignore) => {
     queue,
     rooms,
     state,
-    supply: new RoomSupply(self, new Set([idOf(1)]), rooms, queue, () => 0),
+    lead: (epoch: number) => {
+      group.isLeader = true
+      return propose({ _tag: "reigns", reign: { epoch, host: self }, cause: "handover", follows: rooms.reign()!.epoch })
+    },
     words: (room = "a") => (state(room)?.game as Words | undefined)?.join(" "),
     say: (word: string, room = "a") =>
       propose({
@@ -95,14 +102,14 @@ export const logOf = (nodes: ReadonlyArray<Node>, isSupported = true) => {
   const entries: Array<Uint8Array> = []
   const commit = (...proposals: ReadonlyArray<ReturnType<Node["propose"]>>): void => {
     for (const { gathered, queue } of proposals.filter((one) => one !== null)) {
-      entries.push(gathered.bytes)
-      queue.settle(gathered, Rooms.decodeOutcomes(nodes.map(({ machine }) => machine.apply(gathered.bytes))[0]!))
+      entries.push(...gathered.entries)
+      const results = gathered.entries.map((entry) => nodes.map(({ machine }) => machine.apply(entry))[0]!)
+      queue.settle(gathered, decodeOutcomes(results.at(-1)!))
     }
   }
   /** Commits whatever the nodes propose by themselves. */
   const settle = (): void => {
     for (let round = 0; round < 6; round++) {
-      for (const node of nodes) node.supply.poll()
       for (const node of nodes) commit(node.propose())
     }
   }
@@ -111,8 +118,9 @@ export const logOf = (nodes: ReadonlyArray<Node>, isSupported = true) => {
     return node
   }
   nodes[0]!.group.isSupported = isSupported
+  settle()
   const openings = ["a", "b"].map((room) => ({ _tag: "open", room, seed: 1 }))
   commit(nodes[0]!.propose({ _tag: "reigns", reign: { epoch: 1, host: idOf(1) }, cause: "start" }, ...openings))
   settle()
-  return { commit, replayedBy, settle }
+  return { commit, entries, replayedBy, settle }
 }

@@ -4,6 +4,7 @@ import * as Fs from "node:fs"
 import { join } from "node:path"
 import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
+import * as StoredRooms from "../../src/layers/committed/StoredRooms.ts"
 import * as RaftGroupStorageKept from "../../src/layers/group/RaftGroupStorageKept.ts"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as Store from "../../src/layers/tab/Store.ts"
@@ -12,7 +13,6 @@ import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { type InputNumber, mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
-import { Organs } from "../../src/services/Organs.ts"
 import type { RaftGroupStorage } from "../../src/services/RaftGroupStorage.ts"
 import { Replica } from "../../src/services/Replica.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
@@ -20,13 +20,14 @@ import { idOf } from "../cluster/cluster.ts"
 import { inDirectory } from "../layers/raft/inDirectory.ts"
 import { children } from "../setup/children.ts"
 import { slow } from "../setup/often.ts"
+import { storeOf040 } from "./earlierLogs.ts"
 import { countIn, counting } from "./upgrading.ts"
 
 const thread = children()("storageThread")
 const [v1, v2, v3] = [counting(1), counting(2), counting(3)]
 const failing = counting(2, { migrations: { 1: () => ({ v2: { taps: "many" } }) } })
 
-/** Runs a node until its player has tapped. Returns the taps, the migrations and the seats, or why the node stopped. */
+/** Runs a node until its player has tapped. Returns the taps, the migrations and the seats, or the room's problem. */
 const tapOnce = <E>(game: AnyGame, groups: Layer.Layer<RaftGroupStorage, E>) =>
   Effect.gen(function*() {
     const identity = NodeIdentityFixed.layer({ peerId: idOf(1) })
@@ -47,7 +48,10 @@ const tapOnce = <E>(game: AnyGame, groups: Layer.Layer<RaftGroupStorage, E>) =>
       const { steps, taps } = countIn(room()!.game)
       return { taps, steps, seats: room()!.seats.length }
     })
-    return yield* Effect.raceFirst(play, Effect.flip(Context.get(context, Organs).failure).pipe(Effect.map(String)))
+    const problem = Effect.suspend(() =>
+      Effect.fromNullable(Context.get(context, Replica).update!().problemOf(mainRoom))
+    )
+    return yield* Effect.race(play, Effect.retry(problem, Schedule.spaced(50)))
   }).pipe(Effect.scoped, Effect.orDie, Effect.provide(Logger.remove(Logger.defaultLogger)))
 
 const after = (taps: number, ...steps: ReadonlyArray<number>) => ({ taps, steps, seats: 1 })
@@ -57,22 +61,28 @@ describe("in a tab", () => {
     VirtualTime.runSync(tapOnce(game, StoredGroup.layer(store, game)))
   const contents = (store: Store.Store) => Effect.runSync(store.read(""))
 
-  it("a failed migration names the room and the field, changes nothing, and can be corrected", () => {
+  it("a failed migration names the room and the field, and can be corrected", () => {
     const store = Store.inMemory()
     inTab(store, v1)
-    const before = contents(store)
-    assert.match(String(inTab(store, failing)), /Room "main" cannot be migrated .* v2\.taps: .* left untouched/)
-    assert.deepStrictEqual(contents(store), before)
+    assert.match(String(inTab(store, failing)), /Room "main" cannot be migrated .* v2\.taps: /)
     assert.deepStrictEqual(inTab(store, v2), after(2, 2))
-    assert.includeDeepMembers([...contents(store)], [...before])
   })
 
-  slow(it)("the log of an earlier release is left alone until its own version has opened it", () => {
+  it("a version without a migration has a log of its own", () => {
     const store = Store.inMemory()
-    inTab(store, v1)
-    const tip = contents(store).find(([key]) => key.endsWith("/tip"))![0]
-    Effect.runSync(store.write([Store.removeAll(tip)], true))
-    assert.include(String(inTab(store, v2)), "Start version 1 once with this release of hostless")
+    const unrelated = counting(3, { migrations: {} })
+    const results = [v1, v2, unrelated, v2, unrelated].map((game) => inTab(store, game))
+    assert.deepStrictEqual(results, [after(1), after(2, 2), after(1), after(3, 2), after(2)])
+  })
+
+  it.each(["tip", "failed migration"] as const)("a new version continues a log of 0.4.0 with a %s", (kind) => {
+    const store = storeOf040(kind)
+    assert.deepStrictEqual([v2, v3, v1].map((game) => inTab(store, game)), [after(2, 2), after(3, 2, 3), after(2)])
+  })
+
+  it("a log without a tip waits until its own version has opened it", () => {
+    const store = storeOf040("no tip")
+    assert.include(String(inTab(store, v2)), "Start the game that saved it once")
     inTab(store, v1)
     assert.deepStrictEqual(inTab(store, v2), after(3, 2))
   })
@@ -100,45 +110,35 @@ describe("in a tab", () => {
 
 slow(describe)("in a data directory", () => {
   const onDisk = (directory: string, game: AnyGame) =>
-    Effect.runPromise(tapOnce(game, RaftGroupStorageKept.layer({ directory, thread, keep: { bytes: 1 } })))
-  const databaseIn = (directory: string): Buffer => {
-    const names = Fs.readdirSync(directory, { recursive: true, encoding: "utf8" })
-    return Fs.readFileSync(join(directory, names.find((name) => name.endsWith("raft.sqlite"))!))
-  }
+    Effect.runPromise(tapOnce(game, RaftGroupStorageKept.layer({ directory, thread })))
+  const filesIn = (directory: string) =>
+    Fs.readdirSync(directory, { recursive: true, encoding: "utf8" }).map((
+      name
+    ) => [name, Fs.statSync(join(directory, name)).mtimeMs])
+  const tapsIn = async (directory: string, game: AnyGame) =>
+    (await Effect.runPromise(StoredRooms.read(directory, game, thread)))?.rooms.map((
+      room
+    ) => [room.rules!.version, countIn(room.game).taps])
 
-  slow(it)(
-    "the old log survives a failed migration, a good one and retention, and undoes the update",
-    () =>
-      inDirectory(async (directory) => {
-        await onDisk(directory, v1)
-        const before = databaseIn(directory)
-        assert.match(
-          String(await onDisk(directory, failing)),
-          /Room "main" .* v2\.taps: .* untouched in .*aside.counting-v1/
-        )
-        assert.deepStrictEqual(await onDisk(directory, v3), after(2, 2, 3))
-        assert.deepStrictEqual(await onDisk(directory, v3), after(3, 2, 3))
-        assert.isTrue(databaseIn(join(directory, "aside")).equals(before))
-        assert.deepStrictEqual(await onDisk(directory, v1), after(2))
-      })
-  )
-
-  slow(it)(
-    "a crash before the new log is named leaves the match to either version",
-    () =>
-      inDirectory(async (directory) => {
-        await onDisk(directory, v1)
-        for (const [game, expected] of [[v1, after(2)], [v2, after(3, 2)]] as const) {
-          await onDisk(directory, v2)
-          Fs.rmSync(join(directory, "group.json"))
-          assert.deepStrictEqual(await onDisk(directory, game), expected)
-        }
-      })
-  )
-
-  slow(it)("a large state is stored when the node stops", () =>
+  it("the match survives a failed migration and a good one, and an undo keeps a copy", () =>
     inDirectory(async (directory) => {
-      await onDisk(directory, counting(1, { padBytes: 200_000 }))
+      await onDisk(directory, v1)
+      assert.match(String(await onDisk(directory, failing)), /Room "main" .* v2\.taps: /)
+      assert.deepStrictEqual(await onDisk(directory, v3), after(2, 2, 3))
+      assert.deepStrictEqual(await onDisk(directory, v3), after(3, 2, 3))
+      assert.deepStrictEqual(await onDisk(directory, v1), after(2))
+      const [copy] = Fs.readdirSync(join(directory, "aside"))
+      assert.deepStrictEqual(await tapsIn(join(directory, "aside", copy!), v3), [[3, 3]])
+      assert.deepStrictEqual(await onDisk(directory, v3), after(3, 2, 3))
+    }))
+
+  it("a large state is read without a change to the directory, and migrated", () =>
+    inDirectory(async (directory) => {
+      await onDisk(directory, counting(1, { padBytes: 2_000_000 }))
+      const before = filesIn(directory)
+      assert.deepStrictEqual(await tapsIn(directory, v2), [[1, 1]])
+      assert.isUndefined(await tapsIn(directory, counting(2, { migrations: {} })))
+      assert.deepStrictEqual(filesIn(directory), before)
       assert.deepStrictEqual(await onDisk(directory, v2), after(2, 2))
     }))
 })

@@ -85,6 +85,7 @@ inTime(
       for (let i = 0; i < 10; i++) yield* tap(b)
       yield* advance(4_000)
       assert.isNull(roomOf(cluster.node(a)))
+      assert.include(Context.get(cluster.node(a).context, Replica).update!(), { hasRules: false })
       yield* kill(b)
       yield* start(b, v3)
       yield* expect([a, b], 13, [2, 3])
@@ -156,11 +157,10 @@ inLongTime(
 )
 
 inLongTime(
-  "a state that needs several entries is migrated, although it is stored with a delay",
+  "a state that needs several entries is migrated right after a crash",
   () =>
     Effect.gen(function*() {
       const { cluster, expect, kill, start } = yield* playing([1, 2, 3], counting(1, { padBytes: 100_000 }))
-      yield* advance(500)
       yield* kill(1, 2, 3)
       for (const n of [1, 2, 3]) yield* start(n, v2)
       yield* expect([1, 2, 3], 3, [2])
@@ -169,23 +169,19 @@ inLongTime(
 )
 
 inLongTime(
-  "a node that died before it stored a large state is not chosen, nor is an older state",
+  "the last move in a large state survives on one follower",
   () =>
     Effect.gen(function*() {
-      const { a, b, cluster, expect, kill, leader, start, tap } = yield* playing(
+      const { a, b, expect, kill, leader, start, tap } = yield* playing(
         [1, 2, 3],
         counting(1, { padBytes: 100_000 })
       )
       yield* advance(500)
       yield* kill(a)
       yield* tap(b)
-      yield* kill(b)
+      yield* kill(b, leader)
       for (const n of [a, b]) yield* start(n, v2)
-      yield* advance(3_000)
-      assert.isNull(roomOf(cluster.node(a)))
-      yield* kill(leader)
-      yield* start(leader, v2)
-      yield* expect([1, 2, 3], 4, [2])
+      yield* expect([a, b], 4, [2])
     })
 )
 
@@ -213,3 +209,51 @@ inLongTime(
       yield* expect([1], 3, [2])
     })
 )
+
+inTime("a canary votes, hands over if it is elected, and changes nothing", () =>
+  Effect.gen(function*() {
+    const { a, b, expect, kill, leader, start, tap } = yield* playing([1, 2, 3])
+    yield* kill(a)
+    yield* start(a, v2)
+    yield* advance(500)
+    yield* kill(b)
+    yield* tap(leader)
+    yield* kill(leader)
+    yield* start(b, v1)
+    yield* advance(2_000)
+    yield* tap(b)
+    yield* kill(a)
+    yield* start(a, v1)
+    yield* expect([a, b], 5, [])
+  }))
+
+inLongTime("a majority of the old version does not undo an update", () =>
+  Effect.gen(function*() {
+    const { cluster, expect, kill, start, tap } = yield* playing([1, 2, 3])
+    yield* kill(1, 2, 3)
+    for (const n of [1, 2]) yield* start(n, v2)
+    yield* tap(1)
+    yield* kill(1, 2)
+    for (const n of [2, 3]) yield* start(n, v1)
+    yield* advance(3_000)
+    assert.deepStrictEqual(cluster.live().map(roomOf), [null, null])
+    yield* start(1, v2)
+    yield* expect([1], 4, [2])
+  }))
+
+inLongTime("an outdated node that is left as the only voter does not undo an update", () =>
+  Effect.gen(function*() {
+    const { cluster, expect, kill, start, tap } = yield* playing([1, 2, 3])
+    yield* kill(1, 2)
+    for (const n of [1, 2]) yield* start(n, v2)
+    yield* tap(1)
+    yield* advance(200)
+    yield* kill(1, 2)
+    yield* advance(1_000)
+    assert.isTrue(yield* Context.get(cluster.node(3).context, Election).recover)
+    yield* advance(3_000)
+    assert.isNull(roomOf(cluster.node(3)))
+    yield* start(1, v2)
+    yield* advance(3_000)
+    yield* expect([1], 4, [2])
+  }))

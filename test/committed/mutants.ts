@@ -1,4 +1,4 @@
-/** The mutants of the rules that keep a committed game's nodes in agreement when its rules fail. */
+/** The mutants of the rules that keep a committed game's nodes in agreement when its rules fail or change. */
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./verdicts.ts"
 
@@ -6,10 +6,11 @@ const mutant = (lacks: string, scenario: Scenario, caughtBy: RegExp, ...edits: M
   { lacks, scenario, caughtBy, edits }
 )
 
-const [backlog, core] = ["core/committed/Backlog.ts", "core/CommittedRooms.ts"]
-const [rooms, vetting] = ["layers/committed/Rooms.ts", "layers/committed/Vetting.ts"]
-const alone = "a node that alone fails keeps what it misses, and takes the room from another"
-const unreadable = "a stored room that cannot be read is kept, until another node supplies it"
+const [backlog, core] = ["core/committed/Backlog.ts", "core/committed/RecordedRooms.ts"]
+const [machine, vetting] = ["layers/committed/RoomsMachine.ts", "layers/committed/Vetting.ts"]
+const earlier = "layers/committed/EarlierRooms.ts"
+const change = "other rules keep a room, and continue it without the requests of the earlier ones"
+const tip = "other rules take an earlier release's rooms only from the tip of the same commands"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   mutant(
@@ -22,19 +23,50 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "limiting a verdict to the requests that were tried",
     "a verdict never covers a request that its node has not seen",
     /^diverged/,
-    edit(backlog, "unseen < 0", "true")
+    edit(backlog, "position > asOf && position < this.position", "false")
+  ),
+  mutant("hiding a room that other rules have run", change, /^shown/, edit(machine, "mayRun(this.own, state)", "true")),
+  mutant(
+    "ignoring the requests of other rules",
+    change,
+    /^diverged/,
+    edit(core, `this.isInForce(rules) ? this.admit(node, wish) : "nothing"`, "this.admit(node, wish)")
   ),
   mutant(
-    "keeping the steps that a blocked room misses",
-    alone,
+    "voiding a change that was decided on outdated rules",
+    "a leader that has missed a change of rules does not undo it",
     /^diverged/,
-    edit(core, "blockage.missed.push(step)", "")
+    edit(core, "wish.follows !== reign.epoch", "false")
   ),
   mutant(
-    "the check that a supplied state is recent",
-    "a state from before the failure is not taken",
+    "remembering a failed migration",
+    "a failing migration strands one room, and runs once in a process",
+    /^spread/,
+    edit("layers/committed/Renewals.ts", "this.knownFailure(old)", "null")
+  ),
+  mutant(
+    "storing the fragments of a command",
+    "a large state takes effect whole, even through a snapshot, and later records are small",
     /^diverged/,
-    edit(core, "asOf < blockage.since", "false")
+    edit(machine, "[...this.incomplete]", "[]")
+  ),
+  mutant(
+    "closing the earlier part of a log",
+    "no move of an earlier format is acknowledged once the switch has begun",
+    /^diverged/,
+    edit(machine, "!this.isClosed", "true")
+  ),
+  mutant(
+    "leaving an earlier release's moves to their own rules",
+    tip,
+    /^diverged/,
+    edit(earlier, "isSame(this.own, this.origin.rules)", "true")
+  ),
+  mutant(
+    "the check that a tip belongs to the log",
+    tip,
+    /^diverged/,
+    edit(earlier, "a.every((byte, at) => byte === b[at])", "true")
   ),
   mutant(
     "suspending a looping room without a verdict",
@@ -44,21 +76,20 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   ),
   mutant(
     "blocking an unreadable room",
-    unreadable,
+    "a stored room that cannot be read is kept, while the others play",
     /^replaced/,
-    edit(core, "this.setAside(one)", "this.states.delete(one.room)")
+    edit(vetting, "this.rooms.log()!.blocked.has(room)", "false")
   ),
-  mutant("storing an unreadable room", unreadable, /^replaced/, edit(rooms, "rooms.unreadable", "[]")),
   mutant(
     "waiting for every member before the switch",
     "entries from before the switch replay as they did",
     /^early/,
-    edit(vetting, "this.group.isSupported()", "true")
+    edit(vetting, "this.group.maySwitch()", "true")
   ),
   mutant(
     "stopping at an entry that cannot be decoded",
     "an entry that cannot be decoded is never proposed, and never skipped silently",
     /^Missing expected exception/,
-    edit(rooms, "rooms.hasVerdicts || formatOfBody(bytes) >= verdictFormat", "false")
+    edit(machine, "readCommand(bytes)", "(readCommand(bytes) ?? { wishes: [] })")
   )
 ]

@@ -1,4 +1,4 @@
-/** A committed log means the same on every node, wherever the rules fail. */
+/** A committed log means the same on every node, whatever its rules are and wherever they fail. */
 import { strict as assert } from "node:assert"
 import { RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
@@ -18,7 +18,11 @@ const restoredFrom = ({ machine }: Node, node: Node): Node => {
   return node
 }
 
-const storedBy = ({ machine }: Node) => decodeBody(machine.snapshot()) as { rooms: Array<{ room: string }> }
+const storedBy = ({ machine }: Node) =>
+  decodeBody(machine.snapshot()) as { content: { rooms: Array<{ room: string; bytes: Uint8Array }> } }
+
+const second = { version: 2, migrations: { 1: (words: ReadonlyArray<string>) => [...words, "v2"] } }
+const always = (): boolean => true
 
 export const scenarios = {
   "a move that fails only after another stays refused under corrected rules": () => {
@@ -50,45 +54,99 @@ export const scenarios = {
     assert.deepEqual(nodes[1].failures, [])
   },
 
-  "a node that alone fails keeps what it misses, and takes the room from another": () => {
-    const failing = (n: number) => nodeOf(n, (_, word) => word === "long")
-    const [leader, other] = [nodeOf(1), failing(2)]
-    const log = logOf([leader, other])
-    for (const word of ["long", "x"]) log.commit(leader.say(word))
-    log.commit(other.say("z", "b"))
-    assert.equal(other.words("b"), "z")
-    agree([leader, restoredFrom(other, nodeOf(3))], leader.words()!)
-    other.supply.poll()
-    log.commit(other.propose())
-    leader.supply.poll()
-    log.commit(leader.say("y"))
-    log.settle()
-    agree([leader, other, log.replayedBy(failing(3))], leader.words()!)
-  },
-
-  "a state from before the failure is not taken": () => {
-    const nodes = [nodeOf(1), nodeOf(2, (_, word) => word === "x"), nodeOf(3, (_, word) => word === "y")] as const
+  "a node never runs a move that another has tried": () => {
+    const nodes = [nodeOf(1), nodeOf(2, always)] as const
     const log = logOf(nodes)
-    log.commit(nodes[0].say("w"))
-    log.commit(nodes[0].say("x"))
-    nodes[1].supply.poll()
-    log.commit(nodes[1].propose())
-    nodes[0].supply.poll()
-    const part = nodes[0].propose()
-    log.commit(nodes[0].say("v"))
-    log.commit(nodes[0].say("y"), part)
-    assert.equal(nodes[2].words(), "w x v", "diverged: a move is gone")
-    log.settle()
-    agree(nodes, "w x v y")
+    for (const word of ["x", "y"]) log.commit(nodes[0].say(word))
+    agree([...nodes, log.replayedBy(nodeOf(3, always))], "x y")
   },
 
-  "a sole node recovers from a failure that does not recur": () => {
-    let calls = 0
-    const node = nodeOf(1, () => ++calls === 2)
+  "a large state takes effect whole, even through a snapshot, and later records are small": () => {
+    const node = nodeOf(1)
     const log = logOf([node])
-    log.commit(node.say("x"))
+    const [first, last] = node.say("long")!.gathered.entries
+    node.machine.apply(first!)
+    const other = restoredFrom(node, nodeOf(2))
+    agree([node, other], "")
+    for (const { machine } of [node, other]) machine.apply(last!)
+    agree([node, other], "x".repeat(40_000))
+    log.commit(node.say("y"))
+    assert.ok(log.entries.at(-1)!.length < 1_000)
+  },
+
+  "other rules keep a room, and continue it without the requests of the earlier ones": () => {
+    const [old, other, next] = [nodeOf(1), nodeOf(2), nodeOf(3, undefined, second)]
+    const log = logOf([old, other, next])
+    log.commit(old.say("x"), other.say("waiting"), next.say("early"))
+    assert.equal(next.state(), undefined, "shown: the room has other rules")
+    const [late, lateOpening] = [old.say("late"), old.propose({ _tag: "open", room: "c", seed: 1 })]
+    log.commit(next.lead(2))
+    assert.equal(next.state(), undefined, "shown: the room is not migrated yet")
     log.settle()
-    agree([node], "x")
+    log.commit(late, lateOpening)
+    log.settle()
+    agree([next, log.replayedBy(nodeOf(4, always, second))], "x v2")
+    assert.deepEqual([old.state(), next.state("c")], [undefined, undefined])
+  },
+
+  "a leader that has missed a change of rules does not undo it": () => {
+    const [old, next] = [nodeOf(1), nodeOf(2, undefined, second)]
+    const log = logOf([old, next])
+    log.commit(old.say("x"))
+    const unaware = old.lead(3)
+    log.commit(next.lead(2), unaware)
+    log.settle()
+    agree([next], "x v2")
+  },
+
+  "a failing migration strands one room, and runs once in a process": () => {
+    let calls = 0
+    const picky = (words: ReadonlyArray<string>) => words.includes("x") ? ++calls : words
+    const [old, bad, good] = [
+      nodeOf(1),
+      nodeOf(2, undefined, { version: 2, migrations: { 1: picky } }),
+      nodeOf(3, undefined, second)
+    ]
+    const log = logOf([old, bad, good])
+    log.commit(old.say("x"), old.say("y", "b"))
+    for (const epoch of [2, 3]) {
+      log.commit(bad.lead(epoch))
+      log.settle()
+    }
+    assert.equal(calls, 1, "spread: the migration has run again")
+    assert.deepEqual([bad.words(), bad.words("b")], [undefined, "y"])
+    assert.match([...good.rooms.log()!.blocked.values()].join(), /^Room "a" cannot be migrated/)
+    log.commit(good.lead(4))
+    log.settle()
+    agree([good, bad], "x v2")
+  },
+
+  "no move of an earlier format is acknowledged once the switch has begun": () => {
+    const nodes = [nodeOf(1), nodeOf(2)] as const
+    const log = logOf(nodes, false)
+    const [early, late] = [nodes[1].say("x"), nodes[1].say("y")]
+    nodes[0].group.isSupported = true
+    log.commit(early, nodes[0].propose())
+    const base = nodes[0].propose()
+    log.commit(late)
+    agree(nodes, "x")
+    log.commit(base)
+    agree(nodes, "x")
+  },
+
+  "other rules take an earlier release's rooms only from the tip of the same commands": () => {
+    const old = nodeOf(1)
+    const log = logOf([old], false)
+    log.commit(old.say("x"))
+    const origin = { rules: old.rooms.rules, tip: { steps: [...log.entries], state: old.machine.snapshot() } }
+    agree([log.replayedBy(nodeOf(2, always, {}, origin))], "x")
+    assert.equal(log.replayedBy(nodeOf(2, undefined, second, origin)).rooms.awaiting(), null)
+    log.commit(old.say("y"))
+    const behind = log.replayedBy(nodeOf(2, undefined, second, origin))
+    assert.ok(behind.rooms.awaiting(), "diverged: other rules have applied a move")
+    agree([restoredFrom(behind, nodeOf(3))], "x y")
+    log.entries.splice(-2, 1)
+    agree([log.replayedBy(nodeOf(2, undefined, {}, origin))], "y")
   },
 
   "a loop reaches no other node, although the log has moved on": () => {
@@ -105,20 +163,21 @@ export const scenarios = {
     assert.equal(nodes[0].state()!.suspended?.rule, "onSpectatorAction")
   },
 
-  "a stored room that cannot be read is kept, until another node supplies it": () => {
+  "a stored room that cannot be read is kept, while the others play": () => {
     for (const damage of [{ game: 7 }, { seats: "none" }]) {
       const [leader, other] = [nodeOf(1), nodeOf(2)]
       const log = logOf([leader, other])
+      const [stored, bytes] = [storedBy(other), encodeBody({ ...other.state(), ...damage }, "msgpack")]
+      stored.content.rooms[0]!.bytes = bytes
+      const opening = other.propose({ _tag: "open", room: "a", seed: 2 })
       log.commit(leader.say("x"))
-      const stored = storedBy(other)
-      const damaged = Object.assign(stored.rooms[0]!, damage)
-      other.machine.restore(encodeBody(stored, "msgpack"))
-      log.commit(leader.propose({ _tag: "open", room: "a", seed: 2 }), other.say("z", "b"))
-      assert.equal(other.state(), undefined, "replaced: the room is open")
-      assert.deepEqual(storedBy(other).rooms.find(({ room }) => room === "a"), damaged, "replaced: the room is gone")
-      assert.equal(other.words("b"), "z")
+      stored.content = { ...storedBy(other).content, rooms: stored.content.rooms }
+      for (const { machine } of [leader, other]) machine.restore(encodeBody(stored, "msgpack"))
+      log.commit(opening, other.say("z", "b"))
       log.settle()
-      agree([leader, other], "x")
+      assert.equal(other.state(), undefined, "replaced: the room is open")
+      assert.deepEqual([...storedBy(other).content.rooms[0]!.bytes], [...bytes], "replaced: the room is gone")
+      assert.equal(other.words("b"), "z")
     }
   },
 
@@ -138,7 +197,7 @@ export const scenarios = {
     const [before, after, entry] = [nodeOf(1), nodeOf(1), encodeBody({ format: 2, wishes: 7 }, "msgpack")]
     logOf([before], false)
     before.machine.apply(entry)
-    assert.ok(before.rooms.hasSkipped())
+    assert.ok(before.rooms.log()!.hasSkipped)
     logOf([after]).commit(after.propose({ _tag: "open", room: "c", seed: -1 }, { _tag: "open", room: "d", seed: 1 }))
     assert.deepEqual([...after.rooms.present().keys()], ["a", "b", "d"])
     assert.throws(() => after.machine.apply(entry), /cannot be decoded/)

@@ -2,10 +2,10 @@
 import { Effect, Struct } from "effect"
 import { assert, describe, it, onTestFinished, vi } from "vitest"
 import type { AnyGame } from "../../src/games/index.ts"
-import * as Rooms from "../../src/layers/committed/Rooms.ts"
+import * as Commands from "../../src/layers/committed/Commands.ts"
 import * as OwnIntroduction from "../../src/layers/links/OwnIntroduction.ts"
 import { formatOfBody } from "../../src/protocol/StoredFormat.ts"
-import { buggy, deploy, empty, failures, found, statusIs, until } from "./bugs.ts"
+import { buggy, empty, failures, found, statusIs, until } from "./bugs.ts"
 import type { Action, State } from "./ledger/game.ts"
 import { audited, type Stage } from "./ways.ts"
 
@@ -19,7 +19,7 @@ const seated = async (stage: Stage, game: AnyGame): Promise<ReadonlyArray<string
   return stage.running.nodes
 }
 
-/** Kills all nodes, so that these rules replay the log. */
+/** Kills all nodes, and starts them with these rules. */
 const replayWith = async ({ running, world }: Stage, game: AnyGame): Promise<void> => {
   await world.sleep(1_000)
   const all = running.nodes
@@ -33,7 +33,7 @@ describe.each(["committed", "committed tabs"] as const)("%s", (way) => {
     "during a rolling fix, a move that %s on the other nodes is kept",
     (_, fail) =>
       audited(way, async (stage) => {
-        const { ledger, logs, mode, running } = stage
+        const { ledger, mode, running } = stage
         const [first] = await seated(stage, buggy(mode, fail))
         await running.redeploy({ game: buggy(mode, null) }, [first!])
         await running.settle()
@@ -43,7 +43,6 @@ describe.each(["committed", "committed tabs"] as const)("%s", (way) => {
         await ledger.play()
         await stage.world.sleep(1_000)
         assert.equal(await ledger.move("Bo", { note: "fail" }), "refused")
-        if (way === "committed") assert.isTrue(logs.some((line) => line.includes("asks another node")))
         await ledger.during(async () => {
           for (const player of ["Ada", "Bo", "Ada"]) await ledger.move(player, { note: "fail" })
         })
@@ -76,7 +75,7 @@ describe.each(["committed", "committed tabs"] as const)("%s", (way) => {
     }, empty))
 })
 
-it("a room that no node can replay is refused and kept, while other rooms play", () =>
+it("a room continues under rules that would fail at its earlier moves", () =>
   audited("committed", async (stage) => {
     const { ledger, mode, running } = stage
     await found(stage, buggy(mode, null))
@@ -87,11 +86,6 @@ it("a room that no node can replay is refused and kept, while other rooms play",
     running.close("Ada")
     await replayWith(stage, buggy(mode, failures.throws))
     await ledger.play(["Bo"])
-    const error = await running.join("Ada").catch((thrown) => thrown)
-    assert.equal(error.reason, "migration")
-    assert.notInclude(error.message, "the ace")
-    await ledger.play(["Bo"])
-    await deploy(stage, buggy(mode, null))
     await running.join("Ada")
   }, empty))
 
@@ -102,8 +96,8 @@ it("the log switches to verdicts only once every member supports them", () => {
   vi.spyOn(OwnIntroduction, "make").mockImplementation((nonce) =>
     Effect.map(make(nonce), (me) => older.includes(me.name) ? Struct.omit(me, "eventFormat") : me)
   )
-  const { mock } = vi.spyOn(Rooms, "encodeCommand")
-  const format = () => Math.max(...mock.results.map(({ value }) => formatOfBody(value)))
+  const { mock } = vi.spyOn(Commands, "entriesOf")
+  const format = () => Math.max(...mock.results.map(({ value }) => formatOfBody(value[0])))
   return audited("committed", async (stage) => {
     const { ledger, running, world } = stage
     // Only its introduction makes a node older, so it is killed before it can lead the newer ones.

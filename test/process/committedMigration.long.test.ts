@@ -1,7 +1,7 @@
 /** Three processes of a committed game restart with a new version, one after the other. */
 import { join } from "node:path"
 import { assert, test } from "vitest"
-import { eventually, Lan, type RealNode, run, temporaryDirectory } from "./nodes.ts"
+import { eventually, Lan, type RealNode, temporaryDirectory } from "./nodes.ts"
 import { versionFiles } from "./versionFiles.ts"
 
 /** The bots print every view, so the output shows what was acknowledged. */
@@ -61,8 +61,6 @@ test("the match continues from the newest state, and the old version can take it
   assert.deepStrictEqual((await playsBeyond(newC, acknowledged)).slice(1), [migratedAt])
 
   await Promise.all([newA, newB, newC].map((node) => node.kill()))
-  const { stdout } = await run(["replay", "list", "--data-dir", join(directory, "b")])
-  assert.match(stdout, /kept from before the update to version 2; start counting version 1 .* to undo the update/)
-  const [oldB] = await Promise.all([start("b", 1), start("c", 1)])
-  assert.lengthOf(await playsBeyond(oldB, acknowledged), 1)
+  const [oldB] = await Promise.all(["b", "a", "c"].map((name) => start(name, 1)))
+  assert.lengthOf(await playsBeyond(oldB!, acknowledged), 1)
 })

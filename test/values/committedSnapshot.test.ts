@@ -3,6 +3,7 @@ import { Effect, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, it } from "vitest"
 import { type AnyGame, define } from "../../src/games/Game.ts"
+import { encodeCommand } from "../../src/layers/committed/Commands.ts"
 import * as Rooms from "../../src/layers/committed/Rooms.ts"
 import { CurrentGame } from "../../src/services/CurrentGame.ts"
 import { reignOf } from "../core/logs.ts"
@@ -41,7 +42,7 @@ const played = (word: string) => {
     { _tag: "inputs", room, inputs: [[1, 1, input]] }
   ]
   const wishes = [{ _tag: "reigns", reign: reignOf(1), cause: "start" }, ...vote("a", word), ...vote("b", "yes")]
-  node.machine.apply(Rooms.encodeCommand({ node: reignOf(1).host, wishes } as never))
+  node.machine.apply(encodeCommand({ node: reignOf(1).host, wishes } as never))
   return node
 }
 

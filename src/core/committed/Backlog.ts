@@ -2,11 +2,11 @@
  * The requests of a committed log that wait for a verdict. A verdict counts only if its node has tried exactly these
  * requests on exactly this state. No rule runs here, so all nodes agree on that, even those whose rules fail.
  */
-import { type CommittedSnapshot, type Logged, type RoomVerdict, wishesMax } from "../../protocol/Committed.ts"
+import { type Logged, type Records, type RoomVerdict, wishesMax } from "../../protocol/Committed.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 
-type Stored = NonNullable<CommittedSnapshot["backlog"]>
+type Stored = NonNullable<Records["backlog"]>
 
 export class Backlog {
   /** The number of commands since the log has switched to verdicts. */
@@ -16,7 +16,7 @@ export class Backlog {
   private readonly changedAt: Map<RoomId, number>
   private allChangedAt: number
 
-  constructor(stored: Stored = { position: 0, waiting: [], changedAt: [], allChangedAt: 1 }) {
+  constructor(stored: Stored = { position: 0, waiting: [], changedAt: [], allChangedAt: 0 }) {
     this.position = stored.position
     this.waiting = new Map(stored.waiting)
     this.changedAt = new Map(stored.changedAt)
@@ -39,13 +39,13 @@ export class Backlog {
     return true
   }
 
-  /** Removes and returns the requests that a verdict in the current command decides. */
-  take({ asOf, count, room }: RoomVerdict): ReadonlyArray<Logged> {
-    if ((this.changedAt.get(room) ?? this.allChangedAt) > asOf) return []
-    const first = this.of(room).slice(0, count)
-    const unseen = first.findIndex(({ position }) => position > asOf && position < this.position)
-    const taken = unseen < 0 ? first : first.slice(0, unseen)
-    if (taken.length > 0) this.drop(room, taken.length)
+  /** Removes and returns the requests that a verdict in the current command decides. Null if the verdict is void. */
+  take({ asOf, outcomes, room }: RoomVerdict): ReadonlyArray<Logged> | null {
+    if ((this.changedAt.get(room) ?? this.allChangedAt) > asOf) return null
+    const taken = this.of(room).slice(0, outcomes.length)
+    const hasUnseen = taken.some(({ position }) => position > asOf && position < this.position)
+    if (hasUnseen || taken.length < outcomes.length) return null
+    this.drop(room, taken.length)
     return taken
   }
 

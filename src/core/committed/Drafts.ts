@@ -1,10 +1,8 @@
-/** The events that a request in a committed log gives one room. Stored logs are replayed through this. */
-import type { EndedRoom, Outcome, Ruling, Step, WishOf } from "../../protocol/Committed.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
-import { equals } from "../../protocol/Reign.ts"
-import { withFailed } from "../Actions.ts"
+/** The events that a request in a committed log gives one room. The logs of earlier releases are replayed through this. */
+import type { EndedRoom, Logged, Outcome, WishOf } from "../../protocol/Committed.ts"
+import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
+import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import { isAttempt } from "../faults/Suspended.ts"
-import type { Verdict } from "../faults/Trial.ts"
 import * as Outbox from "../Outbox.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import { digest } from "../SeatTokens.ts"
@@ -24,11 +22,20 @@ export interface Context {
   readonly isInput: (input: unknown) => boolean
   /** Whether moving a seat needs its token. */
   readonly needsProof: boolean
+  readonly reign: ReignRef
+  readonly moderator: TokenHash | undefined
 }
+
+export type NodeRequest = Pick<Logged, "node" | "wish">
+
+export const endOf = ({ room, seed, seq, why }: RoomState): EndedRoom => ({ room, seq, seed, ...(why && { why }) })
 
 type Drafted = ReadonlyArray<Draft> | Outcome
 
-const reigned = (room: RoomId, { cause, nonce, reign, salt }: WishOf<"reigns">): Draft => ({
+export const reignedIn = (
+  room: RoomId,
+  { cause, nonce, reign, salt }: WishOf<"reigns">
+): Extract<Draft, { readonly _tag: "reigned" }> => ({
   _tag: "reigned",
   reign,
   cause,
@@ -38,13 +45,15 @@ const reigned = (room: RoomId, { cause, nonce, reign, salt }: WishOf<"reigns">):
 })
 
 export const draftsOf = (
-  { isInput, needsProof, rules }: Context,
+  { isInput, moderator, needsProof, reign, rules }: Context,
   { end, room, state }: Slot,
-  { moderator, node, reign, wish }: Step
+  { node, wish }: NodeRequest
 ): Drafted => {
   if ("reign" in wish && !equals(wish.reign, reign)) return []
   if (state === null) {
-    return wish._tag === "open" ? [opening(room, wish, undefined, moderator, end ?? undefined)] : "no-room"
+    return wish._tag === "open"
+      ? [opening(room, wish, undefined, moderator ?? wish.moderator ?? null, end ?? undefined)]
+      : "no-room"
   }
   const requested = (request: Request): Drafted => {
     const decision = decide(rules, state, node, request, needsProof)
@@ -53,7 +62,7 @@ export const draftsOf = (
   }
   switch (wish._tag) {
     case "reigns":
-      return [reigned(room, wish)]
+      return [reignedIn(room, wish)]
     case "absent":
       return state.seats.filter((record) => record.node === wish.node && record.awaySince === null)
         .map(({ seat }) => ({ _tag: "away", seat }))
@@ -82,27 +91,6 @@ export const draftsOf = (
     case "match":
       return requested(wish)
     case "open":
-    case "lacks":
-    case "part":
       return []
   }
 }
-
-/** Describes how a trial has changed the proposed events. */
-export const rulingOf = ({ events, isSeatRefused, proposal }: Verdict): Ruling => {
-  let last = -1
-  return {
-    events: events.map(({ seq: _, ...event }) => {
-      if (event._tag === "suspended") return event
-      if (event._tag === "ended" && event.why === "rules") return { _tag: "ended", why: "rules" }
-      return last = proposal.drafts.findIndex(({ _tag }, at) => at > last && _tag === event._tag)
-    }),
-    failed: events.find((event) => event._tag === "actions")?.failed?.map(([index]) => index) ?? [],
-    isRefused: isSeatRefused
-  }
-}
-
-/** The inverse of `rulingOf`. */
-export const ruled = (drafts: ReadonlyArray<Draft>, { events, failed }: Ruling): ReadonlyArray<Draft> =>
-  events.flatMap((event): Draft | [] => typeof event === "number" ? drafts[event] ?? [] : event)
-    .map((draft) => draft._tag === "actions" ? failed.reduce(withFailed, draft) : draft)

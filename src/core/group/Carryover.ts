@@ -1,10 +1,6 @@
 /**
- * Chooses the state with which a committed match continues in a new version.
- *
- * The new version continues the same Raft log, but cannot apply the old commands. So each node reports how far its old
- * log went, and a node that could have been elected with that log supplies the state at its end. Like any leader's log,
- * it holds every committed entry (Raft paper, 5.4.1). The majority that has reported has left the old version, which can
- * therefore commit nothing more. Reports and state are log entries, so all nodes take the same state, once.
+ * Reads the entries with which 0.4.0 migrated a committed match. Each node reported how far its old log went, and one that
+ * could have been elected with that log supplied the state at its end.
  */
 import { joined } from "../../protocol/Bytes.ts"
 import type { Age, Awaiting, Part, Report } from "../../protocol/Carryover.ts"
@@ -23,7 +19,7 @@ export const ageOf = ({ entries, snapshot }: Pick<Stored, "entries" | "snapshot"
 export const compareAges = (a: Age, b: Age): number => a[0] - b[0] || a[1] - b[1]
 
 /** Whether the reports prove that this node's old log holds everything that was committed. */
-export const maySupply = ({ reports }: Awaiting, node: PeerId): boolean => {
+const maySupply = ({ reports }: Awaiting, node: PeerId): boolean => {
   const own = reports.find((report) => report.node === node)
   // A match that has reached a version in between must continue from there.
   if (own === undefined || reports.some(({ from }) => from > own.from)) return false

@@ -73,7 +73,7 @@ export class ClientRequests {
   /** Returns false at the room limit. Applying the log cannot check that, because each node has its own setting. */
   private open(room: RoomId, opening: Opening, failed?: () => void): boolean {
     const { proposed, queue, rooms, roomsMax } = this
-    const backlog = rooms.log()?.backlog
+    const backlog = rooms.log()?.records?.backlog
     const waiting = backlog?.rooms.filter((one) => backlog.of(one).some(({ wish }) => wish._tag === "open")) ?? []
     const taken = new Set([mainRoom, ...rooms.present().keys(), ...proposed, ...waiting])
     if (!taken.has(room) && !hasSlot(taken.size, () => suspendedIn(rooms.present().values()), roomsMax)) return false
@@ -112,7 +112,8 @@ export class ClientRequests {
     const record = state && seatOf(state, this.self, seat)
     if (state === undefined || record === undefined) return
     const { counters } = this
-    const logged = this.rooms.log()!.backlog.of(room).flatMap(({ wish }) => wish._tag === "inputs" ? wish.inputs : [])
+    const waiting = this.rooms.log()!.records?.backlog.of(room) ?? []
+    const logged = waiting.flatMap(({ wish }) => wish._tag === "inputs" ? wish.inputs : [])
     counters.inputsDuplicate += this.queue.input(
       state,
       seat,

@@ -14,20 +14,24 @@ import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer, refusalsMax } from "../../services/GameServer.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
+import { errand, every, organ, repeatedly, runner } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
+import { TabPresence } from "../../services/TabPresence.ts"
 import * as Supervision from "../faults/Supervision.ts"
+import { report } from "../ticking/ChangeReport.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import * as Succession from "../ticking/Succession.ts"
 import { ClientRequests } from "./ClientRequests.ts"
+import { decodeOutcomes } from "./Commands.ts"
+import { Deploys } from "./Deploys.ts"
 import { Housekeeping, type Opening } from "./Housekeeping.ts"
 import { ProposalQueue } from "./ProposalQueue.ts"
-import { decodeOutcomes, Rooms } from "./Rooms.ts"
-import { RoomSupply } from "./RoomSupply.ts"
+import { Rooms } from "./Rooms.ts"
 import { Vetting } from "./Vetting.ts"
 
 /** A follower may lag by this many entries and still be chosen as successor. */
 const inStepEntries = 64
+const fragmentsInFlight = { concurrency: 16 }
 
 const inStep = (lag: ReadonlyMap<PeerId, number>): ReadonlyArray<PeerId> =>
   [...lag].filter(([, entries]) => entries <= inStepEntries).map(([peer]) => peer).sort()
@@ -41,15 +45,21 @@ const openings = Effect.map(
 
 /** Proposes the queue's requests, one command at a time. Returns the latch to open after adding to the queue. */
 const startProposer = Effect.fnUntraced(function*(queue: ProposalQueue) {
-  const [config, group, rooms] = [yield* ClusterConfig, yield* RaftGroup, yield* Rooms]
+  const [config, group] = [yield* ClusterConfig, yield* RaftGroup]
   const work = yield* Effect.makeLatch(false)
   const propose = Effect.gen(function*() {
     const place = group.now()
-    // Nothing can be proposed until this node has joined a group, and that group has its match.
-    if (place === null || rooms.awaiting() !== null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
+    // Nothing can be proposed until this node has joined a group.
+    if (place === null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
     const gathered = queue.gather()
     if (gathered === null) return
-    const result = yield* Effect.either(place.log.propose(gathered.bytes))
+    const [{ entries }, { log }] = [gathered, place]
+    const last = log.propose(entries.at(-1)!)
+    const result = yield* Effect.either(
+      entries.length === 1
+        ? last
+        : Effect.zipRight(Effect.forEach(entries.slice(0, -1), log.propose, fragmentsInFlight), last)
+    )
     if (Either.isLeft(result)) yield* Effect.logDebug(`proposal failed: ${result.left.detail}`)
     queue.settle(gathered, Either.isRight(result) ? decodeOutcomes(result.right) : null)
     // A command without requests would otherwise be repeated without a pause.
@@ -74,7 +84,7 @@ const startHousekeeping = Effect.fnUntraced(
   function*(
     housekeeping: Housekeeping,
     vetting: Vetting,
-    supply: RoomSupply,
+    heirs: Effect.Effect<ReadonlyArray<PeerId>>,
     queue: ProposalQueue,
     work: Effect.Latch,
     nowMs: () => number
@@ -85,13 +95,16 @@ const startHousekeeping = Effect.fnUntraced(
       yield* FailureDetector,
       yield* Rooms
     ]
-    const [{ peerId: self }, opening] = [yield* NodeIdentity, yield* openings]
+    const [{ peerId: self }, deploys, opening] = [yield* NodeIdentity, yield* Deploys, yield* openings]
     /** Open when something has changed that may need housekeeping. */
     const changed = yield* Effect.makeLatch(false)
     const queueDue = Effect.gen(function*() {
       const { cause, reign, role } = election.now()
-      if (role !== "host" || reign === null || rooms.awaiting() !== null) return housekeeping.reset()
+      if (role !== "host" || reign === null) return housekeeping.reset()
       const health = yield* detector.health
+      const mayHost = yield* deploys.lead(health, heirs)
+      if (vetting.isNeeded) yield* work.open
+      if (!mayHost) return housekeeping.reset()
       const wanted = housekeeping.due({
         self,
         reign: ref(reign),
@@ -101,8 +114,8 @@ const startHousekeeping = Effect.fnUntraced(
         health,
         nowMs: nowMs(),
         opening: yield* opening,
-        isSuperseded: false,
-        hasVerdicts: rooms.log()?.hasVerdicts === true
+        hasOtherRules: deploys.hasOtherRules,
+        hasVerdicts: rooms.log()?.records != null
       })
       for (const wish of wanted) queue.add(wish)
       if (wanted.length > 0) yield* work.open
@@ -116,7 +129,6 @@ const startHousekeeping = Effect.fnUntraced(
           const { reign, role } = election.now()
           if (role === "host") changed.unsafeOpen()
           if (reign === null || !equals(reign, rooms.reign())) return
-          if (supply.poll() || vetting.isNeeded) work.unsafeOpen()
           for (const wish of vetting.due()) if (queue.add(wish)) work.unsafeOpen()
         })
       )
@@ -129,14 +141,23 @@ const startHousekeeping = Effect.fnUntraced(
 const makeVetting = Effect.gen(function*() {
   const [game, group, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, RaftGroup, Rooms, NodeIdentity])
   const { peers, supervisor } = yield* Supervision.ofHost
-  const election = yield* Election
-  const isSupported = (): boolean => {
+  const [election, deploys, tab] = [yield* Election, yield* Deploys, yield* TabPresence]
+  const run = yield* runner("rule changes")
+  const maySwitch = (): boolean => {
+    if (deploys.isChangeDue()) return true
     const { learners = [], voters = [] } = group.now() ?? {}
+    // An absent tab may never return, and it loads the present release if it does.
+    const awaited = tab() !== null || rooms.reign() === null ? [] : [...voters, ...learners]
     return supervisor.olderPeers.size === 0 && voters.length > 0 &&
-      [...voters, ...learners].every((one) => one === self || peers.has(one))
+      awaited.every((one) => one === self || peers.has(one))
   }
   const isLeader = (): boolean => election.now().role === "host"
-  return { peers, vetting: new Vetting({ self, isLeader, isSupported }, game, rooms, supervisor) }
+  return new Vetting(
+    { self, isLeader, maySwitch, changed: (change) => run(report(change, rooms.rules, null)) },
+    game,
+    rooms,
+    supervisor
+  )
 })
 
 export const layer = Layer.scoped(
@@ -152,7 +173,7 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
-    const { peers, vetting } = yield* makeVetting
+    const [vetting, deploys] = [yield* makeVetting, yield* Deploys]
     const queue = new ProposalQueue(self, config.inputsPerTick, vetting)
     const housekeeping = new Housekeeping(game, config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
@@ -170,6 +191,12 @@ export const layer = Layer.scoped(
     const work = yield* startProposer(queue)
     rooms.watch({
       begun: () => queue.forgetLog(),
+      ruled: () => {
+        if (rooms.log()!.all.rooms.size === 0) return
+        queue.forgetLog()
+        housekeeping.rulesChanged(nowMs())
+      },
+      reigned: () => work.unsafeOpen(),
       applied: () => vetting.isNeeded && work.unsafeOpen(),
       answered: (request, outcome) => queue.answer(request, outcome),
       restored: () => work.unsafeOpen(),
@@ -185,14 +212,6 @@ export const layer = Layer.scoped(
         return work.open
       })
 
-    yield* startHousekeeping(
-      housekeeping,
-      vetting,
-      new RoomSupply(self, peers, rooms, queue, nowMs),
-      queue,
-      work,
-      nowMs
-    )
     yield* errand("handover offers", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
 
     /** Lag only matters for speed here: Raft never elects a node that lacks a committed entry. */
@@ -202,20 +221,24 @@ export const layer = Layer.scoped(
     const followers = Effect.map(lag, inStep)
 
     const heirs = Effect.map(followers, (peers) => peers.filter((peer) => group.now()?.voters.includes(peer)))
+    yield* startHousekeeping(housekeeping, vetting, heirs, queue, work, nowMs)
+    /** A node with other rules would only hand the role on, unless no other is left. */
+    const alike = (peers: ReadonlyArray<PeerId>): ReadonlyArray<PeerId> =>
+      peers.filter((one) => !deploys.hasOtherRules(one))
     return {
       submit,
       refusals: Stream.fromPubSub(refusals),
       followers,
       lag: () => lag, // All rooms share one log.
       retire: Succession.retire({
-        heirs,
+        heirs: Effect.map(heirs, (peers) => alike(peers).length > 0 ? alike(peers) : peers),
         handOver: (to) => election.handOver(to, []),
         election,
         detector,
         withinMs: config.handoverMs
       }),
       handOver: (to) =>
-        Effect.flatMap(heirs, (peers) => peers.includes(to) ? election.handOver(to, []) : Effect.succeed(false)),
+        Effect.flatMap(heirs, (peers) => alike(peers).includes(to) ? election.handOver(to, []) : Effect.succeed(false)),
       counters: Effect.sync(() => ({ ...requests.counters, eventsResent: 0, snapshotsSent: 0 }))
     }
   })

@@ -26,8 +26,8 @@ export interface LeaderView {
   readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect" }>
   readonly nowMs: number
   readonly opening: Opening
-  /** Whether some nodes have restarted with a newer version, and wait there for this match. */
-  readonly isSuperseded: boolean
+  /** The players at a peer with other rules cannot play until the deploy is over. */
+  readonly hasOtherRules: (peer: PeerId) => boolean
   readonly hasVerdicts: boolean
 }
 
@@ -36,12 +36,14 @@ type Operation = Exclude<Wish, { readonly _tag: "inputs" }>
 export class Housekeeping {
   /** When each tracked condition first became true. */
   private since = new Map<string, number>()
+  /** When a peer last had other rules. It is unlinked while it restarts. */
+  private mixedAtMs = -Infinity
 
   /** `restartedAtMs` is set if this node restarted. It then keeps all seats for a while, as others may be booting. */
   constructor(
     private readonly rules: SeatRules,
     private readonly config: Pick<ClusterSettings, "dropAfterMs" | "seatKeptAfterRestartMs" | "seatKeptMs">,
-    private readonly restartedAtMs: number | null
+    private restartedAtMs: number | null
   ) {}
 
   /** Returns the operations that are due. Each is returned on every call until it has taken effect. */
@@ -49,7 +51,8 @@ export class Housekeeping {
     const { cause, committed, opening, reign, rooms } = view
     const due: Array<Operation> = []
     if (!equals(committed, reign)) {
-      due.push({ _tag: "reigns", reign, cause, nonce: opening.seed, ...Struct.pick(opening, "salt") })
+      const follows = view.hasVerdicts && committed !== null && { follows: committed.epoch }
+      due.push({ _tag: "reigns", reign, cause, nonce: opening.seed, ...follows, ...Struct.pick(opening, "salt") })
     }
     if (!rooms.has(mainRoom)) due.push({ _tag: "open", room: mainRoom, ...opening })
     const since = new Map<string, number>()
@@ -69,13 +72,18 @@ export class Housekeeping {
     this.since.delete(`empty ${room}`)
   }
 
+  /** Players have to reload after a change of rules, so their seats are kept as after a restart. */
+  rulesChanged(nowMs: number): void {
+    this.restartedAtMs = nowMs
+  }
+
   /** Resets all timers. Call it while this node is not the leader. */
   reset(): void {
     this.since.clear()
   }
 
   private absent(
-    { hasVerdicts, health, reign, rooms, self }: LeaderView,
+    { hasOtherRules, hasVerdicts, health, reign, rooms, self }: LeaderView,
     age: (what: string) => number
   ): ReadonlyArray<Operation> {
     const nodes = new Map<PeerId, Set<RoomId>>()
@@ -85,7 +93,7 @@ export class Housekeeping {
       }
     }
     return [...nodes].filter(([node]) => {
-      const missing = node === self ? null : missingBy(health.get(node))
+      const missing = node === self ? null : hasOtherRules(node) ? "gone" : missingBy(health.get(node))
       return missing !== null && age(`absent ${node}`) >= absentAfterMs(missing)
     }).flatMap(([node, used]) => {
       const wish = { _tag: "absent", reign, node } as const
@@ -94,11 +102,13 @@ export class Housekeeping {
   }
 
   private over(
-    { isSuperseded, nowMs, reign, rooms }: LeaderView,
+    { hasOtherRules, health, nowMs, reign, rooms }: LeaderView,
     age: (what: string) => number
   ): ReadonlyArray<Operation> {
     const due: Array<Operation> = []
     const { config, restartedAtMs, rules } = this
+    if ([...health.keys()].some(hasOtherRules)) this.mixedAtMs = nowMs
+    const isSuperseded = nowMs - this.mixedAtMs < config.seatKeptAfterRestartMs
     const keepsSeats = keepsAllSeats(rules, config, nowMs - (restartedAtMs ?? -Infinity))
     for (const state of rooms.values()) {
       const { room, seats } = state

@@ -1,102 +1,106 @@
-/**
- * The `RaftGroupStorage` as a committed game uses it. Its logs have tips, and a version without a log of its own
- * continues that of an earlier version (see `core/group/Carryover`).
- */
-import { Context, Effect, ExecutionStrategy, Exit, Layer, Scope } from "effect"
-import type { Stored } from "../../core/raft/Entry.ts"
+/** The `RaftGroupStorage` as a committed game uses it. It gives `Rooms` the origin of each log, and keeps replaced logs. */
+import { Effect, Layer } from "effect"
+import { ageOf } from "../../core/group/Carryover.ts"
+import type { Entry, Stored } from "../../core/raft/Entry.ts"
 import type { Bounds } from "../../core/raft/Sessions.ts"
-import type { Age } from "../../protocol/Carryover.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
-import { RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
-import * as OldMatch from "./OldMatch.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { type EarlierLog, type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
+import type { RaftStorageService, StoredWrite } from "../../services/RaftStorage.ts"
 import { Rooms } from "./Rooms.ts"
-import * as Tips from "./Tips.ts"
+import * as StoredLog from "./StoredLog.ts"
 import * as UndoneLogs from "./UndoneLogs.ts"
 
-export interface MatchStorageService extends RaftGroupStorageService {
-  /** The match that this node can supply. It is read once, and only if it is needed. */
-  readonly old: Effect.Effect<OldMatch.OldMatch | null, RaftStorageError>
+/** A copy of a log in memory, which follows the writes to its storage. */
+class Mirror {
+  stored: Stored & { readonly entries: Array<Entry> }
+
+  constructor(readonly kept: KeptGroup, stored: Stored) {
+    this.stored = { ...stored, entries: [...stored.entries] }
+  }
+
+  follow({ entries: added, keepTo, snapshot }: StoredWrite): void {
+    if (snapshot !== null) {
+      this.stored = {
+        ...this.stored,
+        snapshot,
+        entries: this.stored.entries.filter(({ index }) => index > snapshot.index)
+      }
+    }
+    const { entries } = this.stored
+    while ((entries.at(-1)?.index ?? 0) > keepTo) entries.pop()
+    for (const entry of added) entries.push(entry)
+  }
 }
 
-export class MatchStorage extends Context.Tag("hostless/committed/MatchStorage")<MatchStorage, MatchStorageService>() {}
+/**
+ * 0.4.0 migrated a match into a blank copy of its log. If that never got the match, the original continues, with the
+ * later of the two votes. After an undone update, the log that was played last is not that of the highest version.
+ */
+const originalOf = ({ hardState: blank }: Stored, logs: ReadonlyArray<EarlierLog>): EarlierLog | undefined => {
+  const playedMs = ({ stored }: EarlierLog): number => StoredLog.tipOf(stored)?.atMs ?? 0
+  const [log] = logs.filter(({ stored }) => !StoredLog.isAwaiting(stored))
+    .sort((a, b) => playedMs(b) - playedMs(a) || b.version - a.version)
+  if (log === undefined) return undefined
+  const { commit, term, vote } = log.stored.hardState
+  const isLater = blank.term > term || (blank.term === term && vote === null)
+  return isLater ? { ...log, stored: { ...log.stored, hardState: { ...blank, commit } } } : log
+}
 
-const make = Effect.fnUntraced(function*(sessions: Bounds): Effect.fn.Return<
-  MatchStorageService,
-  never,
-  RaftGroupStorage | CurrentGame | NodeIdentity | Rooms | Scope.Scope
-> {
-  const [groups, game, { peerId }, rooms] = [
-    yield* RaftGroupStorage,
-    yield* CurrentGame,
-    yield* NodeIdentity,
-    yield* Rooms
-  ]
-  const { earlier } = groups
-  if (earlier === undefined) {
-    return { last: groups.last, begin: (kept, first) => groups.begin(kept, first), old: Effect.succeed(null) }
+const make = Effect.fnUntraced(function*(sessions: Bounds) {
+  const [groups, game, rooms, links] = yield* Effect.all([RaftGroupStorage, CurrentGame, Rooms, PeerLinks])
+  const replacing = yield* UndoneLogs.make(
+    groups,
+    ({ kept, stored }) => StoredLog.contentsOf(game, stored, kept.rules ?? rooms.rules, sessions)
+  )
+  let present: Mirror | null = null
+
+  const enter = (log: Mirror, stored: Stored, storage: RaftStorageService): RaftStorageService => {
+    present = log
+    rooms.origin = StoredLog.originOf(stored, log.kept.rules ?? rooms.rules, sessions)
+    return {
+      load: Effect.succeed(stored),
+      write: (writes) =>
+        Effect.suspend(() => {
+          for (const write of writes) log.follow(write)
+          return storage.write(writes)
+        })
+    }
   }
-  const [clock, whole] = [yield* Effect.clock, yield* Effect.scope]
-  const old = yield* Effect.cached(Effect.map(earlier, (logs) => OldMatch.choose(game, peerId, logs)))
-  let origin: Age | undefined
-  let open: Scope.CloseableScope | null = null
-  let present: UndoneLogs.Log | null = null
-  const replacing = yield* UndoneLogs.make(groups)
 
-  const tipsOf = (stored: Stored): Tips.TipMachine =>
-    new Tips.TipMachine(stored, {
-      machine: rooms.unseen,
-      sessions,
-      origin,
-      nowMs: () => clock.unsafeCurrentTimeMillis()
-    })
-
-  const keeping = Effect.fnUntraced(function*(storage: RaftStorageService, stored: Stored, tips: Tips.TipMachine) {
-    open = yield* Scope.fork(whole, ExecutionStrategy.sequential)
-    const write = yield* Scope.extend(Tips.keeping(storage, tips, Tips.tipOf(stored) !== null), open)
-    return { load: Effect.succeed(stored), write } satisfies RaftStorageService
-  })
-
-  const begin = Effect.fnUntraced(function*(kept: KeptGroup, given?: Stored) {
-    if (open !== null) yield* Scope.close(open, Exit.void)
-    const tips = tipsOf(given!)
-    const first = { ...given!, ...tips.tip() }
-    if (present !== null) yield* replacing(present, { kept, tips })
-    present = { kept, tips }
+  const create = Effect.fnUntraced(function*(kept: KeptGroup, first: Stored) {
+    const log = new Mirror(kept, first)
+    if (present !== null) yield* replacing(present, log)
     const storage = yield* groups.begin(kept, first)
     // A storage written for the first release ignores `first`.
     if ((yield* storage.load) === null) yield* storage.write([{ ...first, keepTo: 0 }])
-    return yield* keeping(storage, first, tips)
+    return enter(log, first, storage)
   })
 
-  /** A node without a state still takes part, unless no other node could supply one. */
-  const announce = ({ report: { voters }, source, state }: OldMatch.OldMatch): Effect.Effect<void, RaftStorageError> =>
-    typeof state !== "string"
-      ? Effect.logInfo(
-        `The match of ${game.name} version ${source.version} continues once most of its nodes run version ${game.version}.`
-      )
-      : voters.length === 1 && voters[0] === peerId
-      ? new RaftStorageError({ reason: "version", detail: state })
-      : Effect.logError(`${state} Meanwhile this node waits for another to migrate the match.`)
+  /** A recovery continues this node's own log. A newcomer gets that of the leader, for which it counts as having voted. */
+  const begin = Effect.fnUntraced(function*(kept: KeptGroup, given?: Stored) {
+    const [first, tip] = [given!, present?.stored.tip]
+    if (ageOf(first)[1] > 0) {
+      return yield* create({ ...kept, rules: rooms.origin.rules }, { ...first, ...(tip && { tip }) })
+    }
+    const leader = (yield* links.peers).find(({ peerId }) => peerId === first.hardState.vote)
+    const { fingerprint: _, ...rules } = leader?.rules ?? rooms.rules
+    return yield* create({ ...kept, rules }, first)
+  })
 
   const last = Effect.gen(function*() {
     const own = yield* groups.last
     const stored = own && (yield* own.storage.load)
-    origin = (stored && Tips.lastTipOf(stored))?.origin
-    present = own && stored && { kept: own.kept, tips: tipsOf(stored) }
-    const match = stored === null || OldMatch.isAwaiting(stored) ? yield* old : null
-    if (match !== null) yield* announce(match)
-    if (match !== null && (stored === null || OldMatch.hasMovedOn(match, stored))) {
-      const { kept, stored } = match.base
-      origin = match.report.age
-      return { kept, storage: yield* begin(kept, OldMatch.withoutGame(stored)) }
-    }
     if (own === null || stored === null) return null
-    return { kept: own.kept, storage: yield* keeping(own.storage, stored, present!.tips) }
+    const { highestVersion = game.version, kept, storage } = own
+    rooms.highestVersion = highestVersion
+    const original = StoredLog.isAwaiting(stored) && groups.earlier && originalOf(stored, yield* groups.earlier)
+    return original
+      ? { kept: original.kept, storage: yield* create(original.kept, original.stored) }
+      : { kept, storage: enter(new Mirror(kept, stored), stored, storage) }
   })
 
-  return { last, begin, old }
+  return RaftGroupStorage.of({ last, begin })
 })
 
-export const layer = (sessions: Bounds) => Layer.scoped(MatchStorage, make(sessions))
+export const layer = (sessions: Bounds) => Layer.scoped(RaftGroupStorage, make(sessions))

@@ -10,7 +10,7 @@ import type { AppliedInput } from "../../protocol/Event.ts"
 import type { InputNumber, PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"
-import { encodeCommand, readCommand } from "./Rooms.ts"
+import { encodeCommand, entriesOf, readCommand } from "./Commands.ts"
 import type { Vetting } from "./Vetting.ts"
 
 /** Receives an operation's outcome, or null if it is unknown. */
@@ -22,7 +22,8 @@ interface Waiting {
 }
 
 export interface Gathered {
-  readonly bytes: Uint8Array
+  /** The last one must be proposed after the others, and gives the outcomes. */
+  readonly entries: ReadonlyArray<Uint8Array>
   readonly waiting: ReadonlyArray<Waiting>
 }
 
@@ -42,8 +43,6 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
     case "moderate":
       return `${wish.room} ${JSON.stringify(wish.measure)}`
     case "fault":
-    case "lacks":
-    case "part":
     case "open":
     case "close":
       return `${wish.room} ${wish._tag}`
@@ -92,11 +91,8 @@ export class ProposalQueue {
     return buffer.offer(seat, Math.max(last, this.inFlight.get(`${room} ${seat}`) ?? 0) as InputNumber, inputs)
   }
 
-  /** Call it when the node switches logs, because seat ids and positions then mean something else. */
+  /** Call it when the node switches logs or the rules change, because seat ids and input numbers may then mean something else. */
   forgetLog(): void {
-    for (const [key, { settled, wish }] of this.waiting) {
-      if (wish._tag === "part" && this.waiting.delete(key)) settled?.(null)
-    }
     this.unanswered.clear()
     this.buffers.clear()
     this.inFlight.clear()
@@ -104,6 +100,9 @@ export class ProposalQueue {
 
   /** Builds the next command and marks its operations as in flight. Returns null if there is nothing to propose. */
   gather(): Gathered | null {
+    const conversion = this.vetting.conversion()
+    if (conversion !== null) return { entries: entriesOf(conversion), waiting: [] }
+    if (this.vetting.mustWait) return null
     const all: Array<Waiting> = [...this.waiting.values()]
     this.waiting.clear()
     for (const [room, buffer] of this.buffers) {
@@ -153,7 +152,7 @@ export class ProposalQueue {
       return readable.length === 0 || readable.length === some.length ? null : this.fitting(readable)
     }
     for (const { wish } of some) if (wish._tag === "inputs") this.note(wish.room, wish.inputs)
-    return { bytes: encodeCommand(this.vetting.command(decoded.wishes, bytesMax - bytes.length)), waiting: some }
+    return { entries: entriesOf(this.vetting.command(decoded.wishes)), waiting: some }
   }
 
   private encode(some: ReadonlyArray<Waiting>): Uint8Array {

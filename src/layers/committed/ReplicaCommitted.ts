@@ -19,11 +19,17 @@ import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import { undoneMessage } from "../ticking/UndonePlay.ts"
-import * as BlockedRooms from "./BlockedRooms.ts"
+import { Deploys } from "./Deploys.ts"
+import * as RoomProblems from "./RoomProblems.ts"
 import { Rooms } from "./Rooms.ts"
 
-/** A match that waits for its migration must not lose against one that a newcomer has just begun. */
+/** A match whose rooms are not known yet must not lose against one that a newcomer has just begun. */
 const awaited = { seated: true, seq: countMax as Seq }
+
+const inputsSince = (before: Room.RoomState | undefined, { seats }: Room.RoomState): number => {
+  const known = new Map(before?.seats.map(({ lastInput, seat }) => [seat, lastInput]))
+  return seats.reduce((sum, { lastInput, seat }) => sum + Math.max(0, lastInput - (known.get(seat) ?? 0)), 0)
+}
 
 export const layer = Layer.scoped(
   Replica,
@@ -44,8 +50,7 @@ export const layer = Layer.scoped(
      * up with the new one.
      */
     const shown = new Map<RoomId, Room.RoomState>()
-    // A blocked room lacks moves that a new client may have seen elsewhere.
-    const screens = new ShownRooms((room) => rooms.log()?.blocked.has(room) ? undefined : shown.get(room))
+    const screens = new ShownRooms((room) => shown.get(room))
     /** Whether any published state has been undone since the last host change. */
     let parted = false
     /** The log under the present host, and under the one before. Only within one log is nothing ever lost. */
@@ -76,15 +81,19 @@ export const layer = Layer.scoped(
       if (state.ended) shown.delete(state.room)
     }
 
+    yield* RoomProblems.report(nowMs)
     rooms.watch({
       ended: reportEnd,
-      folded: (state, event) => {
-        if (event._tag === "tick") counters.inputsApplied += event.inputs.length
+      folded: (state) => {
+        counters.inputsApplied += inputsSince(shown.get(state.room), state)
         show(state)
       },
-      restored: (all) => {
-        for (const room of shown.keys()) if (!all.has(room)) shown.delete(room)
-        for (const state of all.values()) if (!rooms.log()!.blocked.has(state.room)) show(state)
+      hidden: (room) => shown.delete(room),
+      restored: () => {
+        // A log that has only just begun says nothing about the rooms.
+        if (rooms.present().size + rooms.log()!.blocked.size === 0) return
+        for (const room of shown.keys()) if (!rooms.present().has(room)) shown.delete(room)
+        for (const state of rooms.present().values()) show(state)
       },
       reigned: (reign, cause) => {
         const change = reigns.began(reign, cause, nowMs())
@@ -108,8 +117,9 @@ export const layer = Layer.scoped(
         reigns.lost(nowMs() - (host?.silentMs ?? 0))
       })
     )
-    yield* election.weigh(() => rooms.awaiting() === null ? weigh(rooms.present().values()) : awaited)
-    yield* detector.tellHeld(() => election.now().role === "electing" ? 0 : held(rooms.present().values()))
+    const stored = (): Iterable<Room.RoomState> => rooms.log()?.all.rooms.values() ?? []
+    yield* election.weigh(() => rooms.awaiting() === null ? weigh(stored()) : awaited)
+    yield* detector.tellHeld(() => election.now().role === "electing" ? 0 : held(stored()))
     // Published state is committed, so any majority of the voters holds it.
     yield* election.holders(() => {
       const place = group.now()
@@ -123,7 +133,7 @@ export const layer = Layer.scoped(
       now: (room) => rooms.present().get(room) ?? null,
       shown: (room) => screens.stream(room),
       follow: (room, listener) => screens.follow(room, listener),
-      barred: yield* BlockedRooms.make(nowMs),
+      update: (yield* Deploys).status,
       notices: Stream.fromPubSub(notices),
       reigns: Effect.sync(() => reigns.statuses),
       counters: Effect.sync(() => ({ ...counters }))

@@ -1,6 +1,6 @@
 /**
- * The bytes of a committed game's Raft snapshot. Players can lead the rules to a state that no message can hold. Such
- * a room is stored flattened, so that it spoils no other room and every node still restores the same state.
+ * The bytes of a committed game's Raft snapshot before format 5. Players can lead the rules to a state that no message can
+ * hold. Such a room is stored flattened, so that it spoils no other room and every node still restores the same state.
  */
 import { Either, Option, Schema } from "effect"
 import { flatten, unflatten } from "../../core/codec/Flat.ts"
@@ -52,7 +52,7 @@ export const readSnapshot = (bytes: Uint8Array): ReadSnapshot | null => {
     const stored = Array.isArray(given) ? Option.getOrNull(unflattened(given)) : given
     const state = stored !== given && isRoom(stored) ? stored : Either.getOrNull(decodeRoom(stored))
     if (state !== null) rooms.push(state)
-    else if (isNamed(stored)) unreadable.push({ room: stored.room, stored, reason: "the room cannot be decoded" })
+    else if (isNamed(stored)) unreadable.push({ room: stored.room, stored })
     else return null
   }
   return { ...snapshot, rooms, unreadable }

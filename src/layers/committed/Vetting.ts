@@ -4,25 +4,39 @@
  * tries them again in the log's order.
  */
 import { setBounded } from "../../core/BoundedMap.ts"
+import { endOf } from "../../core/committed/Drafts.ts"
 import { judge, type Judgement, loopIn } from "../../core/committed/Judging.ts"
-import { type CommittedRooms, isSuspension, roomOf } from "../../core/CommittedRooms.ts"
+import { isSuspension, type RecordedRooms, roomOf } from "../../core/committed/RecordedRooms.ts"
+import { recordOf } from "../../core/committed/RoomBytes.ts"
 import { revisionOf } from "../../core/faults/Revision.ts"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import { attemptOf } from "../../core/faults/Suspended.ts"
-import { type Proposal, Verdict } from "../../core/faults/Trial.ts"
-import type { AnyRules, Draft, RoomState } from "../../core/Room.ts"
+import { type Proposal, Trial, Verdict } from "../../core/faults/Trial.ts"
+import type { Draft, RoomState } from "../../core/Room.ts"
+import type { Change } from "../../games/Change.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import { type Command, type RoomVerdict, verdictFormat, type Wish, type WishOf } from "../../protocol/Committed.ts"
 import { roomsMax } from "../../protocol/Event.ts"
-import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import { guard } from "../../protocol/Validation.ts"
+import { Renewals } from "./Renewals.ts"
 import type { RoomsService } from "./Rooms.ts"
 
 export interface Membership {
   readonly self: PeerId
   readonly isLeader: () => boolean
-  /** Whether every member of the group is known to read verdicts. */
-  readonly isSupported: () => boolean
+  /** Whether the log may switch to the present format, which shuts out the nodes of earlier releases. */
+  readonly maySwitch: () => boolean
+  /** A change of rules that this node has decided is committed. */
+  readonly changed: (change: Change) => void
 }
+
+interface Decision extends Judgement {
+  readonly change: Change | null
+}
+
+/** A command takes no more rooms beyond either limit, so that a leader with many rooms keeps responding. */
+const [verdictsMax, stateBytesMax] = [64, 512 * 1024]
 
 const isFaultEvent = (draft: Draft): draft is WishOf<"fault">["event"] =>
   draft._tag === "suspended" || draft._tag === "resumed" || draft._tag === "restarted" || draft._tag === "ended"
@@ -34,69 +48,93 @@ export const faultsOf = (state: RoomState, drafts: ReadonlyArray<Draft>): Readon
 export class Vetting {
   /** When this process began to run its present rules, in milliseconds since 1970. */
   private started: { readonly revision: string; readonly atMs: number }
-  /** The trials behind the command in flight. Their failures are reported only if their verdict counts. */
-  private readonly unreported = new Map<RoomId, Judgement["trials"]>()
+  /** The decisions in the command in flight. They are reported only if their verdict counts. */
+  private readonly unreported = new Map<RoomId, Decision>()
+  private readonly trial: Trial
+  private readonly renewals: Renewals
+  private readonly isInput: (input: unknown) => boolean
   /** The revision under which `initial` has looped for a room. */
   private readonly unopenable = new Map<RoomId, string>()
 
   constructor(
     private readonly group: Membership,
-    private readonly game: AnyRules,
+    private readonly game: AnyGame,
     private readonly rooms: RoomsService,
     readonly supervisor: Supervisor
   ) {
     this.started = { revision: revisionOf(game), atMs: supervisor.policy().atMs }
+    this.trial = new Trial(game, Infinity)
+    this.renewals = new Renewals(game, rooms.rules)
+    this.isInput = guard(game.Input)
     rooms.watch({
-      judged: (room, node, count) => {
-        if (node !== group.self) return
-        for (const [at, trial] of this.unreported.get(room) ?? []) if (at < count) supervisor.record(trial)
+      judged: (room, node) => {
+        const decision = this.unreported.get(room)
+        if (node !== group.self || decision === undefined) return
         this.unreported.delete(room)
+        for (const trial of decision.trials) supervisor.record(trial)
+        if (decision.change !== null) group.changed(decision.change)
       }
     })
   }
 
-  /** Whether the log needs a command from this node, even one without requests. Only a leader knows all members. */
+  /** Whether the log needs a command from this node, even one without requests. */
   get isNeeded(): boolean {
     const log = this.rooms.log()
     if (log === null || !this.group.isLeader()) return false
-    return log.hasVerdicts ? log.backlog.rooms.some((room) => !log.blocked.has(room)) : this.group.isSupported()
+    const { earlier, isClosed, records } = log
+    if (records === null) return earlier!.isKnown && (isClosed || this.group.maySwitch())
+    return this.isHost(records) && records.behind.size + records.backlog.rooms.length > 0
   }
 
-  /** A node must not draw conclusions from the outdated state of a blocked room, but its clients may play on. */
+  /** Whether requests have to wait for the first leader, or for the switch to the present format. */
+  get mustWait(): boolean {
+    const log = this.rooms.log()
+    if (log === null || (log.inForce === null && !this.group.isLeader())) return true
+    return log.earlier !== null && (log.isClosed || !log.earlier.isOwn || !log.earlier.isKnown)
+  }
+
+  /** The next command of that switch, if this node should propose it. */
+  conversion(): Command | null {
+    const log = this.rooms.log()
+    if (log?.earlier == null || !this.isNeeded) return null
+    const base = log.isClosed && { base: log.earlier.converted() }
+    return { format: verdictFormat, node: this.group.self, wishes: [], ...base }
+  }
+
   allows(wish: Wish): boolean {
-    const [log, room] = [this.rooms.log(), roomOf(wish)]
-    const isNew = ["fault", "lacks", "part"].includes(wish._tag) || (wish._tag === "absent" && room !== undefined)
-    if (isNew && log?.hasVerdicts !== true) return false
-    if (room === undefined || log?.blocked.has(room) !== true) return true
-    return log.rooms.has(room) && wish._tag !== "fault" && !("reign" in wish)
+    const [{ blocked, hasRules, records }, room] = [this.rooms.log()!, roomOf(wish)]
+    if (room === undefined) return true
+    return hasRules && !blocked.has(room) && (records !== null || (wish._tag !== "fault" && wish._tag !== "absent"))
   }
 
-  /** The command for these requests, with up to `bytesMax` bytes of verdicts or with one more request. */
-  command(wishes: ReadonlyArray<Wish>, bytesMax: number): Command {
-    const [log, node] = [this.rooms.log(), this.group.self]
-    if (log?.hasVerdicts !== true) return { ...(this.isNeeded && { format: verdictFormat }), node, wishes }
+  /** The command for these requests, with verdicts and possibly one more request. */
+  command(wishes: ReadonlyArray<Wish>): Command {
+    const [log, node] = [this.rooms.log()!.records, this.group.self]
+    if (log === null) return { node, wishes }
     const verdicts: Array<RoomVerdict> = []
+    const command = { format: verdictFormat, node, rules: this.rooms.rules, wishes, verdicts }
     let bytes = 0
     this.unreported.clear()
-    for (const room of this.roomsToJudge(log, wishes)) {
-      const own = wishes.filter((wish) => roomOf(wish) === room).map((wish) => ({ node, wish }))
-      const steps = [...log.backlog.of(room), ...own].map((request) => log.stepOf(request.node, request.wish))
-      const { trials, ...result } = judge(log.context, log.slotOf(room), steps, (one) => this.decide(log, one))
-      const halt = trials.length === 0 ? null : this.ifLooping(trials.at(-1)![1])
-      if (halt !== null) return { format: verdictFormat, node, wishes: [...wishes, halt], verdicts }
-      const verdict = { room, asOf: log.backlog.position, ...result }
-      if ((bytes += encodeBody(verdict, "msgpack").length) > bytesMax) break
-      verdicts.push(verdict)
-      this.unreported.set(room, trials)
+    for (const room of this.roomsToJudge(log, wishes).slice(0, verdictsMax)) {
+      const decision = this.decisionOn(log, room, wishes)
+      const [{ change, outcomes, state, trials }, base] = [decision, log.stored.get(room)?.bytes]
+      const halt = trials.length === 0 ? null : this.ifLooping(trials.at(-1)!)
+      if (halt !== null) return { ...command, wishes: [...wishes, halt] }
+      const record = state !== null && state !== log.rooms.get(room) ? recordOf(base, state) : undefined
+      const problem = change?._tag === "stranded" && { problem: change.problem }
+      const end = state?.ended === true && { end: endOf(state) }
+      verdicts.push({ room, asOf: log.backlog.position, outcomes, ...(record && { record }), ...end, ...problem })
+      this.unreported.set(room, decision)
+      if ((bytes += (base ?? record?.bytes)?.length ?? 0) > stateBytesMax) break
     }
-    return { format: verdictFormat, node, wishes, verdicts }
+    return command
   }
 
   /** Every node runs the rules, so each retries the rooms that were suspended before it started. */
   due(): ReadonlyArray<WishOf<"fault">> {
     const [{ game, supervisor }, isLeader] = [this, this.group.isLeader()]
     const [states, revision] = [[...this.rooms.present().values()], revisionOf(game)]
-    if (this.rooms.log()?.hasVerdicts !== true) return []
+    if (this.rooms.log()?.records == null) return []
     if (revision !== this.started.revision) this.started = { revision, atMs: supervisor.policy().atMs }
     supervisor.survey(() => states)
     return states.flatMap((state) => {
@@ -106,28 +144,52 @@ export class Vetting {
     })
   }
 
-  /** Followers leave a backlog to the leader, so that a loop in it stalls only one node. */
-  private roomsToJudge({ backlog, blocked, reign }: CommittedRooms, wishes: ReadonlyArray<Wish>): Array<RoomId> {
-    if (reign === null || wishes.some(({ _tag }) => _tag === "reigns")) return []
-    const own = wishes.flatMap((wish) => roomOf(wish) ?? []).filter((room) => backlog.of(room).length === 0)
-    const halted = new Set(wishes.filter(isSuspension).map(roomOf))
-    return [...new Set([...this.group.isLeader() ? backlog.rooms : [], ...own])]
-      .filter((room) => !blocked.has(room) && !halted.has(room))
+  private isHost({ reign }: RecordedRooms): boolean {
+    return this.group.isLeader() && reign?.host === this.group.self && this.rooms.log()!.hasRules
   }
 
-  private decide({ trial }: CommittedRooms, proposal: Proposal): Verdict | null {
+  /** Followers leave a backlog to the leader, so that a loop in it stalls only one node. */
+  private roomsToJudge(log: RecordedRooms, wishes: ReadonlyArray<Wish>): ReadonlyArray<RoomId> {
+    const { backlog, behind, reign } = log
+    if (reign === null || wishes.some(({ _tag }) => _tag === "reigns")) return []
+    const own = wishes.flatMap((wish) => roomOf(wish) ?? [])
+    const halted = new Set(wishes.filter(isSuspension).map(roomOf))
+    const rooms = this.isHost(log)
+      ? [...backlog.rooms, ...own, ...behind]
+      : own.filter((room) => backlog.of(room).length === 0 && !behind.has(room))
+    return [...new Set(rooms)].filter((room) => !halted.has(room))
+  }
+
+  /** Any other node's request can void a verdict on new ones. A leader's duties must not depend on that. */
+  private decisionOn(log: RecordedRooms, room: RoomId, wishes: ReadonlyArray<Wish>): Decision {
+    const [{ game, isInput }, slot, waiting] = [this, log.slotOf(room), log.backlog.of(room)]
+    const renewal = log.behind.has(room)
+      ? this.renewals.of(slot.state!, log.epoch!, this.supervisor.policy().atMs)
+      : null
+    const { change = null, state = slot.state } = renewal ?? {}
+    if (change !== null || this.rooms.log()!.blocked.has(room)) {
+      return { change, state, trials: [], outcomes: waiting.map(() => "nothing") }
+    }
+    const own = wishes.filter((wish) => roomOf(wish) === room).map((wish) => ({ node: this.group.self, wish }))
+    const requests = renewal !== null || waiting.length > 0 ? waiting : own
+    const context = { rules: game, isInput, needsProof: true, reign: log.reign!, moderator: log.moderator }
+    return { change, ...judge(context, { ...slot, state }, requests, (one) => this.decide(one)) }
+  }
+
+  private decide(proposal: Proposal): Verdict | null {
     const [{ game, supervisor }, { drafts, room, state }] = [this, proposal]
     if (state === null && this.unopenable.get(room) === revisionOf(game)) {
       return Object.assign(new Verdict(proposal), { isSeatRefused: true })
     }
     if (drafts[0]!._tag === "resumed" && state?.suspended?.loopsIn === revisionOf(game)) return null
     if (state !== null && supervisor.isHeld(state)) return null
-    const verdict = trial.decide(proposal, { ...supervisor.policy(), hasVerdicts: true })
+    const named = drafts.map((draft) => draft._tag === "opened" ? { ...draft, rules: this.rooms.rules } : draft)
+    const verdict = this.trial.decide({ ...proposal, drafts: named }, { ...supervisor.policy(), hasVerdicts: true })
     if (verdict.isUndecided) supervisor.record(verdict)
     return verdict
   }
 
-  /** The log has moved on during a loop, so a verdict would be void. A suspension needs none. */
+  /** The log has moved on during a loop, so a verdict would be void. A suspension replaces the waiting requests. */
   private ifLooping(trial: Verdict): WishOf<"fault"> | null {
     const [loop, { room, state }] = [loopIn(trial), trial.proposal]
     if (loop === undefined) return null

@@ -1,11 +1,10 @@
 /** The engine of a committed game as a tab runs it. `EngineCommitted` adds the rest. */
 import { Effect, Layer } from "effect"
 import { labelled } from "../../services/NodeLabels.ts"
-import { RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
 import * as GameClientLocal from "../clients/GameClientLocal.ts"
+import * as Deploys from "../committed/Deploys.ts"
 import * as GameServerCommitting from "../committed/GameServerCommitting.ts"
 import * as MatchStorage from "../committed/MatchStorage.ts"
-import * as MatchSupply from "../committed/MatchSupply.ts"
 import * as ReplicaCommitted from "../committed/ReplicaCommitted.ts"
 import * as Rooms from "../committed/Rooms.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
@@ -26,8 +25,6 @@ export const forPlayers: Options = { raft: { tickMs: 30, snapshotEvery: 1_024 },
 
 const group = (options: Options) =>
   Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine }))).pipe(
-    Layer.provide(Layer.effect(RaftGroupStorage, MatchStorage.MatchStorage)),
-    (links) => Layer.provideMerge(MatchSupply.layer, links),
     Layer.provide(MatchStorage.layer(options.raft?.sessions ?? RaftLogOptions.defaults.sessions))
   )
 
@@ -39,6 +36,7 @@ export const abrupt = (options: Options) =>
     Layer.provideMerge(GameClientLocal.layer),
     Layer.provideMerge(GameServerCommitting.layer),
     Layer.provideMerge(ReplicaCommitted.layer),
+    Layer.provide(Deploys.layer),
     Layer.provideMerge(ElectionRaft.layer),
     Layer.provideMerge(group(options)),
     Layer.provideMerge(Rooms.layer),

@@ -46,7 +46,9 @@ const namesIn = (aside: string): Effect.Effect<ReadonlyArray<string>, RaftStorag
 
 const inspect = Effect.fnUntraced(function*(aside: string, id: string) {
   const path = join(aside, id)
-  const { name, version } = yield* Effect.fromNullable((yield* GroupFile.read(path))?.game)
+  const groupFile = yield* GroupFile.read(path)
+  const { name } = yield* Effect.fromNullable(groupFile?.game)
+  const { version } = GroupFile.useOf(groupFile!)!
   return yield* attempt(`${path} cannot be read`, async (): Promise<AsideLog> => {
     const names = await Fs.readdir(path, { recursive: true })
     const files = (await Promise.all(names.map((file) => Fs.stat(join(path, file))))).filter((file) => file.isFile())
@@ -71,7 +73,7 @@ export const list = Effect.fnUntraced(function*(
   const names = (yield* namesIn(aside)).filter((name) => ownName.test(name))
   const logs = yield* Effect.allSuccesses(names.map((name) => inspect(aside, name)))
   const { game, group } = (yield* Effect.orElseSucceed(GroupFile.read(directory), () => null)) ?? {}
-  // A migration keeps the group's id.
+  // A migration by 0.4.0 kept the group's id.
   const isContinued = (log: AsideLog): boolean =>
     log.game === game?.name && log.version < game.version && log.id.endsWith(`-${group}`)
   return logs.map((log) => isContinued(log) ? { ...log, continuedBy: game!.version } : log)

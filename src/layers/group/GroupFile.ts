@@ -1,8 +1,12 @@
 /** `group.json`: which group a node belongs to and, for a committed game, which rules its log was written under. */
 import { Effect, Schema } from "effect"
 import { join } from "node:path"
+import { type LogUse, onlyBy } from "../../core/committed/LogUse.ts"
+import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import { Count, GroupId } from "../../protocol/Ids.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
+import type { KeptGroup } from "../../services/RaftGroupStorage.ts"
 import { RaftStorageError } from "../../services/RaftStorage.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
 import { attempt } from "../raft/RaftStorageSqlite.ts"
@@ -12,7 +16,7 @@ const format = 1
 /** Larger files are not valid group files. */
 const fileBytesMax = 4 * 1024
 
-/** Identifies a game's rules, with the same three values that nodes compare before they link. */
+/** The rules under which a log began. */
 const Rules = Schema.Struct({ name: Schema.String, version: Count, shape: Count })
 export type Rules = typeof Rules.Type
 
@@ -22,9 +26,24 @@ const GroupFile = Schema.Struct({
   welcomedAt: Schema.Int.pipe(Schema.greaterThan(-2)),
   dissolved: Schema.optional(Schema.Array(GroupId)),
   /** Missing for a log that only elects a host, and in files from releases that did not record the game. */
-  game: Schema.optional(Rules)
+  game: Schema.optional(Rules),
+  /** Missing in the files of earlier releases. */
+  use: Schema.optional(Schema.Struct({ version: Count, oldest: Count, highest: Count }))
 })
 export type GroupFile = Omit<typeof GroupFile.Type, "hostless">
+
+export const useOf = ({ game, use }: GroupFile): LogUse | undefined => use ?? (game && onlyBy(game.version))
+
+/** Whether the game continues this log. A log that names no game may belong to any. */
+export const isFor = (file: GroupFile, game: AnyGame): boolean =>
+  file.game === undefined || (file.game.name === game.name && isRelated(useOf(file)!, rulesOf(game)))
+
+export const keptOf = ({ dissolved, game, group, welcomedAt }: GroupFile): KeptGroup => ({
+  group,
+  welcomedAt,
+  ...(dissolved && { dissolved }),
+  ...(game && { rules: { version: game.version, oldest: game.version, shape: game.shape } })
+})
 
 /** The name of the directory, next to the file, that holds a group's log. */
 export const logName = (group: GroupId): string => `log-${group}`
@@ -48,7 +67,7 @@ export const read = Effect.fnUntraced(function*(
 
 export const write = (
   directory: string,
-  { dissolved, game, group, welcomedAt }: GroupFile
+  { dissolved, game, group, use, welcomedAt }: GroupFile
 ): Effect.Effect<void, RaftStorageError> =>
   attempt(
     `${join(directory, fileName)} cannot be written`,
@@ -56,6 +75,6 @@ export const write = (
       WholeFile.replace(
         directory,
         fileName,
-        `${JSON.stringify({ hostless: format, group, welcomedAt, dissolved, game })}\n`
+        `${JSON.stringify({ hostless: format, group, welcomedAt, dissolved, game, use })}\n`
       )
   )

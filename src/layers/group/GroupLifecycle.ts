@@ -59,6 +59,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
       machine: {
         // A command that follows the dissolution would be acknowledged and then lost.
         apply: (command) => notes.into === null ? machine.apply(command) : new Uint8Array(0),
+        wantsSnapshot: () => machine.wantsSnapshot?.() === true,
         snapshot: () => machine.snapshot(),
         restore: (snapshot) => machine.restore(snapshot)
       },

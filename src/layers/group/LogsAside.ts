@@ -1,7 +1,7 @@
 /**
- * Keeps the logs of other games and game versions in `aside/`, and brings one back when its game is started again.
+ * Keeps the logs of other games and unrelated versions in `aside/`, and brings one back when its game is started again.
  *
- * This is safe for Raft. Nodes with different rules never link, so each version has its own group, and a group's term,
+ * This is safe for Raft. Nodes with unrelated rules never link, so they have their own groups, and a group's term,
  * vote and log move together. To its peers, a node that ran another version in between was simply switched off.
  *
  * A move takes two renames, ordered so that a crash between them always leaves the same state: `group.json` in place
@@ -11,17 +11,18 @@ import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { basename, dirname, join } from "node:path"
+import type { AnyGame } from "../../games/Game.ts"
 import type { LogCopy } from "../../services/LogCopy.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import { syncDirectory } from "../identity/WholeFile.ts"
 import { attempt } from "../raft/RaftStorageSqlite.ts"
-import { expired } from "./AsideRetention.ts"
+import { expired, list } from "./AsideRetention.ts"
 import * as GroupFile from "./GroupFile.ts"
 
 const prefixOf = ({ name, shape, version }: GroupFile.Rules): string =>
   `${encodeURIComponent(name)}-v${version}-${shape}-`
 
-const describe = ({ name, version }: GroupFile.Rules): string => `${name} version ${version}`
+const describe = ({ name, version }: Pick<AnyGame, "name" | "version">): string => `${name} version ${version}`
 
 /** Moves an entry between two directories, durably. Does nothing if it has been moved already. */
 const move = (name: string, from: string, to: string): Effect.Effect<void, RaftStorageError> =>
@@ -47,6 +48,12 @@ const copySynced = async (from: string, to: string): Promise<void> => {
   await handle.sync().finally(() => handle.close())
 }
 
+const undonePlaceOf = (place: string): string => {
+  let number = 1
+  while (existsSync(`${place}.undone-${number}`)) number++
+  return `${place}.undone-${number}`
+}
+
 /**
  * Copies a committed game's closed log to a name that `select` ignores. The original stays until its successor is
  * durable. Retention removes a copy that a crash has left incomplete.
@@ -54,10 +61,8 @@ const copySynced = async (from: string, to: string): Promise<void> => {
 export const keepUndone = Effect.fnUntraced(function*(directory: string): Effect.fn.Return<LogCopy, RaftStorageError> {
   const { game, group } = (yield* GroupFile.read(directory))!
   const [aside, log] = [join(directory, "aside"), GroupFile.logName(group)]
-  const placeOf = (number: number): string => join(aside, `${prefixOf(game!)}${group}.undone-${number}`)
-  let number = 1
-  while (existsSync(placeOf(number))) number++
-  const [place, partial] = [placeOf(number), placeOf(number) + expired]
+  const place = undonePlaceOf(join(aside, prefixOf(game!) + group))
+  const partial = place + expired
   yield* attempt(`${join(directory, log)} cannot be copied to ${place}`, async () => {
     await Fs.rm(partial, { recursive: true, force: true })
     await Fs.mkdir(join(partial, log), { recursive: true, mode: 0o700 })
@@ -71,54 +76,60 @@ export const keepUndone = Effect.fnUntraced(function*(directory: string): Effect
   return { place, remove: discard(place) }
 })
 
-/** The directory with the most recently written group of these rules, if there is one. */
-const find = (aside: string, rules: GroupFile.Rules): Effect.Effect<string | undefined, RaftStorageError> =>
-  attempt(`${aside} cannot be read`, async () => {
-    const names = existsSync(aside) ? await Fs.readdir(aside) : []
-    const files = names.filter((name) => /^(.+-)[\da-f]{16}$/.exec(name)?.[1] === prefixOf(rules))
-      .map((name) => join(aside, name, GroupFile.fileName)).filter((file) => existsSync(file))
-    const dated = await Promise.all(files.map(async (file) => ({ file, atMs: (await Fs.stat(file)).mtimeMs })))
-    return dated.sort((a, b) => b.atMs - a.atMs).map(({ file }) => dirname(file))[0]
-  })
+/** The place in `aside/` of the most recently written log that the game continues, if there is one. */
+export const find = Effect.fnUntraced(
+  function*(directory: string, game: AnyGame): Effect.fn.Return<string | undefined, RaftStorageError> {
+    const aside = join(directory, "aside")
+    const names = yield* attempt(
+      `${aside} cannot be read`,
+      async () => existsSync(aside) ? await Fs.readdir(aside) : []
+    )
+    const writtenAtMs = new Map((yield* list(directory)).map(({ atMs, id }) => [id, atMs]))
+    const own = names.filter((name) => /^(.+)-v\d+-\d+-[\da-f]{16}$/.exec(name)?.[1] === encodeURIComponent(game.name))
+    for (const name of own.sort((a, b) => (writtenAtMs.get(b) ?? 0) - (writtenAtMs.get(a) ?? 0))) {
+      const file = yield* GroupFile.read(join(aside, name))
+      if (file !== null && GroupFile.isFor(file, game)) return join(aside, name)
+    }
+    return undefined
+  }
+)
 
-/** Ensures that `directory` holds no log of other rules, restores that of `rules`, and returns the group file. */
+/** Ensures that `directory` holds no log of unrelated rules, restores the game's own, and returns the group file. */
 export const select = Effect.fnUntraced(function*(
   directory: string,
-  rules: GroupFile.Rules,
-  migratesFrom: (version: number) => boolean
+  game: AnyGame
 ): Effect.fn.Return<GroupFile.GroupFile | null, RaftStorageError> {
-  const aside = join(directory, "aside")
+  const placeOf = (one: GroupFile.GroupFile): string => join(directory, "aside", prefixOf(one.game!) + one.group)
+  const savedBy = (one: GroupFile.GroupFile): string => describe({ ...one.game!, ...one.use })
+  /** 0.4.0 has left earlier copies of a log under the same name. */
+  const isTaken = (place: string): boolean => existsSync(join(place, GroupFile.fileName))
   let file = yield* GroupFile.read(directory)
 
-  if (file?.game !== undefined && prefixOf(file.game) !== prefixOf(rules)) {
-    const target = join(aside, prefixOf(file.game) + file.group)
+  if (file !== null && !GroupFile.isFor(file, game)) {
+    const [target, saved] = [placeOf(file), savedBy(file)]
+    if (isTaken(target)) yield* attempt(`${target} cannot be renamed`, () => Fs.rename(target, undonePlaceOf(target)))
     yield* move(GroupFile.logName(file.group), directory, target)
     yield* move(GroupFile.fileName, directory, target)
-    const [saved, running] = [describe(file.game), describe(rules)]
-    const migrates = file.game.name === rules.name && migratesFrom(file.game.version)
-    yield* migrates ? Effect.logInfo(`The log of ${saved} was kept in ${target}.`) : Effect.logWarning(
-      saved === running
-        ? `The stored match was saved by ${saved} with other State or Input schemas. It was kept in ${target}. `
-          + "Start the game with its earlier schemas to continue it."
-        : `The stored match was saved by ${saved}, but this is ${running}. It was kept in ${target}. `
-          + `Start ${saved} to continue it.`
+    yield* Effect.logWarning(
+      `The stored match was saved by ${saved}, but this is ${describe(game)}. It was kept in ${target}. `
+        + `Start ${saved} to continue it.`
     )
     file = null
   }
 
   if (file === null) {
-    const source = yield* find(aside, rules)
+    const source = yield* find(directory, game)
     if (source === undefined) return null
-    file = yield* GroupFile.read(source)
-    // A crash may have left the start of a later version's copy of this log.
-    const copy = join(directory, GroupFile.logName(file!.group))
+    file = (yield* GroupFile.read(source))!
+    // A crash of 0.4.0 may have left the start of a later version's copy of this log.
+    const copy = join(directory, GroupFile.logName(file.group))
     if (existsSync(join(source, basename(copy)))) yield* discard(copy)
     yield* move(GroupFile.fileName, source, directory)
-    yield* Effect.logInfo(`Continuing the match of ${describe(rules)} that was kept in ${source}.`)
+    yield* Effect.logInfo(`Continuing the match of ${savedBy(file)} that was kept in ${source}.`)
   }
 
-  if (file === null) return null
-  const source = join(aside, prefixOf(rules) + file.group)
+  const source = file.game && placeOf(file)
+  if (source === undefined || isTaken(source)) return file
   yield* move(GroupFile.logName(file.group), source, directory)
   yield* Effect.ignore(Effect.tryPromise(() => Fs.rmdir(source)))
   return file

@@ -2,12 +2,14 @@
  * Stores a node's group in a directory: the group's id in a JSON file, and its log in SQLite. A node that is killed
  * restarts with its votes and its log intact.
  */
-import { Context, Effect, ExecutionStrategy, Exit, Layer, Option, Scope } from "effect"
+import { Context, Effect, ExecutionStrategy, Exit, Layer, Option, Scope, Struct } from "effect"
+import { existsSync } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
+import { openedBy } from "../../core/committed/LogUse.ts"
 import type { Stored } from "../../core/raft/Entry.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { migratesFrom } from "../../games/Migrate.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
 import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
@@ -43,11 +45,16 @@ const committedGame: Effect.Effect<AnyGame | undefined> = Effect.map(
   (game) => Option.getOrUndefined(Option.filter(game, ({ ordering }) => ordering === "committed"))
 )
 
-const keptOf = ({ dissolved, group, welcomedAt }: GroupFile.GroupFile): KeptGroup => ({
-  group,
-  welcomedAt,
-  ...(dissolved && { dissolved })
-})
+/** An undo discards the later version's play, so a copy is kept before one can happen. */
+const keepBeforeUndo = (directory: string, version: number): Effect.Effect<void, RaftStorageError> =>
+  Effect.flatMap(
+    LogsAside.keepUndone(directory),
+    ({ place }) =>
+      Effect.annotateLogs(Effect.logInfo("keeping a copy of the Raft log, which a later version has used"), {
+        version,
+        kept: place
+      })
+  )
 
 const readAside = Effect.fnUntraced(function*(
   { path: place, version }: AsideRetention.AsideLog,
@@ -55,7 +62,7 @@ const readAside = Effect.fnUntraced(function*(
   thread: Options["thread"]
 ) {
   const file = (yield* GroupFile.read(place))!
-  const kept = keptOf(file)
+  const kept = GroupFile.keptOf(file)
   const log = yield* Layer.build(RaftStorageSqlite.layer({ directory: logOf(place, kept), thread }))
   const stored = yield* Context.get(log, RaftStorage).load
   if (stored === null) return []
@@ -96,17 +103,24 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
   const load = Effect.fnUntraced(function*(game: AnyGame | undefined) {
     yield* close
     const rules = game && StoredMatch.rulesOf(game)
-    const file = yield* rules === undefined
-      ? GroupFile.read(directory)
-      : LogsAside.select(directory, rules, (version) => migratesFrom(game!, version))
+    const file = yield* game === undefined ? GroupFile.read(directory) : LogsAside.select(directory, game)
+    const before = file === null ? undefined : GroupFile.useOf(file)
+    const use = game && openedBy(rulesOf(game), before)
     if (rules !== undefined) yield* Scope.extend(AsideRetention.retain(directory, keep, game), whole)
-    if (file === null) return { rules, last: null }
-    const kept = keptOf(file)
-    const storage = yield* storageOf(kept)
-    const stored = yield* storage.load
-    if (stored === null) return { rules, last: null }
+    if (file === null) return { rules, use, last: null }
+    const kept = GroupFile.keptOf(file)
+    if (before && use && before.version > use.version && existsSync(logOf(directory, kept))) {
+      yield* keepBeforeUndo(directory, before.version)
+    }
+    const opened = yield* storageOf(kept)
+    const stored = yield* opened.load
+    if (stored === null) return { rules, use, last: null }
     if (game !== undefined) yield* StoredMatch.check(directory, file, stored, game)
-    return { rules, last: { kept, storage: { ...storage, load: Effect.succeed(stored) } satisfies RaftStorageService } }
+    if (use && (use.version !== before?.version || use.oldest !== before.oldest)) {
+      yield* GroupFile.write(directory, { game: rules, ...file, use })
+    }
+    const storage: RaftStorageService = { ...opened, load: Effect.succeed(stored) }
+    return { rules, use, last: { kept, storage, highestVersion: use?.highest } }
   })
 
   // Load now, so that corruption is reported at start-up.
@@ -133,7 +147,9 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
       const storage = yield* storageOf(next)
       yield* storage.load
       if (first !== undefined) yield* storage.write([{ ...first, keepTo: 0 }])
-      yield* GroupFile.write(directory, { ...next, game: loaded.rules })
+      const { rules, use } = loaded
+      const game = rules && { ...rules, ...(next.rules && Struct.pick(next.rules, "version", "shape")) }
+      yield* GroupFile.write(directory, { ...next, game, use })
       yield* forgetOthers(next)
       return { ...storage, load: Effect.succeed(first ?? null) }
     })
@@ -144,9 +160,8 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
  * Provides `RaftGroupStorage` on disk. Fails with `RaftStorageError` if the stored data is unreadable or corrupt, and
  * leaves that data unchanged.
  *
- * The name and version of a committed game are stored with the log. A log of another
- * game or version is never applied: it is moved to `aside/` until that version is started again or `keep` removes it. A
- * game with `migrations` continues the match from there.
+ * The name and version of a committed game are stored with the log. Versions that `migrations` connect share it. A log of
+ * any other game or version is moved to `aside/`, until that version is started again or `keep` removes it.
  */
 export const layer = (options: Options): Layer.Layer<RaftGroupStorage, RaftStorageError> =>
   Layer.scoped(RaftGroupStorage, make({ ...options, directory: expandHome(options.directory) }))

@@ -3,8 +3,9 @@
  * simulations.
  */
 import { Effect, Layer, Option, Struct } from "effect"
-import type { AnyGame } from "../../games/Game.ts"
-import { migratesFrom } from "../../games/Migrate.ts"
+import { type LogUse, onlyBy, openedBy } from "../../core/committed/LogUse.ts"
+import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import * as RaftStorageMemory from "../raft/RaftStorageMemory.ts"
@@ -14,19 +15,21 @@ const undoneMax = 4
 interface Log {
   readonly group: KeptGroup
   readonly disk: RaftStorageMemory.Disk
+  readonly use: LogUse
 }
 
-/** A simulated disk that outlives a node. Each version of a committed game has its own log. */
+/** A simulated disk that outlives a node. Unrelated versions of a committed game have their own logs. */
 export class GroupDisk {
-  private logs = new Map<number, Log>()
+  /** The most recently used comes first. */
+  private logs: ReadonlyArray<Log> = []
   /** The latest logs that were set aside. */
   private undone: ReadonlyArray<Log> = []
-  private game: AnyGame | undefined
+  private rules: RulesId = onlyBy(0)
 
   constructor(private readonly options: RaftStorageMemory.Options = {}) {}
 
   private get kept(): Log | undefined {
-    return this.logs.get(this.game?.version ?? 0)
+    return this.logs.find(({ use }) => isRelated(use, this.rules))
   }
 
   /** Simulates a power failure. See `RaftStorageMemory.Disk`. */
@@ -36,7 +39,7 @@ export class GroupDisk {
 
   /** Replaces this disk's contents with the synced contents of another. */
   copyFrom({ logs }: GroupDisk): void {
-    this.logs = new Map([...logs].map(([version, log]) => [version, { ...log, disk: log.disk.copy(this.options) }]))
+    this.logs = logs.map((log) => ({ ...log, disk: log.disk.copy(this.options) }))
   }
 
   get waiting(): number {
@@ -46,24 +49,22 @@ export class GroupDisk {
   /** Opens the disk for the next node that uses it. */
   open(): RaftGroupStorageService {
     const { options } = this
-    const keep = (log: Log): void => void this.logs.set(this.game?.version ?? 0, log)
+    const keep = (log: Omit<Log, "use">): void => {
+      const { kept, logs, rules } = this
+      this.logs = [{ ...log, use: openedBy(rules, kept?.use) }, ...logs.filter((one) => one !== kept)]
+    }
     return {
       setAside: Effect.sync(() => {
         const log = this.kept!
         this.undone = [...this.undone, log].slice(-undoneMax)
         return { place: "memory", remove: Effect.sync(() => this.undone = this.undone.filter((one) => one !== log)) }
       }),
-      earlier: Effect.sync(() =>
-        [...this.logs].flatMap(([version, { disk: { stored }, group: kept }]) =>
-          stored !== null && this.game !== undefined && migratesFrom(this.game, version)
-            ? [{ version, place: "memory", kept, stored }]
-            : []
-        )
-      ),
       last: Effect.map(Effect.serviceOption(CurrentGame), (game) => {
-        if (Option.isSome(game)) this.game = game.value.ordering === "committed" ? game.value : undefined
+        if (Option.isSome(game)) this.rules = game.value.ordering === "committed" ? rulesOf(game.value) : onlyBy(0)
         const { kept } = this
-        return kept?.disk.stored == null ? null : { kept: kept.group, storage: kept.disk.open() }
+        if (kept?.disk.stored == null) return null
+        keep(kept)
+        return { kept: kept.group, storage: kept.disk.open(), highestVersion: kept.use.highest }
       }),
       begin: Effect.fnUntraced(function*(group, first) {
         const disk = new RaftStorageMemory.Disk(options)
@@ -82,5 +83,5 @@ export const layerOf = (disk: GroupDisk): Layer.Layer<RaftGroupStorage> =>
 /** Storage that is lost when the node stops. */
 export const layer: Layer.Layer<RaftGroupStorage> = Layer.sync(
   RaftGroupStorage,
-  () => Struct.omit(new GroupDisk().open(), "earlier", "setAside")
+  () => Struct.omit(new GroupDisk().open(), "setAside")
 )

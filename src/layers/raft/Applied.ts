@@ -41,12 +41,6 @@ export const decodeState = (bytes: Uint8Array) => {
   }
 }
 
-/** A snapshot with the state machine's part replaced. The snapshot before the first command stays as it is. */
-export const withMachineState = (snapshot: Uint8Array, machine: Uint8Array): Uint8Array => {
-  const state = decodeState(snapshot)
-  return state === null ? snapshot : pack([state[0], machine, state[2]])
-}
-
 export class Applied {
   /** Index of the last applied entry. */
   index = 0

@@ -69,7 +69,7 @@ export class RaftNode {
     stored: Stored,
     random: Random,
     firstReadId: number,
-    machine: StateMachineService,
+    private readonly machine: StateMachineService,
     private readonly options: Options,
     private readonly owner: Owner
   ) {
@@ -282,8 +282,9 @@ export class RaftNode {
     const { applied, options, raft } = this
     const { bytes, index } = applied
     const entries = index - this.lastSnapshot
-    if (entries < options.snapshotEvery && bytes < options.snapshotEveryBytes) return
-    if (bytes < raft.snapshotBytes && entries < options.core.logEntriesMax / 4) return
+    const isLong = entries >= options.snapshotEvery || bytes >= options.snapshotEveryBytes
+    const isDue = isLong && (bytes >= raft.snapshotBytes || entries >= options.core.logEntriesMax / 4)
+    if (!isDue && this.machine.wantsSnapshot?.() !== true) return
     raft.compact(index, applied.snapshot())
     this.lastSnapshot = index
     this.owner.wake()

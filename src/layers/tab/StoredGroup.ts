@@ -1,12 +1,14 @@
 /** `RaftGroupStorage` in a `Store`: a committed game's group, term, vote, log and snapshot. */
 import { Effect, Layer } from "effect"
+import { type LogUse, onlyBy, openedBy } from "../../core/committed/LogUse.ts"
 import { initial } from "../../core/raft/Configuration.ts"
 import { type Entry, fresh, type HardState, type Snapshot, type Stored } from "../../core/raft/Entry.ts"
-import { gameShape } from "../../core/Shape.ts"
+import { isRelated, rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import { RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/RaftStorage.ts"
+import { tipOf } from "../committed/StoredLog.ts"
 import { type Change, endOf, numbered, put, removeAll, type Store } from "./Store.ts"
 
 const empty = fresh(initial([]))
@@ -22,6 +24,7 @@ const compact = <A extends Entry | Snapshot>(part: A): A =>
 
 const keysOf = (root: string) => ({
   group: `${root}group`,
+  use: `${root}use`,
   hard: `${root}hard`,
   snapshot: `${root}snapshot`,
   tip: `${root}tip`,
@@ -41,55 +44,85 @@ const logIn = (all: ReadonlyArray<readonly [string, unknown]>, root: string) => 
   return { kept: values.get(keys.group) as KeptGroup | undefined, stored }
 }
 
-export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
-  // A log is never applied with other rules. It stays in the store in case they return.
-  const root = `raft/${game.name}/${game.version}/${gameShape(game)}/`
-  const keys = keysOf(root)
-
-  const changesOf = ({ entries, hardState, keepTo, snapshot, tip }: StoredWrite): ReadonlyArray<Change> => [
-    ...tip === undefined ? [] : [put(keys.tip, new Uint8Array(tip))],
-    ...snapshot === null ? [] : [
-      put(keys.snapshot, compact(snapshot)),
-      { _tag: "remove", from: keys.log, to: numbered(keys.log, snapshot.index) } as const
-    ],
-    // A write without hard state leaves the entries alone.
-    ...hardState === null ? [] : [
-      put(keys.hard, hardState),
-      { _tag: "remove", from: numbered(keys.log, keepTo + 1), to: endOf(keys.log) } as const,
-      ...entries.map((entry) => put(numbered(keys.log, entry.index), compact(entry)))
-    ]
+const changesOf = (
+  keys: ReturnType<typeof keysOf>,
+  { entries, hardState, keepTo, snapshot, tip }: StoredWrite
+): ReadonlyArray<Change> => [
+  ...tip === undefined ? [] : [put(keys.tip, new Uint8Array(tip))],
+  ...snapshot === null ? [] : [
+    put(keys.snapshot, compact(snapshot)),
+    { _tag: "remove", from: keys.log, to: numbered(keys.log, snapshot.index) } as const
+  ],
+  // A write without hard state leaves the entries alone.
+  ...hardState === null ? [] : [
+    put(keys.hard, hardState),
+    { _tag: "remove", from: numbered(keys.log, keepTo + 1), to: endOf(keys.log) } as const,
+    ...entries.map((entry) => put(numbered(keys.log, entry.index), compact(entry)))
   ]
+]
 
-  const read = Effect.map(orFail(store.read(root)), (all) => logIn(all, root))
+/** `turn` is highest for the log that was opened last, and 0 for the logs of earlier releases. */
+type Use = LogUse & { readonly turn: number }
 
-  const storage: RaftStorageService = {
-    load: Effect.map(read, ({ stored }) => stored),
-    write: (writes) => orFail(store.write(writes.flatMap(changesOf), true))
-  }
+/** The logs among the entries of one game, most recently used first. Earlier releases named each after its rules. */
+const logsIn = (all: ReadonlyArray<readonly [string, unknown]>) =>
+  all.flatMap(([key]) => {
+    const [, root, number, shape] = /^(raft\/.+\/(?:(\d+)\/(\d+)|log-\d+)\/)group$/.exec(key) ?? []
+    if (root === undefined) return []
+    const [{ kept, stored }, version] = [logIn(all, root), Number(number)]
+    const named = number !== undefined && { rules: { version, oldest: version, shape: Number(shape) } }
+    const use = all.find(([one]) => one === keysOf(root).use)?.[1] as Use | undefined ?? { ...onlyBy(version), turn: 0 }
+    return stored === null ? [] : [{ root, use, stored, kept: { ...named, ...kept! }, atMs: tipOf(stored)?.atMs ?? 0 }]
+  }).sort((a, b) => b.use.turn - a.use.turn || b.atMs - a.atMs || b.use.version - a.use.version)
+
+export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
+  const [prefix, rules] = [`raft/${game.name}/`, rulesOf(game)]
+  const logs = Effect.map(orFail(store.read(prefix)), logsIn)
+
+  /** The log of unrelated rules stays in the store in case they return. */
+  const choose = Effect.map(logs, (all) => {
+    const [log, turn] = [all.find(({ use }) => isRelated(use, rules)), (all[0]?.use.turn ?? 0) + 1]
+    const use: Use = { ...openedBy(rules, log?.use), turn }
+    return { log, use, root: log?.root ?? `${prefix}log-${turn}/` }
+  })
+
+  const storageAt = (root: string): RaftStorageService => ({
+    load: Effect.map(orFail(store.read(root)), (all) => logIn(all, root).stored),
+    write: (writes) => orFail(store.write(writes.flatMap((write) => changesOf(keysOf(root), write)), true))
+  })
+
+  const setAside = Effect.gen(function*() {
+    const older = (yield* orFail(store.read(undone.prefix))).map(([key]) => key)
+    const key = numbered(undone.prefix, Number(older.at(-1)?.slice(undone.prefix.length) ?? 0) + 1)
+    const excess = older.slice(0, 1 - undone.max).map(removeAll)
+    yield* orFail(store.write([...excess, put(key, (yield* choose).log)], true))
+    return { place: `${key} in the browser's storage`, remove: orFail(store.write([removeAll(key)], false)) }
+  })
 
   return {
-    setAside: Effect.gen(function*() {
-      const older = (yield* orFail(store.read(undone.prefix))).map(([key]) => key)
-      const key = numbered(undone.prefix, Number(older.at(-1)?.slice(undone.prefix.length) ?? 0) + 1)
-      const excess = older.slice(0, 1 - undone.max).map(removeAll)
-      yield* orFail(store.write([...excess, put(key, { root, ...yield* read })], true))
-      return { place: `${key} in the browser's storage`, remove: orFail(store.write([removeAll(key)], false)) }
+    setAside,
+    earlier: Effect.map(
+      logs,
+      (all) =>
+        all.flatMap(({ kept, stored, use: { version } }) =>
+          migratesFrom(game, version) ? [{ version, place: "the browser's storage", kept, stored }] : []
+        )
+    ),
+    last: Effect.gen(function*() {
+      const { log, root, use } = yield* choose
+      if (log === undefined) return null
+      // An undo discards the later version's play.
+      if (log.use.version > game.version) yield* setAside
+      yield* orFail(store.write([put(keysOf(root).use, use)], true))
+      return { kept: log.kept, storage: storageAt(root), highestVersion: use.highest }
     }),
-    earlier: Effect.map(orFail(store.read(`raft/${game.name}/`)), (all) =>
-      all.flatMap(([key]) => {
-        const [, from, version] = /^(raft\/.+\/(\d+)\/\d+\/)group$/.exec(key) ?? []
-        if (from === undefined || !migratesFrom(game, Number(version))) return []
-        const { kept, stored } = logIn(all, from)
-        return stored === null
-          ? []
-          : [{ version: Number(version), place: "the browser's storage", kept: kept!, stored }]
-      })),
-    last: Effect.map(read, ({ kept, stored }) => kept === undefined || stored === null ? null : { kept, storage }),
-    begin: (kept, first) => {
-      const start = first === undefined ? [] : changesOf({ ...first, keepTo: 0 })
-      const changes = [removeAll(root), put(keys.group, kept), ...start]
-      return Effect.as(orFail(store.write(changes, true)), storage)
-    }
+    begin: Effect.fnUntraced(function*(kept, first) {
+      const { root, use } = yield* choose
+      const keys = keysOf(root)
+      const start = first === undefined ? [] : changesOf(keys, { ...first, keepTo: 0 })
+      yield* orFail(store.write([removeAll(root), put(keys.group, kept), put(keys.use, use), ...start], true))
+      return storageAt(root)
+    })
   }
 }
 

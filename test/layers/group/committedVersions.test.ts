@@ -1,4 +1,4 @@
-/** A committed game's stored log is only ever applied with the rules and the format that it was written with. */
+/** A committed game's stored log is opened only by related rules, and by a release that knows its format. */
 import { Context, Effect, Either, Layer, Logger, Schedule, Schema } from "effect"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
@@ -7,6 +7,7 @@ import { assert, describe, it, onTestFinished } from "vitest"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../../src/core/raft/Entry.ts"
 import { type AnyGame, define } from "../../../src/games/Game.ts"
+import { decodeOutcomes } from "../../../src/layers/committed/Commands.ts"
 import * as Rooms from "../../../src/layers/committed/Rooms.ts"
 import * as AsideRetention from "../../../src/layers/group/AsideRetention.ts"
 import * as RaftGroupStorageKept from "../../../src/layers/group/RaftGroupStorageKept.ts"
@@ -135,11 +136,11 @@ describe("the stored log of a committed game", () => {
     }))
 
   slow(it)(
-    "keeps its term and vote while another game or schema runs, even if a move was interrupted",
+    "keeps its term and vote while another game or version runs, even if a move was interrupted",
     () =>
       inDirectory(async (directory) => {
         const stored = await store(directory, taps(1, 1), tap("tap"))
-        for (const other of [taps(1, 1, "other"), { ...taps(1, 1), State: Schema.String }]) {
+        for (const other of [taps(1, 1, "other"), taps(2, 1)]) {
           assert.isNull(await load(directory, other))
           // The state after a crash between the two renames, in either direction.
           const [aside] = Fs.readdirSync(join(directory, "aside"))
@@ -217,7 +218,7 @@ it("a newer entry or snapshot from a peer stops the node instead of being skippe
   const newer = encodeBody({ format: 6 }, "msgpack")
   assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 6/)
   assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 6/)
-  assert.deepStrictEqual(Rooms.decodeOutcomes(machine.apply(encodeBody(tap("tap"), "msgpack"))), ["nothing"])
+  assert.deepStrictEqual(decodeOutcomes(machine.apply(encodeBody(tap("tap"), "msgpack"))), ["nothing"])
 })
 
 it("an identity from a newer release is refused and left untouched", () =>

@@ -1,0 +1,165 @@
+/**
+ * The rooms of a committed game, derived from the commands in its Raft log. Synchronous.
+ *
+ * A request takes effect only with a verdict (see `Backlog`), which carries the resulting state. So applying the log runs
+ * no rules: every node keeps every room whatever its own rules are, and a restart never repeats a move.
+ */
+import type {
+  Command,
+  EndedRoom,
+  Logged,
+  Outcome,
+  Records,
+  RoomVerdict,
+  Wish,
+  WishOf
+} from "../../protocol/Committed.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { PeerId, RoomId, TokenHash } from "../../protocol/Ids.ts"
+import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
+import { setBounded } from "../BoundedMap.ts"
+import type { Observer } from "../CommittedRooms.ts"
+import type { RoomState } from "../Room.ts"
+import { isSame } from "../updates/RulesId.ts"
+import { Backlog } from "./Backlog.ts"
+import type { Slot } from "./Drafts.ts"
+import { applyRecord, decodeRoom } from "./RoomBytes.ts"
+
+export interface RecordObserver extends Observer {
+  /** A verdict from `node` has taken effect. */
+  readonly judged: (room: RoomId, node: PeerId) => void
+  /** A request from an earlier command has its outcome. */
+  readonly answered: (request: Logged, outcome: Outcome) => void
+  /** Other rules are in force from here on. */
+  readonly ruled: () => void
+  /** The rooms have changed in a way that `folded` cannot report. */
+  readonly restored: () => void
+}
+
+export const isSuspension = (wish: Wish): boolean => wish._tag === "fault" && wish.event._tag === "suspended"
+
+/** The room that a request is meant to change, if it names one. */
+export const roomOf = (wish: Wish): RoomId | undefined => wish._tag === "reigns" ? undefined : wish.room
+
+export class RecordedRooms {
+  readonly backlog: Backlog
+  readonly stored: Map<RoomId, Records["rooms"][number]>
+  /** The stored rooms that can be decoded. */
+  readonly rooms = new Map<RoomId, RoomState>()
+  /** The last event of each ended room. A new room of the same name continues its numbering. */
+  readonly ends: Map<RoomId, EndedRoom>
+  /** The rooms that wait for the leader to begin its epoch in them. */
+  readonly behind = new Set<RoomId>()
+  /** The request that began the latest epoch. */
+  epoch: WishOf<"reigns"> | null
+  inForce: RulesId | null
+  /** The hash of the moderator's secret, set by the first `open` request that carries one. */
+  moderator: TokenHash | undefined
+  /** The size of the states that records have produced since the last snapshot. */
+  decodedBytes = 0
+
+  constructor(
+    { backlog, ended, epoch, inForce, moderator, rooms }: Records,
+    private readonly observer: RecordObserver
+  ) {
+    this.backlog = new Backlog(backlog)
+    this.stored = new Map(rooms.map((one) => [one.room, one]))
+    this.ends = new Map(ended.map((end) => [end.room, end]))
+    this.epoch = epoch
+    this.inForce = inForce
+    this.moderator = moderator
+    for (const { bytes, room } of rooms) {
+      const state = decodeRoom(bytes)
+      if (state?.room !== room) continue
+      this.rooms.set(room, state)
+      if (!equals(state.reign, this.reign)) this.behind.add(room)
+    }
+  }
+
+  get reign(): ReignRef | null {
+    return this.epoch?.reign ?? null
+  }
+
+  slotOf(room: RoomId): Slot {
+    return { room, state: this.rooms.get(room) ?? null, end: this.ends.get(room) ?? null }
+  }
+
+  /** Applies a command and returns the outcome of each of its requests. */
+  apply({ node, rules, verdicts = [], wishes }: Command): ReadonlyArray<Outcome> {
+    const position = ++this.backlog.position
+    if (rules === undefined) return []
+    const outcomes = wishes.map((wish) =>
+      wish._tag === "reigns" ? this.reigns(wish, rules) : this.isInForce(rules) ? this.admit(node, wish) : "nothing"
+    )
+    for (const [request, outcome] of this.isInForce(rules) ? verdicts.flatMap((one) => this.enforce(node, one)) : []) {
+      if (request.position === position) outcomes[wishes.indexOf(request.wish)] = outcome
+      else this.observer.answered(request, outcome)
+    }
+    return outcomes
+  }
+
+  snapshot(): Records {
+    const { backlog, ends, epoch, inForce, moderator, stored } = this
+    const lists = { rooms: [...stored.values()], ended: [...ends.values()] }
+    this.decodedBytes = 0
+    return { epoch, inForce, ...(moderator && { moderator }), ...lists, backlog: backlog.snapshot() }
+  }
+
+  private isInForce(rules: RulesId): boolean {
+    return this.inForce !== null && isSame(this.inForce, rules)
+  }
+
+  private reigns(wish: WishOf<"reigns">, rules: RulesId): Outcome {
+    const [{ backlog, reign }, isChange] = [this, !this.isInForce(rules)]
+    if (reign !== null && compare(wish.reign, reign) <= 0) return "nothing"
+    // A deposed leader's request can arrive late, and its successor has then decided on outdated rules.
+    if (reign !== null && isChange && wish.follows !== reign.epoch) return "nothing"
+    this.epoch = wish
+    this.inForce = rules
+    // Waiting requests have the form of the earlier rules, and have not been acknowledged.
+    for (const room of isChange ? backlog.rooms : []) backlog.drop(room)
+    backlog.outdateVerdicts()
+    for (const room of this.rooms.keys()) this.behind.add(room)
+    if (isChange) this.observer.ruled()
+    this.observer.reigned(wish.reign, wish.cause)
+    return "done"
+  }
+
+  private admit(node: PeerId, wish: Wish): Outcome {
+    const room = roomOf(wish)
+    if (room === undefined) return "nothing"
+    if (wish._tag === "open") this.moderator ??= wish.moderator
+    if (wish._tag === "open" && this.stored.has(room)) this.observer.wanted?.(room)
+    // One of the waiting requests may be the loop, which no other node must try.
+    if (isSuspension(wish)) this.backlog.drop(room)
+    return this.backlog.add(room, { position: this.backlog.position, node, wish }) ? "waiting" : "nothing"
+  }
+
+  private enforce(judge: PeerId, verdict: RoomVerdict): ReadonlyArray<readonly [Logged, Outcome]> {
+    const [{ outcomes, record, room }, requests] = [verdict, this.backlog.take(verdict)]
+    if (requests === null) return []
+    if (record !== undefined && !this.stored.has(room) && this.stored.size >= roomsMax) {
+      return requests.map((request) => [request, "too-many-rooms"])
+    }
+    const bytes = record && applyRecord(this.stored.get(room)?.bytes, record)
+    if (bytes === null) return requests.map((request) => [request, "nothing"])
+    if (bytes !== undefined) this.store(verdict, bytes)
+    this.observer.judged(room, judge)
+    return requests.map((request, at) => [request, outcomes[at]!])
+  }
+
+  /** A node that cannot decode a state still keeps its bytes, so it agrees with the others on all later records. */
+  private store({ end, problem, room }: RoomVerdict, bytes: Uint8Array): void {
+    const [state, before] = [decodeRoom(bytes), this.rooms.get(room)]
+    this.decodedBytes += bytes.length
+    for (const collection of [this.behind, this.rooms, this.stored]) collection.delete(room)
+    if (end !== undefined) setBounded(this.ends, room, end, roomsMax)
+    else this.stored.set(room, { room, bytes, ...(problem !== undefined && { problem }) })
+    if (state?.room !== room) return this.observer.restored()
+    if (end === undefined) this.rooms.set(room, state)
+    const { why } = state
+    if (why !== before?.why && (why === "rules" || why === "expired")) this.observer.ended({ room, why, fault: null })
+    this.observer.folded(state)
+  }
+}

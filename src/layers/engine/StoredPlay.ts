@@ -32,8 +32,9 @@ export const ticking = Layer.effectDiscard(Effect.gen(function*() {
 
 export const committed = Layer.effectDiscard(Effect.gen(function*() {
   const [game, { servers }, rooms] = yield* Effect.all([CurrentGame, Election, Rooms])
-  servers?.findPlay(() =>
-    rooms.awaiting() !== null || (rooms.log()?.blocked.size ?? 0) > 0
-    || [...rooms.present().values()].some((state) => hasPlay(game, state))
-  )
+  servers?.findPlay(() => {
+    const log = rooms.log()
+    return rooms.awaiting() !== null || [...log?.blocked.values() ?? []].some((problem) => problem !== null)
+      || [...log?.all.rooms.values() ?? []].some((state) => hasPlay(game, state))
+  })
 }))

@@ -1,12 +1,12 @@
 /** A host's part in a deploy: it decides whether its rules may run, and logs their change in each room. */
 import { Effect } from "effect"
 import * as Rollout from "../../core/updates/Rollout.ts"
-import { describe, isSame } from "../../core/updates/RulesId.ts"
+import { isSame } from "../../core/updates/RulesId.ts"
 import * as Change from "../../games/Change.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
-import type { RulesId } from "../../protocol/RulesId.ts"
 import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
+import { report } from "./ChangeReport.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
@@ -27,29 +27,6 @@ export const successors = ({ deploying, rules }: HostContext): ReadonlyArray<Pee
   const target = Rollout.target(situation)
   if (target === null || isSame(target, rules)) return []
   return situation.reachable.filter((node) => isSame(node.rules, target)).map(({ peerId }) => peerId)
-}
-
-const report = (change: Change.Change, rules: RulesId, replay: string | null): Effect.Effect<void> => {
-  const { _tag, from, old: { nextSeat, room } } = change
-  const line = change._tag === "stranded"
-    ? Effect.logError(
-      `${change.problem} The room is suspended until you deploy ${
-        from.version === rules.version ? "the earlier rules, or a new version with a migration" : "corrected rules"
-      }.`
-    )
-    : _tag === "updated"
-    ? Effect.logInfo(from.version === rules.version ? "room continues with edited rules" : "room migrated")
-    : _tag === "undone"
-    ? Effect.logWarning("room returned to its state from before the update")
-    : nextSeat > 1
-    ? Effect.logWarning("room set aside, because the undone version had opened it")
-    : Effect.logInfo("unused room closed, because the rules have changed")
-  return Effect.annotateLogs(line, {
-    room,
-    from: describe(from),
-    to: describe(rules),
-    ...(replay !== null && { replay })
-  })
 }
 
 type SendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "lag") => Effect.Effect<unknown>

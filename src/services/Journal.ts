@@ -44,6 +44,8 @@ export interface JournalService {
    * leaves a gap in replays.
    */
   readonly append: (state: RoomState, event: Event | null) => void
+  /** Call it when the node follows a host by state records. An event implies it. See `found.isWhole`. @internal */
+  readonly caughtUp?: () => void
   /** Records that a room ended at `end` while this node was not following it. */
   readonly conclude: (end: Head) => void
   /** Leaves a room out of later checkpoints, because it is stored elsewhere. A restart may still find it. */
@@ -68,7 +70,7 @@ export interface JournalService {
   readonly trouble: () => Trouble | null
   /** The rooms that can be replayed, newest first. */
   readonly recordings: Effect.Effect<ReadonlyArray<Recording>, JournalError>
-  /** Reads a recording, including its snapshots, up to the last written event. Empty if the id is unknown. */
+  /** Reads a recording, with its snapshots, as far as this version has played it. Empty if the id is unknown. */
   readonly read: (id: string) => Effect.Effect<ReadonlyArray<Segment>, JournalError>
 }
 

@@ -32,6 +32,14 @@ const strict = (mode: Mode) =>
 const throwing = (mode: Mode) =>
   rulesFor(mode, { step: (state: State) => state.moves.includes("Bo-2") ? failures.throws() : state })
 
+const throwingOnce = (mode: Mode) => {
+  let calls = 0
+  return rulesFor(mode, {
+    step: (state: State) =>
+      state.moves.includes("Bo-2") && calls++ === 0 ? failures.throws() : rulesFor(mode).step(state, [])
+  })
+}
+
 it.each(
   [
     ["servers", "State rejects", strict],
@@ -44,7 +52,8 @@ it.each(
     await running.join("Bo", { room: "spoilt" })
     await ledger.play()
     await running.join("Bo", {})
-    await world.sleep(1_000)
+    // Some ticks have no state record yet.
+    await world.sleep(500)
     const nodes = running.nodes
     running.kill(...nodes)
     running.release = { ...running.release, game: broken(mode) }
@@ -64,11 +73,7 @@ it("a peer supplies a room that one node cannot replay", () =>
     await ledger.play()
     await world.sleep(500)
     running.kill("C")
-    const { onAction } = rulesFor(mode)
-    const game = rulesFor(mode, {
-      onAction: (state, action, seat) => action.move === "Bo-2" ? failures.throws() : onAction!(state, action, seat)
-    })
-    running.release = { ...running.release, game }
+    running.release = { ...running.release, game: throwingOnce(mode) }
     await running.start("C")
     await running.settle()
     assert.match(logs.join("\n"), /table.* cannot be continued/)

@@ -6,6 +6,7 @@ import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
+import { mutants as records } from "../layers/journal/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
@@ -38,6 +39,7 @@ const suites = {
   verdicts,
   effects,
   durability,
+  records,
   clocks,
   absences,
   sleep,

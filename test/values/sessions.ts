@@ -6,6 +6,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { assert, inject } from "vitest"
 import * as InputLedger from "../../src/core/InputLedger.ts"
+import { Restoring } from "../../src/core/journal/Restoring.ts"
 import { continues } from "../../src/core/journal/Segment.ts"
 import * as Match from "../../src/core/Match.ts"
 import * as Replay from "../../src/core/replay/Replay.ts"
@@ -15,6 +16,7 @@ import * as Boundary from "../../src/core/sequencer/Boundary.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { idOf, numbered } from "../../src/layers/journal/Disk.ts"
 import * as Reading from "../../src/layers/journal/Reading.ts"
+import { readLog } from "../../src/layers/journal/StoredLog.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { decodeBody, encodeBody, type Format } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
@@ -136,11 +138,8 @@ const comparing = () => {
 
 const reopen = Effect.fnUntraced(function*(game: AnyGame, { journal }: Machine, isRestarted: boolean) {
   const logs = numbered(yield* journal!.list).filter(({ kind }) => kind === "log")
-  const { damaged, log } = Reading.replay(
-    game,
-    yield* Effect.forEach(logs, (one) => Reading.readFile(journal!, game, one))
-  )
-  assert.isEmpty(damaged)
+  const { cut, damaged, log } = new Restoring(game, yield* Effect.forEach(logs, (one) => readLog(journal!, one)))
+  assert.isEmpty([...damaged, ...cut])
   const main = log.newestOf(mainRoom)!
   const segments = yield* Reading.read(journal!, game, idOf(main))
   // A host that died with events which nobody else had returns by a snapshot. No other gap is allowed.

@@ -25,6 +25,7 @@ export const named = (rooms: ReadonlyArray<string>): string =>
 
 export class Copies {
   readonly writes: Array<Write> = []
+  readonly damaged: Array<string> = []
   /** Whether some of the stored play does not continue. */
   hasLoss = false
   private readonly kept = new Map<StoredLog, string>()
@@ -45,6 +46,7 @@ export class Copies {
   move(file: StoredLog, kind: Moved, { remedy, why }: Unusable, ownerTag: string = this.ownerTag): Effect.Effect<void> {
     const name = movedName(file.number, kind, ownerTag)
     this.hasLoss = true
+    if (kind === "damaged") this.damaged.push(file.name)
     this.writes.push({ name, bytes: file.content, ...(kind === "aside" && { from: file.name }) })
     return Effect.annotateLogs(
       Effect.logWarning(`${file.name} in ${this.place} ${why}. It is kept there as ${name}. ${remedy}`),

@@ -238,6 +238,7 @@ export const make = Effect.fnUntraced(
         log.append(state, event)
         work.unsafeOpen()
       },
+      caughtUp: () => void (hasApplied = true),
       conclude: (end) => {
         log.conclude(end)
         work.unsafeOpen()

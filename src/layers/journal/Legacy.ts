@@ -78,6 +78,10 @@ export const checkUpdate = Effect.fnUntraced(
   }
 )
 
+/** An old header does not say which versions are related. So an earlier version sets this log aside, and returns to its own. */
+export const wasMigrated = (file: StoredLog): boolean =>
+  file.isLegacy && matchesIn(file).some(({ migrated }) => migrated !== undefined)
+
 const lacksUndoPoint = ({ migrated, undo }: RoomState): boolean => migrated !== undefined && undo === undefined
 
 /** `olds` are this node's last states of the match in each version. */

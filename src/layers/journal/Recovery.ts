@@ -102,7 +102,8 @@ export const recover = Effect.fnUntraced(
       yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
     }
 
-    const highestVersion = Math.max(game.version, ...[...current, ...aside].map(highestIn))
+    const undone = back.hasReturned ? unused.filter(Legacy.wasMigrated) : []
+    const highestVersion = Math.max(game.version, ...[...current, ...aside, ...undone].map(highestIn))
     const earlier = yield* BlockedFiles.read(disk, all, ownTag, rules.oldest, highestVersion)
     const unloadable = [...removed, ...back.unloadable]
     const blocked = yield* Loading.settle(disk, game, log, { earlier, unloadable, ownTag, hasQuorum })
@@ -118,6 +119,6 @@ export const recover = Effect.fnUntraced(
     ]
     const plan: Plan = { writes, logs: logs.map(({ name }) => name), spared: blocked.spared, number: copies.number }
     const isWhole = isMarked && newest !== undefined && !copies.hasLoss && removed.length === 0 && !back.hasReturned
-    return { log, rules, highestVersion, isMarked, isWhole, plan, files, blocked, unused }
+    return { log, rules, highestVersion, isMarked, isWhole, plan, files, blocked, unused, damaged: copies.damaged }
   }
 )

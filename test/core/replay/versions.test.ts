@@ -1,49 +1,36 @@
 /** The replay of a match that several versions of its game have played. */
-import { Effect, Logger } from "effect"
+import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { after } from "../../../src/core/journal/Recorded.ts"
+import { marksOf } from "../../../src/core/replay/Marks.ts"
 import * as Parts from "../../../src/core/replay/Parts.ts"
 import * as Replay from "../../../src/core/replay/Replay.ts"
 import { verify } from "../../../src/core/replay/Verify.ts"
-import { numbered } from "../../../src/core/Room.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { idOf } from "../../../src/layers/journal/Disk.ts"
 import * as History from "../../../src/layers/journal/History.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
-import * as JournalOver from "../../../src/layers/journal/JournalOver.ts"
+import { recordings } from "../../../src/layers/journal/Reading.ts"
 import { verifyAll } from "../../../src/programs/replay/Versions.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
-import { CurrentGame } from "../../../src/services/CurrentGame.ts"
-import { history } from "../../../src/simulation/BotMatch.ts"
-import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyAt, tallyOf } from "../../cluster/tally.ts"
+import { matchOf } from "../../layers/journal/disks.ts"
+import { away, edition, playing, run, ticks } from "../../layers/journal/starts.ts"
 
-const [v1, v2, v4] = [tallyOf(), tallyAt(2), tallyAt(4)]
-const opened = [...history(v1, 1, 1)][0]!.before
+const [v1, v2, v4] = [edition(tallyOf(), "first"), tallyAt(2), tallyAt(4)]
+const { before: opened, event: seated } = matchOf(v1, 1)[0]!
 
-/** Each game in turn opens the journal and plays ten ticks. */
+/** Each game in turn opens the journal, hosts the match for ten ticks, and stops. */
 const playedBy = (...games: ReadonlyArray<AnyGame>): MemoryDisk => {
   const disk = new MemoryDisk()
-  const play = Effect.fnUntraced(function*(game: AnyGame) {
-    const journal = yield* Effect.provide(JournalOver.make(disk, {}), [ClusterConfig.layer(), CurrentGame.layer(game)])
-    let state = journal.found.rooms[0] ?? opened
-    if (state === opened) journal.append(state, null)
-    for (let tick = 0; tick < 10; tick++) {
-      const event = numbered({ _tag: "tick", inputs: [] }, state)
-      journal.append(state = after(game, state, event), event)
-    }
-    yield* Effect.sleep(1)
-  }, Effect.scoped)
-  VirtualTime.runSync(Effect.provide(Effect.forEach(games, play), Logger.remove(Logger.defaultLogger)))
+  games.forEach((game, at) => run(disk, game, at === 0 ? playing([seated, ...ticks(10)], opened) : playing(ticks(10))))
   return disk
 }
 
+const fileOf = (parts: History.History["parts"]): Uint8Array =>
+  Parts.joined(parts.map(({ game, segments }) => Replay.encode(game, Replay.seal(game, segments))))
+
 const exported = (disk: MemoryDisk, ...games: ReadonlyArray<AnyGame>) => {
   const { missing, parts } = Effect.runSync(History.read(disk, games, idOf(opened)))
-  return {
-    missing,
-    file: Parts.joined(parts.map(({ game, segments }) => Replay.encode(game, Replay.seal(game, segments))))
-  }
+  return { missing, file: fileOf(parts) }
 }
 
 const verdictsOf = (file: Uint8Array, games: ReadonlyArray<AnyGame>, allowGaps = false) =>
@@ -91,8 +78,48 @@ describe("a match of three versions", () => {
   })
 })
 
-it("after an undone update, each version's history can be exported", () => {
+it("after an undo, the match continues from before the update, and the undone history is a recording of its own", () => {
   const disk = playedBy(v1, v2, v1)
-  assert.deepStrictEqual(verdictsOf(exported(disk, v1).file, [v1]), ["v1 0-20 opening"])
-  assert.deepStrictEqual(verdictsOf(exported(disk, v1, v2).file, [v1, v2]), ["v1 0-10 opening", "v2 10-20 migration"])
+  const { file } = exported(disk, v1, v2)
+  assert.deepStrictEqual(verdictsOf(file, [v1]), ["v1 0-20 opening"])
+  assert.notInclude([...marksOf(v1, Replay.decode(v1, file) as Replay.Replay)].map((mark) => mark?.kind), "gap")
+  const { id } = Effect.runSync(recordings(disk)).find(({ note }) => note === "undone")!
+  const { parts } = Effect.runSync(History.read(disk, [v1, v2], id))
+  assert.deepStrictEqual(verdictsOf(fileOf(parts), [v1, v2]), ["v1 0-10 opening", "v2 10-20 migration"])
+  for (const { from } of parts.flatMap(({ segments }) => segments)) assert.notProperty(from, "undo")
+  run(disk, v4, playing(ticks(10)))
+  assert.deepStrictEqual(verdictsOf(exported(disk, v1, v2, v4).file, [v1, v4]), [
+    "v1 0-20 opening",
+    "v4 20-30 migration"
+  ])
+})
+
+it("edited code verifies with a file for each edition, and with one if the edit is harmless", () => {
+  const [harmless, edited] = [
+    edition(v1, "comment"),
+    edition({ ...v1, step: (state) => v1.step(v1.step(state, []), []) }, "fix")
+  ]
+  assert.deepStrictEqual(verdictsOf(exported(playedBy(v1, harmless), harmless).file, [harmless]), ["v1 0-20 opening"])
+  const disk = playedBy(v1, edited, v1)
+  assert.deepStrictEqual(verdictsOf(exported(disk, edited, v1).file, [edited, v1]), [
+    "v1 0-10 opening",
+    "v1 10-20 edit",
+    "v1 20-30 edit"
+  ])
+  assert.match(verdictsOf(exported(disk, edited).file, [edited])[0]!, /different state.*Other code of this version/)
+})
+
+it("a match verifies across a failed migration and its correction", () => {
+  const { file } = exported(playedBy(v1, tallyAt(2, () => null), v2), v1, v2)
+  assert.deepStrictEqual(verdictsOf(file, [v1, v2]), ["v1 0-10 opening", "v2 10-20 migration"])
+})
+
+it("the events before a crash reach the replay, even if the next version cannot decode them", () => {
+  const next: AnyGame = { ...v2, Input: Schema.Literal("x", "y") }
+  const { killed } = run(new MemoryDisk(), v1, playing([seated, ...ticks(700), away, ...ticks(3)], opened))
+  run(killed, next, playing(ticks(10)))
+  assert.deepStrictEqual(verdictsOf(exported(killed, v1, next).file, [v1, next]), [
+    "v1 0-700 opening",
+    "v2 700-710 migration"
+  ])
 })

@@ -96,6 +96,7 @@ const play = Effect.fnUntraced(function*(ticks: number, inputs: (tick: number) =
     behind!.tick({ text: `b${tick}` })
     yield* Effect.sleep(100)
   }
+  yield* Effect.sleep(1_000)
   assert.isNull(node.journal.trouble())
   const again = yield* open(node.left())
   assert.deepEqual([again.found("before"), again.found("behind")], [before!.state, behind!.state])
@@ -115,8 +116,8 @@ describe("the other rooms keep their matches", () => {
     for (const [when, ticks] of [["before", 20], ["after", 120]] as const) {
       test(`if a room's input ${what}, in a crash ${when} the next checkpoint`, function*() {
         const { blocked, found, left, spoilt, warnings } = yield* play(ticks, once(input))
-        assert.match(warnings.join(), /is damaged in room "spoilt", but not in any other room/)
-        assert.deepEqual(blocked, when === "after" ? [["spoilt", spoilt.seq]] : [])
+        assert.match(warnings.join(), /Room "spoilt" cannot be continued: its .* cannot be (decoded|stored)/)
+        assert.deepEqual(blocked, [["spoilt", spoilt.seq]])
         assert.notProperty(found("spoilt")?.game ?? {}, "pad")
         assert.isEmpty((yield* open(left())).warnings)
       })
@@ -145,10 +146,8 @@ describe("the other rooms keep their matches", () => {
       }
       const { found, warnings } = yield* open(node.left())
       assert.deepEqual([node.journal.trouble(), found("other")], [null, other!.state])
-      if (when === "before") {
-        return void assert.match(warnings.join(), /is damaged in room "spoilt", but not in any other/)
-      }
-      assert.match(node.warnings.join(), /Room "spoilt" cannot be stored/)
+      assert.isEmpty(warnings)
+      if (when === "after") assert.match(node.warnings.join(), /Room "spoilt" cannot be stored/)
       assert.deepEqual(found("spoilt"), spoilt!.state)
     })
   }
@@ -161,7 +160,7 @@ describe("the other rooms keep their matches", () => {
 
   test("if a room's state does not match the schema, and that room returns with a schema that it matches", function*() {
     const { found, left, spoilt, warnings } = yield* play(120, once({ text: "", score: 0.5 }))
-    assert.match(warnings.join(), /room "spoilt", whose state does not match the State schema.*other rooms continue/)
+    assert.match(warnings.join(), /Room "spoilt" cannot be continued: the state does not match the State schema/)
     assert.isUndefined(found("spoilt"))
     const second = yield* open(left())
     assert.isEmpty(second.warnings)
@@ -191,7 +190,7 @@ test("inputs that an earlier release logged with extra fields are applied and ve
   assert.isNull(verify(game, Replay.decode(game, file) as Replay.Replay))
 })
 
-describe("rules that have been edited since a crash", () => {
+describe("rules that have been edited since a crash, without a fingerprint,", () => {
   const throws = (): never => {
     throw new Error("a typo")
   }
@@ -201,9 +200,11 @@ describe("rules that have been edited since a crash", () => {
   const edited = (fail: () => never): AnyGame => (
     { ...game, step: (state, inputs) => state.last.text === "trap" ? fail() : game.step(state, inputs) }
   )
+  /** The first tick shares its write with the seat. */
+  const recordedSeq = 3
   const limited = Effect.acquireRelease(Effect.sync(() => install(RuleTimeouts.make(100))), Effect.sync)
-  const crash = Effect.fnUntraced(function*(name = "spoilt", marks: object = { isTried: true }) {
-    const node = yield* open(new MemoryDisk())
+  const crash = Effect.fnUntraced(function*(name = "spoilt") {
+    const [node, marks] = [yield* open(new MemoryDisk()), { isTried: true }]
     const [spoilt, other] = [node.room(name, marks), node.room("other", marks)]
     for (const text of ["a", "trap", "b", "c"]) {
       spoilt.tick({ text })
@@ -221,7 +222,7 @@ describe("rules that have been edited since a crash", () => {
       assert.match(first.warnings.join(), /Room "spoilt" cannot be continued: .*(a typo|did not return).*To give up/)
       const second = yield* open(first.left(), edited(fail), { keep: { bytes: 1 } })
       for (const { blocked, journal: { found } } of [first, second]) {
-        assert.deepEqual([blocked, found.rooms, found.ends], [[["spoilt", spoilt.seq]], [other], []])
+        assert.deepEqual([blocked, found.rooms, found.ends], [[["spoilt", recordedSeq]], [other], []])
       }
       const fixed = yield* open(second.left())
       assert.deepEqual([fixed.blocked, fixed.found("spoilt"), fixed.found("other")], [[], spoilt, other])
@@ -230,21 +231,15 @@ describe("rules that have been edited since a crash", () => {
     })
   }
 
-  test("end the room in the log of an earlier release", function*() {
-    const { blocked, journal } = yield* open((yield* crash("spoilt", {})).disk, edited(throws))
-    assert.deepEqual([blocked, journal.found.ends.map(({ why }) => why)], [[], ["rules"]])
+  test("leave its last record to a later version", function*() {
+    const { left } = yield* open((yield* crash()).disk, edited(throws), { keep: { bytes: 1 } })
+    const { blocked, found } = yield* open(left(), { ...game, version: 2, migrations: { 1: throws } })
+    assert.deepEqual([blocked, found("spoilt")?.seq], [[], recordedSeq])
   })
 
   test("free the name if its file is deleted, and in a version without a migration", function*() {
     const { left, warnings } = yield* open((yield* crash()).disk, edited(throws))
     assert.isEmpty((yield* open(left(), { ...game, version: 2 })).blocked)
-    const blockedAfter = (migration: (old: Record<string, unknown>) => unknown) =>
-      Effect.map(
-        open(left(), { ...game, version: 2, migrations: { 1: migration } }),
-        ({ blocked }) => blocked.map(([room]) => room)
-      )
-    assert.deepEqual(yield* blockedAfter(({ last, score }) => ({ last, score })), ["spoilt"])
-    assert.deepEqual(yield* blockedAfter(throws), ["spoilt", "other"])
     const disk = left()
     assert.isTrue(disk.files.delete(/move (\S+)/.exec(warnings.join())![1]!))
     assert.isEmpty((yield* open(disk, edited(throws))).blocked)

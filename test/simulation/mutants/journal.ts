@@ -36,7 +36,7 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit("core/journal/Frames.ts", "chain ^ kind", "kind"),
       // Event numbers are a second guard against a missing write.
-      edit("core/journal/Reapplying.ts", " || event.seq !== state.seq + 1", ""),
+      edit("core/journal/Restoring.ts", " && (tail.at(-1) ?? this.log.newestOf(room))?.seq === seq", ""),
       edit("core/journal/Reapplying.ts", "state.isTried === true", "false")
     ],
     scenario: {
@@ -56,7 +56,7 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "reading the newest journal file first",
     edits: [
-      edit("layers/journal/Reading.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
+      edit("core/journal/Restoring.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
       // Keeps the older file, which otherwise exists beside the newer one for only a few milliseconds.
       edit("layers/journal/LogFiles.ts", "Effect.forEach(older,", "Effect.forEach(older.slice(0, -1),")
     ],

@@ -77,15 +77,15 @@ export class Liveness {
     return ms * this.cluster.game.tickRate / 1_000
   }
 
-  /** A node with a new version waits for the nodes of its old match, even for those that will never return. */
+  /** Without a majority, a host waits for missing nodes before it changes the rules, even if they will never return. */
   private awaitUpdate() {
     return Effect.gen(this, function*() {
-      if (this.cluster.options.upgrade === undefined) return
+      const { settings, upgrade } = this.cluster.options
+      if (upgrade === undefined || settings.quorum === true) return
       for (let ms = 0; ms < updateWithinMs; ms += lookEveryMs) {
         yield* Effect.sleep(Duration.millis(lookEveryMs))
-        for (const node of this.cluster.nodes()) node.giveUpOldLog()
         const isStarting = this.cluster.latestNodes().some(({ state }) => state !== "running")
-        if (!isStarting && !this.cluster.nodes().some((node) => node.awaitsUpdate() || node.awaitsLog())) return
+        if (!isStarting && !this.cluster.nodes().some((node) => node.awaitsUpdate())) return
       }
     })
   }

@@ -49,6 +49,7 @@ export const observerOf = (
     restored: (node, journal) => {
       journals.restored(node, journal)
       undone.restored(node)
+      upgrades?.restored(node)
     },
     stopsAsTwin: (node) => twins().stopsAsTwin(node),
     linked: (node, name) => twins().linked(node, name),

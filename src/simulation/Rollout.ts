@@ -13,7 +13,6 @@ export interface Restart {
 }
 
 const lookEveryMs = 10
-/** Well below the minute for which a node waits for the others. */
 const spreadMsMax = 20_000
 
 /** Why one game cannot follow the other in a simulation, or null if it can. */
@@ -30,22 +29,16 @@ export const problemOf = (old: AnyGame, next: AnyGame): string | null =>
     ? `Simulated players are bots, but version ${next.version} of ${next.name} has none. Add a bot to the game.`
     : null
 
-/** Only a committed game can be migrated after a kill, although a fault may kill any node just before its turn. */
-export const draw = (
-  chance: Chance,
-  machines: number,
-  durationMs: number,
-  isCommitted: boolean
-): ReadonlyArray<Restart> => {
+export const draw = (chance: Chance, machines: number, durationMs: number): ReadonlyArray<Restart> => {
   const fromMs = durationMs * chance.between(0.3, 0.5)
   const spreadMs = Math.min(spreadMsMax, durationMs * chance.pick([0, 0.02, 0.1, 0.3]))
   return Array.from({ length: machines }, () => ({
     atMs: fromMs + chance.between(0, spreadMs),
-    isKilled: isCommitted && chance.happens(0.5)
+    isKilled: chance.happens(0.5)
   }))
 }
 
-/** Nodes of two versions do not link, so the time between the first and the last restart counts as a fault. */
+/** A node without the rules in force serves no player, so the time from the first restart to the last counts as a fault. */
 export const start = (
   restarts: ReadonlyArray<Restart>,
   cluster: SimulatedCluster,

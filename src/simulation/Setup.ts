@@ -17,8 +17,8 @@ export const startWithinMs = 500
 
 const scriptedNetwork: Conditions = { ...wholeCable, latencyMs: 1, jitterMs: 0.1 }
 
-export const restartsOf = ({ durationMs, game, nodes, players, script }: Settings, chance: Chance) =>
-  script?.restarts ?? Rollout.draw(chance.stream("upgrade"), nodes + players, durationMs, game.ordering === "committed")
+export const restartsOf = ({ durationMs, nodes, players, script }: Settings, chance: Chance) =>
+  script?.restarts ?? Rollout.draw(chance.stream("upgrade"), nodes + players, durationMs)
 
 export const planOf = (
   { durationMs, every, kinds, nodes, players, private: isPrivate, script }: Settings,

@@ -69,12 +69,8 @@ export class SimulatedNode extends SimulatedProcess {
   hadForgotten = false
   /** Continues without the missing members if the node waits for them, as `hostless recover` does. False if not. */
   recover = (): boolean => false
-  /** Whether it waits for other nodes to restart with its version of the game. */
+  /** Whether it only stores the rooms, because its rules are not yet in force. */
   awaitsUpdate = (): boolean => false
-  /** Whether that wait continues, because an updated node has stopped before play resumed. */
-  awaitsLog = (): boolean => false
-  /** What an operator may do if the node waits with the log of an old version that has crashed. */
-  giveUpOldLog = (): void => {}
   /** If the node hosts, offers that role to the follower selected by 0 ≤ `which` < 1. False if it has no follower. */
   handOver = (_which: number): boolean => false
   /** The main room's state when the node last made such an offer. */

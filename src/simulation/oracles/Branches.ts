@@ -13,8 +13,6 @@ const rememberedMin = 8_192
 /** A state, and the one before it on the node that had it first. */
 interface Point {
   readonly seq: number
-  /** The version that the room was last migrated from. A migration changes the state, but not the history. */
-  readonly migratedFrom: number | undefined
   readonly parent: Point | undefined
 }
 
@@ -41,7 +39,7 @@ export class Branches {
     const continues = before?.seed === state.seed && before.seq < state.seq && Room.contains(state, before)
       && Nonces.forkedAt(before, state) === null
     const parent = continues ? this.points.get(nameOf(before)) : undefined
-    this.points.set(nameOf(state), { seq: state.seq, migratedFrom: state.migrated?.from, parent })
+    this.points.set(nameOf(state), { seq: state.seq, parent })
   }
 
   /** Whether the histories of two states are known to differ at an event that both have. */
@@ -49,7 +47,7 @@ export class Branches {
     if (this.isEmpty) return false
     let [a, b] = [this.points.get(nameOf(one)), this.points.get(nameOf(other))]
     while (a !== undefined && b !== undefined) {
-      if (a.seq === b.seq) return a !== b && a.migratedFrom === b.migratedFrom
+      if (a.seq === b.seq) return a !== b
       if (a.seq > b.seq) a = a.parent
       else b = b.parent
     }

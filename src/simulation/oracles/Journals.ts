@@ -3,13 +3,19 @@
  * journal is detected. A power cut may cost only what there was no time to sync.
  */
 import * as Room from "../../core/Room.ts"
+import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { JournalService } from "../../services/Journal.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
-import { shownOf, stateOf } from "./Known.ts"
+import { mayDropTicks, shownOf, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"
 import type { Syncs } from "./Syncs.ts"
 import type { World } from "./World.ts"
+
+const lacksOnlyRecentTicks = (state: Room.RoomState, shown: Room.RoomState, tickRate: number): boolean =>
+  Room.contains(shown, state) && shown.clock - state.clock <= tickRate * recordLagMaxMs / 1_000
+  && (shown.receipts?.kept.at(-1)?.seq ?? 0) <= state.seq && shown.outbox?.count === state.outbox?.count
+  && shown.nextSeat === state.nextSeat
 
 export class JournalOracle {
   /** Each node's last process that got as far as loading its rooms. */
@@ -27,13 +33,12 @@ export class JournalOracle {
     const shown = !disk.lostUnsynced ? latest : synced?.node === before ? synced?.shown ?? null : null
     const state = found.rooms.find(({ room }) => room === mainRoom)
     const wasImpatient = disk.sync !== "ack" && !this.world.quorum && (disk.wasSlow || before?.lastStop !== null)
-    // Only the old rules can apply the last events of a node that did not stop cleanly.
-    const isUnfinished = before !== undefined && before.game.version !== node.game.version && !before.hasStoppedCleanly
-    const isExcused = isUnfinished || wasImpatient || (disk.wasHarmed && !found.isWhole)
+    const isExcused = wasImpatient || (disk.wasHarmed && !found.isWhole)
     if (trouble()?.what !== "stopped") disk.looked()
     // A room that ended, or whose log was replaced by another, need not be recovered.
     if (isExcused || shown === null || folded === null || folded.ended) return
     if (shown.seed !== folded.seed || !Room.contains(folded, shown)) return
+    if (state && mayDropTicks(before!, node) && lacksOnlyRecentTicks(state, shown, before!.game.tickRate)) return
     if (state === undefined || !Room.contains(state, shown) || state.clock < shown.clock) {
       this.world.fail(
         "kept",

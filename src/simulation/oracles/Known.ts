@@ -34,5 +34,9 @@ export interface Known {
 export const stateOf = (node: SimulatedNode): RoomState | null => node.room?.state() ?? null
 export const shownOf = (node: SimulatedNode): RoomState | null => node.room?.shown() ?? null
 
+/** After a crash, other rules cannot apply the plain ticks that follow a journal's last state record. */
+export const mayDropTicks = (before: SimulatedNode, { game }: SimulatedNode): boolean =>
+  game.ordering !== "committed" && before.game.version !== game.version && !before.hasStoppedCleanly
+
 /** A key for sets and maps. */
 export const keyOf = ({ epoch, host }: ReignRef): string => `${epoch}/${host}`

@@ -88,7 +88,7 @@ export class LogOracle {
   }
 
   private same(node: string, state: Room.RoomState): void {
-    const key = `${state.seed}/${state.reign.epoch}/${state.reign.host}/${state.seq}/${state.migrated?.seq}`
+    const key = `${state.seed}/${state.reign.epoch}/${state.reign.host}/${state.seq}`
     const print = state.seq % hashEvery === 0 ? Room.hash(state) : quickPrint(state)
     const first = this.seen.get(key)
     if (first === undefined) {

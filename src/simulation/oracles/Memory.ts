@@ -3,8 +3,10 @@
  * - All so far, once a majority of a reign's members lack their data at the same time. Without journals, a restart does
  *   that. A wiped member counts until a reign no longer lists it.
  * - After a power cut, those that a member had no time to sync, unless they have an action or an effect.
+ * - After a crash and an upgrade, the plain ticks of the last second. `UpgradeOracle` checks that no other disk had them.
  */
 import { majority } from "../../core/raft/Quorum.ts"
+import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare, type Reign, type ReignRef } from "../../protocol/Reign.ts"
 import type { Standing } from "../../services/Election.ts"
@@ -15,7 +17,7 @@ interface Line {
   /** The newest reign of this line that had a host. */
   reign: Reign
   forgottenAtMs: number
-  /** The end of each period that a power cut has reached, by its start. */
+  /** The end of each period that a power cut or an upgrade has reached, by its start. */
   readonly unsynced: Map<number, number>
 }
 
@@ -42,6 +44,10 @@ export class Memory {
     const line = this.lines.get(keyOf(reign.root))
     if (line === undefined) this.lines.set(keyOf(reign.root), { reign, forgottenAtMs: -Infinity, unsynced: new Map() })
     else if (compare(reign, line.reign) > 0) line.reign = reign
+  }
+
+  droppedTicks(untilMs: number): void {
+    for (const { unsynced } of this.lines.values()) unsynced.set(untilMs - recordLagMaxMs, untilMs)
   }
 
   look(): void {

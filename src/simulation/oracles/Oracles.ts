@@ -14,7 +14,7 @@ import type { SimulatedProcess } from "../SimulatedProcess.ts"
 import { ActionOracle } from "./Actions.ts"
 import { EffectOracle } from "./Effects.ts"
 import { InputOracle } from "./Inputs.ts"
-import { keyOf, type Known, shownOf, stateOf } from "./Known.ts"
+import { keyOf, type Known, mayDropTicks, shownOf, stateOf } from "./Known.ts"
 import { LogOracle } from "./Logs.ts"
 import { Memory } from "./Memory.ts"
 import { OrderOracle } from "./Order.ts"
@@ -73,6 +73,7 @@ export class Oracles {
 
   started(node: SimulatedNode): void {
     const former = this.known.get(node.peerId)
+    if (former && mayDropTicks(former.node, node)) this.memory.droppedTicks(former.shownAtMs)
     this.known.set(node.peerId, {
       node,
       followed: new Set(),

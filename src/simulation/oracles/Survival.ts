@@ -39,7 +39,7 @@ const sightsOf = (before: Room.RoomState | null, state: Room.RoomState, atMs: nu
 }
 
 export class SurvivalOracle {
-  /** A rival game and a forced recovery each begin another history. `UpgradeOracle` links those of two versions. */
+  /** A rival game and a forced recovery each begin another history. */
   private readonly histories = new Map<string, History>()
 
   constructor(private readonly world: Pick<World, "fail" | "memory" | "nowMs" | "reignsOf">) {}
@@ -48,7 +48,7 @@ export class SurvivalOracle {
     const { fail, memory, nowMs, reignsOf } = this.world
     const reign = reignsOf(state.reign.epoch).find((one) => equals(one, state.reign))
     if (reign === undefined) return
-    const key = `${keyOf(reign.root)} ${reign.recoveries ?? 0} ${node.game.version}`
+    const key = `${keyOf(reign.root)} ${reign.recoveries ?? 0}`
     const history = this.histories.get(key)
     if (history !== undefined && Room.compareHeads(state, history.newest) <= 0) return
     const isSameRoom = history?.newest.seed === state.seed

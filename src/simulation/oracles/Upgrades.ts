@@ -1,5 +1,5 @@
 /**
- * Checks an upgrade of the main room: each version holds only its own states, a migration keeps the seats and converts the
+ * Checks an upgrade of the main room: each version shows only its own states, a migration keeps the seats and converts the
  * state exactly once, and the match continues from the newest state that the old version has shown.
  */
 import { majority } from "../../core/raft/Quorum.ts"
@@ -32,7 +32,8 @@ interface Shown {
   readonly members: ReadonlyArray<PeerId>
 }
 
-const placeOf = ({ reign, seed, seq }: Room.RoomState): string => `${seed}/${keyOf(reign)}/${seq}`
+const placeOf = ({ reign, seed, seq }: Pick<Room.RoomState, "reign" | "seed" | "seq">): string =>
+  `${seed}/${keyOf(reign)}/${seq}`
 const holds = (state: Room.RoomState, earlier: Room.RoomState): boolean =>
   state.seed === earlier.seed && Room.contains(state, earlier)
 
@@ -40,13 +41,15 @@ export class UpgradeOracle {
   private readonly oldStates = new BoundedMap<Room.RoomState>(rememberedMin)
   private readonly oldSeeds = new Set<number>()
   private readonly looked = new WeakMap<SimulatedNode, Room.RoomState | null>()
-  /** The last process of the old version that had the room, for each disk. */
-  private readonly lastOld = new Map<SimulatedDisk | null, SimulatedNode>()
+  /** The last process of the old version on each disk, and its last state of that version. */
+  private readonly lastOld = new Map<SimulatedDisk | null, { node: SimulatedNode; state: Room.RoomState }>()
+  /** The old state that the new version has last found on each disk. */
+  private readonly recovered = new Map<SimulatedDisk | null, Room.RoomState>()
   /** By seed. */
   private readonly newest = new Map<number, Shown>()
   /** The first migrated state that the new version has shown. */
   private first: Room.RoomState | null = null
-  /** The seeds of the rooms that have ended. */
+  /** The seeds of the rooms that have ended, other than by the upgrade. */
   private readonly ended = new Set<number>()
   /** The seeds of the games that nodes without the old match have founded, and of the rooms that followed those. */
   private readonly rivals = new Set<number>()
@@ -60,8 +63,14 @@ export class UpgradeOracle {
 
   said({ name }: SimulatedProcess, words: string): void {
     if (/^Room ".*" cannot be migrated/.test(words)) {
-      this.options.fail("upgrade", `${name}: ${words.split(" The match ")[0]}`)
+      this.options.fail("upgrade", `${name}: ${words.split(" The room is ")[0]}`)
     }
+  }
+
+  restored(node: SimulatedNode): void {
+    const [{ version }, state] = [this.options.old, stateOf(node)]
+    if (state === null) this.recovered.delete(node.disk)
+    else if (node.game.version !== version && state.rules?.version === version) this.recovered.set(node.disk, state)
   }
 
   look(cluster: SimulatedCluster): void {
@@ -69,16 +78,18 @@ export class UpgradeOracle {
       const [state, shown] = [stateOf(node), shownOf(node)]
       const isOld = node.game.version === this.options.old.version
       if (state !== null && state !== this.looked.get(node)) {
-        if (state.ended) this.ended.add(state.seed)
-        if (state.predecessor != null) this.ended.add(state.predecessor.seed)
-        if (isOld) this.heldByOld(node, state)
-        else if (state.migrated?.seq === state.seq) this.converted(node, state)
-        if (!isOld) this.heldByNew(node, state)
+        if (state.ended && state.why !== "undone") this.ended.add(state.seed)
+        if (state.predecessor != null && state.predecessor.why !== "undone") this.ended.add(state.predecessor.seed)
+        if (state.rules?.version === this.options.old.version) this.heldOld(node, state)
+        else this.heldNew(node, state)
+        if (state.migrated?.seq === state.seq - 1) this.converted(node, state)
         this.looked.set(node, state)
       }
       if (shown === null) continue
-      if (isOld) this.shownByOld(node, shown)
-      else if (shown.migrated !== undefined && shown.seq > shown.migrated.seq) this.played(node, shown)
+      if (!shown.ended && shown.rules?.version !== node.game.version) {
+        this.options.fail("upgrade", `the ${isOld ? "old" : "new"} rules of ${node.name} show another version's state`)
+      } else if (isOld) this.shownByOld(node, shown)
+      else if (shown.migrated !== undefined) this.played(node, shown)
     }
   }
 
@@ -108,17 +119,18 @@ export class UpgradeOracle {
     this.newest.set(state.seed, { state, members })
   }
 
-  private heldByOld(node: SimulatedNode, state: Room.RoomState): void {
-    if (state.migrated !== undefined) this.options.fail("upgrade", `the old rules of ${node.name} got a migrated state`)
+  private heldOld(node: SimulatedNode, state: Room.RoomState): void {
     this.oldStates.set(placeOf(state), state)
     this.oldSeeds.add(state.seed)
-    this.lastOld.set(node.disk, node)
+    if (node.game.version === this.options.old.version) this.lastOld.set(node.disk, { node, state })
   }
 
   /** Compares a state that has just been migrated with the old one, which the oracle converts by itself. */
   private converted({ name }: SimulatedNode, state: Room.RoomState): void {
     const { fail, next, old } = this.options
-    const before = this.oldStates.get(placeOf(state))
+    const { seq } = state.migrated!
+    const last = state.lineage.findLast((entry) => entry.seq <= seq)
+    const before = last && this.oldStates.get(placeOf({ reign: last.reign, seed: state.seed, seq }))
     if (before === undefined) return
     let game = decodeBody(encodeBody(before.game, "msgpack"))
     for (let version = old.version; version < next.version; version++) {
@@ -129,13 +141,15 @@ export class UpgradeOracle {
     if (other !== undefined) fail("upgrade", `${name} migrated ${headOf(state)} with another value of ${other.path}`)
   }
 
-  private heldByNew(
+  private heldNew(
     { disk, name, peerId }: SimulatedNode,
     { lineage, migrated, predecessor, seats, seed }: Room.RoomState
   ): void {
     const { fail, old } = this.options
     const isFounder = lineage[0]!.reign.host === peerId && !this.lastOld.has(disk)
-    if (predecessor == null ? isFounder : this.isRival(predecessor.seed)) this.rivals.add(seed)
+    if (predecessor == null ? isFounder : predecessor.why !== "undone" && this.isRival(predecessor.seed)) {
+      this.rivals.add(seed)
+    }
     if (migrated === undefined && this.oldSeeds.has(seed)) {
       fail("upgrade", `the new rules of ${name} got a match that was not migrated`)
     }
@@ -162,14 +176,13 @@ export class UpgradeOracle {
 
   /**
    * The newest state of a match that has to survive the upgrade. A committed one does, unless a majority is wiped or a
-   * recovery is forced. A journal is migrated only after a clean stop, so a crash or a wipe costs the play that
-   * no other node has kept. Without a majority, a split or a fork can undo any play.
+   * recovery is forced. Otherwise it is the newest that a disk has kept, and `JournalOracle` limits what a crash may
+   * cost there. Without a majority, a split or a fork can undo any play.
    */
   private survivor(seed: number): Room.RoomState | null {
     const { isCommitted, oracles: { hasRecovered, known }, quorum, silenced } = this.options
     const { members = [], state: newest = null } = this.newest.get(seed) ?? {}
-    const lasts = [...this.lastOld.values()].map((node) => ({ node, state: this.looked.get(node)! }))
-      .filter(({ state }) => state.seed === seed)
+    const lasts = [...this.lastOld.values()].filter(({ state }) => state.seed === seed)
     if (newest === null || lasts.length === 0 || hasRecovered) return null
     const wiped = members.filter((id) => known.get(id)?.node.disk?.isWiped)
     if (quorum && wiped.length >= majority(members.length)) return null
@@ -177,8 +190,9 @@ export class UpgradeOracle {
     if (!quorum && (silenced() || lasts.some(({ state }) => !holds(state, newest) && !holds(newest, state)))) {
       return null
     }
-    const kept = lasts.filter(({ node }) => node.hasStoppedCleanly && node.disk?.isWiped !== true)
-      .flatMap(({ state }) => holds(state, newest) ? [newest] : holds(newest, state) ? [state] : [])
+    const kept = lasts.filter(({ node }) => node.disk?.isWiped !== true)
+      .flatMap(({ node, state }) => node.hasStoppedCleanly ? state : this.recovered.get(node.disk) ?? [])
+      .flatMap((state) => holds(state, newest) ? [newest] : holds(newest, state) ? [state] : [])
     return kept.sort(Room.compareHeads).at(-1) ?? null
   }
 }

@@ -10,6 +10,7 @@ import { mutants as records } from "../layers/journal/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
+import { mutants as deploys } from "../matrix/deploys/mutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as servers } from "../matrix/serverMutants.ts"
 import { mutants as durability } from "../matrix/syncMutants.ts"
@@ -28,6 +29,7 @@ const suites = {
   internet,
   privacy,
   servers,
+  deploys,
   members,
   runners,
   voters,

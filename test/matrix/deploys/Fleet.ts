@@ -97,21 +97,24 @@ export class Fleet {
     }
   }
 
-  /** Waits until this edition has applied a new move of each player. */
-  async expectPlay({ name }: Edition, players = this.pages.playing): Promise<void> {
+  /** Waits until this edition, or else any, has applied a new move of each player. */
+  async expectPlay(edition?: Edition, players = this.pages.playing): Promise<void> {
     const { ledger } = this.stage
     const [waiting, moving] = [new Set(players), new Set<string>()]
     const move = async (player: string): Promise<void> => {
       moving.add(player)
       const isAcknowledged = await ledger.move(player) === null && ledger.present.includes(player)
-      if (isAcknowledged && ledger.view(player).appliedBy!.at(-1) === name) waiting.delete(player)
+      if (isAcknowledged && (!edition || ledger.view(player).appliedBy!.at(-1) === edition.name)) waiting.delete(player)
       moving.delete(player)
     }
     const describe = (player: string): string => `${player} (${this.pages.statusOf(player)})`
-    await this.until(() => `${name} has applied no move of ${[...waiting].map(describe).join(", ")}`, () => {
-      for (const player of ledger.present) if (waiting.has(player) && !moving.has(player)) void move(player)
-      return waiting.size === 0
-    })
+    await this.until(
+      () => `${edition?.name ?? "the game"} has applied no move of ${[...waiting].map(describe).join(", ")}`,
+      () => {
+        for (const player of ledger.present) if (waiting.has(player) && !moving.has(player)) void move(player)
+        return waiting.size === 0
+      }
+    )
   }
 
   /** Ends the faults, and waits until the edition that all nodes have is in force. */

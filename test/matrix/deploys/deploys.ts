@@ -49,16 +49,19 @@ const edit = async (fleet: Fleet): Promise<void> => {
 }
 
 const canary = async (fleet: Fleet): Promise<void> => {
-  const { chance, current, stage: { ledger, mode, world } } = fleet
+  const { chance, current, pages, stage: { ledger, mode, world } } = fleet
   // Runners with edited rules take their share of the rooms at once.
   const edition = mode.engine !== "runners" && chance.happens(0.4) ? fleet.write(current.version) : fleet.write()
   const node = fleet.hosts()[0]!
   ledger.note({ type: "canary", rules: edition.name })
+  // A page that is wrongly told to reload gets the canary's rules.
+  pages.published = edition
   await fleet.replace(node, edition)
-  await (fleet.isTabs ? world.sleep(1_000) : fleet.expectPlay(current))
+  await world.sleep(1_000)
+  if (!fleet.isTabs) await fleet.expectPlay()
   // Without a majority, a canary that is cut off may be a cluster of its own.
   await fleet.disturb(mode.hasMajority ? ["kill", "cut"] : ["kill"])
-  await world.sleep(500)
+  pages.published = current
   await fleet.replace(node, current)
   await fleet.converge(current)
 }
@@ -103,16 +106,15 @@ const relapse = async (fleet: Fleet): Promise<void> => {
 }
 
 const failingMigration = async (fleet: Fleet): Promise<void> => {
-  const { chance, pages, stage: { ledger, mode, running } } = fleet
+  const { chance, pages, stage: { ledger, running } } = fleet
   const faulty = { ...fleet.write(), isFaulty: true }
   if (!pages.away.has("Cy")) await ledger.move("Cy", { note: "fragile" })
   pages.warned.clear()
   await anyhow(fleet, faulty)
   running.heal()
   wake(fleet)
-  // Without disks the room may have been lost, which the ledger judges.
-  const isNew = (): boolean =>
-    mode.storage === "none" && ledger.present.includes("Cy") && ledger.view("Cy").version === faulty.version
+  // If the room has been replaced instead, the ledger judges that loss.
+  const isNew = (): boolean => ledger.present.includes("Cy") && ledger.view("Cy").version === faulty.version
   await fleet.until(() => "Cy is not told that the migration has failed", () => pages.warned.has("Cy") || isNew())
   await fleet.expectPlay(faulty, pages.playing.filter((player) => player !== "Cy"))
   await deploy(fleet, anyhow, chance.happens(0.5) ? fleet.write(faulty.version) : fleet.write())

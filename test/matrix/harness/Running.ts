@@ -173,7 +173,8 @@ export class Running {
 
   /** Like `settle`, but returns whether the nodes have formed one cluster in time, and watches it for half as long. */
   async settlesWithin(ms: number): Promise<boolean> {
-    for (let [polls, endMs] = [0, this.world.nowMs + ms]; this.world.nowMs < endMs; await this.world.sleep(pollMs)) {
+    let polls = 0
+    for (const endMs = this.world.nowMs + ms; this.world.nowMs < endMs; await this.world.sleep(pollMs)) {
       polls = await this.driver.isSettled() ? polls + 1 : 0
       if (polls < 2) continue
       this.observer?.operated({ type: "settled" })

@@ -30,7 +30,7 @@ export type Observation =
   | { readonly type: "failed"; readonly move: string; readonly reason: string }
   /** The player's view has stopped showing a move of theirs that was acknowledged. */
   | { readonly type: "vanished"; readonly move: string }
-  /** The player's view names the rules that applied an acknowledged move, or now names others. They begin with their version. */
+  /** A view names the rules that applied an acknowledged move, or now names others. They begin with their version. */
   | { readonly type: "applied"; readonly move: string; readonly rules: string }
   /** A page of this version shows a room. Each migration has added one to `migratedTo`. */
   | Place & { readonly type: "shown"; readonly version: number; readonly migratedTo: number }

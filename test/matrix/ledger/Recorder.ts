@@ -80,10 +80,11 @@ export class Recorder implements Observer {
     }
     const shown = new Map(moves.map((move, at) => [move, appliedBy?.[at]]))
     for (const one of this.acknowledged) {
-      if (one.player !== player || one.room !== room) continue
+      if (one.room !== room) continue
       const [{ move }, rules] = [one, shown.get(one.move)]
-      if (one.isShown && !shown.has(move)) this.record({ type: "vanished", move })
       if (rules !== undefined && rules !== one.rules) this.record({ type: "applied", move, rules: one.rules = rules })
+      if (one.player !== player) continue
+      if (one.isShown && !shown.has(move)) this.record({ type: "vanished", move })
       one.isShown = shown.has(move)
     }
   }

@@ -34,10 +34,10 @@ export function* ofRules(mode: Mode, history: History): Iterable<Violation> {
     if (canaries.has(rules)) yield `canary: ${rules} has applied ${move}`
     if (Number.parseInt(rules) !== version) yield `wrong rules: ${rules} has applied ${move} of version ${version}`
     // A client may have sent the move to both sides of a split.
-    if (before !== undefined && !mayLose(mode, history, before, entry)) {
+    if (before !== undefined && before.rules !== rules && !mayLose(mode, history, before, entry)) {
       yield `reapplied: ${move} was applied by ${before.rules}, and later by ${rules}`
     }
-    earlier.set(move, entry)
+    earlier.set(move, before ?? entry)
   }
   for (const { migratedTo, player, room, version } of entriesOf(history, "shown")) {
     if (migratedTo === version) continue

@@ -76,6 +76,26 @@ it.each<[string, Way, Steps, string]>([
   ["dies with two runners", "runners", [effect("a"), kill("AB"), final("")], "effect undone"]
 ])("judges an effect that %s", (_, way, steps, kinds) => assert.equal(kindsOf(way, steps), kinds))
 
+const [undo, undone] = [{ type: "undo", version: 2 }, { type: "undone", version: 2 }] as const
+const inVersion2: Array<Step> = [sent("a", 1, 2), { type: "acknowledged", move: "a" }, effect("a")]
+const applied = (rules: string): Step => ({ type: "applied", move: "a", rules })
+
+it.each<[string, Steps, string]>([
+  ["an undo", [inVersion2, undo, vanished, notice(), undone, final("")], ""],
+  ["a move during an undo", [undo, inVersion2, vanished, notice(), undone, final("")], ""],
+  ["an undo without a notice", [inVersion2, undo, vanished, undone, final("")], "untold"],
+  ["an undo that keeps a move", [inVersion2, undo, undone, final("a")], "not undone"],
+  ["an undo before its request", [inVersion2, vanished, notice(), undo, undone, final("")], "lost"],
+  ["an undo that goes too far", [a, effect("a"), undo, notice(), undone, final("")], "lost,effect undone"],
+  ["a loss after that version has returned", [undo, undone, inVersion2, notice(), final("")], "lost,effect undone"],
+  ["an undone effect with two keys", [inVersion2, effect("a", "other"), undo, notice(), final("")], "effect repeated"],
+  ["a move under its own rules", [inVersion2, applied("2a"), final("a")], ""],
+  ["a move that edited rules apply again", [inVersion2, applied("2a"), applied("2b"), final("a")], "reapplied"],
+  ["a move under another version", [inVersion2, applied("3a"), final("a")], "wrong rules"],
+  ["a move under a canary", [{ type: "canary", rules: "2a" }, inVersion2, applied("2a"), final("a")], "canary"],
+  ["a room that is migrated twice", [{ type: "shown", ...ada, version: 2, migratedTo: 3 }, final("")], "mismigrated"]
+])("judges %s", (_, steps, kinds) => assert.equal(kindsOf("Raft", steps), kinds))
+
 describe("even with a notice, only some modes may lose a move", () => {
   const withoutMajority: Array<Way> = ["LAN", "servers", "broker", "tabs"]
   const runners: Array<Way> = ["runners"]

@@ -39,7 +39,7 @@ export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a state record for each second of plain ticks",
-    edits: [edit("core/journal/WriteAhead.ts", "+ recordAfterMs", "+ 60_000")],
+    edits: [edit("core/journal/WriteAhead.ts", "{ sinceMs: nowMs,", "{ sinceMs: nowMs + 60_000,")],
     scenario: killed(3_000),
     caughtBy: /^kept: .* recovered/
   },

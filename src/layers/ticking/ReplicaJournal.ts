@@ -88,6 +88,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const followed = (): void => {
     isAsFound = isIdle = false
     deploy.hasCaughtUp = true
+    journal.caughtUp?.()
   }
 
   return {

@@ -57,6 +57,9 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
   }
 }
 
+/** A room needs an epoch, and a seat needs its room, even if a repeated request has moved those to the end of the queue. */
+const rankOf = ({ wish: { _tag } }: Waiting): number => _tag === "reigns" ? 0 : _tag === "open" ? 1 : 2
+
 /** Drops the operations that fail the test. */
 const keeping = (all: ReadonlyArray<Waiting>, test: (one: Waiting) => boolean): ReadonlyArray<Waiting> =>
   all.filter((one) => test(one) || void one.settled?.(null))
@@ -103,7 +106,7 @@ export class ProposalQueue {
     const conversion = this.vetting.conversion()
     if (conversion !== null) return { entries: entriesOf(conversion), waiting: [] }
     if (this.vetting.mustWait) return null
-    const all: Array<Waiting> = [...this.waiting.values()]
+    const all: Array<Waiting> = [...this.waiting.values()].sort((a, b) => rankOf(a) - rankOf(b))
     this.waiting.clear()
     for (const [room, buffer] of this.buffers) {
       const inputs = buffer.take(this.inputsPerSeat, commandBytesMax / 2)

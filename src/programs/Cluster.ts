@@ -79,7 +79,7 @@ const runnerOptions = {
   undoVersion: OptionChecks.optional(
     OptionChecks.integer("undo-version", 2, Number.MAX_SAFE_INTEGER),
     "N",
-    "takes back the rooms that were migrated to this newer version of the game, as they were before; stop that version's runners first"
+    "takes back the rooms that were migrated to this newer version of the game, as they were before, once that version's runners have stopped"
   ),
   share: Options.boolean("share").pipe(
     Options.withDescription(

@@ -8,6 +8,9 @@ import { statusOf } from "../backend/project.ts"
 import { projectWith } from "./gameFile.ts"
 import { eventually, Lan, RealNode } from "./nodes.ts"
 
+/** Moves from this one on are also effects. */
+export const emittedFrom = 100_000
+
 /** A positive action is a move. A negative one sets the deadline. A room with the move 666 cannot be migrated. */
 const game = (version: number, lifetime: boolean) =>
   `import { Schema } from "effect"
@@ -21,8 +24,10 @@ export default define({
   initial: () => ({ [field]: {}, missed: 0 }),
   join: (state, seat) => ({ ...state, [field]: { ...state[field], [seat]: [] } }),
   leave: (state) => state, step: (state) => state,
-  onAction: (state, move, seat) =>
-    move < 0 ? setDeadline(state, -move) : { ...state, [field]: { ...state[field], [seat]: [...state[field][seat], move] } },
+  onAction: (state, move, seat) => {
+    const next = { ...state, [field]: { ...state[field], [seat]: [...state[field][seat], move] } }
+    return move < 0 ? setDeadline(state, -move) : move < ${emittedFrom} ? next : emit(next, move)
+  },
   onDeadline: (state) => emit({ ...state, missed: state.missed + 1 }, state.missed + 1),
   view: (state) => ({ moves: state[field], missed: state.missed }),
   outcome: () => ({ standings: [], winner: null, over: false }),
@@ -62,8 +67,8 @@ export const project = async (storage: string, lifetime: boolean) => {
       async () => (await Promise.all(nodes.map(statusOf))).every((one) => one?.sharding.isReady) || null,
       { timeoutMs: 90_000 }
     )
-  const pool = async (version: number, size: number) => {
-    const runners = await Promise.all(Array.from({ length: size }, () => runner(version)))
+  const pool = async (version: number, size: number, addresses: ReadonlyArray<string> = []) => {
+    const runners = await Promise.all(Array.from({ length: size }, (_, at) => runner(version, addresses[at])))
     const gateway = await start(version, [
       "gateway",
       ...runners.flatMap(({ address }) => ["--peer", address])

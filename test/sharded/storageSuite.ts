@@ -133,6 +133,9 @@ export const storageSuite = (
       assert.deepEqual<unknown>([yield* names(true), yield* names(false)], [[], ["tail"]])
       const left = yield* storage.journal(group, mainRoom)
       assert.deepEqual(left.map(({ bytes, epoch }) => [epoch, bytes.length]), [[last.epoch, 3], [movedEpoch, 0]])
+      const mark = { shard: 0, epoch: movedEpoch, seq: left[1].seq }
+      assert.isTrue(yield* rooms.transfer({ from: group, last: mark, isSealed: true, to: group, row: last }))
+      assert.lengthOf(yield* storage.journal(group, mainRoom), 1)
     })
   )
 

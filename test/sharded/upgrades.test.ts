@@ -86,24 +86,6 @@ slow(it)(
 )
 
 slow(it)(
-  "a room whose runners all crashed stays in the old version until one of them hands it over",
-  withPools(
-    Effect.fnUntraced(function*({ pool }) {
-      const old = yield* pool(v1)
-      yield* old.run(stay("north", "Ada", 7))
-      yield* Effect.sleep(1_000)
-      yield* old.kill
-      const next = yield* pool(v2)
-      const refusal = yield* Effect.flip(next.run(visit("north", "Ada", { points: 1 })))
-      assert.match(refusal.message, /only version 1 of letters can apply.*Start a runner of version 1/)
-      yield* pool(v1)
-      yield* Effect.sleep("5 seconds")
-      assert.deepInclude(yield* next.run(visit("north", "Ada", { points: 1 })), { seat: 1, points: { 1: 8 } })
-    })
-  )
-)
-
-slow(it)(
   "a sleeping room of a version that is gone wakes at its deadline in the new one",
   withPools(
     Effect.fnUntraced(function*({ effects, pool }) {
@@ -115,20 +97,6 @@ slow(it)(
       yield* until(Effect.succeed(effects), (all) => all.length > 0)
       assert.deepInclude(yield* next.run(viewOf("north")), { version: 2, points: { 1: 7 }, missed: 1 })
       assert.lengthOf(effects, 1)
-    })
-  )
-)
-
-slow(it)(
-  "a crash long before an update strands no room",
-  withPools(
-    Effect.fnUntraced(function*({ pool }) {
-      const crashed = yield* pool(v1)
-      yield* crashed.run(stay("north", "Ada", 7))
-      yield* Effect.sleep(1_000)
-      yield* crashed.kill
-      yield* (yield* pool(v1, 2)).end
-      assert.deepInclude(yield* (yield* pool(v2)).run(viewOf("north")), { version: 2, points: { 1: 7 } })
     })
   )
 )

@@ -91,7 +91,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
     ClusterStorage,
     Effect.gen(function*() {
       const [game, { cluster }] = yield* Effect.all([CurrentGame, ClusterConfig])
-      const { lane, quote } = yield* PostgresDatabase.make(url, keepsTime(game))
+      const { lane, quote } = yield* PostgresDatabase.make(url, keepsTime(game) ? "listings" : "journals")
       const lifetimeMs = keepsTime(game) ? game.lifetime?.roomMs ?? 0 : null
       const sql = statementsOf(quote, `${game.name}/${cluster}`, nonce(), lifetimeMs)
       const versions = [game.version, ...Object.keys(game.migrations ?? {}).map(Number)]

@@ -21,13 +21,19 @@ const driver = Effect.tryPromise({
     refused(isMissing(error, "pg") ? `PostgreSQL storage needs the pg package. Run "npm install pg".` : String(error))
 })
 
+/** What the caller does: it only reads, or it writes the journals, or their listings too. */
+type Use = "read-only" | "journals" | "listings"
+
 /** Creates the tables only if they are missing, so a role that may not create any can use existing ones. */
-const prepare = async (pool: Pool, needsListings: boolean): Promise<void> => {
+const prepare = async (pool: Pool, use: Use): Promise<void> => {
   const read = (statements: string): Promise<Rows> => pool.run("read", statements, answerWithinMs)
   const { hasData, hasFormat } = (await read(findTables))[0]!
   const format = hasFormat ? Number((await read(readFormat))[0]!["version"]) : 1
   const refusal = tooNew("The PostgreSQL storage", format, formats.postgres)
   if (refusal !== null) throw refused(refusal)
+  if (use === "read-only" && !hasData) throw refused("This database has no tables of hostless. Check its address.")
+  if (use === "read-only") return
+  const needsListings = use === "listings"
   if (!hasData || !hasFormat) await pool.run("write", createTables, answerWithinMs)
   if (needsListings && !(await read(findListings))[0]!["hasListings"]) {
     await pool.run("write", createListings, answerWithinMs)
@@ -59,7 +65,7 @@ const warningIfUnverified = Effect.fnUntraced(function*(settings: Settings, conn
  * A mistake in the configuration, such as a wrong password, is a refusal until the database has worked once. After that
  * it counts as an outage: stopping every runner would end all games, and the restarted runners would fail too.
  */
-export const make = Effect.fnUntraced(function*(address: string, needsListings = false) {
+export const make = Effect.fnUntraced(function*(address: string, use: Use = "journals") {
   const [pg, settings, clock] = [yield* driver, yield* resolve(address), yield* Effect.clock]
   const connect = yield* warningIfUnverified(settings, connector(pg, settings))
   const pool = yield* Effect.acquireRelease(
@@ -70,7 +76,7 @@ export const make = Effect.fnUntraced(function*(address: string, needsListings =
   let hasWorked = false
 
   const run = async (access: Access, statements: string, withinMs: number): Promise<Rows> => {
-    await (prepared ??= prepare(pool, needsListings).catch((error: unknown) => {
+    await (prepared ??= prepare(pool, use).catch((error: unknown) => {
       prepared = null
       throw error
     }))

@@ -3,19 +3,27 @@ import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { describe } from "../../core/updates/RulesId.ts"
 import * as Change from "../../games/Change.ts"
+import type { EventOf } from "../../protocol/Event.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
-import type { RunnerContext } from "./Shards.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
+import type { RoomContext } from "./HostedRoom.ts"
+
+export interface RulesContext extends RoomContext {
+  readonly rules: RulesId
+  /** The event with which this runner continues a room. */
+  readonly reigned: (state: RoomState, reign: ReignRef, cause: ReignCause) => Omit<EventOf<"reigned">, "seq">
+}
 
 /** Null if the room needs no change. */
 export const decide = (
-  { game, rules, wallMs }: RunnerContext,
+  { game, rules, wallMs }: RulesContext,
   state: RoomState,
   mayUndo: (version: number) => boolean = () => false
 ): Change.Change | null => Change.decide(game, state, { rules, atMs: wallMs(), mayUndo })
 
 /** A room can return to a shard within the epoch in which it left. A lineage names each epoch once, so it forgets that stay. */
 export const entryOf = (
-  context: RunnerContext,
+  context: RulesContext,
   change: Change.Change,
   reign: ReignRef,
   cause: ReignCause
@@ -25,7 +33,7 @@ export const entryOf = (
   return Change.entryOf({ ...change, state: { ...state, lineage } }, context.reigned(state, reign, cause))
 }
 
-export const log = ({ rules }: RunnerContext, { _tag, from, old: { room, seq } }: Change.Change): Effect.Effect<void> =>
+export const log = ({ rules }: RulesContext, { _tag, from, old: { room, seq } }: Change.Change): Effect.Effect<void> =>
   _tag !== "updated"
     ? Effect.void
     : from.version < rules.version

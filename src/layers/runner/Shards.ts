@@ -19,27 +19,25 @@ import { areOrderedBy } from "../../core/standby/RecordStream.ts"
 import { empty, locksOf, memberOf } from "../../core/standby/Registry.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
-import { type EventOf, roomsMax } from "../../protocol/Event.ts"
+import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { Lock, Registry } from "../../protocol/Registry.ts"
-import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
-import type { RulesId } from "../../protocol/RulesId.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import type { Post } from "../cluster/Post.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import { Bundles } from "./Bundles.ts"
-import { HostedRoom, type RoomContext } from "./HostedRoom.ts"
+import { HostedRoom } from "./HostedRoom.ts"
 import { RoomLocks } from "./RoomLocks.ts"
 import * as RulesChange from "./RulesChange.ts"
 
 /** The most watch requests that wait for a newer registry. Gateways repeat those that are dropped. */
 const earlyMax = 4 * roomsMax
 
-export interface RunnerContext extends RoomContext {
+export interface RunnerContext extends RulesChange.RulesContext {
   readonly group: string
-  readonly rules: RulesId
   /** A newer version whose rooms this runner takes back. */
   readonly undoVersion: number | undefined
   readonly post: Post
@@ -48,8 +46,6 @@ export interface RunnerContext extends RoomContext {
   readonly gateways: Set<PeerId>
   readonly measure: Measure
   readonly isValid: (state: RoomState) => boolean
-  /** The event with which this runner continues a room. */
-  readonly reigned: (state: RoomState, reign: ReignRef, cause: ReignCause) => Omit<EventOf<"reigned">, "seq">
   /** Whether an event must be in the journal before clients see it. */
   readonly waitsForJournal: boolean
   /** Called with each state when it becomes visible to clients, and the time since it was ordered. */

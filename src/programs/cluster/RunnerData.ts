@@ -25,10 +25,12 @@ export interface Wanted {
   readonly recovers: boolean
 }
 
+type Named = Pick<Wanted, "cluster" | "game" | "voters">
+
 const digestOf = (texts: ReadonlyArray<string>): string =>
   createHash("sha256").update(JSON.stringify(texts)).digest("hex").slice(0, 16)
 
-const prefixOf = ({ cluster, game }: Wanted): string => `runner-${digestOf([game, cluster])}-`
+const prefixOf = ({ cluster, game }: Named): string => `runner-${digestOf([game, cluster])}-`
 
 /** Where runners with this `--storage` list remember the voters that they saw last. */
 export const seenFileOf = (parent: string, wanted: Wanted, list: ReadonlyArray<string>): string =>
@@ -51,7 +53,7 @@ const newDirectory = (parent: string, wanted: Wanted): string => {
   return join(parent, isUsable ? name : prefixOf(wanted) + randomBytes(4).toString("hex"))
 }
 
-const parseName = (name: string, { cluster, game, voters }: Wanted) => {
+const parseName = (name: string, { cluster, game, voters }: Named) => {
   const prefix = encodeURIComponent(`${game}-${cluster}-`)
   const [, text = "", port, hash] = /^([^-]+)-(\d+)-(\d+)$/.exec(name.slice(prefix.length)) ?? []
   const address = text.replaceAll("%3A", ":")
@@ -67,7 +69,7 @@ interface Candidate {
 }
 
 /** The directories of this game and cluster, best first: by their list of voters, then by their last write. */
-const candidatesIn = Effect.fnUntraced(function*(parent: string, wanted: Wanted) {
+const candidatesIn = Effect.fnUntraced(function*(parent: string, wanted: Named) {
   const found: Array<Candidate> = []
   for (const name of yield* Effect.promise(() => Fs.readdir(parent).catch(() => []))) {
     const [dataDir, first] = [join(parent, name), parseName(name, wanted)]
@@ -79,6 +81,10 @@ const candidatesIn = Effect.fnUntraced(function*(parent: string, wanted: Wanted)
   const rank = (one: Candidate) => Number(one.first?.hasSameVoters === true)
   return found.sort((a, b) => rank(b) - rank(a) || b.writtenMs - a.writtenMs)
 })
+
+/** The directory of this game and cluster that was written last, if any. */
+export const latestIn = (parent: string, game: string, cluster: string): Effect.Effect<string | null> =>
+  Effect.map(candidatesIn(expandHome(parent), { game, cluster, voters: [] }), ([last]) => last?.dataDir ?? null)
 
 const isUnlocked = ({ dataDir }: { readonly dataDir: string }) =>
   Effect.match(Effect.scoped(DirectoryLock.acquire(logOf(dataDir))), {

@@ -36,20 +36,7 @@ export const deploy = (world: World, version: number): Effect.Effect<unknown> =>
   )
 }
 
-/** Does what the log asks for if all runners of a version have crashed: starts one again, to hand its rooms over. */
-export const finish = Effect.fnUntraced(function*(world: World, count: (kind: string) => void) {
-  const { refusals, runners: [machine] } = world
-  const newest = machine!.version
-  yield* Effect.sleep(turnMs + 3_000)
-  if (refusals.count === 0) return
-  count("old runner needed")
-  for (let version = 1; version <= newest; version++) {
-    yield* replace(world, machine!, version)
-    if (version < newest) yield* Effect.sleep(turnMs)
-  }
-})
-
-/** Every room's deadlines continue to fire. One that was refused is tried again after 30 s. Returns the finding, or null. */
+/** Every room's deadlines continue to fire. One that was refused during a deploy is tried again after 30 s. Returns the finding, or null. */
 export const keepsTime = Effect.fnUntraced(function*({ lives }: World) {
   const before = lives.progress()
   if (before.size === 0) return null

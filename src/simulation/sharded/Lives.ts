@@ -7,16 +7,12 @@ interface Life {
   last: RoomState
   /** When the first state of `last`'s version was released. */
   sinceMs: number
-  /** When the room was first known to be in the storage. */
-  storedAtMs: number
   /** The most deadlines whose effects have been delivered. */
   delivered: number
 }
 
 /** The relative error allowed in an age, because clocks drift. */
 const ageErrorMax = 0.03
-/** A room that is opened this soon after its namesake was stored may have searched before that. */
-const searchMs = 8_000
 
 const gameOf = ({ game }: RoomState): Versioned => game as Versioned
 
@@ -26,7 +22,7 @@ export class Lives {
 
   /** `mayHaveLost` tells whether the room has lost its owner and standby at once since it had this state. */
   constructor(
-    private readonly mayHaveLost: (version: number, state: RoomState) => boolean,
+    private readonly mayHaveLost: (version: number, state: RoomState, ticks?: number) => boolean,
     private readonly fail: (what: string) => void
   ) {}
 
@@ -51,12 +47,11 @@ export class Lives {
   }
 
   /** Call with each attempt to deliver a deadline's effect. Only stored effects are delivered. */
-  attempted(key: string, number: number, nowMs: number): void {
+  attempted(key: string, number: number): void {
     const life = [...this.lives.values()].find(({ last }) => last.outbox?.pending.some((one) => one.key === key))
     if (life === undefined || number <= life.delivered) return
     this.counts.deadlines++
     life.delivered = number
-    life.storedAtMs = Math.min(life.storedAtMs, nowMs)
   }
 
   /** For each room with a stored deadline, the deadlines that all rooms of its name have fired. */
@@ -71,12 +66,10 @@ export class Lives {
 
   private opened(state: RoomState, atMs: number): void {
     const { room, seed } = state
-    for (const { last, storedAtMs } of this.lives.values()) {
-      if (last.room === room && gameOf(last).version <= gameOf(state).version && storedAtMs < atMs - searchMs) {
-        this.fail(`nothing lost: ${room} was opened again, although it is stored`)
-      }
+    if ([...this.lives.values()].some(({ last }) => last.room === room)) {
+      this.fail(`one history: ${room} was opened twice`)
     }
-    this.lives.set(`${room} ${seed}`, { last: state, sinceMs: atMs, storedAtMs: Infinity, delivered: 0 })
+    this.lives.set(`${room} ${seed}`, { last: state, sinceMs: atMs, delivered: 0 })
   }
 
   private moved(old: RoomState, state: RoomState): void {
@@ -86,7 +79,9 @@ export class Lives {
     if (migrated!.from !== version) return
     if (old.seq > migrated!.seq || !contains(state, old)) {
       // A standby that takes over a sealed room adds only its own name.
-      if (old.sealed !== undefined || this.mayHaveLost(version, old)) return
+      const ticks = old.clock - state.clock
+      const areAllTicks = ticks === old.seq - migrated!.seq
+      if (old.sealed !== undefined || this.mayHaveLost(version, old, areAllTicks ? ticks : Infinity)) return
       return this.fail(`nothing lost: event ${old.seq} of ${room} is not in the next version`)
     }
     if (old.seq < migrated!.seq) return

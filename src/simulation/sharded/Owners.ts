@@ -69,10 +69,10 @@ export class Owners {
     }
   }
 
-  /** Whether the room has been without an owner since it had this state, and may have lost it. */
-  mayHaveLost({ reign: { epoch }, room }: RoomState): boolean {
+  /** Whether the room has been without an owner since it had this state, and may have lost it. An update may drop the plain ticks of the last second. */
+  mayHaveLost({ reign: { epoch }, room }: RoomState, isLastSecond: boolean): boolean {
     const wasVacant = (this.vacantAt.get(shardOf(this.group, room)) ?? 0) > epoch
-    return !this.losesNothing && (wasVacant || this.isColdBetween(room, epoch, Infinity))
+    return (!this.losesNothing || isLastSecond) && (wasVacant || this.isColdBetween(room, epoch, Infinity))
   }
 
   private isColdBetween(room: RoomId, from: number, to: number): boolean {

@@ -130,7 +130,6 @@ export const runWithDeploys = (seed: number, durationMs: number, trace?: (line: 
       (version) => Effect.delay(Deploys.deploy(world, version), 3_000 + world.chance.below(durationMs / 2))
     )
     yield* Effect.all([randomFaults(durationMs)(world, count), deploys], { concurrency: 2 })
-    yield* Deploys.finish(world, count)
   })
   const setup = (chance: Chance): Setup => {
     const usual = { ...randomSetup(chance), closesRooms: false }

@@ -96,13 +96,17 @@ const gamesOf = (setup: Setup, chance: Chance, time: VirtualClock, fail: (what: 
       return { game, owners: new Owners(groupOf(game), journalSync === "ack" || ordering === "committed", fail) }
     }
   )
-  const lives = new Lives((version, state) => pools[version - 1]!.owners.mayHaveLost(state), fail)
+  const lives = new Lives(
+    (version, state, ticks = Infinity) =>
+      pools[version - 1]!.owners.mayHaveLost(state, ordering === "tick" && ticks <= base.tickRate),
+    fail
+  )
   const deliveries = new Deliveries(() => time.elapsedMs, fail)
   const backend: BackendObserver = {
     concluded: deliveries.concluded,
     attempted: (content, attempt) => {
       deliveries.attempted(content, attempt)
-      if (sleeps) lives.attempted(attempt.key, content as number, time.elapsedMs)
+      if (sleeps) lives.attempted(attempt.key, content as number)
     }
   }
   const handler = setup.hasEffects === true || sleeps ? handlerOf(base, chance.stream("backend"), backend) : null
@@ -188,8 +192,6 @@ export const worldOf = Effect.fnUntraced(
     const { isRaft, size } = setup
     const games = gamesOf(setup, chance, time, fail)
     const { deliveries, lives, pools } = games
-    /** How often a runner has reported a room that it cannot migrate. */
-    const refusals = { count: 0 }
     const storage = { slowMs: 0 }
     const latencyMs = () => 1 + storage.slowMs * chance.float()
     const database = new VirtualDatabase(time, latencyMs)
@@ -201,7 +203,9 @@ export const worldOf = Effect.fnUntraced(
     const machineOf = (kind: string, program: Program) => {
       const slot = ranks++
       const said = ({ name }: { readonly name: string }, words: string): void => {
-        if (words === "migration failed") refusals.count++
+        if (/^(?:migration failed|cannot load a stored room|history set aside)/.test(words)) {
+          fail(`nothing lost: ${words}`)
+        }
         if (words.includes("disputes")) fail(`exactly once: ${words}`)
         else log(`${name}: ${words}`)
       }
@@ -244,7 +248,7 @@ export const worldOf = Effect.fnUntraced(
       nextId,
       log
     }
-    return { ...faulty, setup, deliveries, lives, pools, refusals, registries, played, time }
+    return { ...faulty, setup, deliveries, lives, pools, registries, played, time }
   }
 )
 

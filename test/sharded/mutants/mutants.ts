@@ -2,7 +2,7 @@
 import { between, type Partition } from "../../../src/simulation/sharded/Partition.ts"
 import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import { mutants as ofVersions } from "./versions.ts"
+import { mutants as ofVersions, type Scenario } from "./versions.ts"
 
 const membership = "core/standby/Membership.ts"
 const owned = "core/standby/OwnedShard.ts"
@@ -43,7 +43,7 @@ const divided = (runners: number, partition: Partition, more: Partial<Script> = 
 
 const offersNoRoutes = edit("layers/cluster/Routes.ts", "known.watch(offer)", "")
 
-export const mutants: ReadonlyArray<Mutant<Script>> = [
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "a new voter id for an empty disk",
     edits: [edit("layers/cluster/voters/VoterLife.ts", "id: yield* newId,", "id: peerId,")],

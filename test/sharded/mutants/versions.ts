@@ -1,6 +1,7 @@
 /** The mutants of upgrades and sleeping rooms on runners. */
 import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { histories } from "../histories.ts"
 
 const deploy = (machine: number, atMs: number, forMs = 0): ScriptedFault => ({
   kind: "deploy",
@@ -24,7 +25,61 @@ const script = (runners: number, faults: ReadonlyArray<ScriptedFault>, more: Par
 const pulled = (...faults: ReadonlyArray<ScriptedFault>): Script =>
   script(2, [deploy(1, 500), deploy(3, 4_000), ...faults, deploy(0, 12_000), deploy(2, 12_000)], { gateways: 2 })
 
-export const mutants: ReadonlyArray<Mutant<Script>> = [
+export type Scenario = Script | keyof typeof histories
+
+const inStory = (lacks: string, scenario: keyof typeof histories, ...edits: Mutant["edits"]): Mutant<Scenario> => (
+  { lacks, edits, scenario, caughtBy: /^one history:/ }
+)
+
+const ofRunner = (file: string, from: string, to: string) => edit(`layers/runner/${file}.ts`, from, to)
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  inStory(
+    "a state record with each action",
+    "the next version continues after a crash of all runners",
+    ofRunner("RoomJournal", "needsRecord(before, event, state)", "false")
+  ),
+  inStory(
+    "a state record every second",
+    "edited rules drop the last second of ticks rather than apply them",
+    ofRunner("RoomJournal", "|| isLagging", "")
+  ),
+  inStory(
+    "leaving stored ticks to their own rules",
+    "edited rules drop the last second of ticks rather than apply them",
+    ofRunner("Namesakes", "&& mayRun(rules, state)", "")
+  ),
+  inStory(
+    "a second search for a new name",
+    "two pools that are asked for a new name at once open one room",
+    ofRunner("Waking", "const winner = yield* fetch(shard, room)", `const winner = { _tag: "ready", state }`)
+  ),
+  inStory(
+    "records for peers with edited rules",
+    "standbys and gateways with edited rules follow, and take over in both directions",
+    ofRunner("Shards", "this.withOtherRules.add(peer)", "return false"),
+    edit("core/standby/RecordStream.ts", "  logs.every(", "  true || logs.every(")
+  ),
+  inStory(
+    "storing a room that fails at a takeover",
+    "a room that edited rules reject at a takeover keeps its latest move",
+    ofRunner("Shards", "this.unstored.set(", "void (")
+  ),
+  inStory(
+    "searching newer versions for a name",
+    "a withdrawn canary keeps its rooms",
+    ofRunner("Namesakes", "|| isRelated(own, originOf(state)!)", "")
+  ),
+  inStory(
+    "undoing the rooms that sleep",
+    "an undo covers ended, sleeping and later rooms, and the same version can follow it",
+    ofRunner("Sweeping", "isUndo ? takeBack : keep", "keep")
+  ),
+  inStory(
+    "refusing the events of an earlier release",
+    "an earlier release's events wait for their rules, and its migration can be undone",
+    ofRunner("Namesakes", "const problem = isLegacy &&", "const problem = false &&")
+  ),
   {
     lacks: "waiting for the standby before a seal is stored",
     edits: [edit("layers/runner/HostedRoom.ts", "shard.isReplicated(state.room)", "true")],
@@ -44,21 +99,15 @@ export const mutants: ReadonlyArray<Mutant<Script>> = [
       edit("layers/runner/RoomJournal.ts", "rows.at(-1)?.epoch === movedEpoch", "false"),
       edit("core/standby/Store.ts", "    this.keep(key, { room,", "    void ({ room,")
     ],
-    // Without runners of version 2, version 1 takes back the rooms that it has sealed.
+    // The rows that a room leaves behind then count as a second room of its name.
     scenario: pulled(deploy(1, 7_000, 4_000)),
-    caughtBy: /^one version:/
+    caughtBy: /^nothing lost: history set aside/
   },
   {
     lacks: "keeping the seats in a migration",
     edits: [edit("games/Migrate.ts", "migrated: { from, seq },", "migrated: { from, seq }, ...{ seats: [] },")],
     scenario: pulled(),
     caughtBy: /^nothing lost: .* other seats/
-  },
-  {
-    lacks: "a snapshot of a room that falls asleep",
-    edits: [edit("layers/runner/Shards.ts", "journal.close(state) &&", "journal.kept === state.seq &&")],
-    scenario: script(1, [deploy(0, 25_000), deploy(1, 25_000)]),
-    caughtBy: /^deadlines fire:/
   },
   {
     lacks: "waking a room for its deadline",

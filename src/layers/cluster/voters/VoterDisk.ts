@@ -54,6 +54,9 @@ const splitLabel = Effect.fnUntraced(function*(found: Stored) {
   }
 })
 
+/** Separates a log from its label, unless it is from a newer release. */
+export const read = (found: Stored) => Effect.tap(splitLabel(found), ({ stored }) => refuseNewer(refusalOf(stored)))
+
 /** A log that is ready to run. */
 export interface Opened extends Label {
   readonly stored: Stored
@@ -88,8 +91,7 @@ export const load = Effect.fnUntraced(
   function*(disk: RaftStorageService, migrate: (voters: ReadonlyArray<PeerId>) => Label) {
     const found = yield* disk.load
     if (found === null) return null
-    const { label, stored } = yield* splitLabel(found)
-    yield* refuseNewer(refusalOf(stored))
+    const { label, stored } = yield* read(found)
     return label === null
       ? yield* write(disk, migrate(stored.snapshot.configuration.voters), stored)
       : opened(disk, label, stored)

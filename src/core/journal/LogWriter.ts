@@ -9,6 +9,8 @@ import { frameOf, kinds, moreFollows, type Record, storableFrameOf } from "./Rec
 
 /** Leaves space for the room's name. */
 const stateBytesMax = frameBytesMax - 1_024
+/** Up to this size, a whole state takes less time to write than its difference takes to find. */
+const wholeBytesPerEventMax = 128
 
 /** Of a state that cannot be stored, the outline is, so that the next start blocks the room. */
 const bytesOf = (state: RoomState): Uint8Array => {
@@ -57,7 +59,10 @@ export class LogWriter {
     const { room } = state
     const known = previous?.bases.get(room)
     const bytes = known?.state === state ? known.bytes : bytesOf(state)
-    const record = recordOf(bytes.length > bodyBytesMax ? undefined : this.bases.get(room)?.bytes, bytes)
+    const base = this.bases.get(room)
+    const isWhole = base === undefined || bytes.length > bodyBytesMax
+      || bytes.length <= wholeBytesPerEventMax * (state.seq - base.state.seq)
+    const record = recordOf(isWhole ? undefined : base.bytes, bytes)
     this.bases.set(room, { state, bytes })
     return { kind: kinds.state, body: encodeBody({ room, ...record }, "msgpack") }
   }

@@ -25,7 +25,7 @@ export const gameFile = (args) => {
     ? words[0]
     : command === "build"
     ? (words[0]?.startsWith("-") ?? true) ? usualFiles.find((file) => existsSync(file)) ?? words[0] : words[0]
-    : ["replay", "runner", "gateway", "serve", "simulate"].includes(command)
+    : ["rehearse", "replay", "runner", "gateway", "serve", "simulate"].includes(command)
         || (command === "bench" && words[0]?.toLowerCase() === "failover")
     ? words.find((_, at) => words[at - 1] === "--game")
     : "") ??

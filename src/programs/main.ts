@@ -18,6 +18,7 @@ CommandLine.runHostless({
   new: async () => (await import("./New.ts")).command,
   play: async () => (await import("./Play.ts")).command,
   recover: async () => (await import("./Recover.ts")).command,
+  rehearse: async () => (await import("./Rehearse.ts")).command,
   relay: async () => (await import("./Relay.ts")).command,
   replay: async () => (await import("./Replay.ts")).command,
   rooms: async () => (await import("./Rooms.ts")).command,
@@ -30,7 +31,7 @@ CommandLine.runHostless({
 }, {
   Play: ["play", "join", "list", "rooms"],
   Make: ["new", "build"],
-  Host: ["serve", "members", "meet", "relay", "lobby", "recover"],
+  Host: ["serve", "rehearse", "members", "meet", "relay", "lobby", "recover"],
   Cluster: ["runner", "gateway", "drain", "voters"],
   Look: ["status", "doctor", "replay", "trace", "lab", "demo"],
   Measure: ["bench", "simulate", "maelstrom"]

@@ -9,6 +9,7 @@ CommandLine.runHostless({
   build: async () => (await import("./Build.ts")).ownCommand,
   gateway: async () => (await import("./Cluster.ts")).gateway,
   play: async () => (await import("./Play.ts")).commandOf(OwnGame.argument),
+  rehearse: async () => (await import("./Rehearse.ts")).command,
   replay: async () => (await import("./Replay.ts")).command,
   runner: async () => (await import("./Cluster.ts")).runner,
   serve: async () => (await import("./Serve.ts")).commandOf(OwnGame.option),

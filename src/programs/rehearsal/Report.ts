@@ -1,0 +1,51 @@
+/** What a deploy would do to each stored room. */
+import type { RoomState } from "../../core/Room.ts"
+import { rulesOf } from "../../core/updates/RulesId.ts"
+import * as Change from "../../games/Change.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { load } from "../../games/Load.ts"
+import { readable } from "../../protocol/Ids.ts"
+
+export interface Result {
+  /** The name of the file, if not even the room's can be read. */
+  readonly room: string
+  readonly outcome: "unchanged" | "updated" | "undone" | "aside" | "failed"
+  readonly problem?: string
+}
+
+export type Judge = (state: RoomState) => Result
+
+export const failed = (room: string, problem: string): Result => ({ room, outcome: "failed", problem })
+
+/** With an older version, it rehearses the undo. */
+export const judgeOf = (game: AnyGame, atMs: number): Judge => {
+  const rules = rulesOf(game)
+  return (state) => {
+    const [{ room }, change] = [state, Change.decide(game, state, { rules, atMs, mayUndo: () => true })]
+    if (change !== null) {
+      return change._tag === "stranded"
+        ? failed(room, change.problem)
+        : { room, outcome: change._tag }
+    }
+    const loaded = load(game, state)
+    return loaded._tag === "blocked" ? failed(room, loaded.reason) : { room, outcome: "unchanged" }
+  }
+}
+
+const wording: Record<Result["outcome"], string> = {
+  unchanged: "would continue unchanged",
+  updated: "would be updated",
+  undone: "would return to the state before an update",
+  aside: "would end (opened by a later version, or unplayed and impossible to convert)",
+  failed: "would fail"
+}
+
+export const describe = ({ name, version }: AnyGame, rooms: ReadonlyArray<Result>): string =>
+  [
+    ...rooms.flatMap(({ problem, room }) => problem === undefined ? [] : readable(`${room}: ${problem}`)),
+    `With version ${version} of ${name}:`,
+    ...Object.entries(wording).flatMap(([outcome, words]) => {
+      const { length } = rooms.filter((one) => one.outcome === outcome)
+      return length === 0 && outcome !== "failed" ? [] : `  ${length} ${length === 1 ? "room" : "rooms"} ${words}`
+    })
+  ].join("\n")

@@ -14,12 +14,6 @@ import { Told } from "./Told.ts"
 /** `disk`: a disk operation failed. `format`: the journal was written in another release's format. */
 export class JournalError extends Told<JournalError>()("JournalError", { reason: Schema.Literal("disk", "format") }) {}
 
-interface Unmigrated {
-  readonly old: RoomState
-  readonly problem?: string
-  readonly events: ReadonlyArray<Event> | null
-}
-
 export interface JournalService {
   /**
    * The journal's contents at start-up. `isWhole` is true if nothing that it had confirmed as stored is known to be
@@ -32,7 +26,9 @@ export interface JournalService {
     /** @deprecated Never set, because the host migrates the rooms. */
     readonly before?: ReadonlyArray<RoomState>
     /** @deprecated Never set. These rooms are in `rooms`. */
-    readonly unmigrated?: ReadonlyArray<Unmigrated>
+    readonly unmigrated?: ReadonlyArray<
+      { readonly old: RoomState; readonly problem?: string; readonly events: ReadonlyArray<Event> | null }
+    >
     /** The rooms that exist, but cannot be loaded. @internal */
     readonly blocked?: ReadonlyArray<Head>
   }

@@ -85,11 +85,9 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
     log.kept()
     return files.restart(log)
   })
-  return {
-    game,
-    log,
-    files,
-    restart,
+  const stored: Pick<JournalService, "found" | "keepBlocked" | "read" | "recordings"> = {
+    recordings: Reading.recordings(disk),
+    read: (id) => Reading.read(disk, game, id),
     keepBlocked: BlockedFiles.keeper(disk, blocked, game.version, tagOf(owner)),
     found: {
       ...log.held,
@@ -98,6 +96,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
       ...(blocked.length > 0 && { blocked: blocked.map(({ head }) => head) })
     }
   }
+  return { log, files, restart, stored }
 })
 
 /** Repeats each task in a fiber of its own. When one fails, the others are interrupted. */
@@ -140,129 +139,127 @@ const markUndone = (log: WriteAhead, room: RoomId, seed: number): string | null 
 }
 
 /** `_states` is deprecated and ignored, because every journal has state records. */
-export const make = Effect.fnUntraced(
-  function*(disk: Disk, { keep = usualKeep, sync = "100ms" }: Options, _states?: unknown) {
-    const { files, found, game, keepBlocked, log, restart } = yield* open(disk, keep)
-    const { quorum } = yield* ClusterConfig
-    const isStrict = sync === "ack" || sync === "actions" || quorum
-    const clock = yield* Effect.clock
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-    const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
-    const unrecorded = Effect.unsafeMakeLatch(false)
-    const tasks = yield* Mailbox.make<Task>(1)
-    const watchers: Array<Effect.Effect<unknown>> = []
-    /** Effects waiting for the write in flight, and for the next write. */
-    let [first, next]: [typeof watchers, typeof watchers] = [[], []]
-    let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
-    let hasApplied = false
-    let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
+export const make = Effect.fnUntraced(function*(
+  disk: Disk,
+  { keep = usualKeep, sync = "100ms" }: Options,
+  _states?: unknown
+) {
+  const { files, log, restart, stored } = yield* open(disk, keep)
+  const [{ quorum }, clock] = [yield* ClusterConfig, yield* Effect.clock]
+  const isStrict = sync === "ack" || sync === "actions" || quorum
+  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
+  const unrecorded = Effect.unsafeMakeLatch(false)
+  const tasks = yield* Mailbox.make<Task>(1)
+  const watchers: Array<Effect.Effect<unknown>> = []
+  /** Effects waiting for the write in flight, and for the next write. */
+  let [first, next]: [typeof watchers, typeof watchers] = [[], []]
+  let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [stored.found.isWhole, false, false, nowMs() + checkpointEveryMs]
+  let hasApplied = false
+  let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
 
-    const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
-    const notifyKept = () =>
-      inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
-    const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
-      if (Cause.isInterruptedOnly(cause)) return
-      yield* Effect.ignore(disk.remove(wholeName))
-      ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause, quorum), false, false, null]
-      if (quorum) next.unshift(...first.splice(0))
-      else first.push(...next.splice(0))
-      yield* Effect.logWarning(stopped.detail)
-      yield* notifyKept()
-    }))
+  const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
+  const notifyKept = () =>
+    inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
+  const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
+    if (Cause.isInterruptedOnly(cause)) return
+    yield* Effect.ignore(disk.remove(wholeName))
+    ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause, quorum), false, false, null]
+    if (quorum) next.unshift(...first.splice(0))
+    else first.push(...next.splice(0))
+    yield* Effect.logWarning(stopped.detail)
+    yield* notifyKept()
+  }))
 
-    const write = Effect.fnUntraced(function*() {
-      work.unsafeClose()
-      if (!log.hasWaiting && nowMs() < log.recordDueAtMs) return
-      ;[first, next, writingSinceMs] = [next, first, nowMs()]
-      const [hasEvent, isSyncDue] = [hasApplied, isStrict && log.isSyncDue]
-      // An undone history is archived at once, since only the archive records that it was undone.
-      const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || hasUndone)
-      const written = files.write(isLast ? log.take() : log.take(writingSinceMs))
-      const checkpoint = isLast ? files.checkpoint(log) : null
-      hasUndone &&= !isLast
-      unrecorded.unsafeOpen()
-      yield* written
-      if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
-      else unsynced.unsafeOpen()
-      // A node that applies events has caught up with a host, or is the host.
-      if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
-      const atMs = nowMs()
-      ;[isWhole, wasSlow, writingSinceMs] = [isWhole || hasEvent, atMs - writingSinceMs > patienceMs, null]
-      log.kept()
-      yield* notifyKept()
-      if (checkpoint === null) return
-      ;[checkpointAtMs, writingSinceMs] = [Infinity, atMs]
-      const rest = yield* checkpoint
-      writingSinceMs = null
-      tasks.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
-      yield* notifyKept()
-    })
+  const write = Effect.fnUntraced(function*() {
+    work.unsafeClose()
+    if (!log.hasWaiting && nowMs() < log.recordDueAtMs) return
+    ;[first, next, writingSinceMs] = [next, first, nowMs()]
+    const [hasEvent, isSyncDue] = [hasApplied, isStrict && log.isSyncDue]
+    // An undone history is archived at once, since only the archive records that it was undone.
+    const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || hasUndone)
+    const written = files.write(isLast ? log.take() : log.take(writingSinceMs))
+    const checkpoint = isLast ? files.checkpoint(log) : null
+    hasUndone &&= !isLast
+    unrecorded.unsafeOpen()
+    yield* written
+    if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
+    else unsynced.unsafeOpen()
+    // A node that applies events has caught up with a host, or is the host.
+    if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
+    const atMs = nowMs()
+    ;[isWhole, wasSlow, writingSinceMs] = [isWhole || hasEvent, atMs - writingSinceMs > patienceMs, null]
+    log.kept()
+    yield* notifyKept()
+    if (checkpoint === null) return
+    ;[checkpointAtMs, writingSinceMs] = [Infinity, atMs]
+    const rest = yield* checkpoint
+    writingSinceMs = null
+    tasks.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
+    yield* notifyKept()
+  })
 
-    const syncThenPause = Effect.suspend(() => {
-      const untilMs = nowMs() + syncEveryMs
-      unsynced.unsafeClose()
-      return Effect.flatMap(files.sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
-    })
+  const syncThenPause = Effect.suspend(() => {
+    const untilMs = nowMs() + syncEveryMs
+    unsynced.unsafeClose()
+    return Effect.flatMap(files.sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
+  })
 
-    const running = untilOneFails([
-      Effect.flatMap(work.await, write),
-      unrecorded.whenOpen(recordWhenDue(log, nowMs, unrecorded, work)),
-      Effect.flatten(Effect.orDie(tasks.take)),
-      ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause)] : []
-    ])
+  const running = untilOneFails([
+    Effect.flatMap(work.await, write),
+    unrecorded.whenOpen(recordWhenDue(log, nowMs, unrecorded, work)),
+    Effect.flatten(Effect.orDie(tasks.take)),
+    ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause)] : []
+  ])
 
-    const resume = Effect.gen(function*() {
-      yield* tasks.clear
-      yield* Effect.sleep(retryEveryMs)
-      yield* Effect.retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
-      ;[stopped, checkpointAtMs] = [null, nowMs() + checkpointEveryMs]
-      if (!log.hasWaiting) first.push(...next.splice(0))
+  const resume = Effect.gen(function*() {
+    yield* tasks.clear
+    yield* Effect.sleep(retryEveryMs)
+    yield* Effect.retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
+    ;[stopped, checkpointAtMs] = [null, nowMs() + checkpointEveryMs]
+    if (!log.hasWaiting) first.push(...next.splice(0))
+    work.unsafeOpen()
+    yield* notifyKept()
+    yield* Effect.logWarning(`The journal in ${disk.place} has resumed.`)
+  })
+
+  yield* orStop(restart)
+  yield* Effect.addFinalizer(() => {
+    log.take()
+    const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
+    return lastWrite(last, disk.place)
+  })
+  yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
+
+  return {
+    ...stored,
+    append: (state, event) => {
+      hasApplied ||= event !== null
+      log.append(state, event)
       work.unsafeOpen()
-      yield* notifyKept()
-      yield* Effect.logWarning(`The journal in ${disk.place} has resumed.`)
-    })
-
-    yield* orStop(restart)
-    yield* Effect.addFinalizer(() => {
-      log.take()
-      const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
-      return lastWrite(last, disk.place)
-    })
-    yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
-
-    return {
-      found,
-      keepBlocked,
-      append: (state, event) => {
-        hasApplied ||= event !== null
-        log.append(state, event)
-        work.unsafeOpen()
-      },
-      caughtUp: () => void (hasApplied = true),
-      conclude: (end) => {
-        log.conclude(end)
-        work.unsafeOpen()
-      },
-      release: (room) => log.release(room),
-      keepUndone: (room, seed) => {
-        hasUndone ||= log.newestOf(room) !== undefined
-        return markUndone(log, room, seed)
-      },
-      keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
-      onceKept: (effect) =>
-        Effect.suspend(() => {
-          if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect
-          const waiting = log.hasWaiting || stopped !== null ? next : first
-          if (waiting.push(effect) > deferredMax) waiting.shift()
-          return Effect.void
-        }),
-      watch: (effect) => void watchers.push(effect),
-      trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null),
-      recordings: Reading.recordings(disk),
-      read: (id) => Reading.read(disk, game, id)
-    } satisfies JournalService as JournalService
-  }
-)
+    },
+    caughtUp: () => void (hasApplied = true),
+    conclude: (end) => {
+      log.conclude(end)
+      work.unsafeOpen()
+    },
+    release: (room) => log.release(room),
+    keepUndone: (room, seed) => {
+      hasUndone ||= log.newestOf(room) !== undefined
+      return markUndone(log, room, seed)
+    },
+    keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
+    onceKept: (effect) =>
+      Effect.suspend(() => {
+        if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect
+        const waiting = log.hasWaiting || stopped !== null ? next : first
+        if (waiting.push(effect) > deferredMax) waiting.shift()
+        return Effect.void
+      }),
+    watch: (effect) => void watchers.push(effect),
+    trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null)
+  } satisfies JournalService as JournalService
+})
 
 /** Fails if the disk cannot be read or holds a journal in another format. Later failures only stop the journal. */
 export const layer = (disk: Disk, options: Options = {}) => Layer.scoped(Journal, make(disk, options))

@@ -148,7 +148,12 @@ export const reach = async <A>(
   const cancel = tab === null
     ? clock.after(
       endMs - clock.nowMs(),
-      () => room.end(room.error?.reason === "version" ? room.error : new ClientError("unreachable", late()))
+      () =>
+        room.end(
+          room.error?.reason === "version" && !room.client.cluster?.updating
+            ? room.error
+            : new ClientError("unreachable", late())
+        )
     )
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   const unwatch = room.updates.add(() => {

@@ -145,6 +145,7 @@ export const ofFault = ({ canRestart, kind }: NonNullable<ConnectionState["fault
 export const ofCluster = (
   {
     behind,
+    deploy,
     diagnoses: [diagnosis] = [],
     epoch,
     host,
@@ -159,7 +160,7 @@ export const ofCluster = (
       Cluster,
       "behind" | "diagnoses" | "host" | "isStorageFailing" | "missing" | "servers" | "updating" | "voters" | "waitsFor"
     >
-    & Partial<Pick<Cluster, "epoch">>,
+    & Partial<Pick<Cluster, "deploy" | "epoch">>,
   nameOf: (node: string) => string = (node) => node
 ): Halt | null => {
   if (servers === "unavailable") {
@@ -179,6 +180,9 @@ export const ofCluster = (
       words.halt.brokerBecause,
       words.halt.brokerTodo
     )
+  }
+  if (deploy?.inForce !== undefined && deploy.inForce > deploy.version) {
+    return halt(words.halt.updated, words.halt.supersededBecause, words.halt.supersededTodo)
   }
   if (updating !== undefined) {
     return halt(words.halt.missing(listed(updating.map(nameOf))), words.halt.updatingBecause, words.halt.updatingTodo)

@@ -369,6 +369,8 @@ export const english = {
     broker: "The message broker is unreachable",
     brokerBecause: "All nodes communicate through it, so the game is paused.",
     brokerTodo: "Nothing has been lost. The game resumes when the broker is back.",
+    supersededBecause: "The match continues with a newer version than this page's node has.",
+    supersededTodo: "Restart that node with the new version, or open another node's page.",
     updatingBecause: "The match may have gone on there with the previous version.",
     updated: "The game was updated",
     updatedBecause: "This page has an older version.",

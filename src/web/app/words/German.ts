@@ -375,6 +375,8 @@ export const german: Words = {
     broker: "Der Message-Broker ist nicht erreichbar",
     brokerBecause: "Alle Knoten kommunizieren über ihn, daher ist das Spiel pausiert.",
     brokerTodo: "Es ist nichts verloren gegangen. Das Spiel geht weiter, sobald der Broker wieder da ist.",
+    supersededBecause: "Die Partie läuft mit einer neueren Version weiter, als der Knoten dieser Seite hat.",
+    supersededTodo: "Starte diesen Knoten mit der neuen Version, oder öffne die Seite eines anderen.",
     updatingBecause: "Die Partie ist dort vielleicht mit der vorigen Version weitergegangen.",
     updated: "Das Spiel wurde aktualisiert",
     updatedBecause: "Diese Seite hat eine ältere Version.",

@@ -372,6 +372,8 @@ export const spanish: Words = {
     broker: "No hay conexión con el bróker de mensajes",
     brokerBecause: "Todos los nodos se comunican a través de él, así que la partida está en pausa.",
     brokerTodo: "No se ha perdido nada. La partida continuará cuando vuelva el bróker.",
+    supersededBecause: "La partida sigue con una versión más reciente que la del nodo de esta página.",
+    supersededTodo: "Reinicia ese nodo con la nueva versión o abre la página de otro.",
     updatingBecause: "Puede que la partida haya seguido allí con la versión anterior.",
     updated: "El juego se ha actualizado",
     updatedBecause: "Esta página tiene una versión anterior.",

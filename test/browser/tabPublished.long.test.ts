@@ -8,10 +8,10 @@ import { eventually, temporaryDirectory } from "../process/nodes.ts"
 import { join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { meetAt, namesIn, newProject, profiles, seen, seenCard } from "./party.ts"
-import { buildSite, card, entered, press, startGame } from "./tabs.ts"
+import { buildSite, entered, press, startGame } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("a published site (skipped without Chromium)", () => {
-  test("says who must reload after an update, with or without a new version", async () => {
+  test("reloads for edited rules, and says who must reload for a version without a migration", async () => {
     const [edit, site] = [await newProject(), temporaryDirectory()]
     const publish = async (old = "", edited = "") =>
       cpSync(await buildSite(edit(old, edited)), site, { recursive: true })
@@ -22,12 +22,7 @@ describe.skipIf(findChromium() === null)("a published site (skipped without Chro
     const seat = await join(ada, "Ada")
 
     await publish("x + dx,", "x + 2 * dx,")
-    const bo = await open(link)
-    await bo.getByText("You have the new version").waitFor()
-    await seenCard(bo, "updated")
-    await ada.getByText("Another player has the new version").waitFor()
-    await seen(ada, "outdated")
-    await press(ada, "Reload")
+    const [bo] = await Promise.all([open(link), ada.waitForEvent("domcontentloaded")])
     await until(ada, (shown, own) => shown.seat === own, seat)
     await entered(bo)
     await join(bo, "Bo")
@@ -35,7 +30,10 @@ describe.skipIf(findChromium() === null)("a published site (skipped without Chro
 
     await publish("version: 1", "version: 2")
     await bo.reload()
-    await card(bo, "updated")
+    await bo.getByText("You have the new version").waitFor()
+    await seenCard(bo, "updated")
+    await ada.getByText("Another player has the new version").waitFor()
+    await seen(ada, "outdated")
     await press(ada, "Reload")
     for (const page of [ada, bo]) await until(page, ({ view }) => view)
     await eventually("both to meet again", async () => String(await namesIn(bo)) === "Ada,Bo" || null)

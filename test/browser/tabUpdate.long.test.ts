@@ -51,6 +51,24 @@ const hideUpdate = async (page: Page, link: string): Promise<() => void> => {
   return show
 }
 
+/** Ada, Bo and Cleo begin a match. */
+const deal = async (site: string) => {
+  const open = await startBrowser()
+  const tabs: Array<Tab> = []
+  let link = await serveStatic(site)
+  for (const name of ["Ada", "Bo", "Cleo"]) {
+    const tab = await open(link)
+    await sitDown(tab.page, name)
+    if (tabs.push(tab) === 1) link = await startGame(tab.page)
+    await entered(tab.page)
+    await tab.page.locator(".roster li").nth(tabs.length - 1).waitFor()
+  }
+  const pages = tabs.map(({ page }) => page)
+  for (const page of pages) await press(page, "Ready")
+  for (const page of pages) await handOf(page)
+  return { link, pages, tabs }
+}
+
 describe.skipIf(findChromium() === null)("an update of a site (skipped without Chromium)", () => {
   test("tells the player if the migration fails", async () => {
     const project = copyTemplate("cards")
@@ -74,20 +92,8 @@ describe.skipIf(findChromium() === null)("an update of a site (skipped without C
     upgrade(project)
     const next = await build(project)
 
-    const open = await startBrowser()
-    const tabs: Array<Tab> = []
-    let link = await serveStatic(site)
-    for (const name of ["Ada", "Bo", "Cleo"]) {
-      const tab = await open(link)
-      await sitDown(tab.page, name)
-      if (tabs.push(tab) === 1) link = await startGame(tab.page)
-      await entered(tab.page)
-      await tab.page.locator(".roster li").nth(tabs.length - 1).waitFor()
-    }
-    const pages = tabs.map(({ page }) => page)
+    const { link, pages, tabs } = await deal(site)
     const [ada, bo, cleo] = pages as [Page, Page, Page]
-    for (const page of pages) await press(page, "Ready")
-    for (const page of pages) await handOf(page)
     const seats = await Promise.all(pages.map(seatOf))
     assert.equal(await draw(pages), ada)
     const hands = [await handOf(ada)]
@@ -122,4 +128,34 @@ describe.skipIf(findChromium() === null)("an update of a site (skipped without C
     assert.equal(await draw(pages), ada)
     assert.deepEqual(tabs.flatMap(({ errors }) => errors), [])
   })
+
+  test("keeps the hands in whichever order the tabs reload", async () => {
+    const project = copyTemplate("cards")
+    edit(join(project, "cards.ts"), /turnSeconds: \d+/, "turnSeconds: 600")
+    edit(join(project, "game.ts"), "version: 1,", "version: 1, migrations: {},")
+    const site = await build(project)
+    const { link, pages, tabs } = await deal(site)
+    const shown = () => Promise.all(pages.map(async (page) => [await handOf(page), await seatOf(page)]))
+    // In the last update, two tabs reload by themselves.
+    const orders = [[2, 1, 0], [1, 0, 2], [0, 2, 1], [2, 0, 1], [1, 2, 0], [1]]
+    for (const [at, order] of orders.entries()) {
+      const migration = `${at + 1}: (state) => chat(state, "Dealer", "Version ${at + 2}"),`
+      edit(join(project, "game.ts"), /version: \d+, migrations: \{/, `version: ${at + 2}, migrations: { ${migration}`)
+      const next = await build(project)
+      await draw(pages)
+      const before = await shown()
+      for (const index of order) await hideUpdate(pages[index]!, link)
+      cpSync(next, site, { recursive: true })
+      for (const index of order) {
+        const page = pages[index]!
+        await page.reload()
+        await page.unrouteAll({ behavior: "ignoreErrors" })
+        if (index !== order.at(-1)) await page.getByText("You have the new version").waitFor()
+      }
+      for (const page of pages) await page.getByText(`Dealer Version ${at + 2}`).waitFor()
+      assert.deepEqual(await shown(), before, `order ${order}`)
+      for (const page of pages) assert.equal(await page.locator("#rollback").count(), 0)
+    }
+    assert.deepEqual(tabs.flatMap(({ errors }) => errors), [])
+  }, 900_000)
 })

@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { Lan } from "../process/nodes.ts"
+import { eventually, Lan } from "../process/nodes.ts"
 import { browsing, comes, join as joinAs, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { newProject } from "./party.ts"
@@ -55,6 +55,26 @@ describe.skipIf(findChromium() === null)("an update of the server (needs Chromiu
       await page.reload()
       await page.getByText("the new version did not load").waitFor()
     }
+  })
+
+  test("the built-in page moves to a server that has the rules in force", async () => {
+    const [edit, lan] = [await newProject(), new Lan()]
+    const [old, other] = ["old", "other"].map((name) => server(lan, name, "--game", edit()))
+    await old!()
+    const stale = readFileSync(edit(), "utf8")
+    edit(...updated)
+    const canary = await other!()
+    await eventually("the canary to follow", async () => (await canary.status()).rules?.inForce ?? null)
+    const { page } = await browser.open(canary.page, desktop)
+    await page.waitForURL(({ origin }) => origin !== canary.url)
+    const seat = await joinAs(page, "Ada")
+    await Promise.all([old!(), page.waitForEvent("domcontentloaded")])
+    await until(page, (shown, own) => shown.seat === own, seat)
+
+    writeFileSync(edit(), stale)
+    const leftover = await old!()
+    const { page: late } = await browser.open(leftover.page, desktop)
+    await late.waitForURL(({ origin }) => origin === canary.url)
   })
 
   test("the built-in page returns to its seat", async () => {

@@ -23,14 +23,9 @@ const reloaded = async (servers: Servers) => {
   return { moves: room.view.moves, rollbacks }
 }
 
-it.each(
-  [
-    ["stop", { moves: [1, 2], rollbacks: [] }],
-    ["kill", { moves: [1], rollbacks: ["failover"] }]
-  ] as const
-)(
-  "after a %s of the last old server, the updated page reports only what was lost",
-  (end, expected) =>
+it.each(["stop", "kill"] as const)(
+  "after a %s of the last old server, the updated page has every move",
+  (end) =>
     story({}, async (servers, world) => {
       await servers.start(1, 2)
       const ann = await servers.join("ann", { through: 2 })
@@ -41,23 +36,21 @@ it.each(
       await servers[end](2)
       await servers.start(2)
       assert.isTrue(await world.until(() => ann.connection.status === "outdated", 30_000))
-      assert.deepEqual(await reloaded(servers), expected as object)
-      assert.isEmpty((await reloaded(servers)).rollbacks)
+      assert.deepEqual(await reloaded(servers), { moves: [1, 2], rollbacks: [] })
     })
 )
 
-it("connect names the server that an update waits for, and with onUpdating outlasts a failed migration", () =>
+it("connect names the server that an update waits for, and with onUpdating waits for it", () =>
   story({}, async (servers, world) => {
     await servers.start(1, 2)
     await servers.visit("ann", "main", { move: 1 })
-    await update(servers, faulty, 1)
+    await update(servers, corrected, 1)
     const error = await servers.join("ann", { through: 1 }).catch((thrown) => thrown)
     assert.match(error.message, /being updated, and waits for server-2\.$/)
     let told = 0
     const joining = servers.join("ann", { through: 1, onUpdating: () => told++ })
-    await update(servers, faulty, 2)
-    await world.sleep(150_000)
-    for (const rank of [1, 2]) await update(servers, corrected, rank)
+    await world.sleep(20_000)
+    await update(servers, corrected, 2)
     const { seat, view } = await joining
     assert.deepEqual([told, seat, view.moves], [1, 1, [1]])
   }))
@@ -91,18 +84,13 @@ describe.each(["bully", "quorum", "raft"] as const)("an undo with %s", (mode) =>
 })
 
 it.each(["quorum", "raft"] as const)(
-  "with %s, an update waits for the log of a last server that has crashed",
+  "with %s, an update continues from the log of a last server that has crashed",
   (mode) =>
-    story({ mode }, async (servers, world) => {
+    story({ mode }, async (servers) => {
       await halfway(servers, corrected)
       servers.kill(2)
       servers.game = corrected
       await servers.start(2)
-      await update(servers, corrected, 2)
-      await world.sleep(70_000)
-      assert.isUndefined(servers.host)
-      assert.match(servers.logs.join("\n"), /Waiting for server-2 to restart with the old version/)
-      for (const game of [post, corrected]) await update(servers, game, 2)
       assert.deepEqual((await servers.visit("ann", "main")).moves, [1, 2])
     })
 )
@@ -151,10 +139,13 @@ describe.each(["bully", "quorum", "raft"] as const)(
             failingIf((all) => all.length >= length)
           ])
 
+          let updated = 0
           await servers.start(...ranks)
           await world.sleep(3_000)
           for (const step of steps()) {
-            await play(step[0]!)
+            // A majority with the new version ends the old one's play.
+            if (mode === "bully" || 2 * updated <= ranks.length) await play(step[0]!)
+            updated += step.length
             await update(servers, bad, ...step)
           }
           await world.sleep(chance.pick([0, 15_000]))

@@ -69,6 +69,7 @@ class Port {
 export class Tab {
   isOpen = true
   isFrozen = false
+  isPublished = (): boolean | null => null
   private isOnline = true
   /** The name of the slot that this tab has locked. */
   slot: string | null = null
@@ -98,7 +99,7 @@ export class Tab {
       replaceUrl: (next) => void (this.url = next),
       isEmbedded: false,
       site: "/",
-      isPublished: async () => null,
+      isPublished: async () => this.isPublished(),
       browser: name,
       languages: ["en"],
       state: () => this.state,

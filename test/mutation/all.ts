@@ -10,6 +10,7 @@ import { mutants as records } from "../layers/journal/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
+import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as servers } from "../matrix/serverMutants.ts"
@@ -43,6 +44,7 @@ const suites = {
   durability,
   records,
   clocks,
+  pages,
   absences,
   sleep,
   ledger,

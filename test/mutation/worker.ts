@@ -10,6 +10,7 @@ import { play as records } from "../layers/journal/recordRules.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as absences } from "../matrix/absences.ts"
 import { play as clocks } from "../matrix/clocks.ts"
+import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
 import { play as servers } from "../matrix/servers/histories.ts"
 import { play as ledger } from "../matrix/stories.ts"
@@ -53,6 +54,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   durability,
   records,
   clocks,
+  pages,
   absences,
   sleep,
   ledger,

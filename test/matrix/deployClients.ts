@@ -1,0 +1,113 @@
+/** What pages see while their servers have different rules. */
+import { strict as assert } from "node:assert"
+import type { Room } from "../../src/client/index.ts"
+import { withSource } from "../../src/core/faults/Revision.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import type { World } from "../evenings/World.ts"
+import type { Play } from "../mutation/Mutant.ts"
+import type { Running } from "./harness/Running.ts"
+import { type Rules, rulesFor, type State } from "./ledger/game.ts"
+import { modes, type Way } from "./modes.ts"
+import { story } from "./ways.ts"
+
+const hooks = { onEffect: () => {} }
+
+export const gameOf = (way: Way, fingerprint: string, rules?: Rules) =>
+  withSource(rulesFor(modes[way], rules), () => ({ digest: fingerprint, fingerprint }))
+
+export const movesIn = (room: Room) => (room.view as State).moves
+
+const untilOutdated = async (world: World, room: Room, withinMs: number) => {
+  await world.until(() => room.connection.status === "outdated", withinMs)
+  assert.equal(room.connection.status, "outdated", "the page is not told to reload")
+}
+
+interface Stage {
+  readonly way: Way
+  readonly running: Running
+  readonly world: World
+  /** Versions 1 and 2. The story begins with the first. */
+  readonly one: AnyGame
+  readonly two: AnyGame
+}
+
+const stories = {
+  "a canary passes old pages on, and lets new ones wait for the update": async ({ one, running, two, world }) => {
+    const ada = await running.join("Ada", { through: "C" })
+    await running.stop("C")
+    running.release = { game: two, hooks }
+    await running.start("C")
+    const early = await running.join("Bo", { game: one, through: "C" })
+    await world.sleep(3_000)
+    const late = await running.join("Cy", { game: one, through: "C", quickMatch: true, room: undefined })
+    for (const room of [ada, early, late]) await room.send({ move: "old" })
+    let calls = 0
+    const joining = running.join("Di", { through: "C", timeoutMs: 2_000, onUpdating: () => calls++ })
+    await world.sleep(3_000)
+    await running.redeploy({}, ["A", "B"])
+    assert.deepEqual([movesIn(await joining), calls], [["old", "old"], 1])
+    for (const room of [ada, early, late]) await untilOutdated(world, room, 3_000)
+  },
+
+  "edited rules need no reload, and every move is applied once": async ({ running, way, world }) => {
+    const [ada, moves] = [await running.join("Ada", { through: "C" }), [] as Array<string>]
+    const sent: Array<Promise<void>> = []
+    for (const node of ["A", "B", "C"]) {
+      const restarting = running.redeploy({ game: gameOf(way, "edited") }, [node])
+      for (let count = 0; count < 30; count++, await world.sleep(100)) {
+        moves.push(`${node}${count}`)
+        sent.push(ada.send({ move: moves.at(-1) }))
+      }
+      await Promise.all([restarting, ...sent])
+    }
+    assert.deepEqual([movesIn(ada), ada.connection.status], [moves, "connected"])
+  },
+
+  "the last old server tells its players to reload": async ({ running, two, world }) => {
+    const ada = await running.join("Ada", { through: "C" })
+    await running.redeploy({ game: two }, ["A", "B"])
+    await untilOutdated(world, ada, 3_000)
+    assert.equal((await running.join("Ada")).seat, ada.seat)
+  },
+
+  "a room that cannot be migrated refuses its players, and still exists": async ({ running, way }) => {
+    await (await running.join("Ada")).send({ move: "old" })
+    const migrations = { 1: (old: State) => old.moves.length > 0 ? { secret: 1 } : old }
+    await running.update(gameOf(way, "faulty", { version: 2, migrations }))
+    for (const options of [{}, { spectate: true }, { create: false }]) {
+      const error = await running.join("Ada", options).catch((thrown) => thrown)
+      assert.equal(error.reason, "migration")
+      assert.doesNotMatch(error.message, /secret/)
+    }
+  },
+
+  "a page of an undone version reloads, and learns of the rollback": async ({ running, two, way, world }) => {
+    const { nodes, release } = running
+    await (await running.join("Ada")).send({ move: "old" })
+    await running.update(two)
+    const ada = await running.join("Ada")
+    await ada.send({ move: "new" })
+    running.release = { ...release, ...way === "runners" && { undoVersion: 2 } }
+    await running.restart(...nodes)
+    await untilOutdated(world, ada, 15_000)
+    const [back, rollbacks] = [await running.join("Ada"), [] as Array<unknown>]
+    back.onRollback((rollback) => rollbacks.push(rollback))
+    await world.sleep(1_000)
+    assert.deepEqual([movesIn(back), back.seat, rollbacks.length], [["old"], ada.seat, 1])
+    await running.restart(...nodes)
+    await running.settle()
+    assert.ok(await running.join("Bo", { game: two }).catch(({ isOutdated }) => isOutdated))
+  }
+} satisfies Record<string, (stage: Stage) => Promise<void>>
+
+export interface Scenario {
+  readonly way: Way
+  readonly title: keyof typeof stories
+}
+
+export const tell = ({ title, way }: Scenario): Promise<void> => {
+  const [one, two] = [gameOf(way, "one"), gameOf(way, "two", { version: 2 })]
+  return story(way, one, hooks, (running, world) => stories[title]({ way, running, world, one, two }))
+}
+
+export const play: Play<Scenario> = (scenario) => tell(scenario).then(() => null, ({ message }: Error) => message)

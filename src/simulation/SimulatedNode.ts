@@ -39,6 +39,8 @@ export interface NodeObserver extends ProcessObserver {
 interface MainRoom {
   readonly state: () => RoomState | null
   readonly shown: () => RoomState | null
+  /** In a game that ticks, the states between the two. */
+  readonly unshown?: () => ReadonlyArray<RoomState>
 }
 
 type Layers = Parameters<typeof VirtualNode.layerOf>[1]
@@ -115,7 +117,8 @@ export class SimulatedNode extends SimulatedProcess {
         this.hadForgotten = forgot()
         this.room = {
           state: () => store.get(mainRoom)?.state ?? null,
-          shown: () => store.get(mainRoom)?.shown ?? null
+          shown: () => store.get(mainRoom)?.shown ?? null,
+          unshown: () => (store.get(mainRoom) as { unshown?: ReadonlyArray<RoomState> } | undefined)?.unshown ?? []
         }
         this.options.observer.restored(this, Context.get(context, Journal))
         return context

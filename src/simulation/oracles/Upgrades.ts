@@ -82,7 +82,8 @@ export class UpgradeOracle {
         if (state.predecessor != null && state.predecessor.why !== "undone") this.ended.add(state.predecessor.seed)
         if (state.rules?.version === this.options.old.version) this.heldOld(node, state)
         else this.heldNew(node, state)
-        if (state.migrated?.seq === state.seq - 1) this.converted(node, state)
+        const entry = [state, ...node.room!.unshown?.() ?? []].find(({ migrated, seq }) => migrated?.seq === seq - 1)
+        if (entry !== undefined) this.converted(node, entry)
         this.looked.set(node, state)
       }
       if (shown === null) continue

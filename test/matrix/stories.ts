@@ -73,7 +73,6 @@ const table = {
   },
 
   "a new version is deployed to one node after another": {
-    needs: hasStorage,
     tell: async ({ ledger, mode, running }) => {
       await ledger.during(() => running.redeploy({ game: rulesFor(mode, { version: 2 }) }))
       await running.settle()

@@ -3,10 +3,12 @@ import { Effect, Layer } from "effect"
 import * as GameClientReplay from "../../../src/layers/clients/GameClientReplay.ts"
 import { forPlayers } from "../../../src/layers/engine/EngineCommitted.ts"
 import * as Shutdown from "../../../src/layers/engine/Shutdown.ts"
+import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
+import type { Status } from "../../../src/protocol/Status.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import { SimulatedDisk } from "../../../src/simulation/SimulatedDisk.ts"
 import type { Thread } from "../../evenings/World.ts"
@@ -52,7 +54,10 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     const network = mode.transport === "broker"
       ? throughBroker(lan, node, thread, `10.0.0.${rank + 1}`)
       : listing(lan, node, disk.peerId, peers)
-    const common = { game, identity: disk.identity(node), groups: disk.groups() }
+    const identity = mode.storage === "none"
+      ? NodeIdentityFixed.layer({ peerId: disk.peerId, name: node })
+      : disk.identity(node)
+    const common = { game, identity, groups: disk.groups() }
     const engine: Layer.Layer<VirtualNode.Services> = game.ordering === "committed"
       ? VirtualNode.committedLayerOf(network, {
         ...common,
@@ -100,9 +105,12 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     isSettled: async () => {
       const all = await processes.statuses()
       const leader = all.find(({ role }) => role === "host")
+      // On a LAN, a deploy may continue once the node with other rules holds the rooms.
+      const onlyHolds = ({ rooms }: Status): boolean =>
+        mode.storage === "none" && leader?.waitsFor === null && rooms.length === leader.rooms.length
       return leader !== undefined &&
-        all.every(({ epoch, host, peerId, waitsFor }) =>
-          host === leader.peerId && epoch === leader.epoch && waitsFor === null
+        all.every(({ epoch, host, peerId, waitsFor }, at) =>
+          host === leader.peerId && epoch === leader.epoch && (waitsFor === null || onlyHolds(all[at]!))
           && (leader.election.group === null || leader.election.voters.includes(peerId))
         )
     }

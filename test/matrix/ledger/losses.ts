@@ -13,6 +13,8 @@ const promptMs = 20
 const redialMs = 10_000
 /** A restarted node waits this long for its previous peers. */
 const peerWaitMs = 2_000
+/** Without a disk it knows of none, and only listens for a host. */
+const listenMs = 300
 
 /** The cluster just after an entry. */
 interface Moment {
@@ -55,7 +57,7 @@ const hasLostHolders = ({ storage }: Mode, moments: ReadonlyArray<Moment>): bool
     } else if ("node" in entry && (entry.type === "wipe" || storage === "none")) {
       holders.delete(entry.node)
     }
-    if (holders.size === 0 || entry.atMs - apartSinceMs >= peerWaitMs) return true
+    if (holders.size === 0 || entry.atMs - apartSinceMs >= (storage === "none" ? listenMs : peerWaitMs)) return true
     const lacking = up.filter((node) => !holders.has(node)).length
     apartSinceMs = lacking > 0 && (lacking === up.length || isSplit) ? Math.min(apartSinceMs, entry.atMs) : Infinity
   }

@@ -176,7 +176,7 @@ test(
     yield* Effect.zipRight(guest.start(v1), advance(4_000))
     const newest = yield* rollOut([guest, first], faulty)
     yield* advance(130_000)
-    yield* rollOut([first], v2, 3_000)
+    yield* rollOut([first, guest], v2, 3_000)
     yield* continues([first, guest], newest)
   }
 )

@@ -2,6 +2,7 @@
 import { Effect, Option } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
+import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
 import { Deploy } from "../../core/updates/Deploy.ts"
 import * as Rollout from "../../core/updates/Rollout.ts"
 import { isSame, mayRun, rulesOf, withRules } from "../../core/updates/RulesId.ts"
@@ -32,9 +33,20 @@ export const received = ({ deploy }: Deploying, from: PeerId, state: RoomState):
 /** The reasons that show that a process has ended. */
 const stops: ReadonlySet<DownReason> = new Set(["left", "closed", "reset"])
 
-const companyOf = (rooms: ReadonlyArray<RoomState>, members: ReadonlyArray<PeerId>): Map<PeerId, string> =>
+/** The room's host, and its predecessor if that was replaced within these ticks, and may have played on behind a cut. */
+const recentHosts = ({ clock, lineage }: RoomState, ticks: number): ReadonlyArray<PeerId> =>
+  lineage.slice(lineage.at(-1)!.clock >= clock - ticks ? -2 : -1).map(({ reign }) => reign.host)
+
+const companyOf = (
+  rooms: ReadonlyArray<RoomState>,
+  members: ReadonlyArray<PeerId>,
+  tickRate: number
+): Map<PeerId, string> =>
   new Map([
-    ...[...members, ...rooms.map(({ reign }) => reign.host)].map((id) => [id, id.slice(0, 8)] as const),
+    ...[
+      ...members,
+      ...rooms.filter(hasPlayers).flatMap((state) => recentHosts(state, tickRate * patienceMs.server / 1_000))
+    ].map((id) => [id, id.slice(0, 8)] as const),
     ...rooms.flatMap(({ seats }) => seats).filter(({ awaySince }) => awaySince === null)
       .map(({ node, profile }) => [node, profile.name] as const)
   ])
@@ -43,7 +55,9 @@ const watching = Effect.fnUntraced(function*(rules: RulesId, nowMs: () => number
   const [{ acceptedBefore, incarnation, name, peerId }, { found }] = [yield* NodeIdentity, yield* Journal]
   const isTab = (yield* TabPresence)() !== null
   // A returning tab has already waited for its peers (see `core/tab/LastSeenPeers`).
-  const company = isTab ? new Map<PeerId, string>() : companyOf(found.rooms, acceptedBefore?.members ?? [])
+  const company = isTab
+    ? new Map<PeerId, string>()
+    : companyOf(found.rooms, acceptedBefore?.members ?? [], (yield* CurrentGame).tickRate)
   company.delete(peerId)
   const deploy = new Deploy(
     { peerId, name, rules, undoes: yield* undoneVersion, isStored: incarnation > 0 },

@@ -37,8 +37,8 @@ export class Hosting {
   readonly late = new Map<PeerId, Set<RoomId>>()
   /** The copies that the sync could not fetch, as "peer room". */
   readonly skipped = new Set<string>()
-  /** Whether the log has said what blocks the sync. */
-  hasReportedBlock = false
+  /** The last warning about what blocks the sync. */
+  reportedBlock: string | null = null
   /** Whether every room has got this reign's first event. */
   hasBegun = false
   private readonly known = new Set<PeerId>()

@@ -24,12 +24,13 @@ const ofLogs = (block: Sync.Blocked | null): string | null =>
     + `To continue anyway, stop ${block.toStop} of the other nodes, run "hostless recover" here, `
     + "and start them again."
 
-/** Warns once per reign if lost logs or the rooms' rules have blocked the sync for a while. */
+/** Warns once if lost logs or the rooms' rules have blocked the sync for a while. */
 export const reportBlock = (context: HostContext, mine: Hosting): Effect.Effect<void> => {
-  if (mine.hasReportedBlock || mine.hasBegun || context.nowMs() - mine.sinceMs < Sync.patienceMs) return Effect.void
+  if (mine.hasBegun || context.nowMs() - mine.sinceMs < Sync.patienceMs) return Effect.void
   const warning = ofLogs(Sync.blocked(mine.sync)) ?? (mine.sync.isWaiting ? ofRules(context) : null)
-  mine.hasReportedBlock = warning !== null
-  return warning === null ? Effect.void : Effect.logWarning(warning)
+  return warning === null || warning === mine.reportedBlock
+    ? Effect.void
+    : Effect.logWarning(mine.reportedBlock = warning)
 }
 
 /** Warns if a host changes the rules without a node that it has waited for. */

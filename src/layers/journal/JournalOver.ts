@@ -148,8 +148,7 @@ export const make = Effect.fnUntraced(function*(
   const [{ quorum }, clock] = [yield* ClusterConfig, yield* Effect.clock]
   const isStrict = sync === "ack" || sync === "actions" || quorum
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
-  const unrecorded = Effect.unsafeMakeLatch(false)
+  const [work, unsynced, unrecorded] = Array.from({ length: 3 }, () => Effect.unsafeMakeLatch(false))
   const tasks = yield* Mailbox.make<Task>(1)
   const watchers: Array<Effect.Effect<unknown>> = []
   /** Effects waiting for the write in flight, and for the next write. */

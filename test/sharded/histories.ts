@@ -207,6 +207,25 @@ export const histories = {
     }
   ),
 
+  "a match that an earlier release has hidden behind an empty room returns with a migration": story(
+    function*({ database: { store }, pool }) {
+      const old = yield* pool(v1)
+      yield* old.run(adds(1, 1))
+      yield* old.end
+      const hidden = [...store.journals]
+      store.journals.clear()
+      const forgotten = { ...v2, version: 1, migrations: {} }
+      for (const restored of [hidden, []]) {
+        const own = yield* pool(forgotten)
+        yield* own.run(Effect.flatMap(RoomPlacement, (placement) => placement.open(north, null)))
+        yield* Effect.delay(own.end, 500)
+        for (const [key, rows] of restored) store.journals.set(key, rows)
+        makeLegacy(store)
+      }
+      yield* (yield* pool(v2)).run(adds(2, 3))
+    }
+  ),
+
   "an earlier release's events wait for their rules, and its migration can be undone": story(
     function*({ database: { store }, pool }) {
       const old = yield* pool(v1)

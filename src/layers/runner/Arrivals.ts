@@ -45,6 +45,11 @@ const unsealed = ({ sealed: _, ...state }: RoomState): RoomState => {
   return { ...state, seq, unsealedAt: seq }
 }
 
+/** An earlier release may have opened `own` beside a room that did not fit. That one waits, rather than close the name. */
+const wouldDisplace = (context: RunnerContext, one: Namesake, own: Namesake | undefined): boolean =>
+  own !== undefined && !isClaim(own) && own.last.epoch > one.last.epoch
+  && (one.problem !== null || RulesChange.decide(context, one.state!, () => true)?._tag === "stranded")
+
 /** Logs each room's problem once, and remembers it for a moment. */
 const failuresOf = ({ measure, nowMs }: RunnerContext) => {
   const all = new Map<RoomId, { readonly error: PlacementError; readonly reason: string; readonly atMs: number }>()
@@ -131,9 +136,10 @@ export const make = Effect.fnUntraced(
     const step = Effect.fnUntraced(function*(shard: OwnedShard, room: RoomId, all: ReadonlyArray<Namesake>): Step {
       const [live, own] = [ranked(all, group), all.find((one) => one.group === group)]
       if (live.length === 0) return { _tag: "free", end: latestOf(all.filter(({ isMoved }) => !isMoved)), own }
-      const best = isAhead(live[0]!) ? live.find((one) => one === own) : live[0]
+      const [first, here] = [live[0]!, live.find((one) => one === own)]
+      const best = isAhead(first) || wouldDisplace(context, first, here) ? here : first
       if (best === undefined) return yield* outdated
-      if (best !== live[0] && isClaim(best)) {
+      if (best !== first && isClaim(best)) {
         yield* transfers.put(shard, best, { ...best.state!, seq: best.last.seq + 1 as Seq, ended: true })
         return yield* outdated
       }

@@ -21,7 +21,7 @@ export interface JournalService {
    */
   readonly found: Held & {
     readonly isWhole: boolean
-    /** The highest related version that has run on this storage, if that is above the running one. @internal */
+    /** The highest related version that has run on this storage, while its rooms still have to be undone. @internal */
     readonly highestVersion?: number
     /** @deprecated Never set, because the host migrates the rooms. */
     readonly before?: ReadonlyArray<RoomState>

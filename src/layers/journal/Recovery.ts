@@ -103,11 +103,15 @@ export const recover = Effect.fnUntraced(
     }
 
     const undone = back.hasReturned ? unused.filter(Legacy.wasMigrated) : []
-    const highestVersion = Math.max(game.version, ...[...current, ...aside, ...undone].map(highestIn))
-    const earlier = yield* BlockedFiles.read(disk, all, ownTag, rules.oldest, highestVersion)
+    const highest = Math.max(game.version, ...[...current, ...aside, ...undone].map(highestIn))
+    const earlier = yield* BlockedFiles.read(disk, all, ownTag, rules.oldest, highest)
     const unloadable = [...removed, ...back.unloadable]
     const blocked = yield* Loading.settle(disk, game, log, { earlier, unloadable, ownTag, hasQuorum })
     yield* Legacy.addUndoPoints(disk, log, ownTag)
+    // A withdrawn canary, or an undo that is complete, must not count as a request to undo a later deploy.
+    const isUndoing = undone.length + blocked.entries.length > 0 ||
+      log.held.rooms.some((state) => (state.rules?.version ?? 0) > game.version)
+    const highestVersion = isUndoing ? highest : game.version
 
     const writes = [...copies.writes, ...blocked.writes]
     if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })

@@ -55,6 +55,12 @@ describe("a log of related rules", () => {
     assert.deepEqual([v1, v2, v3].map((game) => run(disk, game).highestVersion), [3, 3, undefined])
   })
 
+  it("forgets a higher version that has changed no room", () => {
+    const disk = crashed()
+    run(disk, v2)
+    assert.isUndefined(run(disk, v1).highestVersion)
+  })
+
   it("is continued by a version that is related only to its rooms", () => {
     const disk = crashed()
     run(disk, v2, playing([]))

@@ -38,11 +38,11 @@ export const scenarios = {
   "a verdict never covers a request that its node has not seen": () => {
     const nodes = [nodeOf(1, repeats), nodeOf(2, repeats), nodeOf(3)] as const
     const log = logOf(nodes)
-    const late = nodes[1].say("x")
+    const late = nodes[1].say("z")
     log.commit(nodes[0].say("x"))
     log.commit(late, nodes[2].say("y"))
     log.settle()
-    agree(nodes, "x y")
+    agree(nodes, "x z y")
   },
 
   "a move that fails only on an outdated state is neither refused nor reported": () => {

@@ -14,6 +14,9 @@ export class ActionWrites {
   private readonly work = Effect.unsafeMakeLatch(false)
   private includesAll = false
 
+  /** `isNeeded` says whether the actions of a shard wait for the journal now. */
+  constructor(readonly isNeeded: (shard: HostedRoom["shard"]) => boolean) {}
+
   /** Takes the place of the periodic write, because only one write may run at a time. */
   readonly includeAll: Effect.Effect<void> = Effect.sync(() => {
     this.includesAll = true

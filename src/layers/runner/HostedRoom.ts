@@ -31,8 +31,11 @@ export interface RoomContext {
   readonly isThere: (gateway: PeerId) => boolean
   readonly supervisor: Supervisor
   readonly counters: InputCounters & { inputsApplied: number }
-  /** Set if actions wait for the journal. @internal */
-  readonly actionWrites?: { readonly add: (room: HostedRoom) => void } | undefined
+  /** @internal */
+  readonly actionWrites?: {
+    readonly add: (room: HostedRoom) => void
+    readonly isNeeded: (shard: OwnedShard) => boolean
+  }
 }
 
 export class HostedRoom {
@@ -83,7 +86,8 @@ export class HostedRoom {
   /** Whether clients must not see this state of the room yet, because it acknowledges an action that is not stored. */
   awaitsJournal({ receipts }: Room.RoomState): boolean {
     const lastAction = receipts?.kept.at(-1)?.seq ?? 0
-    return this.context.actionWrites !== undefined && lastAction > Math.max(this.journal.kept, this.storedUpTo)
+    return lastAction > Math.max(this.journal.kept, this.storedUpTo) &&
+      this.context.actionWrites?.isNeeded(this.shard) === true
   }
 
   /** A gateway's log ends at `head`. Its actions were stored before it got them, which spares most takeovers a write. */

@@ -238,7 +238,11 @@ export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
     const { journalSync = (yield* CurrentGame).lifetime === undefined ? usualWriteMs : "actions" } = options
     const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
-    const actionWrites = storesActions ? new ActionWrites() : undefined
+    const known = yield* KnownRegistry
+    // During a deploy, the first and the last runner of a version have no standby.
+    const actionWrites = new ActionWrites(({ lock }): boolean =>
+      storesActions || (lock.standby === 0 && known.now.members.some((member) => member.group !== group))
+    )
     const context = { ...yield* makeContext(options), actionWrites }
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context
     const shards = new Shards(context)
@@ -257,11 +261,8 @@ export const layer = (options: Options = {}) =>
       : usualWriteMs
     const write = (rooms?: ReadonlyArray<HostedRoom>) =>
       PeriodicTasks.journaling(context, shards, storing, index, rooms)
-    yield* organ(
-      "journal writer",
-      paced(writeEveryMs, idleMs, actionWrites?.includeAll ?? Effect.repeat(write(), { while: (isCutOff) => isCutOff }))
-    )
-    if (actionWrites !== undefined) yield* organ("action writer", actionWrites.run(shards.rooms, write))
+    yield* organ("journal writer", paced(writeEveryMs, idleMs, actionWrites.includeAll))
+    yield* organ("action writer", actionWrites.run(shards.rooms, write))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
         Layer.provide(Opening.layer(context, shards, stored.wake)),

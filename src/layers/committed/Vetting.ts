@@ -137,11 +137,13 @@ export class Vetting {
     if (this.rooms.log()?.records == null) return []
     if (revision !== this.started.revision) this.started = { revision, atMs: supervisor.policy().atMs }
     supervisor.survey(() => states)
-    return states.flatMap((state) => {
-      if ((state.suspended?.atMs ?? 0) > this.started.atMs) supervisor.retries.record(state)
-      if (!isLeader && state.suspended === undefined) return []
-      return faultsOf(state, supervisor.due(state).filter(({ _tag }) => isLeader || _tag === "resumed"))
-    })
+    return states.flatMap((state) => this.dueIn(state, isLeader))
+  }
+
+  private dueIn(state: RoomState, mayEnd: boolean): ReadonlyArray<WishOf<"fault">> {
+    if ((state.suspended?.atMs ?? 0) > this.started.atMs) this.supervisor.retries.record(state)
+    if (!mayEnd && state.suspended === undefined) return []
+    return faultsOf(state, this.supervisor.due(state).filter(({ _tag }) => mayEnd || _tag === "resumed"))
   }
 
   private isHost({ reign }: RecordedRooms): boolean {
@@ -167,13 +169,18 @@ export class Vetting {
       ? this.renewals.of(slot.state!, log.epoch!, this.supervisor.policy().atMs)
       : null
     const { change = null, state = slot.state } = renewal ?? {}
-    if (change !== null || this.rooms.log()!.blocked.has(room)) {
+    if (change === null ? this.rooms.log()!.blocked.has(room) : change._tag === "stranded" || change._tag === "aside") {
       return { change, state, trials: [], outcomes: waiting.map(() => "nothing") }
     }
     const own = wishes.filter((wish) => roomOf(wish) === room).map((wish) => ({ node: this.group.self, wish }))
     const requests = renewal !== null || waiting.length > 0 ? waiting : own
     const context = { rules: game, isInput, needsProof: true, reign: log.reign!, moderator: log.moderator }
-    return { change, ...judge(context, { ...slot, state }, requests, (one) => this.decide(one)) }
+    // A suspended room would refuse the moves that have waited for this epoch, so its retry comes first.
+    const retries = renewal === null
+      ? []
+      : this.dueIn(renewal.state, false).map((wish) => ({ node: this.group.self, wish }))
+    const judgement = judge(context, { ...slot, state }, [...retries, ...requests], (one) => this.decide(one))
+    return { change, ...judgement, outcomes: judgement.outcomes.slice(retries.length) }
   }
 
   private decide(proposal: Proposal): Verdict | null {

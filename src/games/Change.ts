@@ -88,15 +88,18 @@ const released = ({ sealed: _, stranded, ...state }: RoomState, atMs: number): R
 const isUnused = ({ nextSeat, outbox, receipts }: RoomState): boolean =>
   nextSeat === 1 && (receipts?.kept.length ?? 0) + (outbox?.count ?? 0) === 0
 
+export const strand = (old: RoomState, problem: string, { atMs, rules }: Omit<Options, "mayUndo">): Change => {
+  const from = originOf(old)!
+  const state = { ...old, rules, stranded: old.stranded ?? { rules: from, atMs: Math.max(0, Math.round(atMs)) } }
+  return { _tag: "stranded", from, old, state, problem }
+}
+
 /** Null if the game may run the room as it is. Use `withRules` first on a room that an earlier release has stored. */
 export const decide = (game: AnyGame, old: RoomState, { atMs, mayUndo, rules }: Options): Change | null => {
   if (old.ended || mayRun(rules, old)) return null
   const from = originOf(old)!
   const aside: Change = { _tag: "aside", from, old, state: { ...old, ended: true, why: "undone" } }
-  const stranded = (problem: string): Change => {
-    const state = { ...old, rules, stranded: old.stranded ?? { rules: from, atMs: Math.max(0, Math.round(atMs)) } }
-    return { _tag: "stranded", from, old, state, problem }
-  }
+  const stranded = (problem: string): Change => strand(old, problem, { atMs, rules })
   const isUndo = from.version > game.version
   if (isUndo && !mayUndo(from.version)) {
     return stranded(`${savedBy(game, old, from.version)}, but this server runs version ${game.version}.`)

@@ -9,6 +9,7 @@ import type { HeldRooms } from "../core/RoomStore.ts"
 import type { Restart } from "../core/sync/ColdStart.ts"
 import type { Deploy } from "../core/updates/Deploy.ts"
 import type { Situation, UpdateStatus } from "../core/updates/Rollout.ts"
+import type { Changes } from "../games/Changes.ts"
 import type { Cut, Event, Head } from "../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
@@ -28,6 +29,7 @@ type Blocking = {
 /** The rules of this node, its peers and its rooms. @internal */
 type Deploying = {
   readonly deploy: Deploy
+  readonly changes: Changes
   readonly situation: () => Situation
   /** The missing nodes that keep this one from replacing these rules for now. */
   readonly awaited: (inForce: RulesId) => ReadonlyArray<PeerId>

@@ -42,7 +42,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "remembering a failed migration",
     "a failing migration strands one room, and runs once in a process",
     /^spread/,
-    edit("layers/committed/Renewals.ts", "this.knownFailure(old)", "null")
+    edit("games/Changes.ts", "known.input === inputOf(old)", "false")
   ),
   mutant(
     "storing the fragments of a command",

@@ -1,6 +1,6 @@
 import { assert, describe, test } from "vitest"
 import { previousCommand, whyNoPrevious } from "../compat/previous.ts"
-import { threeServers } from "./durableServers.ts"
+import { poison, threeServers } from "./durableServers.ts"
 import { eventually, sleep } from "./nodes.ts"
 
 describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
@@ -38,6 +38,17 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
     await eventually("all effects", async () => moves.every((move) => keysOf(move) > 0))
     await sleep(1_000)
     assert.isEmpty([-1, ...moves].filter((move) => keysOf(move) !== 1))
+  })
+
+  test("a migration that loops suspends only its room", async () => {
+    const { allVote, enter, install, open, start, stop } = threeServers(kind)
+    await start("ABC").then(allVote)
+    await (await open("den")).send(poison)
+    await stop("ABC")
+    install(2)
+    await start("ABC").then(allVote)
+    assert.equal(await open("den").catch(({ reason }) => reason), "migration")
+    await enter().then((move) => move())
   })
 
   test("a cluster of 0.4.0 is upgraded one server at a time during play", async ({ skip }) => {

@@ -10,6 +10,9 @@ import { keptSeats } from "./journey.ts"
 import { relaxed } from "./machine.ts"
 import { agreed, Lan, type Launcher, RealNode, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
+/** The migration of a room with this move never returns. */
+export const poison = -13
+
 /** Version 2 has another state and other effects, but the same view. */
 const rules = (ordering: string, version: number) =>
   `import { Schema } from "effect"
@@ -17,12 +20,13 @@ import { define, emit } from "hostless/games"
 const [wrap, unwrap] = ${
     version === 1 ? "[(moves) => moves, (moves) => moves]" : "[(moves) => ({ moves }), ({ moves }) => moves]"
   }
+const migrate = (moves) => { while (moves.includes(${poison})); return wrap(moves) }
 export default define({
   name: "list", version: ${version}, tickRate: 10, seats: { min: 1, max: 2 }, ordering: "${ordering}",
   ${
     version === 1
       ? "State: Schema.Array(Schema.Int)"
-      : "State: Schema.Struct({ moves: Schema.Array(Schema.Int) }), migrations: { 1: wrap }"
+      : "State: Schema.Struct({ moves: Schema.Array(Schema.Int) }), migrations: { 1: migrate }"
   },
   Input: Schema.Null, Action: Schema.Int, Effect: Schema.Int,
   initial: () => wrap([]), join: (state) => state, leave: (state) => state, step: (state) => state, view: unwrap,
@@ -74,10 +78,10 @@ export const threeServers = (kind: keyof typeof flags) => {
 
   const home = new Map<string, string>()
   const storage = { getItem: (key: string) => home.get(key) ?? null, setItem: home.set.bind(home) }
-  const open = async () => {
+  const open = async (name = "table") => {
     const { default: game } = await import(pathToFileURL(file).href)
     const url = () => running().map(({ page }) => page)
-    const room = await connect({ game, url, storage, room: "table", ...patiently, WebSocket: WebSocket as never })
+    const room = await connect({ game, url, storage, room: name, ...patiently, WebSocket: WebSocket as never })
     onTestFinished(room.close)
     return room
   }

@@ -6,7 +6,7 @@ import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
 import { Deploy } from "../../core/updates/Deploy.ts"
 import * as Rollout from "../../core/updates/Rollout.ts"
 import { isSame, mayRun, rulesOf, withRules } from "../../core/updates/RulesId.ts"
-import * as Change from "../../games/Change.ts"
+import { Changes } from "../../games/Changes.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -80,6 +80,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
   const config = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const [rules, nowMs] = [rulesOf(game), (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6]
   const deploy = yield* Effect.provideService(watching(rules, nowMs), ClusterConfig, config)
+  const changes = new Changes(game, rules)
   const problems = new WeakMap<RoomState, string | null>()
 
   const voters = (): ReadonlyArray<PeerId> | null => config.quorum ? election.now().reign?.members ?? [] : null
@@ -93,7 +94,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
     const state = store.get(room)?.state
     if (state?.stranded === undefined || state.ended || !isSame(rules, state.rules ?? rules)) return null
     if (!problems.has(state)) {
-      const change = Change.decide(game, state, { rules, atMs: 0, mayUndo: () => true })
+      const change = changes.of(state, 0, () => true)
       problems.set(state, change?._tag === "stranded" ? change.problem : null)
     }
     return problems.get(state) ?? null
@@ -111,6 +112,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
 
   return {
     deploy,
+    changes,
     awaited,
     situation: () => deploy.situation(inForce(), voters()),
     status: () => {

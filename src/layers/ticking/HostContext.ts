@@ -8,7 +8,7 @@ import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycl
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import { mayUndo } from "../../core/updates/Rollout.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
-import * as Change from "../../games/Change.ts"
+import type * as Change from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
@@ -100,7 +100,7 @@ export class HostContext {
 
   /** Null if this node's rules can continue the room as it is. */
   readonly changeOf = (state: RoomState): Change.Change | null =>
-    Change.decide(this.game, state, { rules: this.rules, atMs: this.wallMs(), mayUndo: this.mayContinue })
+    this.deploying.changes.of(state, this.wallMs(), this.mayContinue)
 
   /** Whether this node holds the room, but may not run it. */
   isOpaque(room: RoomId): boolean {

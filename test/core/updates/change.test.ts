@@ -6,6 +6,7 @@ import { divergedTicks } from "../../../src/core/screen/Views.ts"
 import { mayRun, rulesOf } from "../../../src/core/updates/RulesId.ts"
 import { withUndoPoint } from "../../../src/core/updates/UndoPoints.ts"
 import { decide, entryOf } from "../../../src/games/Change.ts"
+import { Changes } from "../../../src/games/Changes.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { peerIdOf } from "../../../src/layers/virtual/VirtualNode.ts"
 import { tallyAt, tallyOf } from "../../cluster/tally.ts"
@@ -87,4 +88,15 @@ test("a room that does not fit keeps its state and its time, unless it is unused
 test("a room whose earlier state was too large to keep is not given up by an undo", () => {
   const huge = { ...played(v1), game: new Uint8Array(randomBytes(2_200_000)) }
   deploy(v1, withUndoPoint(played(v2), huge, 1), "stranded")
+})
+
+test("a process runs a failing migration again only if the room has changed", () => {
+  let calls = 0
+  const game = tallyAt(2, () => ({ calls: calls++ }))
+  const [changes, old] = [new Changes(game, rulesOf(game)), played(v1)]
+  const counts = [old, old, deploy(faulty, old, "stranded"), after(v1, old, tick)].map((state) => {
+    assert.equal(changes.of(state, 0, () => false)!._tag, "stranded")
+    return calls
+  })
+  assert.deepEqual(counts, [1, 1, 1, 2])
 })

@@ -1,0 +1,36 @@
+/** A migration that loops costs a host its role. If every epoch tried it again, no host would last, so a process tries it once. */
+import { setBounded } from "../core/BoundedMap.ts"
+import type { RoomState } from "../core/Room.ts"
+import { hash } from "../core/StateHash.ts"
+import { mayRun, originOf } from "../core/updates/RulesId.ts"
+import { roomsMax } from "../protocol/Event.ts"
+import type { RoomId } from "../protocol/Ids.ts"
+import type { RulesId } from "../protocol/RulesId.ts"
+import { type Change, decide, type Options, strand } from "./Change.ts"
+import type { AnyGame } from "./Game.ts"
+
+/** Covers everything that a migration reads. */
+const inputOf = (old: RoomState): number => {
+  const { game, options, outbox, seats, seed, suspended } = old
+  const rest = { options, seats, seed, effects: outbox?.pending, answers: suspended?.answers, rules: originOf(old) }
+  return hash([hash(game), rest])
+}
+
+export class Changes {
+  private readonly failed = new Map<RoomId, { readonly input: number; readonly problem: string }>()
+
+  constructor(private readonly game: AnyGame, private readonly rules: RulesId) {}
+
+  /** See `decide`. */
+  of(old: RoomState, atMs: number, mayUndo: Options["mayUndo"]): Change | null {
+    const [{ failed, game, rules }, known] = [this, this.failed.get(old.room)]
+    if (old.ended || mayRun(rules, old)) return null
+    if (known !== undefined && known.input === inputOf(old)) return strand(old, known.problem, { atMs, rules })
+    const change = decide(game, old, { rules, atMs, mayUndo })
+    // Code of the room's own version runs no migration, and an undo may still be requested.
+    const hasTried = change?._tag === "stranded" && change.from.version !== game.version
+      && (change.from.version < game.version || mayUndo(change.from.version))
+    if (hasTried) setBounded(failed, old.room, { input: inputOf(old), problem: change.problem }, roomsMax)
+    return change
+  }
+}

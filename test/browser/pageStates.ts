@@ -118,6 +118,13 @@ const states: { readonly [name: string]: State } = {
       await seen("Waiting for Ada and Bo")(page)
     }
   },
+  superseded: {
+    plays: true,
+    reach: async ({ game }, page) => {
+      game.supersede()
+      await seen(english.halt.supersededBecause)(page)
+    }
+  },
   ended: {
     plays: true,
     bots: 2,

@@ -73,6 +73,7 @@ export class MemoryGame {
   readonly rooms = new Map<string, Room>()
   readonly disputes: Array<string> = []
   missing: ReadonlyArray<string> = []
+  private deploy: ClusterView["deploy"]
   /** Whether the broker is down. */
   isCutOff = false
   epoch = 1
@@ -288,8 +289,14 @@ export class MemoryGame {
     this.tellCluster()
   }
 
+  /** The other nodes continue with a newer version of the game. */
+  supersede(): void {
+    this.deploy = { version: 1, inForce: 2, lacksRules: true }
+    this.tellCluster()
+  }
+
   cluster(): ClusterView {
-    const host = this.missing.length > 0 || this.isCutOff ? null : this.host
+    const host = this.missing.length > 0 || this.isCutOff || this.deploy ? null : this.host
     return {
       epoch: this.epoch,
       ...(this.missing.length === 0 ? {} : {
@@ -297,6 +304,7 @@ export class MemoryGame {
         voters: this.nodes.length
       }),
       ...(this.isCutOff ? { waitsFor: "broker" } : {}),
+      ...this.deploy && { deploy: this.deploy },
       host: host && {
         peerId: host.peerId,
         name: host.name,

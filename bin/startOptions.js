@@ -54,6 +54,7 @@ export const startOptions = [
   "--turn-credentials",
   "--turn-password",
   "--turn-user",
+  "--undo-version",
   "--version",
   "--wire"
 ]

@@ -157,5 +157,5 @@ describe.skipIf(findChromium() === null)("an update of a site (skipped without C
       for (const page of pages) assert.equal(await page.locator("#rollback").count(), 0)
     }
     assert.deepEqual(tabs.flatMap(({ errors }) => errors), [])
-  }, 900_000)
+  })
 })

@@ -50,7 +50,8 @@ const statusOf = (
   if (link.standing._tag !== "open" || !session.isWelcome || tab?.status.isReconnecting === true) return "reconnecting"
   if (signIn.failures > 0) return "reconnecting"
   if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"
-  return session.fault?.kind === "suspended" ? "suspended" : cluster?.host == null ? "waiting" : "connected"
+  if (session.fault?.kind === "suspended" || session.isBarred) return "suspended"
+  return cluster?.host == null ? "waiting" : "connected"
 }
 
 const faultMessages = {

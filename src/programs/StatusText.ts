@@ -106,7 +106,9 @@ const suspendedRooms = ({ rooms }: Status): ReadonlyArray<string> =>
   rooms.flatMap(({ room, suspended }) =>
     suspended === undefined
       ? []
-      : `Room ${room} is suspended, because ${suspended.rule} failed. See the log, and deploy a fix.`
+      : `Room ${room} is suspended, because ${
+        suspended.rule === "migrations" ? "the new rules cannot take its state" : `${suspended.rule} failed`
+      }. See the log, and deploy a fix.`
   )
 
 const rooms = (status: Status, ink: Ink): ReadonlyArray<string> => {
@@ -114,7 +116,7 @@ const rooms = (status: Status, ink: Ink): ReadonlyArray<string> => {
   return Table.format<RoomLine>(
     [
       { title: "room", cell: ({ room }) => room, ink: () => ink.bold },
-      { title: "state", cell: ({ state }) => state },
+      { title: "state", cell: ({ state, suspended }) => suspended === undefined ? state : "suspended" },
       { title: "seats", cell: ({ seats }) => count(seats), align: "right" },
       { title: "clock", cell: ({ clock }) => count(clock), align: "right" },
       { title: "events behind", cell: (room) => status.role === "host" ? count(behind(room)) : none, align: "right" }

@@ -133,10 +133,11 @@ describe("a split network", () => {
             yield* cluster.startAll([5, 4, 3, 2, 1], { bots: 1 })
             yield* cluster.split([1, 2, 3], [4, 5])
             yield* advance(cutMs)
-            const { election, epoch } = yield* statusOf(cluster.node(1))
+            const { election, epoch, host } = yield* statusOf(cluster.node(1))
             yield* cluster.rejoin([1, 2, 3], [4, 5])
             yield* advance(2_000)
-            yield* settledOn(cluster, 3)
+            // Raft elects whichever node of the majority times out first, and that one has to stay the host.
+            yield* settledOn(cluster, quorum ? [1, 2, 3].find((n) => idOf(n) === host)! : 3)
             // No other node interfered. With a quorum, only a voter that was removed meanwhile needs an epoch to return.
             const after = (yield* statusOf(cluster.node(1))).epoch!
             assert.isAtMost(after, epoch! + (quorum ? 5 - election.voters.length : 2))

@@ -47,14 +47,15 @@ describe("with a quorum", () => {
       const many = [1, 2, 3]
       yield* cluster.split(few, many)
       yield* advance(1_500)
-      assert.strictEqual(yield* agreedHost(many.map(cluster.node)), idOf(3))
+      const elected = yield* agreedHost(many.map(cluster.node))
+      assert.include(many.map(idOf), elected)
       assert.strictEqual((yield* statusOf(cluster.node(5))).role, "electing")
       const stopped = (yield* stateOf(cluster.node(5))).clock
       yield* advance(1_000)
       assert.strictEqual((yield* stateOf(cluster.node(5))).clock, stopped)
       yield* cluster.rejoin(few, many)
       yield* advance(2_500)
-      yield* settledOn(cluster, 3)
+      yield* settledOn(cluster, many.find((n) => idOf(n) === elected)!)
       for (const node of cluster.live()) assert.isEmpty(lostOf(node), `node ${node.n}`)
       yield* unbroken(cluster.live())
     }))

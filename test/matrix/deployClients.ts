@@ -1,4 +1,5 @@
 /** What pages see while their servers have different rules. */
+import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import type { Room } from "../../src/client/index.ts"
 import { withSource } from "../../src/core/faults/Revision.ts"
@@ -79,6 +80,18 @@ const stories = {
       assert.equal(error.reason, "migration")
       assert.doesNotMatch(error.message, /secret/)
     }
+  },
+
+  "an open page whose room no longer fits is suspended, and its actions fail": async ({ running, way, world }) => {
+    const ada = await running.join("Ada")
+    await ada.send({ move: "old" })
+    const State = running.release.game.State.pipe(Schema.filter(({ moves }: State) => !moves.includes("old")))
+    await running.redeploy({ game: gameOf(way, "strict", { State }) })
+    await world.sleep(3_000)
+    assert.deepEqual([ada.connection.status, await ada.send({ move: "new" }).catch(({ reason }) => reason)], [
+      "suspended",
+      "cancelled"
+    ])
   },
 
   "a page of an undone version reloads, and learns of the rollback": async ({ running, two, way, world }) => {

@@ -35,7 +35,8 @@ const lookAtOwn = <P extends Linked>(state: State<P>, { held, now }: Sight): Rea
   const { eventsBehind, options, peers, reign } = state
   const host = reign === null ? undefined : peers.get(reign.host)
   const missing = host === undefined || host.suspect || !equals(host.reign, reign) ? 0 : host.held - held
-  if (missing <= 0 || held !== state.held) state.fedAt = now
+  // A restarted node may hear its host before its first look.
+  if (missing <= 0 || held !== state.held || state.fedAt === -Infinity) state.fedAt = now
   state.held = held
   const behind = now - state.fedAt >= options.stalledAfterMs ? missing : null
   state.eventsBehind = behind

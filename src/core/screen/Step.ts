@@ -124,6 +124,7 @@ export const step = (
 const enter = (draft: Draft, room: RoomId, player: Player | null): void => {
   const { room: before, seat, subscription } = draft.state
   if (player?.token !== seat?.token) draft.abandon("player", "the player left the seat")
+  if (draft.state.isBarred) draft.set({ isBarred: false })
   if (room !== before) {
     draft.abandon("all", "the client left the room")
     draft.set({ room, since: subscription + 1, views: Views.none, losses: Losses.none, seat: null })
@@ -152,6 +153,7 @@ const receive = (draft: Draft, message: FromNode): void => {
     case "view":
       // Each subscription reports a fault before its first view.
       if (message.subscription > (draft.state.fault?.subscription ?? Infinity)) draft.set({ fault: undefined })
+      if (draft.state.isBarred) draft.set({ isBarred: false })
       if (message.subscription >= since) viewed(draft, message)
       return
     case "room-fault":
@@ -305,6 +307,7 @@ const refused = (
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none, ...!isFault && { played: undefined } })
     draft.abandon("all", "the room ended")
   } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${why})`)
+  if (cause === "migration") draft.set({ isBarred: true })
   draft.out({ _tag: "refused", reason: why, detail })
 }
 
@@ -328,6 +331,7 @@ const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "actio
 
 const advanceActions = (draft: Draft): void => {
   const { fault, isWelcome, options: { sender }, room, seat, views: { base, shown, withheld } } = draft.state
+  if (draft.state.isBarred) return draft.abandon("all", "the room waits for corrected rules")
   if (shown === null || room === null || sender === undefined) return
   // A result counts events in the node's log, which after a reconnect may not be the log of the shown view.
   if (base !== null && withheld === null) draft.settle(ActionQueue.settle(draft.state.actions, shown.view.seq))

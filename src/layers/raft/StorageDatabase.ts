@@ -17,7 +17,7 @@ import { columns, empty, type State, sumOfState, valuesOf } from "./StorageState
 const insertEntry = "insert into entries values (?, ?, ?, ?, ?)"
 const updateState = `update state set ${columns.map((name) => `${name} = ?`).join(", ")} where id = 1`
 const replaceSnapshot = "insert or replace into snapshot values (1, ?, ?, ?, ?, ?)"
-/** Created on first use. Earlier releases ignore the table. */
+/** Created by the first commit. Releases before 0.4.0 ignore the table. */
 const createTip = "create table if not exists tip (id integer primary key, data blob, sum integer)"
 
 /** A bug in the caller: a write that is inconsistent with earlier ones. */
@@ -73,6 +73,7 @@ export class StorageDatabase {
       const before = this.state
       for (const write of writes) this.apply(write)
       if (this.state === before) return this.db.exec("rollback")
+      this.addTipTable()
       this.state = { ...this.state, writes: this.state.writes + 1 }
       this.updateState.run(valuesOf(this.state))
       this.db.exec("commit")
@@ -101,9 +102,13 @@ export class StorageDatabase {
     if (tip !== undefined) this.keepTip(tip)
   }
 
-  private keepTip(tip: Uint8Array): void {
+  private addTipTable(): void {
     if (!this.hasTipTable) this.db.exec(createTip)
     this.hasTipTable = true
+  }
+
+  private keepTip(tip: Uint8Array): void {
+    this.addTipTable()
     this.db.run("insert or replace into tip values (1, ?, ?)", [tip, sumOf([], tip)])
     // A new state object makes `write` commit.
     this.state = { ...this.state }

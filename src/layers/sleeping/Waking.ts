@@ -58,7 +58,10 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   const close = (sleeper: Sleeper, detail: string): Effect.Effect<null> => {
     closed.add(sleeper)
     return Effect.as(
-      Effect.annotateLogs(Effect.logError(`${detail} It was left untouched.`), { room: sleeper.room }),
+      Effect.annotateLogs(
+        Effect.logError(`${detail} It was left untouched, and opens once you deploy rules that can take it.`),
+        { room: sleeper.room }
+      ),
       null
     )
   }

@@ -9,7 +9,9 @@ export const report = (change: Change, rules: RulesId, replay: string | null): E
   const line = change._tag === "stranded"
     ? Effect.logError(
       `${change.problem} The room is suspended until you deploy ${
-        from.version === rules.version ? "the earlier rules, or a new version with a migration" : "corrected rules"
+        from.version === rules.version
+          ? `${describe(from)} again, or a new version with a migration`
+          : "corrected rules"
       }.`
     )
     : _tag === "updated"

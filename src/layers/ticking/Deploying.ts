@@ -5,7 +5,7 @@ import type { HeldRooms } from "../../core/RoomStore.ts"
 import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
 import { Deploy } from "../../core/updates/Deploy.ts"
 import * as Rollout from "../../core/updates/Rollout.ts"
-import { isSame, mayRun, rulesOf, withRules } from "../../core/updates/RulesId.ts"
+import { describe, isSame, mayRun, rulesOf, withRules } from "../../core/updates/RulesId.ts"
 import { Changes } from "../../games/Changes.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
@@ -103,11 +103,17 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
   const opaque = (): ReadonlyArray<RoomState> =>
     store.ids().map((room) => store.get(room)!.state).filter((state) => !mayRun(rules, state) && !state.ended)
 
+  /** A peer with yet other rules belongs to a second deploy, which the operator should know of. */
+  const labelOf = (peer: PeerId, present: RulesId): string => {
+    const [name, its] = [election.servers?.nameOf(peer) ?? deploy.nameOf(peer), deploy.rulesOf(peer)]
+    return isSame(its, present) || isSame(its, rules) ? name : `${name} with ${describe(its)}`
+  }
+
   const waitsFor = (present: RulesId): ReadonlyArray<string> => {
     const reachable = deploy.situation(present, voters()).reachable.map(({ peerId }) => peerId)
     const absent = voters()?.filter((id) => !reachable.includes(id)) ?? awaited(present)
     return [...reachable.filter((id) => deploy.hasOtherRules(id)), ...absent]
-      .map((id) => election.servers?.nameOf(id) ?? deploy.nameOf(id)).sort()
+      .map((id) => labelOf(id, present)).sort()
   }
 
   return {

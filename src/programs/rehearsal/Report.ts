@@ -36,13 +36,14 @@ const wording: Record<Result["outcome"], string> = {
   unchanged: "would continue unchanged",
   updated: "would be updated",
   undone: "would return to the state before an update",
-  aside: "would end (opened by a later version, or unplayed and impossible to convert)",
+  aside: "would be set aside (opened by a later version, or unplayed and impossible to convert)",
   failed: "would fail"
 }
 
 export const describe = ({ name, version }: AnyGame, rooms: ReadonlyArray<Result>): string =>
   [
     ...rooms.flatMap(({ problem, room }) => problem === undefined ? [] : readable(`${room}: ${problem}`)),
+    ...rooms.flatMap(({ outcome, room }) => outcome === "aside" ? readable(`${room}: would be set aside.`) : []),
     `With version ${version} of ${name}:`,
     ...Object.entries(wording).flatMap(([outcome, words]) => {
       const { length } = rooms.filter((one) => one.outcome === outcome)

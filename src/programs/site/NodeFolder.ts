@@ -111,8 +111,9 @@ export const make = async (game: AnyGame, file: string | undefined, prebuilt: st
     return folderOf(game, prebuilt, [...files, ["node.js", builtInEntry(game)]], null)
   }
   const { entry, sources } = await rulesOf(file, prebuilt)
-  const node = ownEntry(game, `./run-${game.ordering}.js`, `./${entry}`)
-  const files = withChunks(prebuilt, [`run-${game.ordering}`, ...RulesFiles.libraries.values()])
+  const engine = game.ordering === "committed" ? "run-committed" : "run-tick"
+  const node = ownEntry(game, `./${engine}.js`, `./${entry}`)
+  const files = withChunks(prebuilt, [engine, ...RulesFiles.libraries.values()])
   const guarded: Files = await Promise.all(
     Array.from(sources, async ([name, text]) => [name, String(await withLoopGuards(text))] as const)
   )

@@ -24,6 +24,7 @@ const host = (closedAt: Seq) => {
   const [store, links] = [{ get: () => ({ state }) }, { send }]
   const context = {
     links,
+    isOpaque: () => false,
     nowMs: () => 0,
     store,
     supervisor: { olderPeers: new Set() },

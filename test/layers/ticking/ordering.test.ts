@@ -13,7 +13,12 @@ import { reignOf, room, rules } from "../../core/logs.ts"
 import { stateAfter, ticks } from "../../simulation/staged.ts"
 
 const tipOf = ({ seq }: RoomState) => seq
-const mine = { reign: reignOf(2), followers: { size: 0 }, shownSeq: tipOf, shownThere: tipOf } as unknown as Hosting
+const mine = {
+  reign: reignOf(2),
+  followers: { size: 0, feeds: new Map() },
+  shownSeq: tipOf,
+  shownThere: tipOf
+} as unknown as Hosting
 
 const host = () => {
   const shown: Array<RoomState> = []
@@ -28,7 +33,18 @@ const host = () => {
   const reports = { failed: idle, failedAlone: idle, requestHalt: idle, resumed: idle }
   const node = { self: mine.reign.host, hasOperator: false, isStored: false, nowMs: () => 0, wallMs: () => 0 }
   const supervisor = new Supervisor(rules, { ...node, ...reports })
-  const context = { buffers, config: {}, game: rules, nowMs: () => 0, rooms, store: rooms.rooms, supervisor, tipOf }
+  const context = {
+    buffers,
+    config: {},
+    game: rules,
+    nowMs: () => 0,
+    rooms,
+    store: rooms.rooms,
+    supervisor,
+    tipOf,
+    deploying: {},
+    isOpaque: () => false
+  }
   return { buffers, ordering: Ordering.make(context as unknown as HostContext, null), rooms, shown }
 }
 

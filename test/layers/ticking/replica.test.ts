@@ -50,7 +50,7 @@ describe("a replica", () => {
           ReplicaFolding.layer.pipe(
             Layer.provideMerge(Layer.mergeAll(
               Layer.succeed(Election, election),
-              Layer.succeed(PeerLinks, links),
+              Layer.succeed(PeerLinks, { ...links, watch: () => Effect.void }),
               MessageQueuesBounded.layer,
               Layer.provideMerge(StallsWatch.layer, ClusterConfig.layer()),
               NodeIdentityFixed.layer({ peerId: peer(1) }),

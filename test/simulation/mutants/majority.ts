@@ -25,7 +25,7 @@ export const majority: ReadonlyArray<Mutant<Rule>> = [
   },
   {
     lacks: "a sync with a majority",
-    edits: [edit("core/sync/Sync.ts", "heardEnough(now) ? over(now) : { state: now, outputs: [] }", "over(now)")],
+    edits: [edit("core/sync/Sync.ts", "!heardEnough(now)", "false")],
     scenario: { rule: "sync" },
     caughtBy: /^majority: .*no other member/
   },

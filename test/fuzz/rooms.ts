@@ -5,6 +5,7 @@ import { logsCodec } from "../../src/core/codec/Logs.ts"
 import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
 import { Folding, type Observer } from "../../src/core/replica/Folding.ts"
 import * as Room from "../../src/core/Room.ts"
+import { RecordFeed, RecordReader } from "../../src/core/updates/RecordFeed.ts"
 import { wear, wornMax } from "../../src/core/Wear.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { Raftian } from "../../src/games/Raftian.ts"
@@ -87,11 +88,18 @@ export const followed: Target = {
       asks: true,
       bits: codec.pack({ epoch: reign.epoch, logs })
     }))
-    return [stream(events), stream(packed), ...joined, ...streamsOf(ReplicationMessage)]
+    const feed = new RecordFeed()
+    const records = said.map(([, { reign, shown, snapshot }]) => ({
+      _tag: "records",
+      reign,
+      records: [{ room: mainRoom, shown, ...feed.next(snapshot, 0) }]
+    }))
+    return [stream(events), stream(packed), stream(records), ...joined, ...streamsOf(ReplicationMessage)]
   },
   run: (input) => {
     const folding = new Folding(Gather, isInput, seeing())
-    const { rooms } = folding
+    const [{ rooms }, reader] = [folding, new RecordReader()]
+    const opaque = new Folding(Gather, isInput, seeing(), undefined, () => false)
     for (const body of bodiesOf(input)) {
       const message = unpacked(readReplication(body))
       if (message === null || message._tag === "blocked") continue
@@ -101,6 +109,11 @@ export const followed: Target = {
           const state = rooms.get(log.room)?.state
           if (state !== undefined) Room.hash(state)
           folding.show(log.room, log.shown)
+        }
+      } else if (message._tag === "records") {
+        for (const { room, shown, ...record } of message.records) {
+          const state = reader.read(opaque.rooms.get(room)?.state, record)
+          if (state !== null && opaque.adopt(state, message.reign)) opaque.show(room, shown)
         }
       } else if (message._tag === "shown") {
         for (const { room, seq } of message.logs) folding.show(room, seq)

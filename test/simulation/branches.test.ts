@@ -37,8 +37,8 @@ it("a node that adopts the other history and extends it in one step has left its
 
 it("a migration is not a fork", () => {
   const [branches, old] = [new Branches(), branch(1, 2)]
-  const migrated = { ...old, game: "new", migrated: { from: 1, seq: old.seq } }
+  const migrated = { ...branch(1, 3), game: "new", migrated: { from: 1, seq: old.seq } }
   see(branches, old)
-  see(branches, migrated)
+  see(branches, old, migrated)
   assert.isFalse(branches.haveForked(migrated, old))
 })

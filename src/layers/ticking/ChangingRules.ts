@@ -1,8 +1,10 @@
 /** A host's part in a deploy: it decides whether its rules may run, and logs their change in each room. */
 import { Effect } from "effect"
+import type { RoomState } from "../../core/Room.ts"
 import * as Rollout from "../../core/updates/Rollout.ts"
 import { isSame } from "../../core/updates/RulesId.ts"
 import * as Change from "../../games/Change.ts"
+import type { EventOf } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
@@ -34,17 +36,18 @@ type SendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "lag") => E
 export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, sendSnapshot: SendSnapshot) => {
   const { buffers, game, journal, rooms, rules, store } = context
 
+  const firstEvent = ({ cause, reign }: Hosting, state: RoomState): Effect.Effect<Omit<EventOf<"reigned">, "seq">> =>
+    Effect.map(
+      EffectHandler,
+      (handler) => ({ _tag: "reigned", reign, cause, nonce: freshNonce(), ...saltOf(game, handler, state) })
+    )
+
   /** Logs the change as the room's first entry in this epoch. */
   const enter = Effect.fnUntraced(function*(mine: Hosting, change: Change.Change) {
-    const [{ _tag, old: { nextSeat, room, seed }, state }, { cause, reign }] = [change, mine]
-    const entry = Change.entryOf(change, {
-      reign,
-      cause,
-      nonce: freshNonce(),
-      ...saltOf(game, yield* EffectHandler, state)
-    })
+    const { _tag, old: { nextSeat, room, seed }, state } = change
+    const entry = Change.entryOf(change, yield* firstEvent(mine, state))
     const replay = (_tag === "undone" || _tag === "aside") && nextSeat > 1 ? journal.keepUndone?.(room, seed) : null
-    if (!rooms.adopt(entry, reign)) return
+    if (!rooms.adopt(entry, mine.reign)) return
     buffers.delete(room)
     mine.followers.began(room, entry.seq)
     for (const peer of mine.followers.peers) yield* sendSnapshot(mine, peer, room, "lag")
@@ -59,14 +62,7 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
     if (!state.ended && !equals(state.reign, mine.reign) && context.mayContinue(state.rules?.version ?? 0)) {
       const change = context.changeOf(state)
       if (change !== null) return yield* enter(mine, change)
-      const { cause, reign } = mine
-      yield* order(mine, room, [{
-        _tag: "reigned",
-        reign,
-        cause,
-        nonce: freshNonce(),
-        ...saltOf(game, handler, state)
-      }])
+      yield* order(mine, room, [yield* firstEvent(mine, state)])
     }
     if (handler === null && room === mainRoom && state.outbox !== undefined) yield* Effect.logWarning(unhandled)
     mine.followers.began(room, store.get(room)!.state.seq)

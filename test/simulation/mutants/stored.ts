@@ -78,7 +78,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a nonce that tells apart two copies that host the same epoch",
-    edits: [edit("layers/ticking/Syncing.ts", "nonce: freshNonce()", "nonce: 0")],
+    edits: [edit("layers/ticking/ChangingRules.ts", "nonce: freshNonce()", "nonce: 0")],
     scenario: {
       game: "idleTally",
       quorum: true,

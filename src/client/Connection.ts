@@ -44,6 +44,7 @@ export class Connection {
   /** Ends the current socket. Another one follows, unless the connection is closed. */
   hangUp: (left?: boolean) => void = () => {}
   private isClosed = false
+  private isMovingOn = false
 
   constructor(private readonly events: ConnectionEvents, private readonly clock: Clock) {
     this.link = NodeLink.initial(clock.nowMs())
@@ -54,13 +55,14 @@ export class Connection {
     this.events.link(this.link)
     for (let endpoint = first; !this.isClosed;) {
       const beganAtMs = this.clock.nowMs()
+      this.isMovingOn = false
       const end = await this.attempt(this.endpoint = endpoint)
       if (this.isClosed) return
       this.put(end)
       const other = await this.events.seek(this.link)
       endpoint = other ?? endpoint
       // The second condition keeps a node that accepts and then drops every connection from causing a busy loop.
-      if (other === null || this.clock.nowMs() - beganAtMs < backoffMs.first) {
+      if (other === null || (this.clock.nowMs() - beganAtMs < backoffMs.first && !this.isMovingOn)) {
         await sleep(this.clock, KeepAlive.againAfterMs(this.link.failures, backoffMs))
       }
     }
@@ -78,6 +80,12 @@ export class Connection {
   put(input: NodeLink.Input): void {
     this.link = NodeLink.step(this.link, input, this.clock.nowMs())
     this.events.link(this.link)
+  }
+
+  /** Like `hangUp`, but the next node is tried without a pause. @internal */
+  moveOn(left: boolean): void {
+    this.isMovingOn = true
+    this.hangUp(left)
   }
 
   close(): void {

@@ -21,12 +21,13 @@ export class PassingOver {
 
   /** Call it for each report on the cluster. */
   look(): void {
-    const { clock, cluster, connection: { endpoint, hangUp }, session } = this.client
+    const { clock, cluster, connection, session } = this.client
+    const { endpoint, hangUp } = connection
     if (!session.node?.deploy?.lacksRules || (this.relocates && cluster!.elsewhere.length === 0)) return
     this.cancel ??= clock.after(this.hasMoved ? stayMs : 0, () => {
       this.hasMoved = true
       this.nodes.demote(endpoint!)
-      hangUp(this.relocates)
+      if (connection.hangUp === hangUp) connection.moveOn(this.relocates)
     })
   }
 }

@@ -24,18 +24,19 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
       for (let move = 0;; move++) await before.send(move).then(() => acknowledged.push(move))
     }
     const playing = play().catch(() => {})
-    await eventually("forty moves", async () => acknowledged.length >= 40)
+    await eventually("the effect of the fortieth move", async () => keysOf(39) > 0 || null)
     await Promise.all(Object.values(nodes).map((node) => node.kill()))
     const { seat } = before
     before.close()
     await playing
+    assert.isAbove(acknowledged.length, 30)
     install(2)
     await start("ABC")
     const after = await open()
     await after.send(1_000_000)
     const moves = after.view as Array<number>
     assert.deepEqual([after.seat, moves.slice(0, acknowledged.length)], [seat, acknowledged])
-    await eventually("all effects", async () => moves.every((move) => keysOf(move) > 0))
+    await eventually("all effects", async () => moves.every((move) => keysOf(move) > 0) || null)
     await sleep(1_000)
     assert.isEmpty([-1, ...moves].filter((move) => keysOf(move) !== 1))
   })

@@ -1,5 +1,5 @@
 /** Three real servers with the command line of docs/servers.md. They find each other only through `--peer`. */
-import { readFileSync, symlinkSync, unlinkSync } from "node:fs"
+import { readFileSync, symlinkSync, unlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, onTestFinished } from "vitest"
@@ -43,6 +43,7 @@ export const patiently = { timeoutMs: 90_000 }
 
 export const threeServers = (kind: keyof typeof flags) => {
   const sink = join(temporaryDirectory(), "effects")
+  writeFileSync(sink, "")
   const release = (version: number) =>
     join(
       projectWith({ "game.mjs": rules(kind === "committed" ? kind : "tick", version), "server.mjs": server(sink) }),

@@ -22,7 +22,8 @@ describe.skipIf(findChromium() === null)("the storage of a tab (skipped without 
 
     // Opening does not notice every change: a renamed field may silently fall back to a default.
     const save = await app.play(ordering)
-    let missing = promised
+    // Format 5 has the states in the log itself, so a tip is only read. The update above cannot succeed without reading it.
+    let missing = promised.filter((field) => !field.endsWith("/tip.$bytes string"))
     await eventually("the tab to store every field", async () => {
       const stored = fieldsOf((await save()).storage)
       missing = missing.filter((field) => !stored.includes(field))

@@ -64,7 +64,7 @@ const changesOf = (
 /** `turn` is highest for the log that was opened last, and 0 for the logs of earlier releases. */
 type Use = LogUse & { readonly turn: number }
 
-/** The logs among the entries of one game, most recently used first. Earlier releases named each after its rules. */
+/** The logs among the entries of one game, most recently used first. Each is named after the rules that began it. */
 const logsIn = (all: ReadonlyArray<readonly [string, unknown]>) =>
   all.flatMap(([key]) => {
     const [, root, number, shape] = /^(raft\/.+\/(?:(\d+)\/(\d+)|log-\d+)\/)group$/.exec(key) ?? []
@@ -83,7 +83,9 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
   const choose = Effect.map(logs, (all) => {
     const [log, turn] = [all.find(({ use }) => isRelated(use, rules)), (all[0]?.use.turn ?? 0) + 1]
     const use: Use = { ...openedBy(rules, log?.use), turn }
-    return { log, use, root: log?.root ?? `${prefix}log-${turn}/` }
+    // A log that these rules began may since have passed to a version that is unrelated to them.
+    const named = `${prefix}${rules.version}/${rules.shape}/`
+    return { log, use, root: log?.root ?? (all.some(({ root }) => root === named) ? `${prefix}log-${turn}/` : named) }
   })
 
   const storageAt = (root: string): RaftStorageService => ({

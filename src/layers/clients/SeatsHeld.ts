@@ -3,7 +3,7 @@
  * player leaves. The decisions are made in `core/screen/HeldSeat`.
  */
 import { Clock, Deferred, Duration, Effect, Scope, Stream, SubscriptionRef } from "effect"
-import type * as Room from "../../core/Room.ts"
+import * as Room from "../../core/Room.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
 import type { Player } from "../../core/screen/State.ts"
 import { Claim } from "../../core/SeatTokens.ts"
@@ -67,6 +67,26 @@ const recordIn = (replica: Rooms, room: RoomId, tokenHash: TokenHash) => {
 const isOutdated = (replica: Rooms, room: RoomId, claim: Claim): boolean => {
   const record = recordIn(replica, room, claim.tokenHash)
   return record !== undefined && !claim.owns(record)
+}
+
+/**
+ * Returns a check for whether the event that gave an account its seat has been dropped with its host. The seat then has
+ * its previous token again, although no other device has taken it. Call the check at every look.
+ */
+const droppedGrant = (replica: Rooms, room: RoomId, claim: Claim): () => boolean => {
+  let replaced: TokenHash | undefined
+  let grant: Pick<Room.RoomState, "reign" | "seq"> | null = null
+  return () => {
+    const [state, record] = [replica.now(room), recordIn(replica, room, claim.tokenHash)]
+    if (state === null || record === undefined) return false
+    if (claim.owns(record)) {
+      grant ??= { reign: state.reign, seq: state.seq }
+      return false
+    }
+    const isDropped = grant !== null && record.current?.hash === replaced && !Room.contains(state, grant)
+    ;[replaced, grant] = [record.current?.hash, null]
+    return isDropped
+  }
 }
 
 interface SeatDeps {
@@ -192,6 +212,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const standing = () => standingAt(peerId, claim, record())
     const shownSeat = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
+    const isGrantDropped = player.account && droppedGrant(replica, room, claim)
     let held = HeldSeats.asked
 
     const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((mine) => requestOf(room, mine, batch))
@@ -231,10 +252,12 @@ const take = (deps: SeatDeps): Client["take"] =>
     // An account takes its seat from whoever has it, and then loses it in the same way.
     const mayBeOutdated = () => held.end === null && (player.account === undefined || held.seat !== null)
     // A node that was cut off finds its seats marked away or removed, and takes them again at once.
-    const look = () =>
-      mayBeOutdated() && isOutdated(replica, room, claim)
+    const look = () => {
+      if (isGrantDropped?.()) held = { ...held, seat: null }
+      return mayBeOutdated() && isOutdated(replica, room, claim)
         ? lose(new SeatError({ reason: "token" }))
         : perform(HeldSeats.look(held, standing(), 0, 0))
+    }
 
     /** Repeats the request until the log shows the seat, because the host may change in the meantime. */
     const acquire = Effect.gen(function*() {

@@ -119,7 +119,11 @@ it.each(["bully", "raft"])(
       nodes[at] = await starts[at]!(v2)
       if (at === 2) break
       if (at === 1 && election === "raft") {
-        await untilAll("the updated majority to play", nodes.slice(0, 2), agreed)
+        await untilAll(
+          "version 2 to be in force",
+          nodes,
+          (one, all) => agreed(one, all) && one.rules?.inForce?.version === 2
+        )
         continue
       }
       await untilAll(

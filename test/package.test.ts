@@ -54,6 +54,7 @@ describe("the packages", () => {
       "@noble/hashes",
       "fflate",
       "ipaddr.js",
+      "jose",
       "msgpackr",
       "negotiator",
       "node-sqlite3-wasm",

@@ -1,6 +1,5 @@
 /** Optional: admits only players with a valid JWT, and keeps a leaderboard in PostgreSQL. It never runs in a browser. */
-import { defineServer, refuse } from "hostless/server"
-import { createRemoteJWKSet, errors, jwtVerify } from "jose"
+import { defineServer, jwtAuth } from "hostless/server"
 import pg from "pg"
 import type game from "./game.ts"
 
@@ -10,22 +9,13 @@ const setting = (name: string): string => {
   return value
 }
 
-const keys = createRemoteJWKSet(new URL(setting("AUTH_JWKS_URL")))
-const expected = { issuer: setting("AUTH_ISSUER"), audience: setting("AUTH_AUDIENCE"), requiredClaims: ["sub", "exp"] }
+// Some providers' tokens have no `aud`, and name your app in `client_id` instead.
+const clientId = process.env["AUTH_CLIENT_ID"]
 
 const timeouts = { connectionTimeoutMillis: 2000, query_timeout: 2000 }
 const database = new pg.Pool({ connectionString: setting("DATABASE_URL"), ...timeouts })
 // Without a listener, losing an idle connection would end the process.
 database.on("error", ({ message }) => console.error(`Lost a database connection: ${message}`))
-
-/** Returns null for a bad token. Throws if the keys cannot be fetched, so that the client tries again. */
-const verify = (token: string) =>
-  jwtVerify<{ sub: string; exp: number }>(token, keys, expected).then(({ payload }) => payload, (error) => {
-    if (error instanceof errors.JOSEError && /^ERR_(JW[ST]_|JWKS_NO_MATCH|JOSE_NOT_SUPPORTED)/.test(error.code)) {
-      return null
-    }
-    throw error
-  })
 
 /** Players can still get in while the database is down. */
 const winsOf = (account: string): Promise<number> =>
@@ -36,11 +26,13 @@ const winsOf = (account: string): Promise<number> =>
     })
 
 export default defineServer<typeof game>({
-  onAuth: async ({ token }) => {
-    const claims = token === null ? null : await verify(token)
-    if (claims === null) return refuse("Please sign in to play.")
-    return { id: claims.sub, expiresAt: new Date(claims.exp * 1000), data: { wins: await winsOf(claims.sub) } }
-  },
+  onAuth: jwtAuth({
+    jwksUrl: setting("AUTH_JWKS_URL"),
+    issuer: setting("AUTH_ISSUER"),
+    audience: clientId ? process.env["AUTH_AUDIENCE"] || undefined : setting("AUTH_AUDIENCE"),
+    claims: clientId ? { client_id: clientId } : {},
+    account: async ({ sub }) => ({ data: { wins: await winsOf(sub) } })
+  }),
   // If this throws or its server dies, it runs again with the same key.
   onMatchEnd: async ({ players, winner }, { key }) => {
     const rows = players.filter(({ id }) => id !== null)

@@ -3,13 +3,17 @@ import { Context, Effect, Layer } from "effect"
 import { reasonOf } from "../../core/Rules.ts"
 import { describe } from "../../core/text/Thrown.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { groundsIn } from "../../server/Grounds.ts"
 import { defineServer, type EffectContext, type ServerHooks } from "../../server/ServerHooks.ts"
 import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
 import { type Attempt, EffectError, EffectHandler } from "../../services/EffectHandler.ts"
 import { ErrorHandler } from "../../services/RuleErrors.ts"
 import type { Failure } from "./HookErrors.ts"
 
-const call = <E>(hook: (signal: AbortSignal) => unknown, errorOf: (failure: Failure) => E): Effect.Effect<unknown, E> =>
+const call = <E>(
+  hook: (signal: AbortSignal) => unknown,
+  errorOf: (failure: Failure, result?: unknown) => E
+): Effect.Effect<unknown, E> =>
   Effect.flatMap(
     Effect.tryPromise({
       try: async (signal) => hook(signal),
@@ -17,9 +21,11 @@ const call = <E>(hook: (signal: AbortSignal) => unknown, errorOf: (failure: Fail
     }),
     (result) => {
       const detail = reasonOf(result)
-      return detail === null ? Effect.succeed(result) : Effect.fail(errorOf({ reason: "refused", detail }))
+      return detail === null ? Effect.succeed(result) : Effect.fail(errorOf({ reason: "refused", detail }, result))
     }
   )
+
+const authError = (failure: Failure, result: unknown): AuthError => new AuthError({ ...failure, ...groundsIn(result) })
 
 const handlerOf = <A>(hook: ((given: A, context: EffectContext) => unknown) | undefined) =>
   hook &&
@@ -52,7 +58,7 @@ export const layer = <G extends AnyGame>(hooks: ServerHooks<G>): Layer.Layer<Acc
         Accounts,
         onAuth === undefined ? null : {
           authenticate: (request) =>
-            call((signal) => onAuth({ ...request, signal }), (failure) => new AuthError(failure)) as Effect.Effect<
+            call((signal) => onAuth({ ...request, signal }), authError) as Effect.Effect<
               SignedIn,
               AuthError
             >

@@ -30,6 +30,8 @@ export interface PerAddress {
    * @default 32
    */
   readonly links: number
+  /** @internal The quotas that the operator has set, if the others are defaults. */
+  readonly explicit?: Partial<PerAddress>
 }
 
 /** The default quotas. */

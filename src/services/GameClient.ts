@@ -23,7 +23,7 @@ import { Told } from "./Told.ts"
  * - `closed`: the moderator closed the room.
  * - `version`: the server uses a different protocol version.
  * - `token`: another client is now playing with this token, or has replaced it.
- * - `address`: the client's address has reached its quota.
+ * - `address`: the client's account or address has reached its quota.
  * - `auth`: the server admits only clients that have signed in.
  * - `outdated`: the room runs a newer version of the game. The seat is kept for the updated program.
  * - `migration`: the room was saved by an older version of the game, and cannot be migrated.
@@ -98,8 +98,7 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "version": "The client and the server use different protocol versions.",
   "auth": "This game needs you to sign in, which this client cannot do.",
   "token": "This seat is now being played in another window.",
-  "address":
-    "Your address has reached its limit of seats or rooms. Try again when another player on your network has left."
+  "address": "Your account or address has reached its limit of seats or rooms. Leave a room, or try again later."
 }
 
 /** A view that is safe to show, because its contents survive a crash of the host. */
@@ -205,6 +204,17 @@ export interface Client {
   readonly barred?: (room: RoomId) => Effect.Effect<SeatError>
   /** For gateways: whether this token names a seat in the room. */
   readonly hasSeat?: (room: RoomId, token: SeatToken) => boolean
+  /** @internal Whether the player with this token has been removed from the room. */
+  readonly isRemoved?: (room: RoomId, token: SeatToken) => boolean
+  /** @internal Only on a gateway: what its runners have reported. */
+  readonly runners?: {
+    /** All rooms in their memory. */
+    readonly rooms: () => Cluster["rooms"]
+    /** Whether one of them refuses this gateway, because it has no `Accounts`. */
+    readonly needAccounts: () => boolean
+    /** Whether they and all their peers accept longer account ids than 0.4.0 does. */
+    readonly readLongIds: () => boolean
+  }
   /** Asks once for a new game in a room whose fault allows that. Repeat it until the fault is over. */
   readonly restart?: (room: RoomId) => Effect.Effect<void>
   /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */

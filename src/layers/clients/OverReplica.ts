@@ -139,6 +139,7 @@ export const make = Effect.fnUntraced(
       isOutdated,
       hasSeat: (room, token) =>
         replica.now(room)?.seats.map(({ tokenHash }) => tokenHash).includes(hashToken(token)) === true,
+      isRemoved: (room, token) => replica.now(room)?.moderation?.barred.includes(hashToken(token)) === true,
       restart: (room) =>
         Effect.flatMap(
           replica.state(room),

@@ -2,6 +2,7 @@
  * An identity provider's public keys. By itself, jose ignores a new key for 30 s after a download, and drops the known
  * keys if the provider is down when they are due for a refresh.
  */
+/* oxlint-disable no-restricted-globals -- this runs in the server file, on the same real clock as jose */
 import { createRemoteJWKSet, type JWTVerifyGetKey } from "jose"
 
 /** A key that the provider has withdrawn is accepted for this long, or for `keptMs` while the provider is down. */

@@ -42,10 +42,15 @@ export const Member = Schema.Struct({
   isDraining: Schema.Boolean,
   /** Whether all other members know of this member. */
   isKnown: Schema.Boolean,
-  /** Set until it has held a room, as owner or standby. Until then it gets no allowance for an outage, so others need not wait one out. */
+  /**
+   * Set until it has held a room, as owner or standby, and while a successor waits for it. It then gets no allowance for an
+   * outage, so others need not wait one out.
+   */
   isUnused: flag,
   /** The registry version at which it was asked to prove that it is alive. Reset to 0 once it has. */
-  challenged: Count
+  challenged: Count,
+  /** The last challenge that came from a successor which cannot reach it (`core/standby/Handover`). */
+  awaited: optional(Count)
 })
 export type Member = typeof Member.Type
 
@@ -93,14 +98,15 @@ export type LockChange = typeof LockChange.Type
  */
 export const Command = Schema.Union(
   Schema.TaggedStruct("join", { applicant: Applicant, joined: Count, atMs: Count, isUnused: flag }),
-  // `isUsed` also clears the member's `isUnused`.
+  // `isUsed` also clears the member's `isUnused`. `waives` sets it, if that challenge is still open.
   Schema.TaggedStruct("say", {
     by: Count,
     what: Schema.Literal("known", "alive", "draining", "leaving"),
-    isUsed: flag
+    isUsed: flag,
+    waives: optional(Count)
   }),
   Schema.TaggedStruct("remove", { by: Count, whom: Count, cause: ReignCause }),
-  Schema.TaggedStruct("challenge", { whom: Count }),
+  Schema.TaggedStruct("challenge", { whom: Count, isSuccessor: flag }),
   Schema.TaggedStruct("expel", { whom: Count, challenged: Count, ifUnused: flag }),
   Schema.TaggedStruct("acquire", { by: Count, shards: Schema.Array(Shard).pipe(Schema.maxItems(shardCount)) }),
   Schema.TaggedStruct("change", { by: Count, changes: Schema.Array(LockChange).pipe(Schema.maxItems(shardCount)) })

@@ -82,6 +82,8 @@ export const ShardMessage = Schema.Union(
     problem: optional(Schema.Literal("paused", "storage")),
     /** Also set while the runner is `paused`. */
     isStorageFailing: optional(Schema.Literal(true)),
+    /** Set while the runner waits only for old runners that it cannot reach to stop. */
+    awaitsHandover: optional(Schema.Literal(true)),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),
   // Every runner broadcasts the registry, so receivers decode `body` only if the version is new.

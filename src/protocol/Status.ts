@@ -116,6 +116,8 @@ export const ShardingStatus = Schema.Struct({
    * Whether this node is ready for players. A runner is ready once it has its share of the shards, each with a standby.
    */
   isReady: Schema.Boolean,
+  /** Set only by a gateway: like `isReady`, but also true while only the storage is failing. */
+  isServing: optional(Schema.Boolean),
   /** Why this node is not ready. Missing if it is, and in the status of releases before 0.3.0. */
   notReady: optional(Schema.String),
   /** Whether this runner has finished draining and can stop without affecting players. */

@@ -5,7 +5,8 @@
  * A failed runner leaves in one of two ways. It is *removed* at once if most others miss it and all its shards have a
  * standby, which fences it off. Otherwise it is *challenged* in the storage and *expelled* if it does not answer within
  * its lease (Gray and Cheriton, 1989). A lease is renewed by reading the storage or, during a database outage, by
- * echoes from all other members. A runner that has never held a room has no use for echoes, and does without.
+ * echoes from all other members. A runner that has never held a room has no use for echoes, and does without. So does
+ * one whose successor is waiting (see `Handover`), which can then take over soon after it is killed.
  *
  * Cuts that leave no route need three more rules. A member that answers a challenge but stays unreachable is challenged
  * again only after a pause. A member that alone has lost the storage says so, and is challenged. And a member that has
@@ -14,6 +15,7 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Applicant, Command, Member, Registry } from "../../protocol/Registry.ts"
 import type { Pulse } from "../../protocol/Shards.ts"
+import { Handover } from "./Handover.ts"
 import { Predecessor } from "./Predecessor.ts"
 import { empty, isCovered } from "./Registry.ts"
 
@@ -30,6 +32,10 @@ const storageLostAfterMs = 2 * leaseMs
 const reconnectWithinMs = 5_000
 /** A runner that has resigned waits this long, so that the runners on the other side of the cut join first. */
 const rejoinAfterMs = 3_000
+/** A member expects a handover for this long after its successor's last challenge. */
+const awaitedForMs = 10_000
+/** A successor waits longer than a lease, because the players are still connected to a member that is merely slow. */
+const successorPatienceMs = 4_000
 
 export type Health = ReadonlyMap<PeerId, "up" | "suspect">
 
@@ -41,6 +47,8 @@ export class Membership {
   /** When a read of the storage last failed. */
   readFailedAtMs = -Infinity
   readonly predecessor: Predecessor
+  private readonly handover = new Handover()
+  private awaitedAtMs = -Infinity
   private hasRead = false
   private registry = empty
   private others: ReadonlyArray<Member> = []
@@ -63,6 +71,8 @@ export class Membership {
   /** `outageMs` is how long echoes can renew the lease in place of the storage. */
   constructor(private readonly self: Applicant, private readonly outageMs: number, private readonly health: Health) {
     this.predecessor = new Predecessor(self)
+    // Runners that are their own storage share nothing unless they reach each other.
+    if (outageMs === 0) this.handover.end()
   }
 
   /** Adopts the latest registry, from any source. */
@@ -76,6 +86,7 @@ export class Membership {
       if (me !== undefined) this.resignedAtMs = null
     }
     if (me !== undefined && me.challenged !== 0 && me.challenged !== this.me?.challenged) this.onChallenged(nowMs)
+    if (me?.awaited !== undefined && me.awaited !== this.me?.awaited) this.awaitedAtMs = nowMs
     this.noteAnswers(members, nowMs)
     this.predecessor.learn(registry, this.hasRead)
     this.me = me
@@ -91,7 +102,8 @@ export class Membership {
   read({ members }: Registry, askedMs: number): void {
     this.hasRead = true
     const isUnchallenged = members.some(({ challenged, number }) => number === this.me?.number && challenged === 0)
-    if (!isUnchallenged) return
+    if (!isUnchallenged) return this.handover.read(this.others, this.missing(), askedMs)
+    this.handover.end()
     if (askedMs - this.readAtMs >= leaseMs) this.readingSinceMs = askedMs
     this.readAtMs = Math.max(this.readAtMs, askedMs)
   }
@@ -105,6 +117,16 @@ export class Membership {
   /** Whether this runner has given up its shards and has not rejoined yet. */
   get hasResigned(): boolean {
     return this.resignedAtMs !== null
+  }
+
+  /** Whether this runner waits only for old runners that it cannot reach to stop. */
+  awaitsHandover(nowMs: number): boolean {
+    return this.handover.isPending(nowMs) && !this.wantsToDrain && this.predecessor.member === undefined
+  }
+
+  /** Whether a new runner that cannot reach this one is waiting for it to stop. */
+  isAwaited(nowMs: number): boolean {
+    return nowMs - this.awaitedAtMs < awaitedForMs
   }
 
   hasLease(nowMs: number): boolean {
@@ -157,8 +179,12 @@ export class Membership {
   next(nowMs: number, wallMs: number): Command | null {
     const { me, others, registry, self } = this
     if (me !== undefined && this.hasResigned) return { _tag: "say", by: me.number, what: "leaving" }
-    if (me !== undefined && me.challenged !== 0) return { _tag: "say", by: me.number, what: "alive" }
-    if (me?.isUnused && this.isUsed) return { _tag: "say", by: me.number, what: "alive", isUsed: true }
+    if (me !== undefined && me.challenged !== 0) {
+      return { _tag: "say", by: me.number, what: "alive", ...(this.isAwaited(nowMs) && { waives: me.challenged }) }
+    }
+    if (me?.isUnused && this.isUsed && !this.isAwaited(nowMs)) {
+      return { _tag: "say", by: me.number, what: "alive", isUsed: true }
+    }
     const [missing, withoutStorage] = [this.missing(), this.withoutStorage(nowMs)]
     for (const whom of this.answered.keys()) {
       if (![...missing, ...withoutStorage].some(({ number }) => number === whom)) this.answered.delete(whom)
@@ -225,8 +251,12 @@ export class Membership {
 
   private expulsion(member: Member, nowMs: number): Command | null {
     const { challenged, isUnused, number: whom } = member
+    const isSuccessor = this.predecessor.member === undefined && this.handover.awaits(member, nowMs)
     if (challenged === 0) {
       const last = this.answered.get(whom)
+      if (isSuccessor) {
+        return nowMs - (last?.atMs ?? -Infinity) < challengeAgainMsMin ? null : { _tag: "challenge", whom, isSuccessor }
+      }
       return last !== undefined && nowMs - last.atMs < last.pauseMs ? null : { _tag: "challenge", whom }
     }
     // Other runners can keep their leases through echoes alone. That stops only if they know of this runner, or of its
@@ -236,6 +266,8 @@ export class Membership {
       || (this.predecessor.endsLeaseOf(member) && nowMs - this.readFailedAtMs >= reconnectWithinMs)
     const waitMs = drift * Math.max(leaseMs, isMissed || isUnused ? 0 : this.outageMs)
     if (nowMs - this.challenges.get(challenged)! < waitMs) return null
+    const silentMs = nowMs - Math.max(this.challenges.get(challenged)!, this.readFailedAtMs)
+    if (this.me === undefined && member.awaited !== undefined && silentMs < successorPatienceMs) return null
     // The member may have ceased to be unused since this registry was read.
     return { _tag: "expel", whom, challenged, ...(isUnused && !isMissed && { ifUnused: true }) }
   }

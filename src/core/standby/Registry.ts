@@ -32,6 +32,13 @@ export const isRetiring = ({ members }: Registry, group: string): boolean => {
   return staying.length > 0 && staying.every((one) => one.group !== group)
 }
 
+/** Differs between two registries if shards have moved, or may have to. */
+export const placementOf = ({ locks, members }: Registry): string =>
+  JSON.stringify([
+    members.map(({ isDraining, number }) => [number, isDraining]),
+    Object.keys(locks).sort().map((group) => locks[group]!.map((lock) => lock?.turn))
+  ])
+
 const withLocks = (
   registry: Registry,
   group: string,
@@ -50,6 +57,9 @@ const withMember = (registry: Registry, member: Member, next: Member): Registry 
 })
 
 const used = ({ isUnused: _, ...member }: Member): Member => member
+
+const withAllowance = (member: Member, { isUsed, waives }: CommandOf<"say">): Member =>
+  isUsed ? used(member) : waives === member.challenged ? { ...member, isUnused: true } : member
 
 const without = (registry: Registry, { group, number }: Member, cause: ReignCause): Registry => {
   const { locks } = withLocks(registry, group, (lock, _, next) => {
@@ -101,16 +111,18 @@ const changed = (registry: Registry, command: Command): Registry => {
     case "say":
       return command.what === "leaving"
         ? without(registry, member, "handover")
-        : withMember(registry, member, { ...(command.isUsed ? used(member) : member), ...said[command.what] })
+        : withMember(registry, member, { ...withAllowance(member, command), ...said[command.what] })
     // A suspicion can be wrong, so this is allowed only if nothing would be lost.
     case "remove":
       return memberOf(registry, command.by) && isCovered(registry, member)
         ? without(registry, member, command.cause)
         : registry
-    case "challenge":
+    case "challenge": {
+      const challenged = registry.version + 1
       return member.challenged === 0
-        ? withMember(registry, member, { ...member, challenged: registry.version + 1 })
+        ? withMember(registry, member, { ...member, challenged, ...(command.isSuccessor && { awaited: challenged }) })
         : registry
+    }
     case "expel":
       return member.challenged === command.challenged && (!command.ifUnused || member.isUnused)
         ? without(registry, member, "silence")

@@ -74,6 +74,11 @@ export class StorageHealth {
     return streak?.isProblem ? streak.lastFailedMs : null
   }
 
+  /** When this operation's newest successful request was sent. */
+  workedAtMs(operation: Operation): number {
+    return this.workedMs.get(operation) ?? -Infinity
+  }
+
   /** When a request of this kind last succeeded. */
   answeredAtMs(access: Access): number {
     return this.answeredMs[access]

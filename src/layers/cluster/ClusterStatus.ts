@@ -19,12 +19,15 @@ import { KnownRegistry } from "./KnownRegistry.ts"
 import * as RoomList from "./RoomList.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
-export interface Own extends Pick<Status, "role" | "waitsFor">, Pick<ShardingStatus, "isDrained"> {
+export interface Own extends Pick<Status, "role" | "waitsFor">, Pick<ShardingStatus, "isDrained" | "isServing"> {
   /** Why the process is not ready for players, or null if it is. Anyone can read this at `/ready`. */
   readonly notReady: string | null
   readonly rooms: ReadonlyArray<RoomState>
   readonly counters: Partial<Counters> & { readonly inputsInvalid?: number }
 }
+
+/** The `waitsFor` of `core/standby/Handover`. */
+export const handover = "the old runners, which it cannot reach, to stop"
 
 const zeros = Object.fromEntries(Object.keys(Counters.fields).map((name) => [name, 0])) as Counters
 
@@ -64,7 +67,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
   }
   const status = Effect.gen(function*() {
     const now = yield* own
-    const [{ counters, isDrained, role, rooms, waitsFor }, notReady] = [now, reasonOf(now)]
+    const [{ counters, isDrained, isServing, role, rooms, waitsFor }, notReady] = [now, reasonOf(now)]
     const { inputsInvalid = 0, ...counted } = counters
     const [voters, promotion] = [knownVoters.status(), knownVoters.waitsFor()]
     const frames = yield* links.counters
@@ -100,6 +103,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
       sharding: {
         isReady: notReady === null,
         ...(notReady !== null && { notReady }),
+        ...(isServing !== undefined && { isServing }),
         isDrained,
         runners,
         ...(voters && { voters })

@@ -109,25 +109,35 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const status = yield* ClusterStatus.make(Effect.map(client.disputed, (inputsDisputed) => {
     const problems = Ring.membersOf(known.now, group).map(({ peerId }) => view.problemOf(peerId))
     const isLinked = problems.some((problem) => problem !== "unreachable")
+    // If all runners are reachable but paused, no other gateway can do better, and this one can tell players why.
+    const isCutOff = problems.includes("unreachable") &&
+      problems.every((one) => one === "unreachable" || one === "paused")
     return {
       rooms: states(),
       counters: { ...rooms.folding.counters, inputsDisputed },
       role: isLinked ? "peer" : "electing",
-      waitsFor: isLinked ? null : `a runner of ${game.name}, version ${game.version}`,
-      notReady: !isLinked
+      waitsFor: isLinked
+        ? null
+        : view.awaitsHandover()
+        ? ClusterStatus.handover
+        : `a runner of ${game.name}, version ${game.version}`,
+      notReady: view.awaitsHandover()
+        ? null
+        : !isLinked
         ? `no runner of ${game.name}, version ${game.version} is reachable`
         : isRetiring(known.now, group)
         ? `all runners of ${game.name}, version ${game.version} are draining`
         : problems.includes(null)
         ? null
         : "no reachable runner can use the cluster storage",
+      isServing: view.awaitsHandover() || (isLinked && !isRetiring(known.now, group) && !isCutOff),
       isDrained: false
     }
   }))
   return Context.make(NodeStatus, yield* OwnRunner.including(status)).pipe(
     Context.add(RoomPlacement, placement),
     Context.add(RoomFinder, yield* GatewayFinder.make(replica, requests, placement)),
-    Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post)),
+    Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post, view.awaitsHandover)),
     Context.add(GameClient, {
       ...client,
       cluster: cluster.changes,

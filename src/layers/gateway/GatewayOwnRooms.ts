@@ -12,11 +12,13 @@ import * as RoomCalling from "../cluster/RoomCalling.ts"
 const unanswered = (detail = "The servers cannot list rooms right now. Try again.") =>
   new PlacementError({ reason: "away", detail })
 
+const retryEveryMs = 250
 /** Runners may be starting or failing over. This ends before a client's usual timeout, so that it learns the reason. */
-const retries = Schedule.upTo(Schedule.spaced(250), 10_000)
+const retries = Schedule.upTo(Schedule.spaced(retryEveryMs), 10_000)
 
-export const make = Effect.fnUntraced(function*(group: string, post: Post) {
+export const make = Effect.fnUntraced(function*(group: string, post: Post, awaitsHandover: () => boolean) {
   const [game, known, call] = yield* Effect.all([CurrentGame, KnownRegistry, RoomCalling.make])
+  const handover = Effect.repeat(Effect.void, { while: awaitsHandover, schedule: Schedule.spaced(retryEveryMs) })
   return {
     of: Effect.fnUntraced(function*(accountId) {
       const all = membersOf(known.now, group).map(({ peerId }) => peerId)
@@ -35,6 +37,6 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post) {
       )
       const byName = new Map(answers.flat().map((one) => [one.room, one]))
       return [...byName.values()].sort((a, b) => a.room < b.room ? -1 : 1).slice(0, ownRoomsMax)
-    }, (asking) => Effect.retry(asking, retries))
+    }, (asking) => Effect.zipRight(handover, Effect.retry(asking, retries)))
   } satisfies OwnRoomsService
 })

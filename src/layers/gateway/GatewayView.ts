@@ -54,6 +54,11 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
   const problemOf = (runner: PeerId): "unreachable" | "paused" | "storage" | null =>
     post.health.get(runner) === "up" ? lobbies.get(runner)?.problem ?? null : "unreachable"
   const canHost = (runner: PeerId): boolean => problemOf(runner) === null || problemOf(runner) === "storage"
+  const isSuccessor = (runner: PeerId): boolean =>
+    post.health.get(runner) === "up" && lobbies.get(runner)?.awaitsHandover === true
+  /** Whether this gateway reaches only runners that wait for the old ones to stop. */
+  const awaitsHandover = (): boolean =>
+    [...lobbies.keys()].some(isSuccessor) && !Ring.membersOf(known.now, group).some(({ peerId }) => canHost(peerId))
   const down = new ConditionTimer<PeerId | "all">(downAfterMs)
 
   const ownerOf = (room: RoomId): PeerId | undefined =>
@@ -76,7 +81,9 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
 
   const current = Effect.map(detector.health, (health): ClusterView => {
     const members = Ring.membersOf(known.now, group)
-    for (const from of lobbies.keys()) if (!members.some(({ peerId }) => peerId === from)) lobbies.delete(from)
+    for (const from of lobbies.keys()) {
+      if (!isSuccessor(from) && !members.some(({ peerId }) => peerId === from)) lobbies.delete(from)
+    }
     const told = [...lobbies.values()]
     const listed = told.flatMap(({ rooms }) => rooms).filter(({ room }) => !isUnlisted(room)).sort((a, b) =>
       Number(a.players >= a.seatsMax) - Number(b.players >= b.seatsMax)
@@ -96,7 +103,8 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
       const rttMs = health.get(peerId)?.rttMs ?? null
       return { peerId, name, address: "", state, rttMs, self: false, role: "host", clientPort: null, epoch: null }
     })
-    const unavailableRooms = unavailable()
+    const isHolding = awaitsHandover()
+    const unavailableRooms = isHolding ? [] : unavailable()
     const isStorageFailing = [...lobbies].some(([from, one]) => one.isStorageFailing && post.health.get(from) === "up")
     const host = runners.find(({ state }) => state === "up")
     return {
@@ -104,7 +112,8 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
       // Lets a client that has not joined a room see that a host is available.
       host: host === undefined ? null : Struct.pick(host, "peerId", "name", "self", "rttMs"),
       ...(known.now.foundedMs > 0 && { foundedMs: known.now.foundedMs }),
-      servers: down.has("all") ? "unavailable" : "available",
+      servers: down.has("all") && !isHolding ? "unavailable" : "available",
+      ...(isHolding && known.now.members.length > 0 && { updating: known.now.members.map(publicName) }),
       ...(unavailableRooms.length > 0 && { unavailableRooms }),
       ...(isStorageFailing && { isStorageFailing }),
       nodes: [
@@ -123,5 +132,5 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
       pages: gateways.flatMap(({ name, page }) => page === null ? [] : [{ name, page }])
     }
   })
-  return { lobbies, current, problemOf, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
+  return { awaitsHandover, lobbies, current, problemOf, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
 })

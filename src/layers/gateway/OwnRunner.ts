@@ -29,7 +29,7 @@ const whileDraining = (gateway: Status, { rooms, sharding, waitsFor }: Status): 
   return {
     ...gateway,
     waitsFor: waitsFor ?? (isDrained ? null : rest),
-    sharding: { ...gateway.sharding!, isReady: false, notReady: draining, isDrained }
+    sharding: { ...gateway.sharding!, isReady: false, isServing: false, notReady: draining, isDrained }
   }
 }
 

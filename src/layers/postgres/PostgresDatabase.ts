@@ -6,10 +6,12 @@ import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
 import { codeOf, lackOf, Problem, problemOf, refused } from "./PostgresErrors.ts"
+import { revokeDefaultGrants } from "./PostgresGrants.ts"
 import { createListings, findListings, missingListingPrivileges } from "./PostgresListings.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve, type Settings } from "./PostgresSettings.ts"
 import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
+import { checkGrants, checkServer, type Warn } from "./PostgresWarnings.ts"
 
 export type Run = (statements: string) => Effect.Effect<Rows, ClusterStorageError>
 
@@ -25,7 +27,7 @@ const driver = Effect.tryPromise({
 type Use = "read-only" | "journals" | "listings"
 
 /** Creates the tables only if they are missing, so a role that may not create any can use existing ones. */
-const prepare = async (pool: Pool, use: Use): Promise<void> => {
+const prepare = async (pool: Pool, use: Use, warn: Warn): Promise<void> => {
   const read = (statements: string): Promise<Rows> => pool.run("read", statements, answerWithinMs)
   const { hasData, hasFormat } = (await read(findTables))[0]!
   const format = hasFormat ? Number((await read(readFormat))[0]!["version"]) : 1
@@ -33,33 +35,41 @@ const prepare = async (pool: Pool, use: Use): Promise<void> => {
   if (refusal !== null) throw refused(refusal)
   if (use === "read-only" && !hasData) throw refused("This database has no tables of hostless. Check its address.")
   if (use === "read-only") return
+  await checkServer(read, warn)
+  const create = (tables: string): Promise<Rows> =>
+    pool.run("write", `${tables};${revokeDefaultGrants}`, answerWithinMs)
   const needsListings = use === "listings"
-  if (!hasData || !hasFormat) await pool.run("write", createTables, answerWithinMs)
-  if (needsListings && !(await read(findListings))[0]!["hasListings"]) {
-    await pool.run("write", createListings, answerWithinMs)
-  }
+  if (!hasData || !hasFormat) await create(createTables)
+  if (needsListings && !(await read(findListings))[0]!["hasListings"]) await create(createListings)
   const lack = lackOf([...await read(missingPrivileges), ...needsListings ? await read(missingListingPrivileges) : []])
   if (lack !== null) throw new Problem(lack, true)
+  await checkGrants(read, warn)
 }
 
-/** Warns, once for each reason, if the address asks for TLS but a connection does not prove the server's identity. */
-const warningIfUnverified = Effect.fnUntraced(function*(settings: Settings, connect: () => Promise<Connection>) {
-  const [runSync, warned] = [Runtime.runSync(yield* Effect.runtime()), new Set<string>()]
-  return !settings.asksForTls ? connect : async (): Promise<Connection> => {
+/** Logs each distinct warning once. */
+const warningOnce: Effect.Effect<Warn> = Effect.map(Effect.runtime(), (runtime) => {
+  const warned = new Set<string>()
+  return (text, notes) => {
+    const key = JSON.stringify([text, notes])
+    if (!warned.has(key)) Runtime.runSync(runtime, Effect.annotateLogs(Effect.logWarning(text), notes))
+    warned.add(key)
+  }
+})
+
+/** Warns if the address asks for TLS but a connection does not prove the server's identity. */
+const warningIfUnverified =
+  (settings: Settings, connect: () => Promise<Connection>, warn: Warn) => async (): Promise<Connection> => {
     const connection = await connect()
-    const reason = connection.unverified
-    if (reason !== null && !warned.has(reason)) {
-      warned.add(reason)
-      runSync(Effect.annotateLogs(Effect.logWarning("PostgreSQL's certificate was not verified"), {
-        reason,
+    if (settings.asksForTls && connection.unverified !== null) {
+      warn("PostgreSQL's certificate was not verified", {
+        reason: connection.unverified,
         advice:
           "Anyone on the network path could pose as the database. Set sslmode=verify-full, with sslrootcert for " +
           "a private authority, or accept the risk with sslmode=no-verify."
-      }))
+      })
     }
     return connection
   }
-})
 
 /**
  * A mistake in the configuration, such as a wrong password, is a refusal until the database has worked once. After that
@@ -67,7 +77,8 @@ const warningIfUnverified = Effect.fnUntraced(function*(settings: Settings, conn
  */
 export const make = Effect.fnUntraced(function*(address: string, use: Use = "journals") {
   const [pg, settings, clock] = [yield* driver, yield* resolve(address), yield* Effect.clock]
-  const connect = yield* warningIfUnverified(settings, connector(pg, settings))
+  const warn = yield* warningOnce
+  const connect = warningIfUnverified(settings, connector(pg, settings), warn)
   const pool = yield* Effect.acquireRelease(
     Effect.sync(() => new Pool(connect, () => clock.unsafeCurrentTimeMillis())),
     (opened) => Effect.sync(() => opened.close())
@@ -76,7 +87,7 @@ export const make = Effect.fnUntraced(function*(address: string, use: Use = "jou
   let hasWorked = false
 
   const run = async (access: Access, statements: string, withinMs: number): Promise<Rows> => {
-    await (prepared ??= prepare(pool, use).catch((error: unknown) => {
+    await (prepared ??= prepare(pool, use, warn).catch((error: unknown) => {
       prepared = null
       throw error
     }))

@@ -56,10 +56,13 @@ const appendingOf = (
   listed: (group: string, rows: ReadonlyArray<JournalRow>) => string
 ) => {
   // A room counts as written at the end of its lifetime, so that no runner of any release deletes it in its sleep.
+  // PostgreSQL 14 cannot parse an interval literal of more than 2^31 milliseconds.
   const writtenOf = ({ listing }: JournalRow): string =>
     lifetimeMs === null || listing?.wakeAtMs === null || (listing?.wakeAtMs ?? 0) >= copiesListedFromMs
       ? "now()"
-      : `greatest(now() + interval '${lifetimeMs} ms', to_timestamp(${(listing?.wakeAtMs ?? 0) / 1_000}))`
+      : `greatest(now() + make_interval(secs => ${lifetimeMs / 1_000}), to_timestamp(${
+        (listing?.wakeAtMs ?? 0) / 1_000
+      }))`
 
   return (group: string, rows: ReadonlyArray<JournalRow>, condition = "true"): string => {
     const column = (type: string, of: (row: JournalRow) => string | number | boolean): string =>

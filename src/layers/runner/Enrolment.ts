@@ -16,16 +16,25 @@ const renewEveryMs = 250
  */
 const calmMs: Partial<Record<Command["_tag"], number>> = { challenge: 100, join: 400 }
 
+const logWaiting = Effect.annotateLogs(Effect.logWarning("waiting for a handover"), {
+  reason: "This runner cannot reach the runners that hold the rooms, so its players wait until those have stopped.",
+  advice: "If this is not a deploy, let the runners reach each other's link port."
+})
+
 export const make = Effect.fnUntraced(function*({ gateways, membership, post }: RunnerContext, storing: Storing) {
   const clock = yield* Effect.clock
   const run = yield* runner("membership commits")
   const inFlight = new Set<Command["_tag"]>()
   let changedAtMs = post.nowMs()
   let hasRead = false
+  let wasWaiting = false
 
   /** Commits the command that is due, with at most one of each kind in flight. */
   const look = (): void => {
     membership.hearsGateway([...gateways].some((gateway) => post.health.get(gateway) === "up"))
+    const isWaiting = membership.awaitsHandover(post.nowMs())
+    if (isWaiting && !wasWaiting) post.run(logWaiting)
+    wasWaiting = isWaiting
     const command = hasRead ? membership.next(post.nowMs(), Math.round(clock.unsafeCurrentTimeMillis())) : null
     if (command !== null) post.activity.stir()
     if (command === null || inFlight.has(command._tag)) return

@@ -29,6 +29,8 @@ export interface RoomContext {
   /** Milliseconds since 1970. */
   readonly wallMs: () => number
   readonly isThere: (gateway: PeerId) => boolean
+  /** @internal */
+  readonly membership?: { readonly isAwaited: (nowMs: number) => boolean }
   readonly supervisor: Supervisor
   readonly counters: InputCounters & { inputsApplied: number }
   /** @internal */
@@ -58,6 +60,10 @@ export class HostedRoom {
   isOmitted = false
   /** The actions up to this event were stored before this runner began to host the room. */
   storedUpTo = 0
+  /** Since when every write of this room has failed. */
+  private failingSinceMs = Infinity
+  /** Set while the storage works but rejects this room's rows. Unlike an outage, that may never end, so actions wait. */
+  private isRejected = false
   private readonly sequencer: Sequencer
   private readonly hostedAtMs: number
 
@@ -87,7 +93,13 @@ export class HostedRoom {
   awaitsJournal({ receipts }: Room.RoomState): boolean {
     const lastAction = receipts?.kept.at(-1)?.seq ?? 0
     return lastAction > Math.max(this.journal.kept, this.storedUpTo) &&
-      this.context.actionWrites?.isNeeded(this.shard) === true
+      (this.isRejected || this.context.actionWrites?.isNeeded(this.shard) === true)
+  }
+
+  /** Call after each write. `probedAtMs` is when the storage last passed its probe before that write. */
+  noteWrite(isKept: boolean, probedAtMs: number): void {
+    this.isRejected = !isKept && probedAtMs > this.failingSinceMs
+    this.failingSinceMs = isKept ? Infinity : Math.min(this.failingSinceMs, this.context.nowMs())
   }
 
   /** A gateway's log ends at `head`. Its actions were stored before it got them, which spares most takeovers a write. */
@@ -162,6 +174,8 @@ export class HostedRoom {
   /** An upgrade counts as a restart. The log gives the time since then, except in a committed game. */
   private keepsSeats(nowMs: number): boolean {
     const { context: { config, game }, restoredAtSeq, state: { migrated, seq } } = this
+    // Absent players may be waiting at the successor's gateway.
+    if (this.context.membership?.isAwaited(nowMs)) return true
     const events = seq - Math.max(restoredAtSeq ?? -Infinity, migrated?.seq ?? -Infinity)
     return keepsAllSeats(game, config, Math.max(nowMs - this.hostedAtMs, events * 1_000 / game.tickRate))
   }

@@ -52,7 +52,7 @@ export const ticking = Effect.fnUntraced(
 export const journaling = (
   { group, nowMs }: RunnerContext,
   shards: Shards,
-  { append, mayAppend }: Storing,
+  { append, mayAppend, probedAtMs }: Storing,
   index: OutboxIndex | null,
   only?: ReadonlyArray<HostedRoom>
 ): Effect.Effect<boolean> =>
@@ -60,7 +60,7 @@ export const journaling = (
     const taken = new Map<HostedRoom, JournalRow>()
     let bytes = 0
     if (!mayAppend()) return Effect.succeed(false)
-    const atMs = nowMs()
+    const [atMs, probedMs] = [nowMs(), probedAtMs()]
     for (const room of only ?? longestWaitingFirst(shards.rooms)) {
       if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
@@ -74,6 +74,7 @@ export const journaling = (
       if (isKept === true) lists?.stored()
       for (const [room, row] of taken) {
         room.journal.written(row, isKept === true)
+        room.noteWrite(isKept === true, probedMs)
         if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
       }
       shards.flush()
@@ -109,7 +110,8 @@ export const publishLobby = (
       rooms,
       gateways,
       ...(problem && { problem }),
-      ...(trouble() !== null && { isStorageFailing: true })
+      ...(trouble() !== null && { isStorageFailing: true }),
+      ...(trouble() === null && membership.awaitsHandover(nowMs()) && { awaitsHandover: true })
     })
     const [hosted, now] = [[...shards.rooms.values()], nowMs()]
     measure("rooms", hosted.length)

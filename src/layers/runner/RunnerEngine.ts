@@ -3,6 +3,7 @@ import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import { Membership } from "../../core/standby/Membership.ts"
+import { placementOf } from "../../core/standby/Registry.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import { load } from "../../games/Load.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -132,13 +133,16 @@ const listen = Effect.fnUntraced(
       })
     const isRunner = (peer: PeerId) => known.now.members.some(({ peerId }) => peerId === peer)
 
+    let before = known.now
     known.watch((registry) => {
       const wasMember = membership.me !== undefined
       post.spread()
       membership.learn(registry, post.nowMs())
       shards.learn(registry)
       shards.flush()
-      placing.changed()
+      // A successor's challenges change the registry every second, which must not make this runner unready.
+      if (!membership.isAwaited(post.nowMs()) || placementOf(registry) !== placementOf(before)) placing.changed()
+      before = registry
       if (wasMember && membership.me === undefined && !shards.isStopped) {
         enrolment.changed()
         post.run(Effect.logWarning(membership.hasResigned ? resigned : removed))
@@ -225,6 +229,12 @@ const retire = Effect.fnUntraced(
     // The next runner may have other rules, which would drop the ticks after the last snapshot.
     const isClosed = () => [...shards.rooms.values()].filter(({ journal, state }) => !journal.close(state)).length === 0
     if (storing.trouble() === null && !isClosed()) yield* until(isClosed, snapshotsWithinMs)
+    const rooms =
+      [...shards.rooms.values()].filter(({ audience, journal }) => (audience.shown?.seq ?? 0) > journal.kept).length
+    const reason = storing.trouble()
+    if (rooms > 0 && reason !== null) {
+      yield* Effect.annotateLogs(Effect.logError("stopping with unsaved rooms"), { rooms, reason })
+    }
     if (membership.me !== undefined) {
       yield* storing.commit({ _tag: "say", by: membership.me.number, what: "leaving" })
     }
@@ -239,9 +249,11 @@ export const layer = (options: Options = {}) =>
     const { journalSync = (yield* CurrentGame).lifetime === undefined ? usualWriteMs : "actions" } = options
     const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
     const known = yield* KnownRegistry
-    // During a deploy, the first and the last runner of a version have no standby.
+    // During a deploy, the first and the last runner of a version have no standby. A successor that cannot reach
+    // this runner gets only what is stored.
     const actionWrites = new ActionWrites(({ lock }): boolean =>
-      storesActions || (lock.standby === 0 && known.now.members.some((member) => member.group !== group))
+      storesActions || membership.isAwaited(nowMs()) ||
+      (lock.standby === 0 && known.now.members.some((member) => member.group !== group))
     )
     const context = { ...yield* makeContext(options), actionWrites }
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context
@@ -277,17 +289,23 @@ export const layer = (options: Options = {}) =>
     const status = yield* ClusterStatus.make(
       Effect.sync(() => {
         const [hasLease, rooms] = [membership.hasLease(nowMs()), PeriodicTasks.shownOf(shards)]
-        const trouble = storing.trouble()
+        const [trouble, awaitsHandover] = [storing.trouble(), membership.awaitsHandover(nowMs())]
         return {
           rooms,
           counters,
           role: hasLease ? "host" : "electing",
-          waitsFor: trouble ?? (hasLease ? null : "links to all other runners, or the expiry of their leases"),
+          waitsFor: trouble ?? (hasLease
+            ? null
+            : awaitsHandover
+            ? ClusterStatus.handover
+            : "links to all other runners, or the expiry of their leases"),
           // The cause can name the database's address or user, so it is only in the status and the log.
           notReady: trouble !== null
             ? `the storage is failing to ${storing.problems().read === null ? "write" : "read"}`
             : membership.wantsToDrain
             ? "this runner is draining"
+            : awaitsHandover
+            ? null
             : !hasLease
             ? "this runner has not joined the cluster, or is cut off from it"
             : stored.isUndoing()

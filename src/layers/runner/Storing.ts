@@ -125,6 +125,8 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
       if (health.failingAtMs("registry") !== null) return false
       return failedMs === null || (health.failingAtMs("probe") === null && nowMs() - failedMs >= retryEveryMs)
     },
+    /** When the storage last passed its own `probe`. */
+    probedAtMs: (): number => health.workedAtMs("probe"),
     read: learn("registry", storage.registry),
     commit: (command: Command) => learn("commit", storage.commit(command)),
     append: (group: string, rows: ReadonlyArray<JournalRow>) => ask("append", storage.append(group, rows)),

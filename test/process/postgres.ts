@@ -1,20 +1,30 @@
 /** A private PostgreSQL server that stops with the test. */
 import { spawnSync } from "node:child_process"
 import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
 import { join } from "node:path"
 import pg from "pg"
 import { onTestFinished } from "vitest"
 import { complete } from "./commands.ts"
-import { Lan, temporaryDirectory } from "./nodes.ts"
+import { eventually, Lan, Run, temporaryDirectory } from "./nodes.ts"
 
 /** Debian keeps the server's programs off the PATH. */
 const debian = "/usr/lib/postgresql"
-const bin =
+const installed =
   (existsSync(debian) ? readdirSync(debian) : []).map((version) => join(debian, version, "bin")).find((at) =>
     existsSync(join(at, "initdb"))
   ) ?? ""
 
-export const hasPostgres = spawnSync(join(bin, "initdb"), ["--version"]).status === 0
+export const hasPostgres = spawnSync(join(installed, "initdb"), ["--version"]).status === 0
+
+/** The programs of a package such as `postgresql=14`. They are kept where the user `postgres` can read them. */
+export const fromCondaForge = async (spec: string): Promise<string> => {
+  const prefix = join(tmpdir(), `hostless-conda-${spec.replace("=", "-")}`)
+  if (!existsSync(join(prefix, "bin/initdb"))) {
+    await complete(tmpdir(), "micromamba", "create", "-qy", "-p", prefix, "-c", "conda-forge", spec)
+  }
+  return join(prefix, "bin")
+}
 
 /** A connection that closes with the test. */
 export const session = async (url: string) => {
@@ -31,7 +41,8 @@ export const asUser = process.getuid!() === 0 ? ["runuser", "-u", "postgres", "-
 export const postgres = async (
   address = new Lan().nextAddress(),
   before: ReadonlyArray<string> = [],
-  primary?: string
+  primary?: string,
+  bin = installed
 ) => {
   const directory = temporaryDirectory()
   const data = join(directory, "data")
@@ -58,4 +69,22 @@ export const postgres = async (
     await crash()
   })
   return { url: `postgres://ada:secret@${address}/postgres`, address, directory, run, crash, signal, start }
+}
+
+const bouncerAt = ["/usr/sbin/pgbouncer", "pgbouncer"].find((path) => spawnSync(path, ["--version"]).status === 0)
+
+export const hasPgBouncer = bouncerAt !== undefined
+
+/** Starts PgBouncer in transaction mode, with one connection to the server, and returns its URL. */
+export const pgBouncer = async ({ address, directory, url }: Awaited<ReturnType<typeof postgres>>): Promise<string> => {
+  const [users, ini] = [join(directory, "users"), join(directory, "bouncer.ini")]
+  writeFileSync(users, `"ada" "secret"\n`)
+  writeFileSync(
+    ini,
+    `[databases]\npostgres = host=${address}\n[pgbouncer]\nlisten_addr = ${address}\nunix_socket_dir =\n`
+      + `auth_type = md5\nauth_file = ${users}\npool_mode = transaction\ndefault_pool_size = 1\n`
+  )
+  const bouncer = new Run([...asUser.length > 0 ? ["-u", "postgres"] : [], ini], {}, [bouncerAt!])
+  await eventually("PgBouncer", async () => bouncer.stderr.includes("process up") || null)
+  return url.replace(address, `${address}:6432`)
 }

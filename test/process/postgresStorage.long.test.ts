@@ -1,6 +1,5 @@
 /** The PostgreSQL storage against real servers: fencing, faults, failover, TLS and PgBouncer. */
 import { Context, Effect, Exit, Layer, Logger, Scope } from "effect"
-import { spawnSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, onTestFinished, test } from "vitest"
@@ -17,8 +16,8 @@ import { ClusterStorage, type ClusterStorageError } from "../../src/services/Clu
 import { CurrentGame } from "../../src/services/CurrentGame.ts"
 import { game } from "../sharded/fleet.ts"
 import { complete } from "./commands.ts"
-import { eventually, Run } from "./nodes.ts"
-import { asUser, hasPostgres, postgres, session } from "./postgres.ts"
+import { eventually } from "./nodes.ts"
+import { asUser, hasPgBouncer, hasPostgres, pgBouncer, postgres, session } from "./postgres.ts"
 
 type Request<A> = Effect.Effect<A, ClusterStorageError>
 
@@ -67,8 +66,6 @@ const takeOver = async ({ commit, registry }: ClusterStorage["Type"]): Promise<E
   )
   return (await works(commit({ _tag: "acquire", by: joined, shards: [0] }))).locks[group]![0]!.epoch
 }
-
-const bouncerAt = ["/usr/sbin/pgbouncer", "pgbouncer"].find((path) => spawnSync(path, ["--version"]).status === 0)
 
 describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is installed)", () => {
   test("commits its journal synchronously, even if the database's default is not to", async () => {
@@ -256,18 +253,8 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     }])
   })
 
-  test.skipIf(bouncerAt === undefined)("works behind PgBouncer in transaction mode (skipped without it)", async () => {
-    const { address, directory, url } = await postgres()
-    const [users, ini] = [join(directory, "users"), join(directory, "bouncer.ini")]
-    writeFileSync(users, `"ada" "secret"\n`)
-    writeFileSync(
-      ini,
-      `[databases]\npostgres = host=${address}\n[pgbouncer]\nlisten_addr = ${address}\nunix_socket_dir =\n`
-        + `auth_type = md5\nauth_file = ${users}\npool_mode = transaction\ndefault_pool_size = 1\n`
-    )
-    const bouncer = new Run([...asUser.length > 0 ? ["-u", "postgres"] : [], ini], {}, [bouncerAt!])
-    await eventually("PgBouncer", async () => bouncer.stderr.includes("process up") || null)
-    const pooled = url.replace(address, `${address}:6432`)
+  test.skipIf(!hasPgBouncer)("works behind PgBouncer in transaction mode (skipped without it)", async () => {
+    const pooled = await pgBouncer(await postgres())
     for (const storage of [await open(pooled), await open(pooled)]) {
       assert.isTrue(await works(storage.append(group, [row(await takeOver(storage), 1)])))
       await works(storage.probe!)

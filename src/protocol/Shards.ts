@@ -84,6 +84,10 @@ export const ShardMessage = Schema.Union(
     isStorageFailing: optional(Schema.Literal(true)),
     /** Set while the runner waits only for old runners that it cannot reach to stop. */
     awaitsHandover: optional(Schema.Literal(true)),
+    /** The runner refuses this gateway, which lacks `onAuth`. */
+    needsAccounts: optional(Schema.Literal(true)),
+    /** No node of 0.4.0, which accepts only shorter account ids, is linked to the runner. */
+    readsLongIds: optional(Schema.Literal(true)),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),
   // Every runner broadcasts the registry, so receivers decode `body` only if the version is new.

@@ -30,6 +30,7 @@ import * as GatewayFinder from "./GatewayFinder.ts"
 import * as GatewayOwnRooms from "./GatewayOwnRooms.ts"
 import * as GatewayView from "./GatewayView.ts"
 import * as OwnRunner from "./OwnRunner.ts"
+import * as RunnerReports from "./RunnerReports.ts"
 
 const lookEveryMs = 250
 const clusterEveryMs = 1_000
@@ -47,6 +48,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     attached: () => states().map((state) => summaryOf(game, state)),
     stalled: () => rooms.stalled(clusterEveryMs)
   })
+  const runners = RunnerReports.of(view.lobbies)
   const { client, giveUpOrphans } = yield* OverReplica.make(replica, requests, view.nameOf)
 
   const hasRunners = (): boolean => {
@@ -121,7 +123,9 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         : view.awaitsHandover()
         ? ClusterStatus.handover
         : `a runner of ${game.name}, version ${game.version}`,
-      notReady: view.awaitsHandover()
+      notReady: runners.needAccounts()
+        ? RunnerReports.lacksOnAuth
+        : view.awaitsHandover()
         ? null
         : !isLinked
         ? `no runner of ${game.name}, version ${game.version} is reachable`
@@ -130,7 +134,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         : problems.includes(null)
         ? null
         : "no reachable runner can use the cluster storage",
-      isServing: view.awaitsHandover() || (isLinked && !isRetiring(known.now, group) && !isCutOff),
+      isServing: !runners.needAccounts() &&
+        (view.awaitsHandover() || (isLinked && !isRetiring(known.now, group) && !isCutOff)),
       isDrained: false
     }
   }))
@@ -140,6 +145,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post, view.awaitsHandover)),
     Context.add(GameClient, {
       ...client,
+      runners,
       cluster: cluster.changes,
       take: (room, player) => Effect.zipRight(use(room), client.take(room, player))
     })

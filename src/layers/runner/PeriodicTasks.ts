@@ -93,7 +93,7 @@ export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
 
 /** Sends the room list and the gateway list to the gateways of this game version, and updates the metrics. */
 export const publishLobby = (
-  { game, gateways: linked, measure, membership, nowMs }: RunnerContext,
+  { game, gateways: linked, measure, membership, nowMs, supervisor }: RunnerContext,
   shards: Shards,
   { trouble }: Storing
 ) =>
@@ -111,7 +111,8 @@ export const publishLobby = (
       gateways,
       ...(problem && { problem }),
       ...(trouble() !== null && { isStorageFailing: true }),
-      ...(trouble() === null && membership.awaitsHandover(nowMs()) && { awaitsHandover: true })
+      ...(trouble() === null && membership.awaitsHandover(nowMs()) && { awaitsHandover: true }),
+      ...(supervisor.olderPeers.size === 0 && { readsLongIds: true })
     })
     const [hosted, now] = [[...shards.rooms.values()], nowMs()]
     measure("rooms", hosted.length)

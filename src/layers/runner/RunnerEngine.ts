@@ -9,7 +9,6 @@ import { load } from "../../games/Load.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"
 import type { ShardMessage } from "../../protocol/Shards.ts"
-import { Accounts } from "../../services/Accounts.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { ClusterStorage } from "../../services/ClusterStorage.ts"
@@ -33,6 +32,7 @@ import { saltOf } from "../ticking/Seeds.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { ActionWrites } from "./ActionWrites.ts"
 import * as Enrolment from "./Enrolment.ts"
+import * as GatewayGuard from "./GatewayGuard.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import * as Opening from "./Opening.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
@@ -75,7 +75,6 @@ const snapshotsWithinMs = 4_000
 const removed = "The other runners considered this runner dead and took over its rooms. Rejoining."
 const resigned =
   "This runner reaches no gateway and is cut off from other runners, so it gave up its rooms. Check its network."
-const openGateway = "A gateway admits everybody, although this runner has onAuth. Start it with the same --server."
 
 const makeContext = Effect.fnUntraced(
   function*({ advertised, journalSync, released = () => {}, undoVersion }: Options) {
@@ -123,7 +122,7 @@ const listen = Effect.fnUntraced(
     const { gateways, group, membership, post } = context
     const known = yield* KnownRegistry
     const enrolment = yield* Enrolment.make(context, storing)
-    const hasAccounts = (yield* Accounts) !== null
+    const admitsGateway = yield* GatewayGuard.make(post)
     const [supervision, { peerId: self }] = [yield* Supervision.ofNode, yield* NodeIdentity]
     supervision.submit = (say, { room }) =>
       Effect.sync(() => {
@@ -171,10 +170,7 @@ const listen = Effect.fnUntraced(
           return shards.copy(from, message)
         case "gateway":
           if (message.group !== group || !post.health.has(from) || gateways.has(from)) return
-          if (hasAccounts && message.accounts !== true) {
-            post.run(Effect.annotateLogs(Effect.logWarning(openGateway), { gateway: from }))
-          }
-          return gateways.add(from)
+          return admitsGateway(from, message) && gateways.add(from)
         case "watch":
           return gateways.has(from) && shards.watch(from, message)
         case "unwatch":

@@ -70,6 +70,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^shown: the end of its lease/
   },
   {
+    lacks: "holding back actions whose writes keep being rejected",
+    edits: [edit("layers/runner/HostedRoom.ts", "this.isRejected || ", "")],
+    scenario: "a working storage that rejects a room's rows",
+    caughtBy: /^shown: a waiting move/
+  },
+  {
     lacks: "reporting a lost voter",
     edits: [edit("core/standby/VoterEvents.ts", "voters.filter(({ isUp }) => !isUp)", "[]")],
     scenario: "the loss and return of voters",

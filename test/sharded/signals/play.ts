@@ -1,5 +1,6 @@
 /** Faults that a cluster must show within 5 s of virtual time, as it must show their end. */
 import { Context, Data, Effect, Layer, Logger, LogLevel, Stream } from "effect"
+import type { AnyGame } from "../../../src/games/Game.ts"
 import * as ClusterStorageRaft from "../../../src/layers/cluster/ClusterStorageRaft.ts"
 import * as Monitoring from "../../../src/layers/cluster/Monitoring.ts"
 import * as RaftStorageMemory from "../../../src/layers/raft/RaftStorageMemory.ts"
@@ -10,6 +11,7 @@ import type { NodeStatus } from "../../../src/services/NodeStatus.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { bot, fleet, game, raftOf, settle, until } from "../fleet.ts"
+import { lettersOf, stay } from "../letters.ts"
 
 class Finding extends Data.TaggedError("Finding")<{ readonly text: string }> {}
 
@@ -46,20 +48,24 @@ const isOpenIn = (lines: ReadonlyArray<string>, problem: RegExp, allClear: RegEx
 type Fault = Effect.Effect<never, ClusterStorageError>
 
 /** Runners on a storage that behaves like a database, and a gateway. */
-const onDatabase = Effect.fnUntraced(function*(count: number) {
-  const faults: { read?: Fault | undefined; write?: Fault | undefined } = {}
+const onDatabase = Effect.fnUntraced(function*(count: number, rules: AnyGame = game, probe?: Effect.Effect<void>) {
+  const faults: { read?: Fault | undefined; write?: Fault | undefined; rows?: Fault | undefined } = {}
   const breakable = Layer.effect(
     ClusterStorage,
     Effect.map(ClusterStorage, (storage): typeof storage => ({
       outageMs: 60_000,
+      probe,
       registry: Effect.suspend(() => faults.read ?? storage.registry),
       journal: (group, room) => faults.read ?? storage.journal(group, room),
       commit: (command) => faults.write ?? storage.commit(command),
-      append: (group, rows) => faults.write ?? storage.append(group, rows)
+      append: (group, rows) => faults.write ?? faults.rows ?? storage.append(group, rows)
     }))
   )
   const machines = yield* fleet((peerId) => Layer.provide(breakable, raftOf(1)(peerId)))
-  const [runners, gateway] = [yield* Effect.replicateEffect(machines.runner(), count), yield* machines.gateway()]
+  const [runners, gateway] = [
+    yield* Effect.replicateEffect(machines.runner(rules), count),
+    yield* machines.gateway(rules)
+  ]
   yield* settle(runners)
   return { faults, gateway, runner: runners[0]! }
 })
@@ -111,6 +117,21 @@ export const scenarios = {
     yield* shown(paused)
     faults.read = faults.write = undefined
     yield* clear(paused)
+  }),
+
+  "a working storage that rejects a room's rows": Effect.fnUntraced(function*() {
+    const { faults, gateway, runner } = yield* onDatabase(1, lettersOf(1), Effect.void)
+    const { held } = yield* gateway.run(stay("table", "Ada", 1))
+    faults.rows = Effect.fail(new ClusterStorageError({ reason: "away", detail: "out of range" }))
+    yield* Effect.sleep(1_500)
+    const move = yield* Effect.fork(held.action!({ points: 1 }))
+    const signals = {
+      "a waiting move": Effect.sync(() => move.unsafePoll()?._tag !== "Success"),
+      "the runner's readiness": isNotReady(runner)
+    }
+    yield* shown(signals)
+    faults.rows = undefined
+    yield* clear(signals)
   }),
 
   "the loss and return of voters": Effect.fnUntraced(function*(lines: ReadonlyArray<string>) {

@@ -1,4 +1,6 @@
 /** A node that is reached over a WebSocket. */
+import { secretIn } from "../protocol/LinkParameters.ts"
+import { plainText, plainUrl } from "../protocol/Pasted.ts"
 import { ClientError } from "./ClientError.ts"
 import { type Admission, answerMsMax, type Endpoint } from "./Transport.ts"
 
@@ -62,7 +64,7 @@ export const webSocketEndpoint = (base: URL, key: string, Class: WebSocketClass)
 export const parseUrl = (text: string, key: string): { readonly base: URL; readonly key: string } => {
   let url: URL | null = null
   try {
-    url = new URL(text.replace(/^ws/i, "http"), text.startsWith("/") ? globalThis.location?.href : undefined)
+    url = new URL(plainUrl(text).replace(/^ws/i, "http"), text.startsWith("/") ? globalThis.location?.href : undefined)
   } catch {
     // Reported below.
   }
@@ -70,7 +72,7 @@ export const parseUrl = (text: string, key: string): { readonly base: URL; reado
     const shown = JSON.stringify(text.split("#")[0])
     throw new ClientError("invalid", `${shown} is not a node's URL. Use the one it printed: http://HOST:PORT/#key=…`)
   }
-  const found = (new URLSearchParams(url.hash.slice(1)).get("key") ?? key).toLowerCase()
+  const found = secretIn(url.hash, "key") ?? plainText(key).toLowerCase()
   if (!/^(?:[0-9a-f]{32}|p1-[0-9a-z]{32})?$/.test(found)) {
     throw new ClientError("key", "A node's key has 32 hexadecimal digits, or is a player key (p1-…).")
   }

@@ -1,4 +1,5 @@
 /** Finds nodes by URL: those that the app names or its page describes, and those that the cluster advertises. */
+import { secretIn } from "../protocol/LinkParameters.ts"
 import { ClientError } from "./ClientError.ts"
 import { roomIn, withRoom } from "./RoomLink.ts"
 import type { TabStore } from "./TabStore.ts"
@@ -48,9 +49,9 @@ const urlsOfPage = async (): Promise<Urls> => {
 
 /** Moves the key from the page's link to the tab's storage, because URLs get seen, copied and saved in the history. */
 const keyOfLink = async (store: TabStore, timeoutMs: number): Promise<string> => {
-  const fragment = new URLSearchParams(globalThis.location?.hash.slice(1))
-  const [ticket, root] = [fragment.get("ticket"), meta("hostless-node")]
-  let key = fragment.get("key")
+  const hash = globalThis.location?.hash ?? ""
+  const [ticket, root] = [secretIn(hash, "ticket"), meta("hostless-node")]
+  let key = secretIn(hash, "key")
   if (ticket !== null && root !== null) {
     const arrive = new URL("arrive", new URL(root, location.href))
     key = (await fetchJson(arrive, JSON.stringify({ ticket }), timeoutMs) as { readonly key: string } | null)?.key ??

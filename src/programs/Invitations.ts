@@ -6,6 +6,7 @@ import { join as joinPath } from "node:path"
 import { expandHome } from "../layers/identity/UserPath.ts"
 import * as Invitation from "../protocol/Invitation.ts"
 import * as InvitationLink from "../protocol/InvitationLink.ts"
+import { plainUrl } from "../protocol/Pasted.ts"
 import * as InvitationFile from "./InvitationFile.ts"
 import * as SecretOption from "./SecretOption.ts"
 
@@ -17,7 +18,8 @@ export interface Joining {
 }
 
 /** Reads an invitation, or a link that holds one. */
-export const parse = (text: string): Either.Either<Joining, string> => {
+export const parse = (pasted: string): Either.Either<Joining, string> => {
+  const text = plainUrl(pasted)
   if (!/^https?:\/\//i.test(text) || !URL.canParse(text)) {
     return Either.map(Invitation.parse(text), (invitation) => ({ invitation }))
   }

@@ -8,7 +8,9 @@ import * as HttpClientResponse from "@effect/platform/HttpClientResponse"
 import { Duration, Effect, identity, type Scope } from "effect"
 import { recordsIn } from "../core/trace/Merge.ts"
 import { keyHeader } from "../layers/http/RequestChecks.ts"
+import { secretIn } from "../protocol/LinkParameters.ts"
 import { MemberList } from "../protocol/Members.ts"
+import { plainUrl } from "../protocol/Pasted.ts"
 import { RoomList } from "../protocol/RoomList.ts"
 import { Status } from "../protocol/Status.ts"
 import { Told } from "../services/Told.ts"
@@ -36,9 +38,10 @@ const urlOf = (
 ): Effect.Effect<{ readonly url: URL; readonly key: string | null }, NodePageError> =>
   Effect.try({
     try: () => {
-      const page = new URL(/^[a-z]+:\/\//i.test(given) ? given : `http://${given}`)
+      const text = plainUrl(given)
+      const page = new URL(/^[a-z]+:\/\//i.test(text) ? text : `http://${text}`)
       if (page.protocol !== "http:") throw new Error("not HTTP")
-      return { url: new URL(path, page), key: /^#key=([0-9a-f]+)$/.exec(page.hash.toLowerCase())?.[1] ?? null }
+      return { url: new URL(path, page), key: /^[0-9a-f]+$/.exec(secretIn(page.hash, "key") ?? "")?.[0] ?? null }
     },
     catch: () =>
       new NodePageError({

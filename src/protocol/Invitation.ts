@@ -8,6 +8,7 @@ import { sha256 } from "@noble/hashes/sha2.js"
 import { bytesToHex, hexToBytes, randomBytes as secureBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import { Either, Redacted } from "effect"
 import { joined } from "./Bytes.ts"
+import { plainText } from "./Pasted.ts"
 
 /** The text of an invitation. Logs and JSON show it as `<redacted>`. */
 export type Invitation = Redacted.Redacted<string>
@@ -29,7 +30,7 @@ const write = (prefix: Prefix, secret: Uint8Array): string => {
 /** Returns the secret, or what is wrong with the text. The message never quotes the text. */
 const read = (prefix: Prefix, text: string): Either.Either<Uint8Array, string> => {
   const noun = nouns[prefix]
-  const typed = text.normalize("NFKC").toLowerCase().replace(/\s/g, "").replace(/^([hp])[il]-/, "$11-")
+  const typed = plainText(text).toLowerCase().replace(/\s/g, "").replace(/^([hp])[il]-/, "$11-")
   if (!typed.startsWith(prefix)) {
     return Either.left(
       typed.startsWith("p1-")

@@ -3,6 +3,7 @@ import { Either, Redacted } from "effect"
 import { nameOf } from "./Ids.ts"
 import * as Invitation from "./Invitation.ts"
 import { decoded, parameterIn, withParameter } from "./LinkParameters.ts"
+import { plainText } from "./Pasted.ts"
 
 /** One match of a link. */
 export interface Place {
@@ -26,11 +27,11 @@ const damaged = /(?:#\/?join=|[#&?/]join=(?=[hp][1il]-)|#.*?(?=\bh1-[0-9a-z]{16}
  * checksum decides. Null if there is none, and the problem if it is damaged.
  */
 export const find = (text: string): Either.Either<Found, string> | null => {
-  const plain = decoded(decoded(text)).normalize("NFKC").replace(/[\u00ad\u200b-\u200f\u2060]/g, "")
+  const plain = plainText(decoded(decoded(text)))
   for (const [, body] of plain.matchAll(candidates)) {
     const invitation = Either.getOrNull(Invitation.parse(`h1-${body}`))
     if (invitation === null) continue
-    const match = /^[0-9a-f]{8}/.exec(parameterIn(text, "match")?.toLowerCase() ?? "")?.[0] ?? ""
+    const match = /^[0-9a-f]{8}/.exec(plainText(parameterIn(text, "match") ?? "").toLowerCase())?.[0] ?? ""
     return Either.right({ invitation, match, inviter: nameOf(parameterIn(text, "from") ?? "", 24) || null })
   }
   const meant = damaged.exec(plain)?.[1]
@@ -42,7 +43,7 @@ const bare = (text: string): Either.Either<Found, string> =>
 
 /** Like `find`, for text that must hold an invitation. */
 export const read = (text: string): Either.Either<Found, string> =>
-  find(text) ?? (/^https?:\/\//i.test(text)
+  find(text) ?? (/^https?:\/\//i.test(plainText(text))
     ? Either.left("This link holds no invitation. Copy the whole link, including #join=h1-….")
     : bare(text))
 

@@ -1,4 +1,5 @@
 /** The parameters in a link's fragment. Chat programs add punctuation and queries to links, so values hold neither. */
+import { plainText } from "./Pasted.ts"
 
 const escaped = (character: string): string => `%${character.charCodeAt(0).toString(16).toUpperCase()}`
 
@@ -15,9 +16,26 @@ export const decoded = (text: string): string =>
     }
   })
 
+/** A link is written in ASCII, so a raw mark or dash was added later. A browser percent-encodes those too. */
+const withEncodedMarks = (link: string): string =>
+  link.replace(/[^\s!-~]|\ufeff/gu, (one) => /^a-?a$/.test(plainText(`a${one}a`)) ? encodeURIComponent(one) : one)
+
+const parameters = /[&?;/#]([^&?;/#=]+)=([\p{L}\p{N}_%-]*[\p{L}\p{N}])/gu
+
+const valueIn = (link: string, name: string): string | undefined => {
+  const found = [...withEncodedMarks(link.replace(/^[^#]*/, "")).matchAll(parameters)]
+    .map(([, key, value]) => ({ key: decoded(key!), value: decoded(value!) }))
+    .find(({ key }) => plainText(key) === name)
+  // A value may contain dashes of its own. The name shows which one has replaced the link's hyphens.
+  return found?.value.replaceAll(Array.from(found.key).find((one) => plainText(one) === "-") ?? "-", "-")
+}
+
 /** Null if the link has no such parameter. Programs may have percent-encoded the whole fragment, even twice. */
-export const parameterIn = (link: string, name: string): string | null => {
-  const pattern = new RegExp(`#(?:.*?[&?;/#])??${name}=([\\p{L}\\p{N}_%-]*[\\p{L}\\p{N}])`, "u")
-  const value = [link, decoded(link), decoded(decoded(link))].map((text) => pattern.exec(text)?.[1]).find(Boolean)
-  return value === undefined ? null : decoded(value)
+export const parameterIn = (link: string, name: string): string | null =>
+  [link, decoded(link), decoded(decoded(link))].map((text) => valueIn(text, name)).find(Boolean) ?? null
+
+/** The key or the ticket in a URL's fragment, in lower case. Null if there is none; a damaged one is returned as it is. */
+export const secretIn = (hash: string, name: "key" | "ticket"): string | null => {
+  const found = [...new URLSearchParams(hash.slice(1))].find(([key]) => plainText(key).toLowerCase() === name)
+  return found === undefined ? null : plainText(found[1]).toLowerCase()
 }

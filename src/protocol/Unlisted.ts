@@ -1,5 +1,6 @@
 /** Rooms that no list shows. The name says so, and only a node opens such a room, under a random name. */
 import type { RoomId } from "./Ids.ts"
+import { plainText } from "./Pasted.ts"
 
 /** Crockford's base 32, which avoids letters that look like digits. */
 const digits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
@@ -14,7 +15,7 @@ export const createCode = (randomBytes: RandomBytes): string => written(drawn(ra
 
 /** The code in its usual spelling, or null if the text cannot be one. */
 export const parseCode = (text: string): string | null => {
-  const typed = text.normalize("NFKC").toUpperCase().replace(/[\s\p{P}]/gu, "").replace(/O/g, "0").replace(/[IL]/g, "1")
+  const typed = plainText(text).toUpperCase().replace(/[\s\p{P}]/gu, "").replace(/O/g, "0").replace(/[IL]/g, "1")
   return typed.length === codeLength && Array.from(typed).every((one) => digits.includes(one)) ? written(typed) : null
 }
 
@@ -22,6 +23,9 @@ export const roomOfCode = (code: string): RoomId => `code--${code.toLowerCase()}
 
 export const codeOfRoom = (room: string): string | null =>
   /^code--(\w{3}-\w{3})$/.exec(room)?.[1]!.toUpperCase() ?? null
+
+/** The most rooms that a waiting player can ask not to be moved to. */
+export const avoidedMax = 8
 
 export const createQuickRoom = (randomBytes: RandomBytes): RoomId =>
   `quick--${drawn(randomBytes(20)).toLowerCase()}` as RoomId

@@ -7,8 +7,8 @@ export interface Entry {
   readonly invited: boolean
 }
 
-/** Whether the page was opened through the TV's QR code, or another link to a room. */
-export const isInvited = /[#&](?:join|hostless-room)=/.test(location.hash)
+/** Whether the page was opened through the TV's QR code, or another link to a room. Messengers add marks and change dashes. */
+export const isInvited = /[#&](?:join|hostless-?room)=/.test(location.hash.replace(/%[89a-f]\w/gi, ""))
 
 /** The entry is kept so that a reload returns to the game. */
 export const savedEntry = (): Entry | null => JSON.parse(sessionStorage.getItem("entry") ?? "null")

@@ -1,6 +1,7 @@
 /** The page's URL and browser storage: the key, the player's profile and preferences. The client stores the seat. */
 import type { StorageLike } from "../../../client/index.ts"
 import { Profile } from "../../../protocol/Ids.ts"
+import { secretIn } from "../../../protocol/LinkParameters.ts"
 import { Secret } from "../../../protocol/Moving.ts"
 import { guard } from "../../../protocol/Validation.ts"
 
@@ -82,11 +83,7 @@ const isKey = (text: string | null): boolean => isSecret(text) || /^p1-[0-9a-z]{
 export const secretsIn = (
   { hash, search }: Pick<URL, "hash" | "search">
 ): { readonly key: string | null; readonly ticket: string | null } => {
-  const brought = new URLSearchParams(hash.slice(1).toLowerCase())
-  const [key, ticket] = [
-    brought.get("key") ?? new URLSearchParams(search.toLowerCase()).get("key"),
-    brought.get("ticket")
-  ]
+  const [key, ticket] = [secretIn(hash, "key") ?? secretIn(search, "key"), secretIn(hash, "ticket")]
   return { key: isKey(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
 }
 

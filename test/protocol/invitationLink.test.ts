@@ -86,11 +86,16 @@ describe("a page's URL", () => {
     "%s becomes %s, and still leads to the game",
     (before, after) => {
       const page = pageAt(site + before)
-      assert.equal(Link.show(page, root, root), site + own)
+      assert.equal(Link.show(page, root, root), site + before.replace(/#.*/, "") + own)
       assert.equal(page.url(), site + after)
       assert.equal(Redacted.value(Link.ofPage(page)!.invitation), secret)
     }
   )
+
+  it("passes its query on, without tracking parameters and invitations", () => {
+    const page = pageAt(`${site}?utm_source=chat&level=2&fbclid=1&join=${secret}&hard`)
+    assert.equal(Link.show(page, root, root), `${site}?level=2&hard${own}`)
+  })
 
   it.each([true, false])("without a fragment leads to the last game only in a frame (%s)", (isEmbedded) => {
     const page = pageAt(site, isEmbedded)

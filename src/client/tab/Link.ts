@@ -40,7 +40,15 @@ export const forget = (page: Page): string => {
   return InvitationLink.find(url) === null ? url : url.split("?")[0]!
 }
 
-/** Makes a reload return to this match instead of the one `before`. Returns its link, without the sender's query. */
+/** The query may select the page or the game, so it stays, except for tracking parameters and invitations. */
+const shareable = (url: string): string => {
+  const [path, query = ""] = url.split(/\?(.*)/) as [string, string?]
+  const isOwn = (part: string): boolean => !/^(?:$|utm_|\w*clid=)/.test(part) && InvitationLink.find(part) === null
+  const kept = query.split("&").filter(isOwn).join("&")
+  return kept === "" ? path : `${path}?${kept}`
+}
+
+/** Makes a reload return to this match instead of the one `before`. Returns its link. */
 export const show = (page: Page, place: InvitationLink.Found, before: InvitationLink.Place): string => {
   const [url, fragment] = [page.url(), InvitationLink.fragmentOf(place)]
   const [base, hash = ""] = url.split(/#(.*)/) as [string, string?]
@@ -50,5 +58,5 @@ export const show = (page: Page, place: InvitationLink.Found, before: Invitation
   const next = isOurs && !isShown ? base.replaceAll(old, current) + fragment : url.replaceAll(old, current)
   if (next !== url) page.replaceUrl(next)
   memoryOf(page).write("last", place.inviter === null ? fragment : withParameter(fragment, "from", place.inviter))
-  return base.split("?")[0] + fragment
+  return shareable(base) + fragment
 }

@@ -44,10 +44,10 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
    */
   readonly token?: Token | undefined
   /**
-   * For a `code` between tabs: called with three emoji. Show them, because the other player admits this one only if both
-   * see the same. A server never calls it.
+   * For a `code` between tabs: called with three emoji and their names in the browser's language. Show them, because the
+   * other player admits this one only if both see the same. A server never calls it.
    */
-  readonly onCheck?: ((check: string) => void) | undefined
+  readonly onCheck?: ((check: string, words?: string) => void) | undefined
   /**
    * Called if the servers are in the middle of an update, so that the app can tell the player. With it, `connect` waits for
    * as long as the update takes, whatever `timeoutMs` says.

@@ -5,8 +5,9 @@ import { type CodeOffer, offerCode } from "../../src/client/tab/CodeOffer.ts"
 import * as Topic from "../../src/client/tab/Topic.ts"
 import * as Envelope from "../../src/core/noise/Envelope.ts"
 import { keyPairOf } from "../../src/core/noise/KeyPair.ts"
-import { agree, commitmentOf, meetingOf } from "../../src/core/tab/CodeCheck.ts"
+import { agree, commitmentOf, meetingOf, pictures } from "../../src/core/tab/CodeCheck.ts"
 import { attemptsMax, codeLifeMs, Doorkeeper } from "../../src/core/tab/Doorkeeper.ts"
+import { wordsOf } from "../../src/core/tab/PictureWords.ts"
 import { CodeMessage } from "../../src/protocol/Party.ts"
 import { parseCode } from "../../src/protocol/Unlisted.ts"
 import { systemClock } from "../../src/webrtc/Clock.ts"
@@ -16,7 +17,7 @@ const fragment = "#join=h1-secret"
 const pass = (ms = 100) => vi.advanceTimersByTimeAsync(ms)
 
 /** A relay that loses the messages for which `isLost` holds, and a player who shows a code at it. */
-const table = (isLost = (_number: number) => false) => {
+const table = (isLost = (_number: number) => false, relays: Array<string> = []) => {
   const members = new Map<(event: MeetingEvent) => void, string>()
   let number = 0
   const driver: MeetingDriver = (topic, emit) => {
@@ -30,13 +31,15 @@ const table = (isLost = (_number: number) => false) => {
       )
     }
   }
-  const place = { page: { clock: systemClock, meeting: () => driver }, relays: [] as Array<string>, game: "coins" }
+  const place = { page: { clock: systemClock, meeting: () => driver }, relays, game: "coins" }
   const self = { offer: null! as CodeOffer, checks: [] as Array<string>, overheard: [] as Array<CodeMessage> }
   const close = offerCode(place, () => `https://my.example/${fragment}`, (offer) => self.offer = offer)
   Topic.join(driver, meetingOf("coins", self.offer.code), CodeMessage, { message: (one) => self.overheard.push(one) })
   const join = (code = self.offer.code, more = {}) =>
     joinByCode({ ...place, ...more }, { code, name: "Bo", onCheck: (check) => self.checks.push(check) })
-  return Object.assign(self, { close, join })
+  const connect = (state: "connected" | "connecting") =>
+    members.forEach((_, hear) => hear({ _tag: "relay", status: { url: relays[0]!, state } } as MeetingEvent))
+  return Object.assign(self, { close, connect, join, place })
 }
 
 beforeEach(() => void vi.useFakeTimers())
@@ -79,6 +82,45 @@ describe("joining by code", () => {
       assert.isFalse(ada.overheard.some(({ _tag }) => _tag === "admitted"))
     }
   )
+
+  it.each([[10, null], [60, "expired"]])("after a freeze of %i minutes, the code's end is %s", async (minutes, end) => {
+    const ada = table()
+    await pass(codeLifeMs - 30_000)
+    vi.setSystemTime(Date.now() + minutes * 60_000)
+    void ada.join()
+    await pass(2_000)
+    assert.deepEqual([ada.offer.end, ada.offer.guests.length], [end, end === null ? 1 : 0])
+  })
+
+  it("keeps the code and its guests while the tab is offline for ten minutes", async () => {
+    let isOffline = false
+    const ada = table(() => isOffline, ["wss://relay.example"])
+    ada.connect("connected")
+    const early = ada.join()
+    await pass(60_000)
+    isOffline = true
+    ada.connect("connecting")
+    const [onCheck, onSilence] = [vi.fn(), vi.fn()]
+    const late = joinByCode(ada.place, { code: ada.offer.code, name: "Cy", onCheck, onSilence })
+    await pass(10 * 60_000)
+    isOffline = false
+    ada.connect("connected")
+    await pass(3_000)
+    const { check, words } = ada.offer.guests[1]!
+    assert.deepEqual([onCheck.mock.calls, onSilence.mock.calls.length], [[[check, words]], 1])
+    for (const { admit } of ada.offer.guests) admit()
+    await pass()
+    assert.deepEqual([await early, await late], [{ fragment }, { fragment }])
+  })
+
+  it.each([
+    ["fi", "dog, spanner, thumbs up, house"],
+    ["de-AT", "Hund, Schraubenschlüssel, Daumen hoch, Haus"],
+    ["es", "perro, llave inglesa, pulgar arriba, casa"]
+  ])("has a different word for each picture in %s", (language, some) => {
+    assert.equal(new Set(pictures.map((one) => wordsOf(one, [language]))).size, 64)
+    assert.equal(wordsOf("🐶 🔧 👍 🏠", [language]), some)
+  })
 
   it("limits the attempts that are not admitted, but not the guests who are", async () => {
     const ada = table()

@@ -1,7 +1,9 @@
 /** Shows a short code, and admits the guests who give it (see `core/tab/CodeCheck`). */
 import { randomBytes } from "@noble/hashes/utils.js"
 import { meetingOf } from "../../core/tab/CodeCheck.ts"
+import { CodeClock } from "../../core/tab/CodeClock.ts"
 import { codeLifeMs, Doorkeeper } from "../../core/tab/Doorkeeper.ts"
+import { wordsOf } from "../../core/tab/PictureWords.ts"
 import { CodeMessage } from "../../protocol/Party.ts"
 import { createCode } from "../../protocol/Unlisted.ts"
 import { repeat } from "../../webrtc/Clock.ts"
@@ -14,6 +16,8 @@ export interface CodeGuest {
   readonly name: string | null
   /** Three emoji. Admit the guest only if their screen shows the same. */
   readonly check: string
+  /** The names of the emoji in the browser's language, such as `dog, moon, key`. */
+  readonly words?: string
   readonly admit: () => void
   readonly decline: () => void
 }
@@ -21,7 +25,7 @@ export interface CodeGuest {
 export interface CodeOffer {
   /** Such as `K7M-4QX`. */
   readonly code: string
-  /** Set once the code takes no new guests: after five minutes, or after eight attempts that were not admitted. */
+  /** Set once the code takes no new guests: after ten minutes online, or after eight attempts that were not admitted. */
   readonly end: "expired" | "attempts" | null
   readonly guests: ReadonlyArray<CodeGuest>
 }
@@ -32,6 +36,10 @@ export interface CodePlace {
   readonly relays: ReadonlyArray<string>
   readonly game: string
 }
+
+/** Tabs of one browser need no relay. */
+export const isOnline = (relays: CodePlace["relays"], topic: Topic.Topic<CodeMessage>): boolean =>
+  relays.length === 0 || topic.relays().some(({ detail, state }) => state === "connected" && !detail)
 
 const lookEveryMs = 1_000
 /** A code that has ended still answers for this long, so that its guests learn the outcome. */
@@ -44,21 +52,29 @@ export const offerCode = (
   listener: (offer: CodeOffer) => void
 ): () => void => {
   const code = createCode(randomBytes)
-  const keeper = new Doorkeeper(randomBytes, clock.dateMs() + codeLifeMs)
+  const keeper = new Doorkeeper(randomBytes, codeLifeMs)
+  const age = new CodeClock(clock.dateMs())
+  const ageMs = (): number => age.ageMs(clock.dateMs(), isOnline(relays, topic))
   let [told, isClosed] = ["", false]
   const send = (message: CodeMessage | null): void => {
     if (message !== null) topic.send(message, message.attempt)
     const decide = (attempt: string, isAdmitted: boolean) => (): void =>
-      send(keeper.decide(attempt, isAdmitted ? link().replace(/^[^#]*/, "") : null, clock.dateMs()))
-    const guests = keeper.guests(clock.dateMs()).map(({ attempt, check, name }): CodeGuest => (
-      { name, check, admit: decide(attempt, true), decline: decide(attempt, false) }
+      send(keeper.decide(attempt, isAdmitted ? link().replace(/^[^#]*/, "") : null, ageMs()))
+    const guests = keeper.guests(ageMs()).map(({ attempt, check, name }): CodeGuest => (
+      {
+        name,
+        check,
+        words: wordsOf(check, globalThis.navigator?.languages),
+        admit: decide(attempt, true),
+        decline: decide(attempt, false)
+      }
     ))
-    const offer = { code, end: keeper.endAt(clock.dateMs()), guests }
+    const offer = { code, end: keeper.endAt(ageMs()), guests }
     if (!isClosed && told !== (told = JSON.stringify(offer))) listener(offer)
     if (offer.end === "expired") close()
   }
   const topic = Topic.join(meeting(relays), meetingOf(game, code), CodeMessage, {
-    message: (message) => send(keeper.hear(message, clock.dateMs()))
+    message: (message) => send(keeper.hear(message, ageMs()))
   })
   const stopLooking = repeat(clock, lookEveryMs, () => send(null))
   const close = (): void => {

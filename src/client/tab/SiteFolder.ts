@@ -15,7 +15,7 @@ export const siteFolder = (): string | null => {
 export interface Entry {
   readonly unlisted?: boolean | undefined
   readonly code?: string | undefined
-  readonly onCheck?: ((check: string) => void) | undefined
+  readonly onCheck?: ((check: string, words?: string) => void) | undefined
   readonly signal?: AbortSignal | undefined
 }
 

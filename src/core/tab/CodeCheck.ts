@@ -11,7 +11,7 @@ import { deriveKey } from "../../protocol/Invitation.ts"
 import type { KeyPair } from "../noise/KeyPair.ts"
 
 /** 64 emoji that differ in shape, and that all supported browsers have. */
-const pictures = Array.from(
+export const pictures: ReadonlyArray<string> = Array.from(
   "🐶🐱🦁🐴🦄🐷🐘🐰🐼🐓🐧🐢🐟🐙🦋🌷🌳🌵🍄🌍🌙🔥🍌🍎🍓🌽🍕🎂🤖🎩👓🔧"
     + "🎅👍🌂⌛⏰🎁💡📕📎🔒🔑🔨🏁🚂🚲🚀🏆⚽🎸🎺🔔⚓🎧📌🐝🐍🦀🌈🍦🎈👑🏠"
 )

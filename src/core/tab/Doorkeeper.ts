@@ -5,7 +5,7 @@ import * as Envelope from "../noise/Envelope.ts"
 import { keyBytes, type KeyPair, keyPairOf } from "../noise/KeyPair.ts"
 import { agree, type Agreement, commitmentOf } from "./CodeCheck.ts"
 
-export const codeLifeMs = 5 * 60_000
+export const codeLifeMs = 10 * 60_000
 /** A code ends after this many attempts that were not admitted, because each is a guess at the pictures. */
 export const attemptsMax = 8
 /** A guest that waits repeats its message well within this time. */

@@ -4,6 +4,7 @@ import { joinByCode } from "../../client/tab/CodeJoin.ts"
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import { parseCode } from "../../protocol/Unlisted.ts"
+import { checkPictures } from "./codeCard.ts"
 import { actions, button, element, form, text } from "./elements.ts"
 import type { Overlay } from "./Overlay.ts"
 import type { PlayerName } from "./PlayerName.ts"
@@ -14,6 +15,8 @@ const metaOf = (selector: string): string | undefined =>
 
 export class StartScreen {
   private choose = (_link: string | null): void => {}
+  /** Ends the attempt with a code, which continues behind the form while nobody answers. */
+  private attempt: AbortController | null = null
 
   constructor(
     private readonly overlay: Overlay,
@@ -33,6 +36,7 @@ export class StartScreen {
   }
 
   private showStart(): void {
+    this.attempt?.abort()
     const [picture, description] = [metaOf("name=hostless-picture"), metaOf("name=hostless-description")]
     const content = form(
       () => this.choose(null),
@@ -72,30 +76,36 @@ export class StartScreen {
   }
 
   private async join(typed: string): Promise<void> {
+    this.attempt?.abort()
     if (parseCode(typed) === null) {
       if (Either.isRight(InvitationLink.read(typed))) return this.choose(typed)
       return this.showJoin(typed, typed.trim().length > 12 ? "damaged" : "malformed")
     }
-    const cancelling = new AbortController()
-    const cancel = actions(button("secondary", words.cancel, () => cancelling.abort()))
+    const cancelling = this.attempt = new AbortController()
+    const cancel = actions(button("secondary", words.cancel, () => {
+      cancelling.abort()
+      this.showJoin(typed)
+    }))
     this.overlay.show({
       name: "knocking",
       title: words.join.title,
       content: [text(words.join.looking, "trying"), cancel]
     })
-    const onCheck = (check: string): void =>
+    const onCheck = (check: string, names: string): void =>
       this.overlay.show({
         name: "check",
         title: words.join.checkTitle,
-        content: [text(check, "check"), text(words.join.check), text(words.join.waiting, "trying"), cancel]
+        content: [...checkPictures(check, names), text(words.join.check), text(words.join.waiting, "trying"), cancel]
       })
     const result = await joinByCode(this.place, {
       code: typed,
       name: this.name.value,
       onCheck,
+      onSilence: (problem) => this.showJoin(typed, problem),
       signal: cancelling.signal
     })
-    if (typeof result === "string") this.showJoin(typed, result === "cancelled" ? undefined : result)
+    if (result === "cancelled") return
+    if (typeof result === "string") this.showJoin(typed, result === "unknown" ? "expired" : result)
     else if (Either.isRight(InvitationLink.read(result.fragment))) this.choose(result.fragment)
     else this.showJoin(typed, "damaged")
   }

@@ -7,11 +7,19 @@ import { words } from "./words.ts"
 /** A guest who takes another's place must not get a press that was meant for that one. */
 const settleMs = 700
 
-const question = ({ admit, check, decline, name }: CodeGuest): ReadonlyArray<Child> => {
+/** A screen reader reads the words, which are the same on every device. */
+export const checkPictures = (check: string, names: string): ReadonlyArray<Child> => [
+  element("p", { className: "check", ariaHidden: "true" }, check),
+  text(names, "check-words")
+]
+
+const question = ({ admit, check, decline, name, words: names }: CodeGuest): ReadonlyArray<Child> => {
   const yes = Object.assign(button("primary", words.offer.admit, admit), { disabled: true })
   setTimeout(() => yes.disabled = false, settleMs)
   const choices = actions(button("secondary", words.offer.decline, decline), yes)
-  return [element("div", { className: "stack guest" }, text(words.offer.asks(name)), text(check, "check"), choices)]
+  return [
+    element("div", { className: "stack guest" }, text(words.offer.asks(name)), ...checkPictures(check, names!), choices)
+  ]
 }
 
 /** The code ends when the card is left. `address` is where others find the game, unless only a portal knows that. */

@@ -10,7 +10,7 @@ export const Invite = ({ room }: RoomProps) => {
   const [picture, setPicture] = useState<string>()
   const link = useSyncExternalStore(room.subscribe, () => room.link)
   useEffect(() => void toDataURL(link, { margin: 2, scale: 8, errorCorrectionLevel: "L" }).then(setPicture), [link])
-  // Between tabs a code ends after five minutes. The next one replaces it once no guest is waiting.
+  // Between tabs a code ends after ten minutes. The next one replaces it once no guest is waiting.
   useEffect(() =>
     room.offerCode((next) => {
       setOffer(next)
@@ -27,9 +27,10 @@ export const Invite = ({ room }: RoomProps) => {
         <strong className="code">{offer?.code}</strong>
       </aside>
       <div className="guests">
-        {offer?.guests.map(({ admit, check, decline, name }) => (
+        {offer?.guests.map(({ admit, check, decline, name, words }) => (
           <section className="card" key={check}>
-            <p className="check">{check}</p>
+            <p className="check" aria-hidden>{check}</p>
+            <p>{words}</p>
             <p>
               <b>{name ?? "Someone"}</b> wants to join. Does their screen show the same pictures?
             </p>

@@ -50,7 +50,7 @@ const Room = ({ isTv, room }: RoomProps & { isTv: boolean }) => {
 }
 
 const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => void }) => {
-  const [check, onCheck] = useState<string | null>(null)
+  const [check, setCheck] = useState<{ pictures: string; words?: string } | null>(null)
   const isTv = entry.name === null
   const [progress, setProgress] = useState("Connecting…")
   const { error, room } = useRoom({
@@ -59,7 +59,7 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
     spectate: isTv,
     code: entry.code,
     unlisted: entry.code === undefined && !entry.invited,
-    onCheck,
+    onCheck: (pictures, words) => setCheck({ pictures, words }),
     onUpdating: () => setProgress(updating),
     token,
     key: import.meta.env.VITE_GAME_KEY
@@ -73,7 +73,8 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
       <div className="card" role="status">
         {reload !== null ? <p id="updated">{updates[reload]}</p> : check === null ? <p>{progress}</p> : (
           <>
-            <p className="check">{check}</p>
+            <p className="check" aria-hidden>{check.pictures}</p>
+            <p>{check.words}</p>
             <p>If the TV shows the same three pictures, ask someone to let you in there.</p>
           </>
         )}

@@ -125,7 +125,8 @@ export const english = {
     problems: {
       malformed: "A code has six letters and digits, such as K7M-4QX.",
       damaged: "This link is incomplete or has a typing error. Copy all of it again.",
-      unknown: "Nobody is showing this code. Check it for typing errors, or ask for a new one.",
+      unknown:
+        "Nobody is showing this code right now. Check it for typing errors, or wait here until your friend is back in the game.",
       expired: "This code has expired. Ask for a new one.",
       attempts: "This code has been tried too often. Ask for a new one.",
       declined: "The other player did not let you in.",
@@ -136,7 +137,7 @@ export const english = {
     show: "Show a code",
     title: "Join with this code",
     how: (place: string | null) =>
-      `Your friends open ${place ?? "this game"}, press “Join with a code” and type it. It lasts five minutes.`,
+      `Your friends open ${place ?? "this game"}, press “Join with a code” and type it. It lasts ten minutes.`,
     asks: (name: string | null) => `${name ?? "Someone"} wants to join. Do they see these pictures?`,
     admit: "Yes, let them in",
     decline: "No",

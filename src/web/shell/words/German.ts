@@ -136,7 +136,8 @@ export const german: Words = {
     problems: {
       malformed: "Ein Code hat sechs Buchstaben und Ziffern, zum Beispiel K7M-4QX.",
       damaged: "Dieser Link ist unvollständig oder enthält einen Tippfehler. Kopiere ihn noch einmal ganz.",
-      unknown: "Niemand zeigt diesen Code. Prüfe ihn auf Tippfehler oder bitte um einen neuen.",
+      unknown:
+        "Niemand zeigt gerade diesen Code. Prüfe ihn auf Tippfehler oder warte hier, bis die andere Person wieder im Spiel ist.",
       expired: "Dieser Code ist abgelaufen. Bitte um einen neuen.",
       attempts: "Dieser Code wurde zu oft versucht. Bitte um einen neuen.",
       declined: "Die andere Person hat dich nicht hereingelassen.",
@@ -149,7 +150,7 @@ export const german: Words = {
     how: (place) =>
       `Deine Freunde öffnen ${
         place ?? "dieses Spiel"
-      }, drücken „Mit Code beitreten“ und geben ihn ein. Er gilt fünf Minuten.`,
+      }, drücken „Mit Code beitreten“ und geben ihn ein. Er gilt zehn Minuten.`,
     asks: (name) => `${name ?? "Jemand"} möchte beitreten. Sind dort diese Bilder zu sehen?`,
     admit: "Ja, hereinlassen",
     decline: "Nein",

@@ -135,7 +135,8 @@ export const spanish: Words = {
     problems: {
       malformed: "Un código tiene seis letras y cifras, como K7M-4QX.",
       damaged: "Este enlace está incompleto o tiene una errata. Vuelve a copiarlo entero.",
-      unknown: "Nadie está mostrando este código. Comprueba que no tenga erratas o pide uno nuevo.",
+      unknown:
+        "Nadie está mostrando este código ahora. Comprueba que no tenga erratas o espera aquí a que la otra persona vuelva al juego.",
       expired: "Este código ha caducado. Pide uno nuevo.",
       attempts: "Este código se ha intentado demasiadas veces. Pide uno nuevo.",
       declined: "El otro jugador no te ha dejado entrar.",
@@ -146,7 +147,7 @@ export const spanish: Words = {
     show: "Mostrar un código",
     title: "Únete con este código",
     how: (place) =>
-      `Tus amigos abren ${place ?? "este juego"}, pulsan «Unirse con un código» y lo escriben. Dura cinco minutos.`,
+      `Tus amigos abren ${place ?? "este juego"}, pulsan «Unirse con un código» y lo escriben. Dura diez minutos.`,
     asks: (name) => `${name ?? "Alguien"} quiere unirse. ¿Ve estos dibujos?`,
     admit: "Sí, dejar entrar",
     decline: "No",

@@ -9,7 +9,7 @@ import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
 import { Events } from "./Events.ts"
-import { Finder, replaced } from "./Finder.ts"
+import { Finder } from "./Finder.ts"
 import { frameLoop } from "./FrameLoop.ts"
 import { Listeners } from "./Listeners.ts"
 import type { Opening, Options } from "./Opening.ts"
@@ -17,6 +17,7 @@ import { OptimisticViews } from "./OptimisticViews.ts"
 import { Orders } from "./Orders.ts"
 import { PassingOver } from "./PassingOver.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
+import { replaced } from "./QuickSearch.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { withRoom } from "./RoomLink.ts"
 import { gameLinkOf, mismatchOf, otherGame, seekerOf } from "./RoomNode.ts"
@@ -84,7 +85,7 @@ export class ConnectedRoom implements Room {
     )
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined)
-    this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose))
+    this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose), this.report, game?.match?.defaults)
     this.news = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
     this.position = new PositionWriter({
       ...clock,
@@ -240,7 +241,11 @@ export class ConnectedRoom implements Room {
       throw error
     })
   }
-  readonly watch = (room?: string): Promise<void> => this.go(() => this.seating.choose({ room }, "watch"))
+  readonly watch = (room?: string): Promise<void> =>
+    this.go(() => {
+      this.seating.choose({ room }, "watch")
+      this.finder.quick.stop()
+    })
   readonly resume = (seat: SavedSeat): Promise<void> =>
     this.go(() => {
       if (seat.seen !== undefined) this.opening.positions.handOver(seat.room, positionOf(seat.seen))
@@ -349,6 +354,7 @@ export class ConnectedRoom implements Room {
   private seated(seat: SeatId): void {
     const { name } = this.seating.wanted.profile
     this.seating.seated(seat)
+    this.finder.quick.wait()
     this.queue.leave()
     if (name !== defaultName) this.opening.tab?.node.introduce({ name })
   }
@@ -412,7 +418,9 @@ export class ConnectedRoom implements Room {
     // The seat is still in the stored room, and a repaired migration brings it back.
     if (reason !== "migration") this.seating.refused(reason === "token")
     if ((reason === "no-room" || reason === "expired") && isUnlisted(this.seating.wanted.room)) this.seating.forget()
-    if (this.setup.spectate === "if-full" && (reason === "full" || reason === "started")) return this.queue.enter(false)
+    if (this.arrival === null && this.finder.quick.recover(error)) return
+    const waitsForSeat = this.setup.spectate === "if-full" && !this.finder.quick.isRunning
+    if (waitsForSeat && (reason === "full" || reason === "started")) return this.queue.enter(false)
     this.queue.leave()
     if (this.arrival === null) this.report(error)
     else this.arrival(error)

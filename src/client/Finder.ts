@@ -1,40 +1,53 @@
 /** Turns an app's `JoinOptions` into a room, with the node's help where they ask for a code or a match. */
-import type { RoomId, SeatToken } from "../protocol/Ids.ts"
+import type { RoomId } from "../protocol/Ids.ts"
+import type { RoomOptions } from "../protocol/Match.ts"
 import type { NodeMessage, ScreenMessage } from "../protocol/Session.ts"
-import { isQuickRoom, parseCode, roomOfCode } from "../protocol/Unlisted.ts"
+import { parseCode, roomOfCode } from "../protocol/Unlisted.ts"
 import type { Client } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
+import { isPassing, QuickSearch, replaced } from "./QuickSearch.ts"
 import type { JoinOptions } from "./Room.ts"
 import { invalid, type Role, roomOf, type Seating } from "./Seating.ts"
-import { randomToken } from "./TabStore.ts"
 
 type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>
 type Found = Exclude<Result["result"], { readonly reason: string }>
 
-/** The refusals after which quick match tries another room. */
-const passing = /^(?:full|started|locked|removed|no-room)$/
-
 export class Finder {
+  readonly quick: QuickSearch
   private lastId = 0
   private pending: { readonly message: Find; readonly settle: (result: Found | ClientError) => void } | null = null
 
-  /** `go` enters the room that its argument chooses. */
+  /** `go` enters the room that its argument chooses. `report` receives the errors that no call awaits. */
   constructor(
     private readonly client: Client,
     private readonly seating: Seating,
-    private readonly go: (choose: () => void) => Promise<void>
-  ) {}
+    private readonly go: (choose: () => void) => Promise<void>,
+    report: (error: ClientError) => void,
+    private readonly defaults: RoomOptions | undefined
+  ) {
+    const send = (wanted: Find["wanted"]): number | null => {
+      if (this.pending !== null) return null
+      client.signIn.send({ _tag: "find", id: ++this.lastId, wanted })
+      return this.lastId
+    }
+    this.quick = new QuickSearch(client, seating, { find: (wanted) => this.find(wanted), go, report, send })
+  }
 
   /** With `resumes`, the client returns to the room that the same options gave it before a reload. */
-  async enter(given: JoinOptions, role: Role, resumes: boolean): Promise<void> {
+  enter(given: JoinOptions, role: Role, resumes: boolean): Promise<void> {
+    this.quick.stop()
+    return this.choose(given, role, resumes).finally(() => this.quick.wait())
+  }
+
+  private async choose(given: JoinOptions, role: Role, resumes: boolean): Promise<void> {
     const { code, create, quickMatch, room, unlisted } = given
     const { seating, seating: { seats } } = this
     if ([room !== undefined, code !== undefined, quickMatch, unlisted].filter(Boolean).length > 1) {
       invalid("Give only one of room, code, unlisted and quickMatch.")
     }
-    const go = (found: RoomId, token?: SeatToken): Promise<void> =>
-      this.go(() => seating.choose({ ...given, room: found, options: undefined }, role, token))
+    const go = (found: RoomId): Promise<void> =>
+      this.go(() => seating.choose({ ...given, room: found, options: undefined }, role))
     if (code !== undefined) {
       const wanted = roomOfCode(parseCode(String(code)) ?? invalid("A code has six letters and digits."))
       return go(await this.find({ _tag: "existing", room: wanted }))
@@ -43,20 +56,14 @@ export class Finder {
     if (!unlisted && !quickMatch) return this.go(() => seating.choose(given, role))
 
     const options = seating.optionsOf(given) ?? {}
-    const { room: last, token: held } = seating.wanted
-    const arrives = (going: Promise<void>): Promise<boolean> =>
-      going.then(() => true, (error: ClientError) => passing.test(error.reason) ? false : Promise.reject(error))
     if (unlisted) {
+      const arrives = (going: Promise<void>): Promise<boolean> =>
+        going.then(() => true, (error: ClientError) => isPassing(error) ? false : Promise.reject(error))
       if (resumes && seats.created !== null && await arrives(go(seats.created))) return
       return go(seats.created = await this.find({ _tag: "unlisted", options }))
     }
     if (role !== "play") invalid("quickMatch cannot be used with spectate or autoJoin.")
-    if (resumes && held !== null && isQuickRoom(last) && await arrives(go(last))) return
-    const token = randomToken()
-    for (let except = last;;) {
-      except = await this.find({ _tag: "quick", options, token, except })
-      if (await arrives(go(except, token))) return
-    }
+    return this.quick.start(given, { ...this.defaults, ...options }, resumes)
   }
 
   /** Sends the pending request. Call it again for each new connection. */
@@ -71,9 +78,10 @@ export class Finder {
   }
 
   found({ id, result }: Result): void {
-    if (id !== this.pending?.message.id) return
     const isProblem = typeof result === "object" && "reason" in result
-    this.pending.settle(isProblem ? refusalError(result.cause ?? result.reason, result.detail) : result)
+    const answer = isProblem ? refusalError(result.cause ?? result.reason, result.detail) : result
+    if (id === this.pending?.message.id) this.pending.settle(answer)
+    else this.quick.answered(id, answer)
   }
 
   /** Returns whether a request was pending. */
@@ -98,6 +106,3 @@ export class Finder {
     })
   }
 }
-
-export const replaced = (): ClientError =>
-  new ClientError("cancelled", "A later join() or watch() has replaced this one.")

@@ -3,6 +3,7 @@
  * - `seat:ROOM`, the player's profile and first token, and `tokens:ROOM`, the tokens that have replaced that one.
  * - `seat`, a copy for the room that a client enters if it names none.
  * - `created`, the unlisted room that this tab has opened.
+ * - `searched`, the options of this tab's latest quick match.
  * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume.
  */
 import { Schema } from "effect"
@@ -78,6 +79,14 @@ export class Seats {
 
   set created(room: RoomId | null) {
     this.store.write("created", room ?? "")
+  }
+
+  get searched(): string | null {
+    return this.store.read("searched")
+  }
+
+  set searched(options: string) {
+    this.store.write("searched", options)
   }
 
   tokensOf(room: RoomId): TokenStore {

@@ -14,7 +14,7 @@ export const reservedForMs = 10_000
 type Fillings = ReadonlyArray<Filling>
 type RequestOf<Tag> = Extract<MatchRequest, { readonly _tag: Tag }>
 
-const areEqual = (a: RoomOptions, b: RoomOptions): boolean =>
+export const areEqual = (a: RoomOptions, b: RoomOptions): boolean =>
   Object.keys({ ...a, ...b }).every((name) => a[name] === b[name])
 
 const current = (fillings: Fillings, atMs: number): Fillings =>

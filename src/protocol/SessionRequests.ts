@@ -8,6 +8,7 @@ import { Act, RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
 import { Renewal } from "./SeatTokens.ts"
 import { Subscription } from "./Subscription.ts"
+import { avoidedMax } from "./Unlisted.ts"
 
 /** A client must not open a second room under another spelling of a name. */
 const NamedRoom: typeof RoomId = RoomId.from.pipe(Schema.filter(isNormalised), Schema.brand("hostless/RoomId"))
@@ -104,7 +105,14 @@ const SignIn = Schema.TaggedStruct("sign-in", {
 const Find = Schema.TaggedStruct("find", {
   id: Count,
   wanted: Schema.Union(
-    Schema.TaggedStruct("existing", { room: RoomId }),
+    Schema.TaggedStruct("existing", {
+      room: RoomId,
+      /**
+       * The client waits in this room of a quick match. The answer is held back until it names a room to move to, or this
+       * one because the match has begun, or is `no-room` because the client should search again. 0.4.0 answers at once.
+       */
+      waits: optional(Schema.Struct({ avoided: Schema.Array(RoomId).pipe(Schema.maxItems(avoidedMax)) }))
+    }),
     Schema.TaggedStruct("unlisted", { options: RoomOptions }),
     Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) }),
     Schema.TaggedStruct("own", {})

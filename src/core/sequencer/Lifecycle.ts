@@ -4,6 +4,8 @@
  */
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type SeatId } from "../../protocol/Ids.ts"
+import { emptyRoomMs } from "../../protocol/Limits.ts"
+import { isQuickRoom } from "../../protocol/Unlisted.ts"
 import { isOn } from "../Match.ts"
 import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
@@ -77,11 +79,15 @@ export const isAbandoned = (rules: Rules, state: RoomState): boolean => state.ro
 
 export const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)
 
+/** Whether players have only waited here for a quick match. Once they have left, there is nothing to return to. */
+export const isSearch = ({ match, room }: RoomState): boolean => match?.round === 0 && isQuickRoom(room)
+
 /** The room's time at which its lifetime runs out. */
 export const roomEndMs = ({ lifetime }: Rules, state: RoomState): number =>
   lifetime === undefined || state.time === undefined || hasPlayers(state)
     ? Infinity
-    : state.time.usedMs + lifetime.roomMs
+    : state.time.usedMs +
+      Math.min(lifetime.roomMs, state.seats.length === 0 && isSearch(state) ? emptyRoomMs : Infinity)
 
 export const isExpired = (rules: Rules, state: RoomState): boolean =>
   state.suspended === undefined && roomEndMs(rules, state) <= (state.time?.elapsedMs ?? 0)

@@ -9,7 +9,7 @@ import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
 import { salted } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
-import { suspensionEndMs } from "../sequencer/Lifecycle.ts"
+import { isSearch, suspensionEndMs } from "../sequencer/Lifecycle.ts"
 
 type Rules = Pick<AnyRules, "lifetime">
 export type Times = Omit<ExpiredCopy, "state" | "version">
@@ -36,6 +36,7 @@ export const copyOf = (rules: Rules, version: number, state: RoomState, wallMs: 
   const { closing, ended, nextSeat, suspended, time } = state
   const sinceMs = suspended?.atMs ?? (time?.originMs == null ? null : time.originMs + time.usedMs)
   if (sinceMs === null || nextSeat === 1 || ended || closing === true || isExpiring(rules, state)) return null
+  if (isSearch(state)) return null
   const usedAtMs = Math.max(0, Math.round(sinceMs))
   const dueAtMs = Math.ceil(suspended ? suspensionEndMs(rules, usedAtMs) : usedAtMs + (rules.lifetime?.roomMs ?? 0))
   return { version, usedAtMs, dueAtMs, expiredAtMs: Math.max(dueAtMs, Math.round(wallMs)), state }

@@ -3,8 +3,9 @@ import { Clock, Duration, Effect } from "effect"
 import * as QuickMatch from "../../core/QuickMatch.ts"
 import type { RoomState } from "../../core/Room.ts"
 import * as Seats from "../../core/Seats.ts"
+import { hasBegun, idOf, isStalled, mayDisband, moveOf } from "../../core/WaitingRooms.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { mainRoom, type TokenHash } from "../../protocol/Ids.ts"
+import { mainRoom } from "../../protocol/Ids.ts"
 import type { MatchRequest } from "../../protocol/QuickMatch.ts"
 import { createQuickRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -15,8 +16,7 @@ import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
 
 const [askAgainMs, lookEveryMs, reportEveryMs, checkViewsEveryMs] = [200, 20, 100, 1_000]
-
-const idOf = (tokenHash: TokenHash): string => tokenHash.slice(0, 16)
+const planEveryMs = 250
 
 const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolean): MatchRequest => ({
   _tag: "report",
@@ -27,7 +27,7 @@ const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolea
   seated: state.seats.filter(({ profile }) => !profile.bot).map(({ tokenHash }) => idOf(tokenHash)),
   isOpen: hasView && Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended &&
     !state.closing &&
-    !state.suspended,
+    !state.suspended && !isStalled(game, state),
   atMs
 })
 
@@ -84,5 +84,28 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: Pick<Req
       yield* submit(request)
     }
   })
-  return { reserve, wake }
+
+  const yielded = new WeakSet<object>()
+  const betterRoom: RoomFinderService["betterRoom"] = Effect.fnUntraced(function*(room, waiter) {
+    const { avoided, connection } = waiter
+    let [basis, sinceMs] = [undefined as string | undefined, 0]
+    while (true) {
+      // All players of a room decide at the same instant, before the first one's move changes the plan.
+      yield* Effect.sleep(Duration.millis(planEveryMs - (yield* Clock.currentTimeMillis) % planEveryMs))
+      const [atMs, state, seat] = [yield* Clock.currentTimeMillis, replica.now(room), waiter.seat()]
+      if (seat === null) return yield* Effect.never
+      if (state === null) continue
+      if (hasBegun(state, seat)) return room
+      yield* wake
+      const isFree = mayDisband(state)
+      if (isFree && isStalled(game, state)) return null
+      const move = isFree ? moveOf(game, shown?.fillings ?? [], state, { avoided, seat }, atMs) : null
+      if (move?.basis !== basis) [basis, sinceMs] = [move?.basis, atMs]
+      if (move === null || Math.abs(atMs - sinceMs) < move.afterMs - planEveryMs / 2) continue
+      if (move.isYielding && yielded.has(connection)) continue
+      if (move.isYielding) yielded.add(connection)
+      return move.to
+    }
+  })
+  return { betterRoom, reserve, wake }
 })

@@ -29,14 +29,15 @@ export const make = Effect.fnUntraced(function*(
     readonly isTaken: RoomFinderService["exists"]
   }
 ) {
-  const { reserve, wake } = yield* QuickMatching.make(replica, server)
+  const { betterRoom, reserve, wake } = yield* QuickMatching.make(replica, server)
   const code = Effect.sync(() => roomOfCode(createCode(randomBytes)))
   return RoomFinder.of({
     ...rest,
     // A player who has changed nodes may be the only one waiting in the room, so this node has to report on it.
     exists: (room) => Effect.tap(exists(room), (isThere) => isThere && isQuickRoom(room) ? wake : Effect.void),
     unusedCode: Effect.repeat(code, { while: isTaken }),
-    quickMatch: reserve
+    quickMatch: reserve,
+    betterRoom
   })
 })
 

@@ -4,10 +4,11 @@ import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { withoutCause } from "../../core/text/Disclosure.ts"
+import { isCorrespondence, isLive } from "../../core/WaitingRooms.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { NodeMessage, ScreenMessage } from "../../protocol/Session.ts"
-import { codeOfRoom } from "../../protocol/Unlisted.ts"
+import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
@@ -33,6 +34,7 @@ const noAccounts: Problem = {
   reason: "invalid",
   detail: "Listing a player's rooms needs accounts, but the server file has no onAuth."
 }
+const stalled: Problem = { reason: "no-room", detail: "The other players of this room are away." }
 const noList: Problem = { reason: "invalid", detail: "This server cannot list a player's rooms." }
 
 const missing = (room: RoomId): Problem => ({
@@ -73,7 +75,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   }
 
   /** Quick match is decided in the main room. */
-  const unlessBarred = (finding: Effect.Effect<RoomId>): Effect.Effect<RoomId, Problem> =>
+  const unlessBarred = <A>(finding: Effect.Effect<A, Problem>): Effect.Effect<A, Problem> =>
     Effect.raceFirst(finding, Effect.flip(Effect.map(client.barred?.(mainRoom) ?? Effect.never, problemOf)))
 
   const own = ({ access }: Screen): Effect.Effect<Result, Problem> =>
@@ -83,19 +85,32 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
       ? Effect.fail(noList)
       : Effect.mapError(ownRooms.of(access.account.id), problemOf)
 
+  const liveMatch = ({ access }: Screen, except: RoomId | null): Effect.Effect<RoomId | null, Problem> =>
+    access === null || ownRooms === null || isCorrespondence(game)
+      ? Effect.succeed(null)
+      : Effect.mapBoth(ownRooms.of(access.account.id), {
+        onSuccess: (rooms) => rooms.find((one) => one.room !== except && isLive(one))?.room ?? null,
+        onFailure: problemOf
+      })
+
+  const better = (screen: Screen, room: RoomId, avoided: ReadonlyArray<RoomId>): Effect.Effect<Result> => {
+    const seat = () => screen.room === room ? screen.seating?.seat ?? null : null
+    return Effect.map(finder.betterRoom(room, { avoided, connection: screen, seat }), (found) => found ?? stalled)
+  }
+
   const roomFor = (screen: Screen, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
     if (wanted._tag === "own") return own(screen)
-    if (wanted._tag === "existing") return existing(screen, wanted.room)
+    if (wanted._tag === "existing") {
+      const { room, waits } = wanted
+      return waits !== undefined && isQuickRoom(room) ? better(screen, room, waits.avoided) : existing(screen, room)
+    }
     const options = Boundary.options(game, { ...game.match?.defaults, ...wanted.options })
     if (options === null) return Effect.fail(badOptions)
-    const chosen = wanted._tag === "unlisted"
-      ? Effect.mapError(finder.unusedCode, problemOf)
-      : unlessBarred(finder.quickMatch(
-        screen.access === null ? wanted.token : tokenOfAccount(screen.access.account),
-        options,
-        wanted.except
-      ))
-    return Effect.flatMap(chosen, (room) => opened(screen, room, options))
+    const open = (room: RoomId) => opened(screen, room, options)
+    if (wanted._tag === "unlisted") return Effect.flatMap(Effect.mapError(finder.unusedCode, problemOf), open)
+    const token = screen.access === null ? wanted.token : tokenOfAccount(screen.access.account)
+    const search = Effect.flatMap(unlessBarred(finder.quickMatch(token, options, wanted.except)), open)
+    return Effect.filterOrElse(unlessBarred(liveMatch(screen, wanted.except)), (live) => live !== null, () => search)
   }
 
   return {

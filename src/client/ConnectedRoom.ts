@@ -24,6 +24,7 @@ import { gameLinkOf, mismatchOf, otherGame, seekerOf } from "./RoomNode.ts"
 import { RoomNotices } from "./RoomNotices.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import { stateOf } from "./RoomState.ts"
+import { MatchKeeper } from "./saved/MatchKeeper.ts"
 import { invalid, Seating } from "./Seating.ts"
 import { SeatQueue } from "./SeatQueue.ts"
 import { defaultName } from "./Seats.ts"
@@ -43,6 +44,7 @@ export class ConnectedRoom implements Room {
   readonly finder: Finder
   readonly news: RoomNotices
   readonly queue: SeatQueue
+  readonly keeper: MatchKeeper | null
   private readonly events: Events
   private readonly passing: PassingOver
   private readonly position: PositionWriter
@@ -97,6 +99,7 @@ export class ConnectedRoom implements Room {
           : this.positionIn(this.client.session.room)
     })
     this.queue = new SeatQueue(this.client, tab?.node, game)
+    this.keeper = opening.index && new MatchKeeper(this, opening, opening.index)
     this.passing = new PassingOver(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
     this.optimism = game?.predictAction && new OptimisticViews(game.predictAction)
@@ -236,6 +239,8 @@ export class ConnectedRoom implements Room {
 
   readonly join = async (options: JoinOptions = {}): Promise<void> => {
     this.checkOpen()
+    const claiming = this.keeper?.claim(options, "play")
+    if (claiming) await claiming
     await this.finder.enter(options, "play", false).catch((error: ClientError) => {
       if (error.isOutdated) this.end(error)
       throw error
@@ -256,6 +261,7 @@ export class ConnectedRoom implements Room {
     if (this.isClosed) return
     this.seating.leave()
     this.opening.seats.created = null
+    this.keeper?.left()
     this.close()
   }
 
@@ -268,6 +274,7 @@ export class ConnectedRoom implements Room {
     this.isClosed = true
     this.error = error
     for (const stop of this.unwatchTab) stop()
+    this.keeper?.close(error)
     this.queue.leave()
     this.passing.reset()
     this.client.close()
@@ -415,6 +422,7 @@ export class ConnectedRoom implements Room {
   private refused(error: ClientError): void {
     const { reason } = error
     if (reason === "version") return this.end(error)
+    this.keeper?.refused(error)
     // The seat is still in the stored room, and a repaired migration brings it back.
     if (reason !== "migration") this.seating.refused(reason === "token")
     if ((reason === "no-room" || reason === "expired") && isUnlisted(this.seating.wanted.room)) this.seating.forget()
@@ -444,6 +452,7 @@ export class ConnectedRoom implements Room {
         this.changes.emit()
       }
     }
+    if (!this.isClosed) this.keeper?.update()
     this.updates.emit()
   }
 }

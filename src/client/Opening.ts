@@ -7,6 +7,8 @@ import { Nodes } from "./Nodes.ts"
 import { isAfterUpdate } from "./reloadForUpdate.ts"
 import { roomIn } from "./RoomLink.ts"
 import type { Announce } from "./RoomNotices.ts"
+import { type BrowserProfile, profileOrNone } from "./saved/BrowserProfile.ts"
+import { MatchIndex } from "./saved/MatchIndex.ts"
 import { Seats } from "./Seats.ts"
 import type { Token } from "./SignIn.ts"
 import { StoredPositions } from "./StoredPositions.ts"
@@ -22,6 +24,8 @@ export interface Options extends WebOptions, Entry {
   readonly token?: Token | undefined
   readonly storage?: StorageLike | undefined
   readonly transport?: Transport | undefined
+  /** Replaces the real browser in a simulation. */
+  readonly browser?: BrowserProfile | undefined
   readonly timeoutMs?: number | undefined
   readonly relocate?: ((to: Elsewhere) => Promise<boolean>) | undefined
 }
@@ -43,6 +47,10 @@ export interface Opening {
   readonly clock: Clock
   readonly tab: Tab | null
   readonly seats: Seats
+  /** Null outside a browser, and if the app has its own `storage`. */
+  readonly index: MatchIndex | null
+  /** The key that came with the page's link. */
+  readonly key: string | undefined
   readonly positions: StoredPositions
   readonly nodes: Nodes
   readonly invitedRoom: string | null
@@ -87,6 +95,11 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
   const prefix = game === undefined ? "hostless" : `hostless:app:${game.name}`
   const store = new TabStore(prefix, options.storage ?? tab?.node.storage)
   const lasting = game === undefined ? new TabStore(prefix, tab?.node.storage ?? localStorageOrNone()) : null
+  const browser = tab?.node.page ?? options.browser ?? (options.storage === undefined ? profileOrNone() : null)
+  const index = browser && await MatchIndex.open(browser, game?.name, url)
+  // The site's bare address has no key. One in the link replaces this one.
+  const savedKey = index?.all.find((record) => record.key)?.key
+  if (savedKey !== undefined && store.read("key") === null) store.write("key", savedKey)
   const transport = options.transport ?? tab?.node.transport ?? await webTransport(options, store, timeoutMs)
   // An app that is served elsewhere finds its nodes by itself, and needs a key only if this page's link had one.
   const key = store.read("key")
@@ -97,7 +110,9 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
   return {
     clock,
     tab,
-    seats: new Seats(store, lasting),
+    seats: new Seats(store, lasting, tab === null ? index : null),
+    index,
+    key: key ?? undefined,
     positions: positionsOf(options, tab, prefix, store),
     // Nodes that one cluster advertised must not be used for another.
     nodes: new Nodes(transport, store, `nodes:${typeof url === "function" ? "" : url ?? ""}`, clock),

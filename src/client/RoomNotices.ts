@@ -16,7 +16,7 @@ const reportedWithinMs = 500
 
 const warn: Announce = (rollback) =>
   rollback && console.warn(
-    `hostless: the last ${rollback.seconds.toFixed(1)} s of play were undone (${rollback.cause}). `
+    `hostless: the last ${Math.ceil(rollback.seconds)} s of play were undone (${rollback.cause}). `
       + "Use room.onRollback() to tell the player."
   )
 
@@ -97,7 +97,8 @@ export class RoomNotices {
   }
 
   private undone(cause: Rollback["cause"], ticks: number, scores: Rollback["scores"]): void {
-    this.untold.push({ cause, ticks, seconds: ticks / this.client.session.node!.tickRate, scores })
+    // An action can be undone without a whole tick, and apps would then report "0 s".
+    this.untold.push({ cause, ticks, seconds: Math.max(1, ticks) / this.client.session.node!.tickRate, scores })
     if (!this.rollbacks.isEmpty) this.tell()
     else if (this.isHandedOver) this.client.clock.after(listensWithinMs, this.tell)
   }

@@ -7,6 +7,7 @@ import type { Cluster, HostChanged, Welcome } from "../protocol/Session.ts"
 import type { RoomView } from "../protocol/View.ts"
 import type { Motion } from "./Play.ts"
 import type { Room, RoomState } from "./Room.ts"
+import type { SavedMatch } from "./saved/listSavedMatches.ts"
 import type { StorageLike } from "./TabStore.ts"
 import type { NodeRequest } from "./Transport.ts"
 
@@ -69,6 +70,8 @@ export interface RoomSession extends Omit<Room, keyof RoomState | "game" | "fram
   readonly savedSeat: SavedSeat | null
   /** The seats in this room that closed tabs of this browser have left behind. */
   readonly vacantSeats: ReadonlyArray<SavedSeat>
+  /** What `listSavedMatches` gives for the node's game, with the seat to `resume`. Empty if the node runs in this tab. */
+  savedMatches?(): Promise<ReadonlyArray<SavedMatch & { readonly seat: SavedSeat }>>
   /** Like `join`, for a seat that exists. */
   resume(seat: SavedSeat): Promise<void>
 

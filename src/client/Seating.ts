@@ -27,6 +27,8 @@ export class Seating {
   wanted: Wanted
   /** False until a room has been chosen. */
   isChosen = false
+  /** A seat from another tab of this browser, which the next choice of its room continues. */
+  inherited: SavedSeat | null = null
   private readonly id = randomToken()
   private options: RoomOptions | undefined
   private freshToken = ""
@@ -66,8 +68,9 @@ export class Seating {
    */
   choose(given: JoinOptions, role: Role, fresh = randomToken()): void {
     const room = given.room === undefined ? this.wanted.room : roomOf(given.room)
-    const stored = this.isChosen && room === this.wanted.room ? this.wanted : this.seats.of(room)
-    const { profile } = this.isChosen ? this.wanted : stored ?? this.wanted
+    const inherited: Wanted | null = this.inherited?.room === room ? this.inherited : null
+    const stored = inherited ?? (this.isChosen && room === this.wanted.room ? this.wanted : this.seats.of(room))
+    const { profile } = inherited ?? (this.isChosen ? this.wanted : stored ?? this.wanted)
     const name = nameOf(given.name ?? "", 24) || profile.name
     const color = given.color?.toLowerCase() ?? profile.color
     if (!/^#[0-9a-f]{6}$/.test(color)) invalid(`${JSON.stringify(color)} is not a colour of the form #rrggbb.`)
@@ -155,6 +158,8 @@ export class Seating {
   private change(wanted: Wanted): void {
     if (this.isChosen && wanted.token !== this.wanted.token) this.leave()
     this.isChosen = true
+    this.inherited = null
+    this.seats.catchUp(wanted)
     this.store(wanted)
   }
 

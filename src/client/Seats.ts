@@ -4,24 +4,24 @@
  * - `seat`, a copy for the room that a client enters if it names none.
  * - `created`, the unlisted room that this tab has opened.
  * - `searched`, the options of this tab's latest quick match.
- * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume.
+ * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume. Seats on a server were listed
+ *   there up to 0.4.0, and are now in the `MatchIndex`.
  */
 import { Schema } from "effect"
 import { playerColors } from "../core/PlayerColors.ts"
 import * as KeptSeats from "../core/screen/KeptSeats.ts"
 import type { TokenStore } from "../core/screen/TokenChain.ts"
-import { mainRoom, Profile, RoomId, SeatId, SeatToken } from "../protocol/Ids.ts"
-import { optional } from "../protocol/Optional.ts"
+import { mainRoom, Profile, RoomId, SeatToken } from "../protocol/Ids.ts"
 import { TokenChain } from "../protocol/SeatTokens.ts"
 import { guard } from "../protocol/Validation.ts"
+import { KeptSeat, type MatchIndex } from "./saved/MatchIndex.ts"
 import type { TabStore } from "./TabStore.ts"
 
 export const defaultName = "Player"
 
-const place = { room: RoomId, profile: Profile }
-
 const Wanted = Schema.Struct({
-  ...place,
+  room: RoomId,
+  profile: Profile,
   /** Null while spectating. */
   token: Schema.NullOr(SeatToken),
   /** The token of a refused request. It is used again, so that a removed player stays removed. */
@@ -34,9 +34,7 @@ const Wanted = Schema.Struct({
 export type Wanted = typeof Wanted.Type
 
 const [isWanted, isChain] = [guard(Wanted), guard(TokenChain)]
-const isKept = guard(Schema.Array(
-  Schema.Struct({ ...place, token: SeatToken, seat: SeatId, tokens: optional(TokenChain) })
-))
+const isKept = guard(Schema.Array(KeptSeat))
 
 /** Up to 0.3.0, one entry held the tokens of whichever room was used. */
 const tokensName = (room: RoomId): string => room === mainRoom ? "tokens" : `tokens:${room}`
@@ -45,7 +43,11 @@ export class Seats {
   /** The seat of the room that is entered by default. */
   readonly last: Wanted
 
-  constructor(private readonly store: TabStore, private readonly lasting: TabStore | null) {
+  constructor(
+    private readonly store: TabStore,
+    private readonly lasting: TabStore | null,
+    private readonly index: MatchIndex | null = null
+  ) {
     const last = this.last = store.readJson("seat", isWanted) ?? this.ofOldPage()
     if (last.token === null || store.read(`seat:${last.room}`) !== null) return
     store.write(`seat:${last.room}`, JSON.stringify(last))
@@ -95,21 +97,43 @@ export class Seats {
       write: (tokens) => {
         this.store.write(tokensName(room), JSON.stringify(tokens))
         const kept = this.kept.find(({ token }) => token === tokens.token)
-        if (kept !== undefined) this.keep({ ...kept, tokens })
+        // A tab that has lost its seat to another still retries, and must not overwrite that tab's tokens.
+        const isCurrent = tokens.unconfirmed === 0 || KeptSeats.covers(tokens, kept?.tokens)
+        if (kept !== undefined && isCurrent) this.keep({ ...kept, tokens })
       }
     }
   }
 
+  /** Another tab of this browser may have replaced the seat's tokens since this one used them. */
+  catchUp({ room, token }: Wanted): void {
+    const [own, newest] = [this.tokensOf(room), this.index?.withToken(token)?.seat?.tokens]
+    if (!KeptSeats.covers(own.read(), newest)) own.write(newest!)
+  }
+
   /** The seats that this browser's tabs have used, including closed tabs. */
   get kept(): ReadonlyArray<KeptSeats.KeptSeat> {
-    return this.lasting?.readJson("seats", isKept) ?? []
+    const indexed = this.index?.all.flatMap(({ seat }) => seat ?? []) ?? []
+    return [...indexed, ...this.listed.filter(({ token }) => indexed.every((one) => one.token !== token))]
   }
 
   keep(seat: KeptSeats.KeptSeat): void {
-    this.lasting?.write("seats", JSON.stringify(KeptSeats.including(this.kept, seat)))
+    const record = this.index?.withToken(seat.token)
+    if (record !== undefined) this.index!.write({ ...record, seat })
+    else this.lasting?.write("seats", JSON.stringify(KeptSeats.including(this.listed, seat)))
   }
 
   drop(token: SeatToken): void {
-    this.lasting?.write("seats", JSON.stringify(KeptSeats.without(this.kept, token)))
+    const record = this.index?.withToken(token)
+    if (record !== undefined) this.index!.remove(record.id)
+    this.unlist(token)
+  }
+
+  /** Removes a seat from `seats` only. */
+  unlist(token: SeatToken): void {
+    this.lasting?.write("seats", JSON.stringify(KeptSeats.without(this.listed, token)))
+  }
+
+  private get listed(): ReadonlyArray<KeptSeats.KeptSeat> {
+    return this.lasting?.readJson("seats", isKept) ?? []
   }
 }

@@ -7,6 +7,7 @@ import { ConnectedRoom } from "./ConnectedRoom.ts"
 import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
 import type { JoinOptions, Room, ViewOf } from "./Room.ts"
+import { notSaved } from "./saved/MatchIndex.ts"
 import type { Token } from "./SignIn.ts"
 import { withFaultNotice } from "./tab/SiteFolder.ts"
 import type { StorageLike } from "./TabStore.ts"
@@ -28,8 +29,11 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
    * @default false
    */
   readonly spectate?: boolean | "if-full" | undefined
+  /** Continues the match with this `id` from `listSavedMatches`. It overrides the other ways to choose a room. */
+  readonly resume?: string | undefined
   /**
-   * Where the seat's token is kept across reloads. Clients that share a storage share a seat.
+   * Where the seat's token is kept across reloads. Clients that share a storage share a seat. With a storage of your own,
+   * the browser does not remember a seat on a server for other tabs.
    * @default sessionStorage, or memory outside a browser
    */
   readonly storage?: StorageLike | undefined
@@ -75,6 +79,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   options: true,
   predicts: true,
   quickMatch: true,
+  resume: true,
   room: true,
   signal: true,
   snapBeyond: true,
@@ -180,7 +185,7 @@ export const connectIn = async <G extends AnyGame>(
   tab: Opening.Tab | null,
   clock: Clock
 ): Promise<Room<G>> => {
-  const { autoJoin = true, spectate } = options
+  const { autoJoin = true, resume, spectate } = options
   if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
     throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")
   }
@@ -191,7 +196,17 @@ export const connectIn = async <G extends AnyGame>(
     const asked = tab === null ? options : { ...options, code: undefined, unlisted: false }
     const invited = asked.code !== undefined || asked.unlisted || asked.quickMatch ? null : opening.invitedRoom
     const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
-    await room.finder.enter(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume", true)
+    const role = spectate === true ? "watch" : autoJoin ? "play" : "resume"
+    if (resume === undefined) {
+      const claiming = room.keeper?.claim(choice, role)
+      if (claiming) await claiming
+      await room.finder.enter(choice, role, true)
+    } else if (tab !== null) await room.finder.enter({ ...choice, room: undefined }, role, true)
+    else if (room.keeper === null) throw notSaved()
+    else {
+      const others = { ...options, code: undefined, quickMatch: false, unlisted: false }
+      await room.keeper.resume(resume, (saved) => room.finder.enter({ ...others, ...saved }, "play", true))
+    }
     opening.useLink()
     room.news.handedOver()
     return room as Room as Room<G>

@@ -49,6 +49,7 @@ export type {
   ViewOf
 } from "./Room.ts"
 export type { RoomSession, SavedSeat, SessionDetails } from "./RoomSession.ts"
+export { listSavedMatches, type SavedMatch, type SavedMatchOptions } from "./saved/listSavedMatches.ts"
 export type { Token } from "./SignIn.ts"
 export type { CodeGuest, CodeOffer } from "./tab/CodeOffer.ts"
 export type { Absence, OtherMatch, TabStatus, Waiting } from "./tab/TabStatus.ts"

@@ -14,6 +14,7 @@ import { ConnectedRoom } from "./ConnectedRoom.ts"
 import { internals } from "./NetworkSimulator.ts"
 import * as Opening from "./Opening.ts"
 import type { RoomSession, SessionDetails } from "./RoomSession.ts"
+import { savedIn } from "./saved/listSavedMatches.ts"
 
 export interface SessionOptions
   extends Pick<ConnectOptions, "url" | "key" | "WebSocket" | "transport" | "storage" | "token">
@@ -63,7 +64,7 @@ const whenPrepared = (game: Viewed, use: () => void): void =>
  */
 export const openSession = async (options: SessionOptions = {}): Promise<RoomSession> => {
   const opening = await Opening.open(options, await Opening.tabOfSite(options), systemClock)
-  const { invitedRoom, nodes, seats, tab } = opening
+  const { index, invitedRoom, nodes, seats, tab } = opening
   opening.useLink()
   const first = await nodes.first()
   if (first instanceof ClientError) throw first
@@ -103,6 +104,13 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
         () => client.use(played as Parameters<Client["use"]>[0], client.session.node?.tickRate ?? 60)
       ),
     useRules: (rules) => whenPrepared(rules, () => client.useRules(rules)),
+    savedMatches: async () => {
+      const [records, matches] = index === null || tab !== null ? [[], []] : [index.all, await savedIn(index)]
+      return matches.flatMap((match) => {
+        const seat = records.find(({ game, id }) => id === match.id && game === client.session.node?.game)?.seat
+        return seat === undefined ? [] : { ...match, seat }
+      })
+    },
     get room() {
       return room.state && room
     },

@@ -16,6 +16,7 @@ import type {
   RoomState,
   ViewOf
 } from "../client/Room.ts"
+import { listSavedMatches, type SavedMatch, type SavedMatchOptions } from "../client/saved/listSavedMatches.ts"
 import type { AnyGame } from "../games/Game.ts"
 
 // Named imports would fail under an older React before this check could run.
@@ -41,7 +42,7 @@ export interface RoomResult<G extends AnyGame> {
 const connecting = { room: null, error: null }
 
 /**
- * Connects while the component is mounted. It connects again if `game`, `room`, `code`, `unlisted`, `quickMatch`, `spectate`, `key` or a `url` that is not
+ * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `code`, `unlisted`, `quickMatch`, `spectate`, `key` or a `url` that is not
  * a function changes. The other options are read when it connects.
  */
 export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> => {
@@ -51,6 +52,7 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
     options.url,
     options.key,
     options.room,
+    options.resume,
     options.spectate,
     options.code,
     options.unlisted,
@@ -69,6 +71,28 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
     }
   }, [latest, options.game, target])
   return result
+}
+
+/** The result of `listSavedMatches`, which is empty at first. A match that is forgotten leaves the list. */
+export const useSavedMatches = (options: SavedMatchOptions): ReadonlyArray<SavedMatch> => {
+  const [matches, setMatches] = useState<ReadonlyArray<SavedMatch>>([])
+  const latest = useLatest(options)
+  const target = JSON.stringify(options.url)
+  useEffect(() => {
+    let isMounted = true
+    const load = async (): Promise<void> => {
+      const found = await listSavedMatches(latest.current)
+      if (isMounted) setMatches(found.map((match) => ({ ...match, forget: () => match.forget().finally(load) })))
+    }
+    // The player may have closed or opened a match in another tab.
+    addEventListener("focus", load)
+    void load()
+    return () => {
+      isMounted = false
+      removeEventListener("focus", load)
+    }
+  }, [latest, options.game, target])
+  return matches
 }
 
 const noRoom = (): () => void => () => {}

@@ -28,6 +28,7 @@ export {
   useRollback,
   useRoom,
   useRooms,
+  useSavedMatches,
   useSeat,
   useView
 } from "./hooks.ts"

@@ -1,7 +1,10 @@
 /** What the tabs of one browser profile share: `localStorage`, locks and databases. */
 import { Effect } from "effect"
+import type { BrowserProfile } from "../../src/client/saved/BrowserProfile.ts"
+import { DurableStorage, type Entry } from "../../src/client/saved/DurableStorage.ts"
 import type { Database } from "../../src/layers/tab/SavedStore.ts"
 import { inMemory, type Store } from "../../src/layers/tab/Store.ts"
+import { type Clock, sleep } from "../../src/webrtc/Clock.ts"
 
 export class WebStorage {
   constructor(readonly items = new Map<string, string>()) {}
@@ -20,9 +23,12 @@ const writeMs = 3
 export class Browser {
   readonly local = new WebStorage()
   readonly databases = new Map<string, Store>()
+  readonly backup = new Map<string, Entry>()
   /** The holder of each lock. */
   readonly locks = new Map<string, object>()
   isFull = false
+  /** Lets days pass without simulating them. */
+  aheadMs = 0
   private readonly connections = new Set<Database>()
 
   constructor(readonly name: string) {}
@@ -40,7 +46,37 @@ export class Browser {
   clear() {
     this.local.items.clear()
     this.databases.clear()
+    this.backup.clear()
     this.closeDatabases()
+  }
+
+  /** What one tab sees of this browser. Its locks last until `release(holder)`. */
+  profile(clock: Clock, holder: object): BrowserProfile {
+    const { backup, locks } = this
+    const write = async (entries: ReadonlyArray<Entry>, expired: ReadonlyArray<string>) => {
+      await sleep(clock, writeMs)
+      if (this.isFull) throw new Error("QuotaExceededError")
+      for (const key of expired) backup.delete(key)
+      for (const entry of entries) backup.set(entry.key, entry)
+    }
+    return {
+      clock,
+      durable: new DurableStorage(() => this.local, { read: async () => [...backup.values()], write }, clock),
+      deleteDatabase: (name) => void this.databases.delete(name),
+      isLocked: async (name) => locks.has(name),
+      lock: async (name, waitMs) => {
+        const endMs = clock.nowMs() + waitMs
+        do await sleep(clock, 5)
+        while (locks.has(name) && clock.nowMs() < endMs)
+        if (locks.has(name)) return null
+        locks.set(name, holder)
+        return () => void locks.delete(name)
+      }
+    }
+  }
+
+  release(holder: object) {
+    for (const [name, one] of this.locks) if (one === holder) this.locks.delete(name)
   }
 
   open = (name: string): Effect.Effect<Database, Error> =>

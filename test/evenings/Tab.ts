@@ -8,7 +8,6 @@ import type { AnyGame } from "../../src/games/Game.ts"
 import * as TabEngines from "../../src/layers/tab/TabEngines.ts"
 import type { TabState } from "../../src/protocol/Beat.ts"
 import * as Bridge from "../../src/webrtc/Bridge.ts"
-import { sleep } from "../../src/webrtc/Clock.ts"
 import { serve } from "../../src/worker/Serving.ts"
 import * as Homes from "../layers/webrtc/homes.ts"
 import { type Browser, WebStorage } from "./Browser.ts"
@@ -88,13 +87,17 @@ export class Tab {
     public url = "https://game.test/",
     readonly session = new WebStorage()
   ) {
-    this.threads = [this.main = new Thread(world)]
+    this.threads = [this.main = this.thread()]
+    const profile = browser.profile(this.main.clock, this)
     this.page = {
-      clock: this.main.clock,
+      ...profile,
       session: () => session,
       local: () => browser.local,
-      deleteDatabase: (database) => void browser.databases.delete(database),
-      lock: this.lock,
+      lock: async (slot, waitMs, lost) => {
+        const release = await profile.lock(slot, waitMs, lost)
+        if (release !== null) this.slot = slot
+        return release
+      },
       url: () => this.url,
       replaceUrl: (next) => void (this.url = next),
       isEmbedded: false,
@@ -150,7 +153,7 @@ export class Tab {
     this.isOpen = false
     for (const thread of this.threads) thread.process.crash()
     for (const home of this.homes) this.internet.kill(home)
-    for (const [name, holder] of this.browser.locks) if (holder === this) this.browser.locks.delete(name)
+    this.browser.release(this)
   }
 
   loseNetwork() {
@@ -180,18 +183,12 @@ export class Tab {
     return { port1, port2 } as unknown as MessageChannel
   }
 
-  private readonly lock: Page["lock"] = async (name, waitMs) => {
-    const { browser: { locks }, clock } = this
-    const endMs = clock.nowMs() + waitMs
-    do await sleep(clock, 5)
-    while (locks.has(name) && clock.nowMs() < endMs)
-    if (locks.has(name)) return null
-    locks.set(this.slot = name, this)
-    return () => void locks.delete(name)
+  private thread() {
+    return Object.assign(new Thread(this.world), { aheadMs: () => this.browser.aheadMs })
   }
 
   private worker(game: AnyGame) {
-    const thread = new Thread(this.world)
+    const thread = this.thread()
     this.threads.push(thread)
     const { port1: outside, port2: inside } = this.channel()
     const post = (message: FromWorker) => inside.postMessage(message, [])

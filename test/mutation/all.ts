@@ -13,6 +13,7 @@ import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
+import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
 import { mutants as searches } from "../matrix/searches/mutants.ts"
 import { mutants as servers } from "../matrix/serverMutants.ts"
 import { mutants as durability } from "../matrix/syncMutants.ts"
@@ -44,6 +45,7 @@ const suites = {
   effects,
   durability,
   records,
+  savedMatches,
   clocks,
   searches,
   pages,

@@ -12,6 +12,7 @@ import { play as absences } from "../matrix/absences.ts"
 import { play as clocks } from "../matrix/clocks.ts"
 import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
+import { play as savedMatches } from "../matrix/savedMatches.ts"
 import { play as searches } from "../matrix/searches/stories.ts"
 import { play as servers } from "../matrix/servers/histories.ts"
 import { play as ledger } from "../matrix/stories.ts"
@@ -54,6 +55,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   effects: cluster,
   durability,
   records,
+  savedMatches,
   clocks,
   searches,
   pages,

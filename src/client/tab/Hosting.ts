@@ -43,7 +43,11 @@ export const hostIn = async <G extends AnyGame>(
   const { onAbsence = site.onAbsence, onStatus, relays = site.relays, signal } = options
   if (signal?.aborted) throw cancelled()
   const [name, place] = [nameOf(options.name ?? "", 24) || null, { page, relays, game: options.game.name }]
-  const link = options.code === undefined ? options.link : await linkByCode(place, options as HostOptions, name)
+  const link = options.resume !== undefined
+    ? await Tabs.linkOfSaved(page, options.resume)
+    : options.code === undefined
+    ? options.link
+    : await linkByCode(place, options as HostOptions, name)
   const invitedRoom = roomIn(link === undefined ? page.url() : link)
   const { node, release } = await Tabs.open(page, {
     found: link === undefined ? Link.ofPage(page) : link === null ? null : Link.parse(link),

@@ -43,3 +43,18 @@ const withBroadcast = (name: string, lost: () => void): Promise<Release | null> 
  */
 export const acquire = (name: string, waitMs: number, lost: () => void): Promise<Release | null> =>
   "locks" in navigator ? withWebLocks(name, waitMs) : withBroadcast(name, lost)
+
+/** Whether some tab holds the lock. Unlike an attempt to acquire it, this keeps no other tab from getting it. */
+export const isHeld = (name: string): Promise<boolean> =>
+  "locks" in navigator
+    ? navigator.locks.query().then(({ held = [] }) => held.some((lock) => lock.name === name), () => false)
+    : new Promise((resolve) => {
+      const channel = new BroadcastChannel(name)
+      const ask = channel.postMessage.bind(channel)
+      channel.addEventListener("message", ({ data }) => data !== "asking" && resolve(true))
+      setTimeout(() => {
+        channel.close()
+        resolve(false)
+      }, answerMs)
+      ask("asking")
+    })

@@ -7,7 +7,7 @@ import type { Place } from "../../protocol/InvitationLink.ts"
 import type { Page } from "./Page.ts"
 import { inAnySlot, type Slot } from "./Slots.ts"
 
-/** The new invitation is encrypted with the old one, so that the storage alone reveals neither. */
+/** The new invitation is encrypted with the old one, so that this entry reveals neither. */
 const entryOf = (old: Invitation.Invitation): { readonly name: string; readonly key: Uint8Array } => {
   const { signalling, topic } = Invitation.keysOf(old)
   return { name: `moved:${topic}`, key: Invitation.deriveKey(signalling, "moved") }

@@ -84,9 +84,14 @@ export class NodeInTab implements Owner {
     isNew: boolean
   ): Promise<NodeInTab> {
     const node = new NodeInTab(page, settings, worker, found)
+    await page.durable.restore()
     await node.begin(Moves.latest(page, found), isNew ? "found" : "open", null)
     void node.ended.then(repeat(page.clock, refreshEveryMs, node.changed))
     return node
+  }
+
+  get slot(): Slots.Slot {
+    return this.run.slot
   }
 
   get inviter(): string | null {

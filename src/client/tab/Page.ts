@@ -3,20 +3,16 @@ import { reportOf } from "../../core/diagnosis/Network.ts"
 import type { TabState } from "../../protocol/Beat.ts"
 import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 import { gatherer } from "../../webrtc/BrowserProbe.ts"
-import { type Clock, systemClock } from "../../webrtc/Clock.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
 import { meetingAt, serve } from "../../webrtc/PageBridge.ts"
 import { probeServers } from "../../webrtc/Probe.ts"
+import { type BrowserProfile, browserProfile } from "../saved/BrowserProfile.ts"
 import type { StorageLike } from "../TabStore.ts"
-import { acquire } from "./Locks.ts"
 
-export interface Page {
-  readonly clock: Clock
+export interface Page extends BrowserProfile {
   /** Each throws if the browser denies access. */
   readonly session: () => StorageLike
-  readonly local: () => Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">
-  readonly deleteDatabase: (name: string) => void
-  readonly lock: typeof acquire
+  readonly local: () => StorageLike
 
   readonly url: () => string
   readonly replaceUrl: (url: string) => void
@@ -86,11 +82,9 @@ const withoutWebRtc: NetworkReport = {
 const nodesKey = Symbol.for("hostless.nodes")
 
 export const browserPage = (): Page => ({
-  clock: systemClock,
+  ...browserProfile(),
   session: () => sessionStorage,
   local: () => localStorage,
-  deleteDatabase: (name) => void indexedDB.deleteDatabase(name),
-  lock: acquire,
   url: () => location.href,
   replaceUrl: (url) => history.replaceState(history.state, "", url),
   isEmbedded: window.top !== window,

@@ -3,6 +3,7 @@ import { explain } from "../../core/diagnosis/Explain.ts"
 import { wordingFor } from "../../core/diagnosis/Languages.ts"
 import { type Facts, type Stage, stageOf } from "../../core/tab/Joining.ts"
 import type { Own } from "../../core/tab/Matches.ts"
+import { sleep } from "../../webrtc/Clock.ts"
 import type { NodeRun } from "./NodeRun.ts"
 import type { Page } from "./Page.ts"
 import type { TabStatus } from "./TabStatus.ts"
@@ -23,16 +24,19 @@ const ownMatchFirstMs = 2_000
 const settleMs = 1_000
 /** If the players of two matches change places, those of one wait this long for the others to come back. */
 const swappedMs = 25_000
+const otherTabEveryMs = 2_000
 
 export class Progress {
   own: Own = { standing: "waiting", hasHost: false, players: [] }
   private readonly version: VersionCheck
   private hasPlayed = false
+  private isSecond = false
   private hostedSinceMs: number | null = null
   private dialledAtMs: number | null = null
 
   constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {
     this.version = new VersionCheck(page)
+    if (run.slot.occupied !== null) void this.watchOtherTab(run.slot.occupied)
   }
 
   /** `follow` is the match to change to, if any. */
@@ -71,9 +75,9 @@ export class Progress {
       migrationFailure: facts.migrationFailure,
       isReconnecting,
       ...(stage === "playing" && this.isCutOff(facts) && { isCutOff: true }),
-      ...(run.slot.isSecond && { isSecondTab: true }),
+      ...(this.isSecond && { isSecondTab: true }),
       failure: null,
-      isSaved: run.isSaved,
+      isSaved: run.isSaved && this.page.durable.isSaved,
       diagnoses: facts.diagnoses.map((one) => ({
         ...explain({ ...one, peer: one.peer && playerAt(one.peer) }, wording),
         peer: one.peer
@@ -82,6 +86,14 @@ export class Progress {
     }
     const isDeserted = back !== null && !this.hasPlayed && stage === "nobody" && (back > match || waitedMs >= swappedMs)
     return { status, follow: isDeserted ? back : follow }
+  }
+
+  private async watchOtherTab(slot: string): Promise<void> {
+    this.isSecond = true
+    while (!this.run.isOver) {
+      await sleep(this.page.clock, otherTabEveryMs)
+      this.isSecond = await this.page.isLocked(slot)
+    }
   }
 
   /** A browser knows at once that it has no network, whereas a meeting server's silence takes a while to show. */

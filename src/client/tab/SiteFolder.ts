@@ -13,6 +13,7 @@ export const siteFolder = (): string | null => {
 
 /** The options of `connect` with which an app takes the place of the start screen. */
 export interface Entry {
+  readonly resume?: string | undefined
   readonly unlisted?: boolean | undefined
   readonly code?: string | undefined
   readonly onCheck?: ((check: string, words?: string) => void) | undefined

@@ -7,24 +7,27 @@
  * is continued only if no other slot is free, so that it never keeps a player from their seat. The exception is a spare
  * that was the last node in the game, because the match ends in it.
  */
+import { erase } from "../saved/BrowserProfile.ts"
 import { randomToken, type StorageLike, TabStore } from "../TabStore.ts"
 import type { Release } from "./Locks.ts"
 import type { Page } from "./Page.ts"
 
 export interface Slot {
-  /** The name of the slot's lock, of its database, and of its record in `localStorage`. */
+  /** The name of the slot's lock, of its database, and of its record in the `DurableStorage`. */
   readonly name: string
   readonly match: string
   /** Whether the match was started in this slot. */
   readonly isFounder: boolean
   /** Whether the node has played on while its database could not be written. */
   readonly isOutdated: boolean
-  /** Whether another tab had the slot that this one would have continued. */
-  readonly isSecond: boolean
+  /** The slot that this tab would have continued, if another tab had it. */
+  readonly occupied: string | null
   readonly isNew: boolean
   readonly isSpare: () => boolean
   readonly hasPlay: () => boolean
   readonly update: (change: Pick<Stored, "hasPlay" | "isLast" | "isLeft" | "isOutdated" | "isSpare">) => void
+  /** Keeps the slot for at least the game's lifetime from now. Returns for how long it is kept. */
+  readonly keepFor: (lifetimeMs: number) => number
   /** For the client's seats. */
   readonly storage: StorageLike
   readonly release: Release
@@ -45,6 +48,7 @@ interface Stored {
   readonly isSpare?: boolean
   /** For a spare: whether its node had no links when it last ran. */
   readonly isLast?: boolean
+  readonly lifetimeMs?: number
   readonly usedAtMs: number
 }
 
@@ -60,53 +64,54 @@ const rankOf = ({ isLast, isSpare }: Stored): number => Number(isSpare === true 
 
 const slotName = /^hostless-node-[0-9a-f]{32}$/
 /** Slots that have not been used for this long are deleted. */
-const keptMs = 30 * 86_400_000
+const keptMs = ({ lifetimeMs = 0 }: Stored): number => Math.max(30 * 86_400_000, lifetimeMs)
 /** How long the previous page of this tab may take to release its lock. */
 const reloadMs = 3_000
 
-/** Storage may be disabled or full. The tab then plays without it. */
-const local = <A>(page: Page, use: (storage: ReturnType<Page["local"]>) => A): A | null => {
+/** Storage may be disabled, full or damaged. The tab then plays without it. */
+const attempt = <A>(use: () => A): A | null => {
   try {
-    return use(page.local())
+    return use()
   } catch {
     return null
   }
 }
 
-const keysOf = (page: Page): ReadonlyArray<string> =>
-  local(page, (storage) => Array.from({ length: storage.length }, (_, at) => storage.key(at)!)) ?? []
-
-const storedSlots = (page: Page): ReadonlyArray<Stored> =>
-  keysOf(page).filter((name) => slotName.test(name))
-    .flatMap((name) => local(page, (storage): Stored => ({ ...JSON.parse(storage.getItem(name)!), name })) ?? [])
+const storedSlots = ({ durable }: Page): ReadonlyArray<Stored> =>
+  durable.keys().filter((name) => slotName.test(name) && durable.get(name) !== null)
+    .flatMap((name) => attempt((): Stored => ({ ...JSON.parse(durable.get(name)!), name })) ?? [])
     .sort((a, b) => b.usedAtMs - a.usedAtMs)
 
 /** If the record of an outdated slot cannot be written, it is removed, so that the slot is never used again. */
-const touch = (page: Page, { name, ...record }: Stored): void => {
-  const text = JSON.stringify({ ...record, usedAtMs: page.clock.dateMs() })
-  const isWritten = local(page, (storage) => storage.setItem(name, text)) !== null
-  if (!isWritten && record.isOutdated === true) local(page, (storage) => storage.removeItem(name))
-}
-
-const remove = async (page: Page, { name }: Stored): Promise<void> => {
-  const release = await page.lock(name, 0, () => {})
-  if (release === null) return
-  local(page, (storage) => {
-    page.deleteDatabase(name)
-    for (const key of keysOf(page)) if (key.startsWith(name)) storage.removeItem(key)
-  })
-  release()
+const touch = ({ clock, durable }: Page, { name, ...record }: Stored): void => {
+  const isWritten = durable.set(name, JSON.stringify({ ...record, usedAtMs: clock.dateMs() }))
+  if (!isWritten && record.isOutdated === true) durable.set(name, null)
 }
 
 const storageOf = (page: Page, name: string): StorageLike => {
   const written = new Map<string, string>()
   return {
-    getItem: (key) => written.get(key) ?? local(page, (storage) => storage.getItem(`${name}:${key}`)),
+    getItem: (key) => written.get(key) ?? page.durable.get(`${name}:${key}`),
     setItem: (key, value) => {
       written.set(key, value)
-      local(page, (storage) => storage.setItem(`${name}:${key}`, value))
+      // A position changes four times a second, and the match can continue without it.
+      if (key.includes(":played:")) attempt(() => page.local().setItem(`${name}:${key}`, value))
+      else page.durable.set(`${name}:${key}`, value)
     }
   }
+}
+
+/** Duplicating a tab copies its sessionStorage while the slot is `open`. */
+const sessionOf = (page: Page, topic: string): TabStore =>
+  new TabStore(`hostless:tab:${topic}`, {
+    getItem: (key) => page.session().getItem(key),
+    setItem: (key, value) => page.session().setItem(key, value)
+  })
+
+/** Makes this tab continue the named slot when it opens that slot's link. */
+export const prefer = (page: Page, name: string): void => {
+  const slot = storedSlots(page).find((one) => one.name === name)
+  if (slot !== undefined) sessionOf(page, slot.topic).write("slot", name)
 }
 
 /** The value that some slot's `storage` has for this key, or null. */
@@ -121,11 +126,7 @@ export const take = async (
   lost: () => void
 ): Promise<Slot> => {
   const { match, topic } = place
-  // Duplicating a tab copies its sessionStorage while the slot is `open`.
-  const session = new TabStore(`hostless:tab:${topic}`, {
-    getItem: (key) => page.session().getItem(key),
-    setItem: (key, value) => page.session().setItem(key, value)
-  })
+  const session = sessionOf(page, topic)
   const all = storedSlots(page)
   const kept = typeof wish === "string" ? null : wish.keep
   const fits = (slot: Stored): boolean =>
@@ -143,18 +144,24 @@ export const take = async (
     touch(page, slot)
     session.write("slot", slot.name)
     session.write("state", "open")
-    for (const old of all) if (old !== found && page.clock.dateMs() - old.usedAtMs > keptMs) void remove(page, old)
+    for (const old of all) {
+      if (old !== found && page.clock.dateMs() - old.usedAtMs > keptMs(old)) erase(page, old.name).catch(console.warn)
+    }
     return {
       name: slot.name,
       match: slot.match ?? "",
       isFounder: slot.isFounder,
       isOutdated: slot.isOutdated === true,
       storage: storageOf(page, slot.name),
-      isSecond: kept === null && found !== (candidates[0] ?? found),
+      occupied: kept === null && found !== (candidates[0] ?? found) ? candidates[0]!.name : null,
       isNew: kept === null && !candidates.includes(found),
       isSpare: () => slot.isSpare === true,
       hasPlay: () => slot.hasPlay !== false,
       update: (change) => touch(page, slot = { ...slot, ...change }),
+      keepFor: (lifetimeMs) => {
+        touch(page, slot = { ...slot, lifetimeMs })
+        return keptMs(slot)
+      },
       release: () => {
         touch(page, slot)
         session.write("state", "left")

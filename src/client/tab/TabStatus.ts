@@ -52,7 +52,7 @@ export interface TabStatus {
   readonly isReconnecting?: boolean
   /** Set while the tab plays on without reaching the meeting server or any of its other players. Its play may be undone. */
   readonly isCutOff?: true
-  /** Set if the game was already open in another tab of this browser, so that this tab is another player. */
+  /** Set if this tab is another player because the game was already open in this browser, until that other tab closes. */
   readonly isSecondTab?: true
   /** Why the node has stopped, unless it was closed. */
   readonly failure: string | null

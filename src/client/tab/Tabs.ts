@@ -5,10 +5,12 @@
 import { Redacted } from "effect"
 import * as Invitation from "../../protocol/Invitation.ts"
 import type { Found } from "../../protocol/InvitationLink.ts"
+import { MatchIndex } from "../saved/MatchIndex.ts"
 import * as Link from "./Link.ts"
 import { NodeInTab } from "./NodeInTab.ts"
 import type { Page } from "./Page.ts"
 import type { SiteSettings } from "./SiteSettings.ts"
+import * as Slots from "./Slots.ts"
 
 export interface Setup extends SiteSettings {
   /** Called for each run of the node. */
@@ -27,6 +29,13 @@ export interface Lease {
   readonly node: NodeInTab
   /** The node stops when its last user has called this. */
   readonly release: () => void
+}
+
+/** The link of a saved match, which then leads this tab to that match's seat. Rejects with a `ClientError`. */
+export const linkOfSaved = async (page: Page, id: string): Promise<string> => {
+  const link = (await MatchIndex.open(page)).get(id, "link")
+  Slots.prefer(page, id)
+  return link
 }
 
 /** The game's link replaces the page's URL at once. Resolves as soon as the Worker has its instructions. */

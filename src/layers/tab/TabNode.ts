@@ -24,6 +24,7 @@ import * as HostPreference from "./HostPreference.ts"
 import * as PartyLinks from "./PartyLinks.ts"
 import * as Returning from "./Returning.ts"
 import type { Store } from "./Store.ts"
+import * as StoredBots from "./StoredBots.ts"
 import * as StoredDisk from "./StoredDisk.ts"
 import * as StoredIdentity from "./StoredIdentity.ts"
 import * as StoredMembers from "./StoredMembers.ts"
@@ -84,6 +85,7 @@ export const layer = <E>(
       }),
       returning.before,
       StoredMembers.layer(store),
+      StoredBots.layer(store),
       Layer.fresh(Organs.layer)
     )
     const stored = isCommitted

@@ -28,7 +28,7 @@ addEventListener("hashchange", () => isAddressed() && location.reload())
 // Not a top-level await, which Safari mishandles when lazily loaded modules import this one.
 void arrive().then(async (arrival) => {
   const session = await openSession({
-    ...isInSite ? { spectate: "if-full" } : { url: beside("./").href, key: arrival.key },
+    ...isInSite ? { spectate: "if-full" } : { url: beside("./").href, key: arrival.key || undefined },
     relocate: ({ page }): Promise<boolean> => controller.moveTo(page)
   })
   const registry = Registry.make({ scheduleTask })

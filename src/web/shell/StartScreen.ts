@@ -1,13 +1,18 @@
-/** The screens before a tab has a game: start one, or join one with a code or a pasted link. */
+/** The screens before a tab has a game: start one, continue one, or join one with a code or a pasted link. */
 import { Either } from "effect"
+import { savedIn } from "../../client/saved/listSavedMatches.ts"
+import { MatchIndex } from "../../client/saved/MatchIndex.ts"
 import { joinByCode } from "../../client/tab/CodeJoin.ts"
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
+import type { Page } from "../../client/tab/Page.ts"
+import { linkOfSaved } from "../../client/tab/Tabs.ts"
 import * as InvitationLink from "../../protocol/InvitationLink.ts"
 import { parseCode } from "../../protocol/Unlisted.ts"
 import { checkPictures } from "./codeCard.ts"
 import { actions, button, element, form, text } from "./elements.ts"
 import type { Overlay } from "./Overlay.ts"
 import type { PlayerName } from "./PlayerName.ts"
+import { savedMatches } from "./savedMatches.ts"
 import { words } from "./words.ts"
 
 const metaOf = (selector: string): string | undefined =>
@@ -20,7 +25,7 @@ export class StartScreen {
 
   constructor(
     private readonly overlay: Overlay,
-    private readonly place: CodePlace,
+    private readonly place: CodePlace & { readonly page: Page },
     private readonly name: PlayerName
   ) {}
 
@@ -31,12 +36,16 @@ export class StartScreen {
         leave(link === null)
         resolve(link)
       }
-      this.showStart()
+      void this.showStart()
     })
   }
 
-  private showStart(): void {
+  private async showStart(): Promise<void> {
     this.attempt?.abort()
+    const { page } = this.place
+    const saved = await savedIn(await MatchIndex.open(page))
+    // Another tab may have forgotten the match meanwhile.
+    const resume = (id: string): void => void linkOfSaved(page, id).then(this.choose, () => this.showStart())
     const [picture, description] = [metaOf("name=hostless-picture"), metaOf("name=hostless-description")]
     const content = form(
       () => this.choose(null),
@@ -54,6 +63,7 @@ export class StartScreen {
         description !== undefined && text(description),
         text(metaOf("name=hostless-majority") === undefined ? words.about : words.aboutMajority, "quiet"),
         this.place.relays.length === 0 && text(words.onlyHere, "note"),
+        savedMatches(saved, resume),
         content
       ]
     })
@@ -68,7 +78,7 @@ export class StartScreen {
       problem !== undefined && element("p", { className: "note", role: "alert" }, words.join.problems[problem]),
       this.name.field(),
       actions(
-        button("secondary", words.back, () => this.showStart()),
+        button("secondary", words.back, () => void this.showStart()),
         element("button", { className: "primary" }, words.join.join)
       )
     )

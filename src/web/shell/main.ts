@@ -66,7 +66,7 @@ const placeOf = ({ game = document.title, relays }: Awaited<ReturnType<typeof re
   { page: browserPage(), relays, game }
 )
 
-/** `link` is the one that a code has led to. With `isUnlisted`, the app shows its own start screen and invitation. */
+/** `link` is the one that a code or a saved match has led to. With `isUnlisted`, the app shows its own start screen and invitation. */
 const start = async (
   isApp: boolean,
   name: PlayerName,
@@ -115,7 +115,9 @@ const start = async (
 
 export const open: Shell["open"] = async (isApp, name, entry = {}) => {
   const player = new PlayerName(name)
-  const link = entry.code === undefined
+  const link = entry.resume !== undefined ?
+    await Tabs.linkOfSaved(browserPage(), entry.resume) :
+    entry.code === undefined
     ? null
     : await linkOfCode(placeOf(await readSite(siteFolder()!)), entry, player.value, opened !== null)
   return opened ??= start(isApp, player, link, entry.unlisted === true).then(async (node) => {

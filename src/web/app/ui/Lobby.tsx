@@ -14,6 +14,7 @@ import { useController } from "./context.ts"
 import { Halted } from "./Halted.tsx"
 import { Face } from "./marks.tsx"
 import { ReplayList } from "./ReplayList.tsx"
+import { SavedMatches } from "./SavedMatches.tsx"
 
 const nameMax = 16
 
@@ -141,27 +142,6 @@ const Rooms = ({ choose, chosen, children, opened, rooms, setOpened }: {
   )
 }
 
-/** Buttons for resuming seats that this browser used earlier and that are still reserved. */
-const Offers = (): JSX.Element | null => {
-  const controller = useController()
-  const offers = useAtomValue(state.offers)
-  if (offers.length === 0) return null
-  return (
-    <div className="offers">
-      {offers.map((seat) => (
-        <button
-          key={seat.token}
-          type="button"
-          className="primary"
-          onClick={() => controller.resume(seat)}
-        >
-          {words.lobby.continueAs(seat.profile.name)}
-        </button>
-      ))}
-    </div>
-  )
-}
-
 const JoinForm = (): JSX.Element => {
   const controller = useController()
   const cluster = useAtomValue(state.cluster)
@@ -210,7 +190,7 @@ const JoinForm = (): JSX.Element => {
           </p>
         </div>
         {presence.refusal !== null && <p className="refusal" role="alert">{presence.refusal}</p>}
-        <Offers />
+        <SavedMatches />
         {banner?.kind === "wait" && <p className="refusal" role="status">{banner.title}</p>}
         <div className="field-line">
           <label htmlFor={id}>{words.lobby.name}</label>

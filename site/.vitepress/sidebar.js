@@ -21,6 +21,7 @@ const sidebars = {
       "actions",
       "hidden-information",
       "rules",
+      "absent-players",
       "long-matches",
       "browser-client",
       "prediction",

@@ -36,6 +36,7 @@ export interface Setup
   extends Motion<unknown>, Pick<Options, "game" | "relocate" | "token">, Pick<JoinOptions, "room">
 {
   readonly spectate?: boolean | "if-full" | undefined
+  readonly keepSeat?: boolean | undefined
 }
 
 export class ConnectedRoom implements Room {
@@ -86,7 +87,7 @@ export class ConnectedRoom implements Room {
       (name) => name === game?.name ? game.version : undefined
     )
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
-    this.seating = new Seating(this.client, game, seats, setup.room === undefined)
+    this.seating = new Seating(this.client, game, seats, setup.room === undefined, setup.keepSeat)
     this.finder = new Finder(this.client, this.seating, (choose) => this.go(choose), this.report, game?.match?.defaults)
     this.news = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
     this.position = new PositionWriter({
@@ -246,6 +247,7 @@ export class ConnectedRoom implements Room {
       throw error
     })
   }
+  readonly playHere = (): Promise<void> => this.go(() => this.seating.reclaim())
   readonly watch = (room?: string): Promise<void> =>
     this.go(() => {
       this.seating.choose({ room }, "watch")
@@ -430,8 +432,10 @@ export class ConnectedRoom implements Room {
     const waitsForSeat = this.setup.spectate === "if-full" && !this.finder.quick.isRunning
     if (waitsForSeat && (reason === "full" || reason === "started")) return this.queue.enter(false)
     this.queue.leave()
+    // A listener may look at `connection.isSuperseded`.
+    if (this.arrival === null && reason === "token") this.refresh()
     if (this.arrival === null) this.report(error)
-    else this.arrival(error)
+    else if (reason !== "token" || !this.seating.isAutomatic) this.arrival(error)
   }
 
   private refresh(): void {
@@ -441,6 +445,7 @@ export class ConnectedRoom implements Room {
       const around = {
         error,
         isClosed,
+        isSuperseded: this.seating.superseded !== null,
         link: withRoom(gameLinkOf(client, this.opening), this.shown.view.room),
         tab: tab?.node
       }

@@ -105,6 +105,8 @@ export interface ConnectionState {
    * the player. If `canRestart` is set, offer `restart()`.
    */
   readonly fault?: { readonly kind: "suspended" | "view"; readonly message: string; readonly canRestart: boolean }
+  /** Set while another device or tab has taken this client's seat. Tell the player, and offer `playHere()`. */
+  readonly isSuperseded?: true
   /** The names of the node that the client uses and of the room's host. */
   readonly node: string | null
   readonly host: string | null
@@ -285,6 +287,11 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
 
   /** Takes a seat. If that is refused, the promise rejects and the client spectates. */
   join(options?: JoinOptions): Promise<void>
+  /**
+   * Takes the seat back while `connection.isSuperseded` is set. Without an account, it rejects with `token` if the seat has
+   * moved to another browser.
+   */
+  playHere?(): Promise<void>
   /** Gives up the seat, if any, and spectates in this or another room. */
   watch(room?: string): Promise<void>
   /** Gives up the seat and disconnects. */

@@ -38,6 +38,7 @@ const matchOf = (
 export interface Around {
   readonly error: ClientError | null
   readonly isClosed: boolean
+  readonly isSuperseded: boolean
   readonly link: string
   readonly tab: Pick<NodeInTab, "party" | "status"> | undefined
 }
@@ -70,6 +71,7 @@ const connectionOf = (client: Client, epoch: number, around: Around): Connection
       {
         fault: { kind: fault.kind, message: faultMessages[fault.kind], canRestart: fault.canRestart && seat !== null }
       },
+    ...around.isSuperseded && !around.isClosed && { isSuperseded: true },
     node: node?.name ?? null,
     host: host?.name ?? null,
     ...around.tab && { hostPlayer: around.tab.party.people.find(({ id }) => id === host?.peerId)?.name ?? null },

@@ -7,6 +7,7 @@ import { isShowing, roomIdOf } from "../protocol/RoomName.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
+import { isAfterUpdate } from "./reloadForUpdate.ts"
 import type { JoinOptions } from "./Room.ts"
 import type { SavedSeat } from "./RoomSession.ts"
 import type { Seats, Wanted } from "./Seats.ts"
@@ -29,6 +30,10 @@ export class Seating {
   isChosen = false
   /** A seat from another tab of this browser, which the next choice of its room continues. */
   inherited: SavedSeat | null = null
+  /** The token of the seat that another device or tab has taken. */
+  superseded: Wanted["token"] = null
+  /** Whether the page has reloaded by itself, so that the player has not asked for the seat. */
+  isAutomatic = false
   private readonly id = randomToken()
   private options: RoomOptions | undefined
   private freshToken = ""
@@ -38,7 +43,8 @@ export class Seating {
     private readonly client: Client,
     private readonly game: AnyGame | undefined,
     readonly seats: Seats,
-    private readonly isDefault: boolean
+    private readonly isDefault: boolean,
+    private readonly keepsSeat = false
   ) {
     this.wanted = seats.of(seats.last.room) ?? seats.last
   }
@@ -78,7 +84,9 @@ export class Seating {
     const { refused, token: kept = null } = stored ?? {}
     const token = role === "play" ? kept ?? refused ?? fresh : role === "resume" ? kept : null
     if (token === fresh) this.freshToken = fresh
+    const isAutomatic = !this.isChosen && stored !== null && isAfterUpdate()
     this.change({ room, profile: { name, color }, token, refused })
+    this.isAutomatic = isAutomatic
     this.options = options
   }
 
@@ -98,6 +106,13 @@ export class Seating {
     this.options = undefined
   }
 
+  /** Asks for the superseded seat again. */
+  reclaim(): void {
+    const { superseded: token, wanted } = this
+    if (token === null) return this.choose({}, "play")
+    this.adopt({ ...wanted, token })
+  }
+
   /** The storage is now that of another match, in which the player may have had a seat before. */
   restore(): void {
     const { room, token } = this.wanted
@@ -112,7 +127,8 @@ export class Seating {
     // A player's request opens a room with the default options. A spectator's does not.
     const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
     if (opening !== undefined) client.signIn.send({ _tag: "open", room, options: opening })
-    client.enter(room, token === null ? null : { token, profile }, profile.name, played)
+    const player = { profile, keepsSeat: this.keepsSeat, retry: this.isAutomatic ? {} : undefined }
+    client.enter(room, token === null ? null : { ...player, token }, profile.name, played)
   }
 
   /** Warns once about options for the main room, which the host has opened with the game's defaults. */
@@ -136,6 +152,7 @@ export class Seating {
   /** `isTaken`: another client has the seat now, so the next request must not use its token. */
   refused(isTaken: boolean): void {
     const { refused, token } = this.wanted
+    this.superseded = isTaken ? token ?? this.superseded : null
     // Another client of this page has taken the seat over, and the stored seat is now its own.
     if (isTaken && this.seats.of(this.wanted.room)?.by !== this.id) this.wanted = { ...this.wanted, token: null }
     else this.store({ ...this.wanted, token: null, refused: isTaken ? undefined : token ?? refused })
@@ -160,6 +177,8 @@ export class Seating {
     this.isChosen = true
     this.inherited = null
     this.seats.catchUp(wanted)
+    this.isAutomatic = false
+    this.superseded = null
     this.store(wanted)
   }
 

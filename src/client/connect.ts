@@ -48,6 +48,11 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
    */
   readonly token?: Token | undefined
   /**
+   * If this tab has a seat as a guest, that seat passes to the account of `token`, and the rules' `onSignIn` is called.
+   * @default false
+   */
+  readonly keepSeat?: boolean | undefined
+  /**
    * For a `code` between tabs: called with three emoji and their names in the browser's language. Show them, because the
    * other player admits this one only if both see the same. A server never calls it.
    */
@@ -72,6 +77,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   color: true,
   create: true,
   game: true,
+  keepSeat: true,
   key: true,
   name: true,
   onCheck: true,

@@ -79,6 +79,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       "remove",
       "recover",
       "restart",
+      "playHere",
       "offerCode",
       "subscribe",
       "onError",

@@ -104,7 +104,8 @@ export class CommittedRooms {
   private run(room: RoomId, node: PeerId, wish: Wish): Outcome {
     const [{ isInput, moderator, rules }, reign] = [this, this.reign!]
     const slot = { room, state: this.rooms.get(room) ?? null, end: this.ends.get(room) ?? null }
-    const context = { rules, isInput, reign, moderator, needsProof: this.format >= provingFormat }
+    const readers = this.format >= provingFormat ? "0.4.0" : "0.2.0"
+    const context = { rules, isInput, reign, moderator, readers } as const
     const drafts = draftsOf(context, slot, { node, wish })
     if (typeof drafts === "string") return drafts
     let now = slot.state

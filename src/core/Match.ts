@@ -78,11 +78,13 @@ const aborted = (match: Match, absent: ReadonlyArray<SeatId>): Match => ({
   absent
 })
 
+export const resuming = (match: Match, around: Around): Match => (
+  { ...match, stage: "resuming", until: after(around, resumeSeconds) }
+)
+
 /** Resumes a paused match once it is no longer waiting for anyone. */
 const released = (match: Match, around: Around): Match =>
-  match.stage === "frozen" && match.awaited.length === 0
-    ? { ...match, stage: "resuming", until: after(around, resumeSeconds) }
-    : match
+  match.stage === "frozen" && match.awaited.length === 0 ? resuming(match, around) : match
 
 /** Whether the action would change the match, assuming that the seat is present. */
 export const matters = (match: Match, seat: SeatId, act: Act, ballot: number): boolean =>

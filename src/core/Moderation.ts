@@ -73,11 +73,20 @@ export const after = (moderation: Moderation, state: RoomState, measure: Measure
   }
 }
 
+/** A ban covers every name under which the player has held the seat. */
+export const barringAliases = (state: RoomState, seat: SeatId): Pick<RoomState, "barredAliases"> => {
+  const aliases = seatOf(state, seat)?.aliases
+  return aliases === undefined ? {} : { barredAliases: [...state.barredAliases ?? [], ...aliases].slice(-barredMax) }
+}
+
 /** Why moderation denies this token a new seat, or null if it does not. */
 export const refusalOf = (
-  { moderation }: RoomState,
-  tokenHash: TokenHash
-): Extract<SeatRefusal, "locked" | "removed"> | null =>
-  moderation?.barred.includes(tokenHash) === true ? "removed" : moderation?.isLocked === true ? "locked" : null
+  { barredAliases = [], moderation }: RoomState,
+  tokenHash: TokenHash,
+  alias?: TokenHash
+): Extract<SeatRefusal, "locked" | "removed"> | null => {
+  const isBarred = [...moderation?.barred ?? [], ...barredAliases].some((one) => one === tokenHash || one === alias)
+  return isBarred ? "removed" : moderation?.isLocked === true ? "locked" : null
+}
 
 export const view = ({ isLocked, last, muted }: Moderation): ModerationView => ({ isLocked, last, muted })

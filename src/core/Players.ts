@@ -8,8 +8,10 @@ import { type Applying, around, withResult } from "./Applying.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
+import { mayPause } from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
 import { derive } from "./SecretRandom.ts"
+import { hasJoined } from "./Secrets.ts"
 
 /** The game's state when a room opens, or before the players of match number `round` join. */
 export const initialGame = (
@@ -59,7 +61,7 @@ const joiningLate = (rules: AnyRules, state: Applying, seat: SeatId): Applying =
 
 /** In a game of matches, a new seat joins the game when the next match begins, unless it may join late. */
 export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
-  const { account, current, node, profile, seat, tokenHash } = event
+  const { account, aliases, current, node, profile, seat, tokenHash } = event
   const state = {
     ...before,
     nextSeat: Math.min(Math.max(before.nextSeat, seat + 1), seatIdMax) as SeatId,
@@ -68,6 +70,7 @@ export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seate
       tokenHash,
       ...(current !== undefined && { current }),
       ...(account !== undefined && { account }),
+      ...(aliases !== undefined && { aliases }),
       profile,
       node,
       awaySince: null,
@@ -79,11 +82,23 @@ export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seate
   return isLate(rules, state, seat) ? joiningLate(rules, state, seat) : state
 }
 
+/** A seat that has not joined the game yet brings its account to `join`. */
+export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopted">): Applying => {
+  const { account, name, seat, tokenHash } = event
+  const guest = state.seats.find((record) => record.seat === seat)
+  if (guest === undefined) return state
+  const [profile, aliases] = [{ ...guest.profile, name }, [...guest.aliases ?? [], guest.tokenHash].slice(-2)]
+  const next = withSeat(state, seat, () => ({ ...guest, account, aliases, profile, tokenHash }), undefined)
+  return rules.onSignIn !== undefined && hasJoined(state, seat)
+    ? withResult(next, rules.onSignIn(state.game, seat, profile, account))
+    : next
+}
+
 export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
   withMatch(
     rules,
     withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock }), rules.away),
-    (match, context) => Match.away(match, seat, context, rules.match?.pauseWhenAway)
+    (match, context) => Match.away(match, seat, context, mayPause(rules, state, seat))
   )
 
 /** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
@@ -99,7 +114,12 @@ export const returned = (
 export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">): Applying => {
   const { seat } = event
   const joins = isLate(rules, state, seat) && state.seats.some((record) => record.seat === seat)
-  const next = withSeat(state, seat, (record) => returned(record, event), joins ? undefined : rules.back)
+  const next = withSeat(
+    state,
+    seat,
+    (record) => returned(record, event),
+    joins || event.isMove ? undefined : rules.back
+  )
   return joins
     ? joiningLate(rules, next, seat)
     : withMatch(rules, next, (match, context) => Match.back(match, seat, context))
@@ -146,7 +166,7 @@ export const moderated = (rules: AnyRules, state: Applying, measure: Measure): A
         undefined
       )
     case "remove":
-      return left(rules, next, measure.seat)
+      return left(rules, { ...next, ...Moderation.barringAliases(state, measure.seat) }, measure.seat)
     case "lock":
     case "close":
       return next

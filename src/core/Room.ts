@@ -21,6 +21,7 @@ import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Nonces from "./Nonces.ts"
 import * as Outbox from "./Outbox.ts"
+import * as Pauses from "./Pauses.ts"
 import * as Players from "./Players.ts"
 import * as QuickMatch from "./QuickMatch.ts"
 import * as RoomTime from "./RoomTime.ts"
@@ -87,13 +88,16 @@ const completed = (rules: AnyRules, state: Applying): RoomState =>
 /** The event's own commands come first, so a move in the last tick still replaces the deadline. */
 const completedInTime = (rules: AnyRules, before: RoomState, state: Applying, event: Event): RoomState => {
   const advanced = completed(rules, RoomTime.advanced(rules, before, state, event))
-  return RoomTime.recorded(before, completed(rules, RoomTime.fired(rules, before, advanced, event)), event)
+  const fired = completed(rules, RoomTime.fired(rules, before, advanced, event))
+  return RoomTime.recorded(before, Pauses.charged(rules, before, fired, event), event)
 }
 
 /** Begins an epoch. It needs no rules. @internal */
 export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: EventOf<"reigned">): RoomState =>
   Outbox.salted({
     ...Nonces.recorded(state, event),
+    // A host of an earlier release counts no pauses.
+    ...(state.time && !event.isTried && { time: Pauses.switched(state.time, false) }),
     ...(event.isTried && { isTried: true }),
     ...(event.rules && { rules: event.rules }),
     reign: event.reign,
@@ -114,6 +118,8 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
       return Suspended.restarted(rules, next, event)
     case "seated":
       return Players.seated(rules, next, event)
+    case "adopted":
+      return Players.adopted(rules, next, event)
     case "away":
       return Players.away(rules, next, event.seat)
     case "back":
@@ -138,8 +144,11 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
       return reigned(next, event)
     case "sealed":
       return { ...next, sealed: event.version }
-    case "opened":
     case "timed":
+      return next.time === undefined || event.countsPauses === undefined
+        ? next
+        : { ...next, time: Pauses.switched(next.time, event.countsPauses) }
+    case "opened":
       return next
   }
 }
@@ -312,8 +321,12 @@ const played = (
  * of the game, and the fields that nodes of earlier releases lack.
  */
 export const hash = (state: RoomState): number => {
-  const { isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state
-  return StateHash.hash({ ...rest, seats: rest.seats.map(({ current: _, ...record }) => record) })
+  const { barredAliases: _b, isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state
+  return StateHash.hash({
+    ...rest,
+    ...(rest.time && { time: Pauses.switched(rest.time, false) }),
+    seats: rest.seats.map(({ aliases: _a, current: _, ...record }) => record)
+  })
 }
 
 /** Compares two log heads by reign, then by event number. Positive if `a` is further ahead. */

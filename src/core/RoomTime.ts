@@ -8,6 +8,7 @@ import type { RoomTime } from "../protocol/RoomTime.ts"
 import { unlessOver } from "./Actions.ts"
 import { type Applying, withResult } from "./Applying.ts"
 import { isOn } from "./Match.ts"
+import * as Pauses from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
 
 /** The longest lifetime, and the most distant deadline. */
@@ -23,13 +24,21 @@ const withTime = (state: Applying, change: Partial<RoomTime>): Applying => ({
   time: { ...state.time!, ...change }
 })
 
+const passed = (state: Applying, ms: number, isDeadlineHeld: boolean): Applying => {
+  const { deadlineMs, elapsedMs } = state.time!
+  return withTime(state, {
+    elapsedMs: elapsedMs + ms,
+    deadlineMs: isDeadlineHeld && deadlineMs !== null ? deadlineMs + ms : deadlineMs
+  })
+}
+
 /** Time never runs backwards, even if the new host's clock is behind the old one's. */
 const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
   const { elapsedMs, originMs } = state.time!
   if (originMs === null) return withTime(state, { originMs: atMs - elapsedMs })
   const sleptMs = Math.round(atMs - originMs - elapsedMs)
   if (sleptMs <= 0) return state
-  const next = withTime(state, { elapsedMs: elapsedMs + sleptMs })
+  const next = passed(state, sleptMs, Pauses.holdsDeadline(state))
   return rules.onWake === undefined || (state.match !== null && state.match.stage !== "playing")
     ? next
     : unlessOver(rules, withResult(next, rules.onWake(state.game, sleptMs)))
@@ -38,7 +47,7 @@ const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
 /** Lets the event's time pass. Call it before the rules' commands are carried out. */
 export const advanced = (rules: AnyRules, before: RoomState, state: Applying, event: Event): Applying => {
   if (event._tag === "timed") return skipped(rules, state, event.atMs)
-  if (event._tag === "tick") return withTime(state, { elapsedMs: state.time!.elapsedMs + 1_000 / rules.tickRate })
+  if (event._tag === "tick") return passed(state, 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
   return state.match?.round === before.match?.round ? state : withTime(state, { deadlineMs: null })
 }
 

@@ -59,6 +59,7 @@ export interface Rules<State, Input, Action = any> {
     // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
     readonly players: (options: any) => { readonly min: number; readonly max: number }
     readonly pauseWhenAway?: boolean
+    readonly pauseAllowanceMs?: number
     readonly lateJoin?: boolean
     readonly Options?: Schema.Schema.AnyNoContext
   }
@@ -78,6 +79,8 @@ export interface Rules<State, Input, Action = any> {
    */
   readonly away?: (state: State, seat: SeatId) => State
   readonly back?: (state: State, seat: SeatId) => State
+  /** Called when a guest who has joined the game signs in and keeps the seat. */
+  readonly onSignIn?: (state: State, seat: SeatId, profile: Profile, account: Account) => NoInfer<State>
   /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
   readonly step: (state: State, inputs: ReadonlyArray<SeatInput<Input>>) => State
   /** The schema of the game's actions: discrete moves, applied exactly once and in order. Requires `onAction`. */

@@ -23,6 +23,12 @@ export const tokenOfAccount = ({ id }: Account): SeatToken => digest(`hostless a
 export const proves = (proof: SeatToken | undefined, { current, tokenHash }: SeatRecord): boolean =>
   proof !== undefined && hashToken(proof) === (current?.hash ?? tokenHash)
 
+export const isGuest = (account: Account | undefined): boolean => account?.id.startsWith("guest:") ?? true
+
+/** Whether an account can adopt the seat. Anybody can work out the first token of a guest's id, so that is no proof. */
+export const isGuestSeat = ({ account, current }: SeatRecord): boolean =>
+  account === undefined || (isGuest(account) && current !== undefined)
+
 /** The tokens that a player has presented to this node. */
 export class Claim {
   /** The hash of the first token, which names the seat. */
@@ -64,6 +70,14 @@ export class Claim {
     }
     const proof = record === undefined || this.hasArrived(record, node) ? undefined : this.proofFor(record)
     return { tokenHash, next, ...(proof !== undefined && { proof }) }
+  }
+
+  /** The current token of the guest's seat that these tokens hold, if there is one. */
+  guestProof(seats: ReadonlyArray<SeatRecord>): SeatToken | undefined {
+    return seats.filter(isGuestSeat).flatMap((record) => {
+      const proof = this.proofFor(record)
+      return proves(proof, record) ? [proof] : []
+    })[0]
   }
 
   private proofFor({ current }: SeatRecord): SeatToken | undefined {

@@ -4,12 +4,11 @@ import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol
 import type { PeerId, Profile, SeatToken, TokenHash } from "../protocol/Ids.ts"
 import type { MatchView, RoomOptions } from "../protocol/Match.ts"
 import type { CurrentToken } from "../protocol/SeatTokens.ts"
-import { isQuickRoom } from "../protocol/Unlisted.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
 import type { AnyRules } from "./Rules.ts"
-import { proves } from "./SeatTokens.ts"
+import { isGuest, isGuestSeat, proves } from "./SeatTokens.ts"
 
 /** The rules of a game together with its number of seats. */
 export interface SeatedRules extends AnyRules {
@@ -44,6 +43,8 @@ export interface Taker {
   /** The account that the node has verified, and the hash of the seat's current token as that node knows it. */
   readonly account?: Account
   readonly replaces?: TokenHash
+  /** See `TakeSeat`. */
+  readonly alias?: TokenHash | undefined
 }
 
 /**
@@ -70,22 +71,30 @@ export const back = (
   return (isThere ? record.awaySince === null : needsProof) ? [] : [event]
 }
 
+/** The event that gives an account the guest's seat whose token it has revealed. None if that token is out of date. */
+export const adopt = (
+  state: RoomState,
+  { profile: { name }, proof, tokenHash }: Taker,
+  account: Account
+): ReadonlyArray<Omit<EventOf<"adopted">, "seq">> | "removed" => {
+  if (Moderation.refusalOf(state, tokenHash) === "removed") return "removed"
+  const guest = state.seats.find((record) => isGuestSeat(record) && proves(proof, record))
+  return guest === undefined ? [] : [{ _tag: "adopted", seat: guest.seat, tokenHash, name, account }]
+}
+
 /**
- * The events that assign a new seat, or the reason for refusing one. In a full room, a newcomer displaces a player who
- * is away, and a person displaces a bot. A running match keeps the seats of the absent. So does a room of a quick match,
- * because newcomers arrive there all the time, and would take the seat during any reload or failover.
- * `hasLifetime`: the game declares how long a seat lasts, and nobody takes it sooner.
+ * The events that assign a new seat, or the reason for refusing one. In a full room, a person displaces a bot, and a
+ * newcomer displaces a player who is away, unless that seat `isReserved`.
  */
 export const fresh = (
   state: RoomState,
-  { account, next, node, profile, tokenHash }: Taker,
+  { account, alias, next, node, profile, tokenHash }: Taker,
   seatsMax: number,
-  hasLifetime = false
+  isReserved: (seat: SeatRecord["seat"]) => boolean = () => false
 ): ReadonlyArray<Draft> | "full" | "locked" | "removed" => {
-  const refusal = Moderation.refusalOf(state, tokenHash)
+  const refusal = Moderation.refusalOf(state, tokenHash, alias)
   if (refusal !== null) return refusal
-  const keepsAbsent = hasLifetime || isQuickRoom(state.room) || (state.match !== null && Match.isOn(state.match))
-  const isHere = ({ awaySince }: SeatRecord) => keepsAbsent || awaySince === null
+  const isHere = ({ awaySince, seat }: SeatRecord) => awaySince === null || isReserved(seat)
   const isFull = state.seats.filter(isHere).length >= seatsMax
   const bot = isFull && profile.bot !== true
     ? state.seats.find((one) => isHere(one) && one.profile.bot === true)
@@ -102,7 +111,8 @@ export const fresh = (
       profile: { ...profile, color: unlike(profile.color, colors) },
       node,
       ...(next !== undefined && { current: next }),
-      ...(account !== undefined && { account })
+      ...(account !== undefined && { account }),
+      ...(alias !== undefined && isGuest(account) && { aliases: [alias] })
     }
   ]
 }

@@ -62,6 +62,12 @@ export interface MatchRules<Options = any> {
    */
   readonly pauseWhenAway?: boolean
   /**
+   * In a game with `onDeadline`, for how long in total each player may pause one match, and with it the deadline. After
+   * that, play continues while the player is away.
+   * @default 30000
+   */
+  readonly pauseAllowanceMs?: number
+  /**
    * Whether players can join a match that is under way, while it has a free seat. `join` is then called at once.
    * @default false
    */

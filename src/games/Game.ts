@@ -78,6 +78,13 @@ export interface Definition<
   /** Called when a player disconnects. It is followed by `back` or `leave`. */
   readonly away?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Commanded>
   readonly back?: (state: NoInfer<State>, seat: SeatId) => Next<State, Hint, Commanded>
+  /** Called when a guest who has joined the game signs in and keeps the seat. */
+  readonly onSignIn?: (
+    state: NoInfer<State>,
+    seat: SeatId,
+    profile: Profile,
+    account: { readonly id: string; readonly data: NoInfer<Data> }
+  ) => Next<State, Hint, Commanded>
   /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
   readonly step: (
     state: NoInfer<State>,
@@ -134,6 +141,7 @@ type Optional =
   | "onAnswer"
   | "onDeadline"
   | "onWake"
+  | "onSignIn"
   | "privateView"
   | "predict"
   | "predictAction"

@@ -2,6 +2,7 @@
 import { Either, ParseResult, Predicate, Schema } from "effect"
 import { actionBytesCeiling } from "../core/ClientValues.ts"
 import { commandsOf, stateOf } from "../core/Commands.ts"
+import * as Pauses from "../core/Pauses.ts"
 import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
@@ -80,6 +81,13 @@ const checkFeatures = (game: AnyGame): string | null => {
 const checkTime = (game: AnyGame): string | null => {
   const { lifetime, match, ordering } = game
   if (keepsTime(game) && ordering === "committed") return `lifetime, onDeadline and onWake need ordering: "tick"`
+  const allowanceMs = match?.pauseAllowanceMs
+  if (allowanceMs !== undefined && !Pauses.areCounted(game)) {
+    return "match.pauseAllowanceMs requires onDeadline, and a match that pauses"
+  }
+  if (allowanceMs !== undefined && !isCountUpTo(allowanceMs, spanMaxMs)) {
+    return `match.pauseAllowanceMs is ${allowanceMs}, but must be whole milliseconds from 1 to a year`
+  }
   if (lifetime === undefined) return null
   const { roomMs, seatMs = roomMs, ...rest } = lifetime
   const [unknown] = Object.keys(rest)

@@ -22,7 +22,8 @@ export const transitions: ReadonlyArray<string> = Object.keys(
     onLobbyAction: true,
     onAnswer: true,
     onDeadline: true,
-    onWake: true
+    onWake: true,
+    onSignIn: true
   } satisfies Record<keyof AnyGame & `on${string}` | "join" | "leave" | "away" | "back" | "step", true>
 )
 

@@ -59,7 +59,7 @@ export const Wish = Schema.Union(
   /** A client of the node wants a new seat, or the seat that its token already holds. */
   Schema.TaggedStruct(
     "take",
-    TakeSeat.pick("room", "tokenHash", "profile", "proof", "next", "account", "replaces").fields
+    TakeSeat.pick("room", "tokenHash", "profile", "proof", "next", "account", "alias", "replaces").fields
   ),
   /** A seat's client has disconnected (`away`) or left for good (`leave`). */
   Schema.TaggedStruct("quit", { room: RoomId, seat: SeatId, for: Schema.Literal("away", "leave") }),

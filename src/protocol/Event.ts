@@ -27,6 +27,8 @@ export const inputsPerTickMax = 512
 const numbered = { seq: Seq }
 const current = optional(CurrentToken)
 const account = optional(Account)
+/** Other hashes by which a guest, or a former guest, is known: those of its client's first token and of its guest id. */
+const aliases = optional(Schema.Array(TokenHash).pipe(Schema.maxItems(2)))
 /** A reign's random number. See `core/Nonces.ts`. */
 const nonce = optional(Count)
 /** Set if the reign's host logs only events that it has applied. If one of them fails, the fault is the reader's alone. */
@@ -93,14 +95,31 @@ export const Seated = Schema.TaggedStruct("seated", {
   profile: Profile,
   node: PeerId,
   current,
-  account
+  account,
+  aliases
+})
+
+/** A guest has signed in, and the seat now belongs to that account. */
+const Adopted = Schema.TaggedStruct("adopted", {
+  ...numbered,
+  seat: SeatId,
+  tokenHash: TokenHash,
+  name: Profile.fields.name,
+  account: Account
 })
 
 /** The seat's node or client disconnected. The seat is kept for a while. */
 export const Away = Schema.TaggedStruct("away", { ...numbered, seat: SeatId })
 
 /** The seat's player reconnected at `node`. `current` replaces the seat's token. */
-export const Back = Schema.TaggedStruct("back", { ...numbered, seat: SeatId, node: PeerId, current })
+export const Back = Schema.TaggedStruct("back", {
+  ...numbered,
+  seat: SeatId,
+  node: PeerId,
+  current,
+  /** The player was never away, so the rules' `back` is not called. */
+  isMove: optional(Schema.Literal(true))
+})
 
 /** The seat was given up or expired. */
 export const Left = Schema.TaggedStruct("left", { ...numbered, seat: SeatId })
@@ -144,7 +163,12 @@ const Settled = Schema.TaggedStruct("settled", { ...numbered, ...Settlement.fiel
 const Matched = Schema.TaggedStruct("matched", { ...numbered, request: MatchRequest })
 
 /** The host's clock, in milliseconds since 1970. It is logged when time has passed without ticks. */
-const Timed = Schema.TaggedStruct("timed", { ...numbered, atMs: Count })
+const Timed = Schema.TaggedStruct("timed", {
+  ...numbered,
+  atMs: Count,
+  /** Turns `RoomTime.pauses` on or off. */
+  countsPauses: optional(Schema.Boolean)
+})
 
 /** The room moves to this version of the game. Its present rules apply nothing more. */
 const Sealed = Schema.TaggedStruct("sealed", { ...numbered, version: Count })
@@ -187,7 +211,8 @@ export const Event = Schema.Union(
   Sealed,
   Suspended,
   Resumed,
-  Restarted
+  Restarted,
+  Adopted
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -201,6 +226,7 @@ export const SeatRecord = Schema.Struct({
   current,
   /** Set if the seat belongs to an account. */
   account,
+  aliases,
   profile: Profile,
   node: PeerId,
   /** The tick at which the player went away, or null while the player is present. */
@@ -248,6 +274,8 @@ export const RoomSnapshot = Schema.Struct({
   match: Schema.NullOr(Match),
   /** Set if the room has a moderator, or its rules have locked it or removed a player. */
   moderation: optional(Moderation),
+  /** The aliases of removed players. */
+  barredAliases: optional(Moderation.fields.barred),
   /** Set if the game has actions. */
   receipts: optional(Receipts),
   /** Set if the room's effects are delivered. */

@@ -45,8 +45,10 @@ export const TakeSeat = Schema.TaggedStruct("take-seat", {
   proof: optional(SeatToken),
   /** The token that the seat has afterwards. */
   next: optional(CurrentToken),
-  /** The account that the node has verified. It takes the place of `proof`. */
+  /** The account that the node has verified. It needs `proof` only to adopt a guest's seat. */
   account: optional(Account),
+  /** For a guest, or an account that wants its guest's seat: the hash of the client's first token. */
+  alias: optional(TokenHash),
   /** With `account`, the hash of the seat's current token, so that a delayed request cannot take the seat back. */
   replaces: optional(TokenHash),
   /** The game options for the room, if this request opens it. A host may have dropped the `open-room` before it. */

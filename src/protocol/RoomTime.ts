@@ -1,6 +1,7 @@
 /** A room's record of real time. Only games with a `lifetime`, `onDeadline` or `onWake` have one. */
 import { Schema } from "effect"
 import { SeatId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 const Ms = Schema.Finite
 
@@ -14,6 +15,8 @@ export const RoomTime = Schema.Struct({
   usedMs: Ms,
   deadlineMs: Schema.NullOr(Ms),
   /** Since when each absent player has been away. */
-  away: Schema.Array(Schema.Tuple(SeatId, Ms)).pipe(Schema.maxItems(256))
+  away: Schema.Array(Schema.Tuple(SeatId, Ms)).pipe(Schema.maxItems(256)),
+  /** For how long each seat has paused this match. Without it, a deadline runs during a pause (see `core/Pauses`). */
+  pauses: optional(Schema.Array(Schema.Tuple(SeatId, Ms)).pipe(Schema.maxItems(256)))
 })
 export type RoomTime = typeof RoomTime.Type

@@ -6,8 +6,9 @@
  * seat's current token, and replaces it with one of which the log holds only the hash.
  */
 import { Schema } from "effect"
-import { Count, SeatToken, TokenHash } from "./Ids.ts"
+import { Count, SeatToken, Seq, TokenHash } from "./Ids.ts"
 import { optional } from "./Optional.ts"
+import { ReignRef } from "./ReignRef.ts"
 
 /** The token that the seat's next move must reveal. */
 export const CurrentToken = Schema.Struct({
@@ -30,6 +31,14 @@ export const Renewal = Schema.Struct({
   earlier: Schema.Array(SeatToken).pipe(Schema.maxItems(earlierMax))
 })
 export type Renewal = typeof Renewal.Type
+
+/** A position in a room's log at which a client had its seat. */
+export const Grant = Schema.Struct({ reign: ReignRef, seq: Seq })
+export type Grant = typeof Grant.Type
+
+/** Marks a request that the client repeats by itself. Unlike the player's own, it takes no seat from another device. */
+export const Retry = Schema.Struct({ grant: optional(Grant) })
+export type Retry = typeof Retry.Type
 
 /** What a client stores about the tokens of one seat. */
 export const TokenChain = Schema.Struct({

@@ -18,6 +18,7 @@ import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./Ids.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
+import { Grant } from "./SeatTokens.ts"
 import { SeatRefusal, Subscription } from "./Subscription.ts"
 import { OwnView, RoomView } from "./View.ts"
 
@@ -181,7 +182,9 @@ export const Seated = Schema.TaggedStruct("seated", {
   room: RoomId,
   seat: SeatId,
   /** The name of an account's seat, which the client may not have chosen. */
-  name: optional(Profile.fields.name)
+  name: optional(Profile.fields.name),
+  /** For an account's seat. The client presents it with each retry. */
+  grant: optional(Grant)
 })
 
 /** The node has admitted the client. The token should be renewed after `renewInMs`, unless that is null. */

@@ -6,7 +6,7 @@ import { NumberedInput, SeatInputs } from "./Input.ts"
 import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
-import { Renewal } from "./SeatTokens.ts"
+import { Renewal, Retry } from "./SeatTokens.ts"
 import { Subscription } from "./Subscription.ts"
 import { avoidedMax } from "./Unlisted.ts"
 
@@ -31,6 +31,12 @@ export const Join = Schema.TaggedStruct("join", {
    * no gap.
    */
   had: optional(SeatId),
+  /** Clients before 0.5.0 do not send it, so `had` implies it. */
+  retry: optional(Retry),
+  /** As in `SendActions`. It tells apart two tabs that have the same tokens. */
+  sender: optional(SeatToken),
+  /** If the tokens are those of a guest's seat, the client's account adopts it. */
+  keepsSeat: optional(Schema.Literal(true)),
   views,
   /**
    * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a

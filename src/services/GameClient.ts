@@ -12,7 +12,7 @@ import type { RoomId, SeatId, SeatToken } from "../protocol/Ids.ts"
 import { type NumberedInput, SeatRefusal } from "../protocol/Input.ts"
 import type { Act, RoomOptions } from "../protocol/Match.ts"
 import type { Measure } from "../protocol/Moderation.ts"
-import type { Renewal } from "../protocol/SeatTokens.ts"
+import type { Grant, Renewal } from "../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Lost } from "../protocol/Session.ts"
 import type { OwnView } from "../protocol/View.ts"
 import { Told } from "./Told.ts"
@@ -130,6 +130,8 @@ export interface HeldSeat {
   readonly within: (shown: ShownView) => SeatId | null
   /** For gateways: the name that the seat has now. */
   readonly name?: () => string | undefined
+  /** For gateways: see `Seated.grant`. @internal */
+  readonly grant?: () => Grant | undefined
   /**
    * This seat's private view at the same event as a view from `watch` or `follow`. Null if the game has no
    * `privateView`, or if the token's seat is not in the game there.

@@ -91,11 +91,12 @@ export const story = (
   way: Way,
   game: AnyGame,
   hooks: ServerHooks | null,
-  tell: (running: Running, world: World, logs: ReadonlyArray<string>) => Promise<void>
+  tell: (running: Running, world: World, logs: ReadonlyArray<string>) => Promise<void>,
+  options: Pick<Options, "limitMs" | "nodes" | "seed"> = {}
 ): Promise<void> =>
-  inWorld({}, async (world, logs) => {
+  inWorld(options, async (world, logs) => {
     const first = { nodes: undefined, runners: ["A", "B", "gateway 1"], tabs: ["Founder"] }[modes[way].engine]
-    await tell(await launch(world, modes[way], { game, hooks }, first), world, logs)
+    await tell(await launch(world, modes[way], { game, hooks }, options.nodes ?? first), world, logs)
   })
 
 /** Runs a story with the ledger's game, and fails with `<violation>: <detail>` unless every move is accounted for. */

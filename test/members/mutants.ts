@@ -101,7 +101,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "a fresh salt for a derived token",
     "a released client's seat moves with a derived token, which each move spends",
     /a token was used again/,
-    edit("layers/clients/SeatsHeld.ts", "peerId, randomToken())", "peerId, peerId.replaceAll('-', ''))")
+    edit("layers/clients/SeatsHeld.ts", "node, randomToken())", "node, node.replaceAll('-', ''))")
   ),
   mutant(
     "the player key at a server",

@@ -15,6 +15,7 @@ import { mutants as deploys } from "../matrix/deploys/mutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
 import { mutants as searches } from "../matrix/searches/mutants.ts"
+import { mutants as seats } from "../matrix/seatMutants.ts"
 import { mutants as servers } from "../matrix/serverMutants.ts"
 import { mutants as durability } from "../matrix/syncMutants.ts"
 import { mutants as members } from "../members/mutants.ts"
@@ -48,6 +49,7 @@ const suites = {
   savedMatches,
   clocks,
   searches,
+  seats,
   pages,
   absences,
   sleep,

@@ -14,6 +14,7 @@ import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
 import { play as savedMatches } from "../matrix/savedMatches.ts"
 import { play as searches } from "../matrix/searches/stories.ts"
+import { play as seats } from "../matrix/seats.ts"
 import { play as servers } from "../matrix/servers/histories.ts"
 import { play as ledger } from "../matrix/stories.ts"
 import { play as durability } from "../matrix/syncStories.ts"
@@ -58,6 +59,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   savedMatches,
   clocks,
   searches,
+  seats,
   pages,
   absences,
   sleep,

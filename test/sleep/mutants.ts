@@ -43,7 +43,9 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping an absent player's seat for its lifetime",
-    edits: [edit("core/Seats.ts", "keepsAbsent = hasLifetime ||", "keepsAbsent =")],
+    edits: [
+      edit("core/sequencer/Lifecycle.ts", "lifetime !== undefined || isQuickRoom(room) ||", "isQuickRoom(room) ||")
+    ],
     scenario: { name: "a room sleeps, and keeps its seats and its deadline across a long downtime" },
     caughtBy: /^refusal/
   },

@@ -8,7 +8,7 @@ import type { Draft, RoomState } from "../Room.ts"
 import { digest } from "../SeatTokens.ts"
 import * as Inputs from "../sequencer/Inputs.ts"
 import { opening } from "../sequencer/Opening.ts"
-import { decide, type OrderedRules, type Request } from "../sequencer/Requests.ts"
+import { decide, type OrderedRules, type Readers, type Request } from "../sequencer/Requests.ts"
 
 /** What a log holds under a room's name: the open room, and the end of the previous one. */
 export interface Slot {
@@ -20,8 +20,7 @@ export interface Slot {
 export interface Context {
   readonly rules: OrderedRules
   readonly isInput: (input: unknown) => boolean
-  /** Whether moving a seat needs its token. */
-  readonly needsProof: boolean
+  readonly readers: Readers
   readonly reign: ReignRef
   readonly moderator: TokenHash | undefined
 }
@@ -45,7 +44,7 @@ export const reignedIn = (
 })
 
 export const draftsOf = (
-  { isInput, moderator, needsProof, reign, rules }: Context,
+  { isInput, moderator, readers, reign, rules }: Context,
   { end, room, state }: Slot,
   { node, wish }: NodeRequest
 ): Drafted => {
@@ -56,7 +55,7 @@ export const draftsOf = (
       : "no-room"
   }
   const requested = (request: Request): Drafted => {
-    const decision = decide(rules, state, node, request, needsProof)
+    const decision = decide(rules, state, node, request, readers)
     // A committed game has no matches, so none can have started.
     return decision === "started" ? "full" : decision
   }

@@ -49,6 +49,7 @@ export const deferred = (state: RoomState, suspended: Suspension, event: Event):
     case "moderated":
       return needsRules(event.measure) ? state : null
     case "seated":
+    case "adopted":
     case "acted":
     case "substituted":
       return state

@@ -192,9 +192,9 @@ export class Trial {
     const failure = { room, rule, thrown, event: verdict.numbered(draft) }
     // A loop stalls every room, so a player must not be able to repeat it.
     const isRefusable = !isLoop && !isFatal(thrown)
-    if (state === null || (isRefusable && ["seated", "resumed", "restarted"].includes(draft._tag))) {
+    if (state === null || (isRefusable && ["seated", "adopted", "resumed", "restarted"].includes(draft._tag))) {
       verdict.clear()
-      verdict.isSeatRefused = state === null || draft._tag === "seated"
+      verdict.isSeatRefused = state === null || draft._tag === "seated" || draft._tag === "adopted"
       verdict.failures.push({ ...failure, result: draft._tag === "resumed" ? "suspended" : "refused" })
       return false
     }

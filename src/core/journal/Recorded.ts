@@ -36,14 +36,19 @@ export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event):
 }
 
 /** Replays get shared, and the moderator's hash is enough to moderate. */
-export const withoutSecrets = ({ moderation, seats, undo: _undo, ...state }: Room.RoomState): Room.RoomState => ({
+export const withoutSecrets = (
+  { barredAliases: _b, moderation, seats, undo: _undo, ...state }: Room.RoomState
+): Room.RoomState => ({
   ...state,
-  seats: seats.map(({ current: _, ...record }) => ({ ...record, tokenHash: nobody })),
+  seats: seats.map(({ aliases: _a, current: _, ...record }) => ({ ...record, tokenHash: nobody })),
   ...(moderation && { moderation: { ...moderation, moderator: nobody, barred: moderation.barred.map(() => nobody) } })
 })
 
 export const withoutSecret = (event: Event): Event => {
+  if (event._tag === "adopted") return { ...event, tokenHash: nobody }
   if (event._tag !== "seated" && event._tag !== "back") return event
   const { current: _, ...rest } = event
-  return rest._tag === "seated" ? { ...rest, tokenHash: nobody } : rest
+  if (rest._tag === "back") return rest
+  const { aliases: _a, ...seated } = rest
+  return { ...seated, tokenHash: nobody }
 }

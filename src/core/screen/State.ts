@@ -6,7 +6,7 @@ import type { Schema } from "effect"
 import type { Account } from "../../protocol/Account.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import type { Renewal } from "../../protocol/SeatTokens.ts"
+import type { Renewal, Retry } from "../../protocol/SeatTokens.ts"
 import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { RoomView, SharedView } from "../../protocol/View.ts"
 import type { FromNode } from "../../protocol/ViewBits.ts"
@@ -59,8 +59,14 @@ export interface Player {
   readonly positions?: PositionStore | undefined
   /** For a gateway: the tokens that its client has presented. */
   readonly renewal?: Renewal
-  /** For a gateway: the account that it has verified. The newest request for an account's seat takes it over. */
+  /** For a gateway: the account that it has verified. Any request but a `retry` takes the account's seat over. */
   readonly account?: Account
+  /** With `account`, the client's own first token. @internal */
+  readonly clientToken?: SeatToken
+  /** See `Join.keepsSeat`. @internal */
+  readonly keepsSeat?: boolean | undefined
+  /** Set unless the player has asked for the seat. @internal */
+  readonly retry?: Retry | undefined
   /** For a gateway: the game options that its client has chosen, in case taking the seat opens the room. */
   readonly options?: RoomOptions
 }

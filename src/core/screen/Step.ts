@@ -38,7 +38,7 @@ class Draft {
 
   /** Starts a subscription, if a node is connected and a room is chosen. */
   join(): void {
-    const { codec, isWelcome, options: { faults, foresees, version }, room, seat } = this.state
+    const { codec, isWelcome, options: { faults, foresees, sender, version }, room, seat } = this.state
     if (!isWelcome || room === null) return
     const subscription = this.state.subscription + 1
     this.set({ subscription })
@@ -47,6 +47,9 @@ class Draft {
     const reads = {
       ...codecField(codec),
       ...(had !== null && { had }),
+      ...(seat?.retry && { retry: seat.retry }),
+      ...(seat?.keepsSeat && { keepsSeat: true as const }),
+      ...(seat && sender && { sender }),
       ...(foresees === true && { foresees }),
       ...(faults === true && { faults })
     }
@@ -133,9 +136,11 @@ const enter = (draft: Draft, room: RoomId, player: Player | null): void => {
   draft.join()
 }
 
-const taking = ({ profile, token }: Player): Seat => ({
+const taking = ({ keepsSeat, profile, retry, token }: Player): Seat => ({
   token,
   profile,
+  keepsSeat,
+  retry,
   held: HeldSeat.asked,
   looks: { name: profile.name, color: null },
   isRetold: false
@@ -285,12 +290,14 @@ const lookForSeat = (draft: Draft, { view }: Views.ReceivedView): void => {
   if (wanted === "ask") draft.join()
 }
 
-const seated = (draft: Draft, { name, seat: number }: Message<"seated">): void => {
+const seated = (draft: Draft, { grant, name, seat: number }: Message<"seated">): void => {
   const { seat } = draft.state
   if (seat === null) return
   const isRetold = seat.held.seat === number && seat.looks.color === null
   const looks = { name: name ?? seat.looks.name, color: null }
-  draft.set({ seat: { ...seat, held: HeldSeat.granted(seat.held, number), looks, isRetold } })
+  // The player's request has been met, so any later one is the client's own.
+  const retry = { ...grant && { grant } }
+  draft.set({ seat: { ...seat, held: HeldSeat.granted(seat.held, number), looks, isRetold, retry } })
   draft.out({ _tag: "seated", seat: number })
   draft.resendActions()
 }
@@ -306,7 +313,8 @@ const refused = (
     reportRollback(draft, Infinity)
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none, ...!isFault && { played: undefined } })
     draft.abandon("all", "the room ended")
-  } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${why})`)
+  } else if (reason === "token") draft.abandon("player", "another device or tab took the seat")
+  else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${why})`)
   if (cause === "migration") draft.set({ isBarred: true })
   draft.out({ _tag: "refused", reason: why, detail })
 }

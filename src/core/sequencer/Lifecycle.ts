@@ -1,11 +1,14 @@
 /**
  * When a seat expires, when a room expires, and whether another room fits. Hosts, runners and the leader of a committed
  * log each measure the times in their own way, and decide here.
+ *
+ * A player is absent from the seat's `away` event until its `back`, whatever the cause: a closed page, a silent connection
+ * or a missing node. A seat that moves to another device or node without an `away` has not been absent.
  */
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type SeatId } from "../../protocol/Ids.ts"
 import { emptyRoomMs } from "../../protocol/Limits.ts"
-import { isQuickRoom } from "../../protocol/Unlisted.ts"
+import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { isOn } from "../Match.ts"
 import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
@@ -35,6 +38,19 @@ export interface Absence {
 /** A player whose node has been updated cannot return before the others are, so the seat is kept at least this long. */
 const seatKeptForUpdateMs = 600_000
 
+/** Whoever sends a code from a phone has to leave the browser, which closes its connections. */
+const invitationMs = 600_000
+
+/** Whether this is the first player of a room with a code, who may be away to pass that code on. */
+export const isInviter = ({ room }: RoomState, seat: SeatId): boolean => seat === 1 && codeOfRoom(room) !== null
+
+/**
+ * Whether no newcomer may displace an absent player. In a room of a quick match, newcomers arrive all the time, and would
+ * take the seat during any reload or failover.
+ */
+export const reservesSeats = ({ lifetime }: Rules, { match, room }: RoomState): boolean =>
+  lifetime !== undefined || isQuickRoom(room) || (match !== null && isOn(match))
+
 /** Whether no seat may expire yet, because players may still be reconnecting. A lifetime has its own limit. */
 export const keepsAllSeats = (
   { lifetime }: Rules,
@@ -60,21 +76,27 @@ export const seatExpiry = (
   const isOver = (ms: number): boolean =>
     rules.lifetime === undefined ? hasLasted(ms) : seatEndMs(rules, state, seat) <= (time?.elapsedMs ?? 0)
   const left = isSuperseded && !isOver(seatKeptForUpdateMs) ? null : "left"
-  if (match === null || !isOn(match) || !match.players.includes(seat)) return isOver(times.seatKeptMs) ? left : null
+  if (match === null || !isOn(match) || !match.players.includes(seat)) {
+    return isOver(Math.max(times.seatKeptMs, isInviter(state, seat) ? invitationMs : 0)) ? left : null
+  }
   if (!match.awaited.includes(seat) || !isOver(times.dropAfterMs)) return null
   return rules.match?.absence(options) === "bot" && rules.bot !== undefined ? "substituted" : left
 }
 
 // ---------------------------------------------------------------- rooms
 
-export { emptyRoomMs } from "../../protocol/Limits.ts"
+export { emptyRoomMs }
+
+/** How long an empty room lasts. Its spectators report only every quarter of `emptyRoomMs`, which a code makes up for. */
+export const emptyKeptMs = ({ room }: RoomState): number =>
+  codeOfRoom(room) === null ? emptyRoomMs : invitationMs + emptyRoomMs / 4
 
 /** A room that has a lifetime or is suspended is empty only if it has never had a player. */
 export const isEmpty = ({ lifetime }: Rules, state: RoomState): boolean =>
   state.seats.length + pendingIn(state).length === 0 &&
   ((lifetime === undefined && state.suspended === undefined) || state.nextSeat === 1)
 
-/** Whether the room ends if it stays like this for `emptyRoomMs`. The main room never does. */
+/** Whether the room ends if it stays like this for `emptyKeptMs`. The main room never does. */
 export const isAbandoned = (rules: Rules, state: RoomState): boolean => state.room !== mainRoom && isEmpty(rules, state)
 
 export const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awaySince }) => awaySince === null)

@@ -16,6 +16,7 @@ import * as Outbox from "../Outbox.ts"
 import * as QuickMatch from "../QuickMatch.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import * as Seats from "../Seats.ts"
+import { isInviter, reservesSeats } from "./Lifecycle.ts"
 
 /** A message about an existing room, other than inputs, without its address. */
 export type Request = InputMessage extends infer Message
@@ -41,13 +42,30 @@ export interface OrderedRules extends Seats.SeatedRules {
 export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRecord | undefined =>
   seats.find((record) => record.seat === seat && record.node === node)
 
-const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, needsProof: boolean): Decision => {
-  const back = Seats.back(state, taker, needsProof)
-  if (back !== null) return back
+/**
+ * The oldest release that has to reach the same state. 0.2.0 moves a seat without its token. Up to 0.4.0 there are no
+ * guests or inviters, and every move of a seat calls the rules' `back`.
+ */
+export type Readers = "0.2.0" | "0.4.0" | "current"
+
+const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, readers: Readers): Decision => {
+  const { account, alias, proof, tokenHash } = taker
+  const isCurrent = readers === "current"
+  const back = Seats.back(state, taker, readers !== "0.2.0")
+  if (back !== null) {
+    const isMove = state.seats.some((one) => one.tokenHash === tokenHash && one.awaySince === null)
+    return isMove && isCurrent && rules.back !== undefined ? back.map((event) => ({ ...event, isMove })) : back
+  }
   // A newcomer waits until the room resumes.
   if (state.suspended !== undefined) return []
+  if (account !== undefined && proof !== undefined) return isCurrent ? Seats.adopt(state, taker, account) : []
   if (!Seats.admits(rules, state.match)) return "started"
-  return Seats.fresh(state, taker, Seats.limit(rules, state.options), rules.lifetime !== undefined)
+  return Seats.fresh(
+    state,
+    { ...taker, alias: isCurrent ? alias : undefined },
+    Seats.limit(rules, state.options),
+    (seat) => reservesSeats(rules, state) || (isCurrent && isInviter(state, seat))
+  )
 }
 
 /** A player's actions wait while the player is away, and during a match's countdown or pause. */
@@ -68,16 +86,13 @@ const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, reques
   return rules.ordering === "committed" ? [taken, { _tag: "tick", inputs: [] }] : [taken]
 }
 
-/**
- * Clients repeat their requests until they see the effect, so most requests produce no event. For `needsProof`, see
- * `Seats.back`.
- */
+/** Clients repeat their requests until they see the effect, so most requests produce no event. */
 export const decide = (
   rules: OrderedRules,
   state: RoomState,
   from: PeerId,
   request: Request,
-  needsProof = true
+  readers: Readers = "current"
 ): Decision => {
   if (request._tag === "settle") {
     const { answer, key } = request
@@ -93,7 +108,7 @@ export const decide = (
         ? [{ _tag: "matched", request: request.request }]
         : []
     case "take-seat":
-      return request.node === from ? take(rules, state, request, needsProof) : []
+      return request.node === from ? take(rules, state, request, readers) : []
     case "quit-seat": {
       const { seat } = request
       const record = seatOf(state, from, seat)

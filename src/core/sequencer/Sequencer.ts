@@ -9,6 +9,7 @@ import { guard } from "../../protocol/Validation.ts"
 import type { Supervisor } from "../faults/Supervisor.ts"
 import { InputBuffer } from "../InputBuffer.ts"
 import * as Outbox from "../Outbox.ts"
+import * as Pauses from "../Pauses.ts"
 import type * as Room from "../Room.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
@@ -80,7 +81,12 @@ export class Sequencer {
     if (state.suspended !== undefined || this.supervisor.isHeld(state)) return []
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
-    return Sleep.isBehind(state.time, atMs - periodMs) ? [{ _tag: "timed", atMs: Math.max(0, Math.round(atMs)) }] : []
+    const countsPauses = Pauses.areCounted(this.game) && this.supervisor.olderPeers.size === 0
+    const change = countsPauses !== (state.time.pauses !== undefined) && { countsPauses }
+    const isBehind = Sleep.isBehind(state.time, atMs - periodMs)
+    if (!isBehind && !change) return []
+    const loggedMs = isBehind ? Math.round(atMs) : Math.floor(state.time.originMs! + state.time.elapsedMs)
+    return [{ _tag: "timed", atMs: Math.max(0, loggedMs), ...change }]
   }
 
   /** Decides on a request. The driver must append the events immediately. */
@@ -96,7 +102,8 @@ export class Sequencer {
     const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.catchUp(state)
     if (timed.length > 0) return timed
     const normal = Boundary.request(request, this.game.actionBytesMax)
-    const decision = normal === null ? [] : decide(this.game, state, from, normal)
+    const readers = this.supervisor.olderPeers.size === 0 ? "current" : "0.4.0"
+    const decision = normal === null ? [] : decide(this.game, state, from, normal, readers)
     for (const draft of typeof decision === "string" ? [] : decision) {
       if (draft._tag === "back") this.absences.heardFrom(from)
       // The seat's next client numbers its own inputs from the last applied one.

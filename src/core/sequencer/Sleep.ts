@@ -3,6 +3,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { Listing, OwnRoom } from "../../protocol/Listing.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
 import { pendingIn } from "../Outbox.ts"
+import { holdsDeadline } from "../Pauses.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
 import { hasPlayers, roomEndMs, seatEndMs } from "./Lifecycle.ts"
 
@@ -25,10 +26,11 @@ export const wakeAtMs = (rules: AnyRules, state: RoomState): number | null => {
   // Each new process has to retry a suspended room. One that has done so leaves it asleep (see `Retries`).
   if (state.suspended !== undefined && pendingIn(state).length === 0) return state.suspended.atMs
   if (time.originMs === null || pendingIn(state).length > 0) return 0
+  const isHeld = holdsDeadline(state)
   const atMs = Math.min(
-    time.deadlineMs ?? Infinity,
+    isHeld ? Infinity : time.deadlineMs ?? Infinity,
     roomEndMs(rules, state),
-    hasPlayers(state) ? (Math.floor(time.elapsedMs / lookAfterMs) + 2) * lookAfterMs : Infinity,
+    hasPlayers(state) || isHeld ? (Math.floor(time.elapsedMs / lookAfterMs) + 2) * lookAfterMs : Infinity,
     ...seats.map(({ seat }) => seatEndMs(rules, state, seat))
   )
   return atMs === Infinity ? null : Math.max(0, Math.ceil(time.originMs + atMs))
@@ -47,7 +49,7 @@ export const isIdle = (rules: AnyRules, state: RoomState, wallMs: number): boole
 /** What to store beside the room. It changes with seats, stages and deadlines, and once a minute during play. */
 export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
   const { ended, match, seats, time } = state
-  const hasDeadline = !ended && time?.deadlineMs != null && time.originMs !== null
+  const hasDeadline = !ended && time?.deadlineMs != null && time.originMs !== null && !holdsDeadline(state)
   return {
     wakeAtMs: wakeAtMs(rules, state),
     deadlineAtMs: hasDeadline ? Math.max(0, Math.ceil(time.originMs + time.deadlineMs)) : null,

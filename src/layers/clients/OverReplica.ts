@@ -4,6 +4,7 @@ import * as Actions from "../../core/Actions.ts"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import { attemptOf } from "../../core/faults/Suspended.ts"
 import { Failed } from "../../core/faults/TimeLimit.ts"
+import { refusalOf } from "../../core/Moderation.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
 import { isMissed } from "../../core/replica/Missed.ts"
 import type * as Room from "../../core/Room.ts"
@@ -139,7 +140,10 @@ export const make = Effect.fnUntraced(
       isOutdated,
       hasSeat: (room, token) =>
         replica.now(room)?.seats.map(({ tokenHash }) => tokenHash).includes(hashToken(token)) === true,
-      isRemoved: (room, token) => replica.now(room)?.moderation?.barred.includes(hashToken(token)) === true,
+      isRemoved: (room, token) => {
+        const state = replica.now(room)
+        return state !== null && refusalOf(state, hashToken(token)) === "removed"
+      },
       restart: (room) =>
         Effect.flatMap(
           replica.state(room),

@@ -3,10 +3,11 @@
  * player leaves. The decisions are made in `core/screen/HeldSeat`.
  */
 import { Clock, Deferred, Duration, Effect, Scope, Stream, SubscriptionRef } from "effect"
-import * as Room from "../../core/Room.ts"
+import type * as Room from "../../core/Room.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
 import type { Player } from "../../core/screen/State.ts"
-import { Claim } from "../../core/SeatTokens.ts"
+import { Tenure } from "../../core/screen/Tenure.ts"
+import type { Claim } from "../../core/SeatTokens.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
@@ -55,38 +56,6 @@ const standingAt = (self: PeerId, claim: Claim, record: SeatRecord | undefined):
   const { awaySince, seat } = record
   const isHere = claim.owns(record) && claim.hasArrived(record, self)
   return { _tag: awaySince !== null ? "away" : isHere ? "here" : "elsewhere", seat }
-}
-
-/** The room's seat record for a token. */
-const recordIn = (replica: Rooms, room: RoomId, tokenHash: TokenHash) => {
-  const state = replica.now(room)
-  return state?.ended === false ? state.seats.find((one) => one.tokenHash === tokenHash) : undefined
-}
-
-/** Whether the seat has moved on with a token that this player lacks. */
-const isOutdated = (replica: Rooms, room: RoomId, claim: Claim): boolean => {
-  const record = recordIn(replica, room, claim.tokenHash)
-  return record !== undefined && !claim.owns(record)
-}
-
-/**
- * Returns a check for whether the event that gave an account its seat has been dropped with its host. The seat then has
- * its previous token again, although no other device has taken it. Call the check at every look.
- */
-const droppedGrant = (replica: Rooms, room: RoomId, claim: Claim): () => boolean => {
-  let replaced: TokenHash | undefined
-  let grant: Pick<Room.RoomState, "reign" | "seq"> | null = null
-  return () => {
-    const [state, record] = [replica.now(room), recordIn(replica, room, claim.tokenHash)]
-    if (state === null || record === undefined) return false
-    if (claim.owns(record)) {
-      grant ??= { reign: state.reign, seq: state.seq }
-      return false
-    }
-    const isDropped = grant !== null && record.current?.hash === replaced && !Room.contains(state, grant)
-    ;[replaced, grant] = [record.current?.hash, null]
-    return isDropped
-  }
 }
 
 interface SeatDeps {
@@ -203,30 +172,45 @@ const inputSender = (
   )
 }
 
+/** Asks the host for the player's seat. */
+const asking = ({ acting, peerId: node, replica, server }: SeatDeps, room: RoomId, player: Player, tenure: Tenure) =>
+  Effect.suspend(() => {
+    const [state, { options, profile }] = [replica.now(room), player]
+    if (tenure.isSuperseded(state)) return Effect.void
+    // Only the room's state shows whether the client has a guest's seat there.
+    if (state === null && tenure.adopts) {
+      const opening = options ?? acting.game.match?.defaults ?? {}
+      return server.submit((reign) => ({ _tag: "open-room", reign, room, options: opening }))
+    }
+    const request = tenure.request(state, node, randomToken())
+    return request === null
+      ? Effect.void
+      : server.submit((reign) => ({
+        _tag: "take-seat",
+        reign,
+        room,
+        profile,
+        node,
+        ...request,
+        ...options && { options }
+      }))
+  })
+
 const take = (deps: SeatDeps): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     const { config, looks, peerId, replica, server, stateOf } = deps
-    const claim = new Claim(player.token, player.renewal, player.account)
-    const { tokenHash } = claim
-    const record = () => recordIn(replica, room, tokenHash)
+    const tenure = new Tenure(player)
+    const { claim, claim: { tokenHash } } = tenure
+    const record = () => tenure.recordIn(replica.now(room))
     const standing = () => standingAt(peerId, claim, record())
     const shownSeat = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
-    const isGrantDropped = player.account && droppedGrant(replica, room, claim)
     let held = HeldSeats.asked
 
     const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((mine) => requestOf(room, mine, batch))
     const actions = new LocalActions(deps.acting, room, relay)
 
-    const ask = server.submit((reign) => ({
-      _tag: "take-seat",
-      reign,
-      room,
-      profile: player.profile,
-      node: peerId,
-      ...claim.request(record(), peerId, randomToken()),
-      ...(player.options && { options: player.options })
-    }))
+    const ask = asking(deps, room, player, tenure)
     // Look the seat number up in the log: after a network split heals, the old number may belong to another player.
     const quit = (why: "away" | "leave") =>
       Effect.flatMap(Effect.sync(record), (found) =>
@@ -249,14 +233,12 @@ const take = (deps: SeatDeps): Client["take"] =>
       actions.close(`the seat was lost (${error.reason})`)
       return Deferred.fail(gone, error)
     }
-    // An account takes its seat from whoever has it, and then loses it in the same way.
-    const mayBeOutdated = () => held.end === null && (player.account === undefined || held.seat !== null)
     // A node that was cut off finds its seats marked away or removed, and takes them again at once.
     const look = () => {
-      if (isGrantDropped?.()) held = { ...held, seat: null }
-      return mayBeOutdated() && isOutdated(replica, room, claim)
-        ? lose(new SeatError({ reason: "token" }))
-        : perform(HeldSeats.look(held, standing(), 0, 0))
+      const state = replica.now(room)
+      if (held.end === null && tenure.isSuperseded(state)) return lose(new SeatError({ reason: "token" }))
+      if (tenure.observe(state)) held = { ...held, seat: null }
+      return perform(HeldSeats.look(held, standing(), 0, 0))
     }
 
     /** Repeats the request until the log shows the seat, because the host may change in the meantime. */
@@ -308,6 +290,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         Stream.fromEffect(Deferred.await(gone)),
         { haltStrategy: "either" }
       ),
+      grant: () => tenure.grant,
       name: () => record()?.profile.name,
       within: (shown) => stateOf(shown)?.seats.find((one) => claim.owns(one))?.seat ?? null,
       input: inputSender(server, room, standing, submit),
@@ -376,8 +359,7 @@ export const make = Effect.fnUntraced(
 
     return {
       giveUpOrphans,
-      isOutdated: (room: RoomId, { account, renewal, token }: Player) =>
-        account === undefined && isOutdated(replica, room, new Claim(token, renewal)),
+      isOutdated: (room: RoomId, player: Player) => new Tenure(player).isSuperseded(replica.now(room)),
       take: take({ acting, config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
     }
   }

@@ -5,7 +5,7 @@
 import { Struct } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
-import { emptyRoomMs, isAbandoned, keepsAllSeats, seatExpiry, type SeatRules } from "../../core/sequencer/Lifecycle.ts"
+import { emptyKeptMs, isAbandoned, keepsAllSeats, seatExpiry, type SeatRules } from "../../core/sequencer/Lifecycle.ts"
 import type { Wish, WishOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
@@ -118,7 +118,9 @@ export class Housekeeping {
         const expiry = seatExpiry(rules, config, state, { seat, isSuperseded, hasLasted: (ms) => awayMs >= ms })
         if (expiry !== null && !keepsSeats) due.push({ _tag: "release", reign, room, seat })
       }
-      if (isAbandoned(rules, state) && age(`empty ${room}`) >= emptyRoomMs) due.push({ _tag: "close", reign, room })
+      if (isAbandoned(rules, state) && age(`empty ${room}`) >= emptyKeptMs(state)) {
+        due.push({ _tag: "close", reign, room })
+      }
     }
     return due
   }

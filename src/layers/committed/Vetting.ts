@@ -174,7 +174,7 @@ export class Vetting {
     }
     const own = wishes.filter((wish) => roomOf(wish) === room).map((wish) => ({ node: this.group.self, wish }))
     const requests = renewal !== null || waiting.length > 0 ? waiting : own
-    const context = { rules: game, isInput, needsProof: true, reign: log.reign!, moderator: log.moderator }
+    const context = { rules: game, isInput, readers: "current" as const, reign: log.reign!, moderator: log.moderator }
     // A suspended room would refuse the moves that have waited for this epoch, so its retry comes first.
     const retries = renewal === null
       ? []

@@ -36,6 +36,7 @@ const eventOf = ({ event }: Failure): RuleFailure["event"] =>
   event && structuredClone(
     Struct.omit(
       event as NonNullable<RuleFailure["event"]>,
+      "aliases",
       "batch",
       "current",
       "moderator",

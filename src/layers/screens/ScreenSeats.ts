@@ -30,27 +30,44 @@ export const playerOf = ({ access }: Screen, { profile, renewal, token }: NonNul
     profile: { name, color: profile.color },
     // The client's own token tells its connection from the account's others.
     renewal: renewal ?? { next: token, earlier: [] },
-    account: access.account
+    account: access.account,
+    clientToken: token
   }
 }
+
+/** Clients before 0.5.0 name no sender. */
+const clientOf = ({ seat, sender }: SeatJoin): string => sender ?? seat.clientToken ?? seat.token
+
+/** Whether two clients have the same tokens, as after a tab was duplicated. The room's log cannot tell them apart. */
+const areTwins = (one: SeatJoin, other: SeatJoin): boolean =>
+  clientOf(one) !== clientOf(other) && one.seat.renewal?.next === other.seat.renewal?.next
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const client = yield* GameClient
   const { peerId } = yield* NodeIdentity
   const run = yield* runner("client seats")
   const seatFibers = new Map<Screen, Fiber.RuntimeFiber<void>>()
-  const playing = new Map<string, Screen>()
+  /** The clients that hold or await each seat. There are several only until the log has decided on a retry. */
+  const playing = new Map<string, Set<Screen>>()
   const joined = new Map<Screen, SeatJoin>()
+
+  const withdraw = (screen: Screen, isKept: boolean): void => {
+    const join = joined.get(screen)
+    if (join === undefined) return
+    joined.delete(screen)
+    const clients = playing.get(screen.token!)!
+    clients.delete(screen)
+    if (clients.size > 0) return
+    playing.delete(screen.token!)
+    quotas.rise(join.room, join.seat.token, isKept)
+  }
 
   /**
    * Immediately detaches a client from the seat that it holds or is waiting for. The returned effect interrupts the
    * seat's fiber, which releases the seat. `isKept` means that the host may still reserve it.
    */
   const releaseSeat = (screen: Screen, isKept = true): Effect.Effect<unknown> => {
-    const join = joined.get(screen)
-    joined.delete(screen)
-    if (join !== undefined) quotas.rise(join.room, join.seat.token, isKept)
-    if (screen.token !== null && playing.get(screen.token) === screen) playing.delete(screen.token)
+    withdraw(screen, isKept)
     screen.token = null
     screen.seating = null
     screen.views.own.viewer = null
@@ -69,34 +86,40 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
           Stream.runForEach(held.seats, (number) =>
             Effect.sync(() => {
               screen.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
-              const name = seat.account && held.name?.()
-              screen.send(encode({ _tag: "seated", subscription, room, seat: number, ...(name && { name }) }))
+              const [name, grant] = [seat.account && held.name?.(), held.grant?.()]
+              screen.send(
+                encode({ _tag: "seated", subscription, room, seat: number, ...name && { name }, ...grant && { grant } })
+              )
             })),
           Effect.never
         )
       ),
       Effect.catchTag("SeatError", ({ reason }) =>
         Effect.sync(() => {
-          quotas.rise(room, seat.token, false)
+          if (joined.get(screen)?.seat === seat) withdraw(screen, false)
           if (!ofWholeRoom.has(reason)) refuse(screen, subscription, reason)
         })),
       Effect.scoped
     )
 
-  /** If another client is using the token, the new client takes over its seat. */
-  const takeSeat = (screen: Screen, join: SeatJoin): void => {
-    const { room, seat, subscription } = join
+  /** If another client is using the token, the new client takes over its seat, unless it is only retrying. */
+  const takeSeat = (screen: Screen, given: SeatJoin): void => {
+    const { had, keepsSeat, retry = had === undefined ? undefined : {}, room, subscription } = given
+    const seat = { ...given.seat, keepsSeat, retry }
+    const join = { ...given, seat }
     // An account has the same token in every room, and may play in several at once.
     const token = seat.account === undefined ? seat.token : `${seat.token} ${room}`
-    const other = playing.get(token)
     const { viewer } = screen.views.own
     let released = releaseSeat(screen)
+    const others = [...playing.get(token) ?? []]
+    const yields = retry !== undefined && others.some((other) => areTwins(join, joined.get(other)!))
     // A replaced token must not even interrupt the client that has the seat.
-    if (client.isOutdated?.(room, seat) === true) {
+    if (yields || client.isOutdated?.(room, seat) === true) {
       run(released)
       return refuse(screen, subscription, "token")
     }
-    if (other !== undefined && other !== screen) {
+    for (const other of others) {
+      if (retry !== undefined && clientOf(joined.get(other)!) !== clientOf(join)) continue
       refuse(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))
     }
@@ -109,7 +132,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     joined.set(screen, join)
     screen.token = token
     screen.views.own.viewer = viewer
-    playing.set(token, screen)
+    playing.set(token, (playing.get(token) ?? new Set<Screen>()).add(screen))
     // The release is uninterruptible, so with several joins in quick succession each one ends before the next begins.
     seatFibers.set(screen, run(Effect.zipRight(Effect.uninterruptible(released), holdSeat(screen, join))))
   }

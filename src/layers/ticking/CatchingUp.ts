@@ -25,8 +25,9 @@ const sendable = (events: ReadonlyArray<Event> | null): ReadonlyArray<Event> | n
   events !== null && weightOfEvents(events) <= snapshotBytesMax ? events : null
 
 /** Whether release 0.4.0 cannot apply the event. */
-const isVerdict = (event: Event): boolean =>
-  event._tag === "actions" ? event.failed !== undefined : ["suspended", "resumed", "restarted"].includes(event._tag)
+const isNewer = (event: Event): boolean =>
+  ["suspended", "resumed", "restarted", "adopted"].includes(event._tag) ||
+  ["failed", "isMove", "countsPauses"].some((field) => field in event)
 
 /** Release 0.4.0 would run the rules of a suspended room and end it, and an invalid state would cost its link. */
 const isWithheld = ({ game, rules, supervisor }: HostContext, peer: PeerId, state: RoomSnapshot): boolean =>
@@ -38,7 +39,8 @@ const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head:
   if (context.deploying.deploy.hasOtherRules(peer)) return null
   const events = sendable(stored.recent.after(head))
   const isOlder = context.supervisor.olderPeers.has(peer)
-  return isOlder && (stored.state.suspended !== undefined || events?.some(isVerdict)) ? null : events
+  const { suspended, time } = stored.state
+  return isOlder && ((suspended ?? time?.pauses) !== undefined || events?.some(isNewer)) ? null : events
 }
 
 export const make = (context: HostContext, { compared }: Ordering) => {

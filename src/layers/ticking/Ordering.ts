@@ -9,7 +9,7 @@ import { longestOf } from "../../core/health/Path.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
-import { emptyRoomMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
+import { emptyKeptMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
 import { opening } from "../../core/sequencer/Opening.ts"
 import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
@@ -150,7 +150,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     if (state === undefined || state.ended || !mayRun(rules, state)) return null
     if (!isAbandoned(game, state)) emptySince.delete(room)
     else if (!emptySince.has(room)) emptySince.set(room, now)
-    else if (now - emptySince.get(room)! >= emptyRoomMs) {
+    else if (now - emptySince.get(room)! >= emptyKeptMs(state)) {
       emptySince.delete(room)
       buffers.delete(room)
       return { room, state, drafts: [{ _tag: "ended" }], reign: mine.reign }

@@ -22,6 +22,7 @@ const optional: ReadonlyArray<keyof AnyGame> = [
   "onDeadline",
   "onLobbyAction",
   "onSpectatorAction",
+  "onSignIn",
   "onWake",
   "predict",
   "predictAction",
@@ -35,7 +36,12 @@ const optional: ReadonlyArray<keyof AnyGame> = [
 const isClose = (given: string, known: string): boolean =>
   distance(given.toLowerCase(), known.toLowerCase()) <= Math.floor(known.length / 5)
 
-const optionalInMatch: ReadonlyArray<keyof MatchRules> = ["internetDefaults", "lateJoin", "pauseWhenAway"]
+const optionalInMatch: ReadonlyArray<keyof MatchRules> = [
+  "internetDefaults",
+  "lateJoin",
+  "pauseAllowanceMs",
+  "pauseWhenAway"
+]
 
 /** Options that belong inside a member of the game. */
 const nested: ReadonlyArray<string> = [...optionalInMatch.map((name) => `match.${name}`), "prediction.inputDelayTicks"]

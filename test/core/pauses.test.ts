@@ -1,0 +1,52 @@
+import { Schema } from "effect"
+import { assert, it } from "vitest"
+import { setDeadline } from "../../src/games/index.ts"
+import { note, type Notes, seated } from "./faults/supervised.ts"
+import { reignOf } from "./logs.ts"
+
+/** A match of two, whose deadline is 5 s away. */
+const playing = () => {
+  const host = seated({
+    match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 2, max: 2 }), absence: () => "forfeit" },
+    onAction: (notes: Notes) => setDeadline(notes, 5_000),
+    onDeadline: note("deadline")
+  }, 2).tick()
+  for (const act of ["ready", "vote"]) for (const seat of [1, 2]) host.request({ _tag: "act", seat, act, ballot: 1 })
+  host.tick(31).act("move")
+  const away = (seat: number) => host.request({ _tag: "quit-seat", seat, for: "away" })
+  return { host, away, hasFired: () => (host.state.game as Notes).includes("deadline") }
+}
+
+it("holds a deadline through ticks and skipped time", () => {
+  const { away, hasFired, host } = playing()
+  away(2)
+  host.tick(100).ms += 60_000
+  host.tick().seat(2)
+  host.tick(10 + 49)
+  assert.isFalse(hasFired())
+  host.tick()
+  assert.isTrue(hasFired())
+})
+
+it("lets no series of brief absences stop the clock for more than the allowance", () => {
+  const { away, hasFired, host } = playing()
+  const fromMs = host.ms
+  while (!hasFired() && host.ms < fromMs + 60_000) {
+    away(1)
+    host.tick().seat(1)
+    host.tick(10)
+  }
+  assert.closeTo(host.ms - fromMs, 35_000, 2_000)
+  away(2)
+  assert.equal(host.state.match!.stage, "frozen")
+})
+
+it("lets the deadline run, as 0.4.0 does, while such a node is linked", () => {
+  const { away, hasFired, host } = playing()
+  away(2)
+  host.tick(20).supervisor.olderPeers.add(reignOf(1).host)
+  const { deadlineMs } = host.state.time!
+  assert.equal(host.tick(49).state.time!.deadlineMs, deadlineMs)
+  assert.isFalse("pauses" in host.tick().state.time!)
+  assert.isTrue(hasFired())
+})

@@ -1,0 +1,44 @@
+/** Mutants of the rules for absent players. */
+import { edit, type Mutant } from "../mutation/Mutant.ts"
+import type { Scenario } from "./seats.ts"
+
+const on = (title: Scenario["title"]): Scenario => ({ way: "servers", title })
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "telling a retry from the player's own request",
+    edits: [edit("core/screen/Tenure.ts", "player.retry === undefined", "true")],
+    scenario: on("a phone that wakes leaves the seat to the laptop"),
+    caughtBy: /^stale move/
+  },
+  {
+    lacks: "keeping an account's seat from other accounts",
+    edits: [edit("core/SeatTokens.ts", "isGuest(account) && ", "")],
+    scenario: on("a guest signs in and keeps the seat"),
+    caughtBy: /^another account/
+  },
+  {
+    lacks: "banning a guest's aliases",
+    edits: [edit("core/Moderation.ts", ", ...barredAliases]", "]")],
+    scenario: on("bans follow the seat"),
+    caughtBy: /^removed guest/
+  },
+  {
+    lacks: "sparing the rules a seat's move",
+    edits: [edit("core/Players.ts", " || event.isMove", "")],
+    scenario: on("the rules get back only after away"),
+    caughtBy: /^calls/
+  },
+  {
+    lacks: "holding the deadline during a pause",
+    edits: [edit("core/RoomTime.ts", "Pauses.holdsDeadline(before)", "false")],
+    scenario: on("a deadline waits for a pause, until the allowance is spent"),
+    caughtBy: /^deadline in a pause/
+  },
+  {
+    lacks: "the allowance of pauses",
+    edits: [edit("core/Pauses.ts", " + costMs(rules, state, event, seat)", "")],
+    scenario: on("a deadline waits for a pause, until the allowance is spent"),
+    caughtBy: /^allowance/
+  }
+]

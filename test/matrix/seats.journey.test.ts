@@ -1,0 +1,22 @@
+import { describe, it } from "vitest"
+import { checkColumn } from "./returns.ts"
+import { stories } from "./seats.ts"
+
+describe.each(["servers", "committed", "runners"] as const)("%s", (way) => {
+  it.each(
+    [
+      "a phone that wakes leaves the seat to the laptop",
+      "a tab that wakes leaves the seat to its duplicate",
+      "a guest signs in and keeps the seat",
+      "bans follow the seat",
+      "the rules get back only after away"
+    ] as const
+  )("%s", (title) => stories[title](way))
+})
+
+it.each(["servers", "runners", "tabs"] as const)(
+  "a deadline waits for a pause, until the allowance is spent: %s",
+  (way) => stories["a deadline waits for a pause, until the allowance is spent"](way)
+)
+
+it("players who are away for 5 s return to what the docs say", () => checkColumn("servers", "For 5 s"))

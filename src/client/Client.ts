@@ -42,7 +42,7 @@ export interface Schemas {
 export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek">, Omit<SignInEvents, "send"> {
   /** Called after the client itself has handled the output. */
   readonly output: (output: Exclude<Session.Output, { readonly _tag: "send" | "action-settled" }>) => void
-  /** The node has refused an input. */
+  /** The node has refused an input or a bot. */
   readonly error: (error: ClientError) => void
 }
 
@@ -247,6 +247,7 @@ export class Client {
     const nowMs = this.clock.nowMs()
     if (message._tag === "cluster") this.cluster = message
     else if (message._tag === "signed-in" || message._tag === "signed-out") this.signIn.answered(message)
+    else if (message._tag === "bot-refused") this.events.error(new ClientError("busy", message.detail))
     else if (message._tag === "pong") {
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)

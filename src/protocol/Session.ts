@@ -193,6 +193,8 @@ const SignedIn = Schema.TaggedStruct("signed-in", { renewInMs: Schema.NullOr(Cou
 /** `refused` is final. After `expired` or `failed`, the client should sign in again. */
 const SignedOut = Schema.TaggedStruct("signed-out", {
   reason: Schema.Literal("refused", "expired", "failed"),
+  /** See `AuthError`. */
+  isTemporary: optional(Schema.Literal(true)),
   detail: Schema.String
 })
 
@@ -321,6 +323,9 @@ export const InputRefused = Schema.TaggedStruct("input-refused", {
 })
 export type InputRefused = typeof InputRefused.Type
 
+/** The bot that the client has asked for gets no seat. */
+const BotRefused = Schema.TaggedStruct("bot-refused", { detail: Schema.String })
+
 export const Pong = Schema.TaggedStruct("pong", {
   at: Schema.Number,
   /** How long the pong waited for a view, which is not part of the round trip. */
@@ -340,6 +345,7 @@ export const NodeMessage = Schema.Union(
   LostHere,
   ActionResult,
   InputRefused,
+  BotRefused,
   SignedIn,
   SignedOut,
   Found,

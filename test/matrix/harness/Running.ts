@@ -154,6 +154,13 @@ export class Running {
     this.cuts.add(side)
   }
 
+  /** Separates these nodes, which need not have started yet, from all others but not from the database. */
+  isolate(...side: ReadonlyArray<string>): void {
+    this.world.log(`story: isolate ${side.join(", ")}`)
+    this.observer?.operated({ type: "cut", side })
+    this.cuts.isolate(side)
+  }
+
   /** Ends every cut. */
   heal(): void {
     this.world.log("story: heal")

@@ -61,3 +61,35 @@ describe("a runner that has not held a room", () => {
     assert.strictEqual(apply(rewritten, expulsion), rewritten)
   })
 })
+
+describe("a runner whose successor cannot reach it", () => {
+  const awaited = () => {
+    const { act, next, old, storage } = setUp()
+    old.isUsed = true
+    for (const runner of [old, next, old, next]) act(runner, 0)
+    assert.equal(act(next, 3_000), "challenge")
+    return { act, next, old, storage }
+  }
+
+  it("keeps its allowance until it has answered", () => {
+    const { act, next } = awaited()
+    assert.deepEqual([outageMs, 2 * outageMs].map((ms) => act(next, ms)), [undefined, "expel"])
+  })
+
+  it("then loses its lease before it is expelled", () => {
+    const { act, next, old } = awaited()
+    act(old, 3_000)
+    assert.isFalse(old.hasLease(3_000 + leaseMs))
+    const commands = [3_000, 4_000, 7_000, 8_000].map((ms) => act(next, ms))
+    assert.deepEqual(commands, [undefined, "challenge", undefined, "expel"])
+  })
+
+  it("takes its allowance back if the successor goes, even if its answer is repeated", () => {
+    const { act, old, storage } = awaited()
+    old.learn(storage.registry, 3_000)
+    const answer = old.next(3_000, 1)!
+    for (const ms of [3_000, 20_000]) act(old, ms)
+    assert.isTrue(old.hasLease(outageMs))
+    assert.isUndefined(apply(storage.registry, answer).members[0]!.isUnused)
+  })
+})

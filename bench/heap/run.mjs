@@ -59,7 +59,7 @@ const reports = new EventEmitter()
 server.on("message", ({ room, usage }) => reports.emit(room ?? "usage", usage))
 server.stdout.on("data", (text) => `${text}`.match(/http:\/\/\S+/)?.forEach((page) => reports.emit("page", page)))
 const [url] = await once(reports, "page")
-const headers = { authorization: `Bearer ${/key=(\w+)/.exec(url)?.[1]}` }
+const headers = { "hostless-key": /key=(\w+)/.exec(url)[1] }
 const get = (path) => fetch(new URL(path, url), { headers })
 while (!(await get("/ready")).ok) await sleep(500)
 

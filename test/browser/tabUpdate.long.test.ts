@@ -134,18 +134,21 @@ describe.skipIf(findChromium() === null)("an update of a site (skipped without C
     edit(join(project, "cards.ts"), /turnSeconds: \d+/, "turnSeconds: 600")
     edit(join(project, "game.ts"), "version: 1,", "version: 1, migrations: {},")
     const site = await build(project)
-    const { link, pages, tabs } = await deal(site)
-    const shown = () => Promise.all(pages.map(async (page) => [await handOf(page), await seatOf(page)]))
     // In the last update, two tabs reload by themselves.
     const orders = [[2, 1, 0], [1, 0, 2], [0, 2, 1], [2, 0, 1], [1, 2, 0], [1]]
-    for (const [at, order] of orders.entries()) {
+    const builds: Array<string> = []
+    for (const at of orders.keys()) {
       const migration = `${at + 1}: (state) => chat(state, "Dealer", "Version ${at + 2}"),`
       edit(join(project, "game.ts"), /version: \d+, migrations: \{/, `version: ${at + 2}, migrations: { ${migration}`)
-      const next = await build(project)
+      builds.push(await build(project))
+    }
+    const { link, pages, tabs } = await deal(site)
+    const shown = () => Promise.all(pages.map(async (page) => [await handOf(page), await seatOf(page)]))
+    for (const [at, order] of orders.entries()) {
       await draw(pages)
       const before = await shown()
       for (const index of order) await hideUpdate(pages[index]!, link)
-      cpSync(next, site, { recursive: true })
+      cpSync(builds[at]!, site, { recursive: true })
       for (const index of order) {
         const page = pages[index]!
         await page.reload()

@@ -35,6 +35,7 @@ export const startOptions = [
   "--max-screens",
   "--max-rooms",
   "--private",
+  "--proxy-hops",
   "--proxy-ip",
   "--quiet",
   "--quorum",

@@ -5,6 +5,7 @@ import { games } from "../games/index.ts"
 import type { Status } from "../protocol/Status.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as Hosting from "./Hosting.ts"
 import * as Invitations from "./Invitations.ts"
 import * as LogFile from "./LogFile.ts"
 import * as Logging from "./Logging.ts"
@@ -117,6 +118,7 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
 
 const gatewayOptions = {
   ...both,
+  httpPort: Hosting.httpPort,
   peer: OptionChecks.places("peer").pipe(
     Options.withPseudoName("HOST:PORT"),
     Options.withDescription(
@@ -129,6 +131,7 @@ const gatewayOptions = {
     "origin",
     "trustProxy",
     "proxyIp",
+    "proxyHops",
     "screensMax",
     "scene",
     "app",
@@ -143,14 +146,17 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
     yield* NodeProgram.checkApp(given.app)
     const options = yield* shared(given)
     const hooks = yield* ServerOption.layerOf(given.server, options.game, "gateway")
-    const run = (yield* running).gateway({
+    const node = {
       ...options,
       ...NodeOptions.pageOptions(given),
+      ...yield* Hosting.pageOptions(given),
       invitation: given.join?.invitation,
       guest: given.join !== undefined,
       address: yield* NodeProgram.ownAddress(given),
       peers: given.peer.length > 0 ? given.peer : [Option.getOrElse(given.ip, () => "127.0.0.1")]
-    })
+    }
+    if (Hosting.isProxied(node)) yield* Hosting.warnIfKeyChanges(node)
+    const run = Effect.provide((yield* running).gateway(node), yield* Hosting.archiveOf(node))
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Serves the page for the rooms of all runners. Players stay connected when a runner fails.")

@@ -11,6 +11,7 @@ import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as OwnAddress from "./OwnAddress.ts"
+import * as ProxyOptions from "./ProxyOptions.ts"
 
 const { defaults } = MeetServer
 
@@ -64,8 +65,7 @@ const options = {
   allowEmbed: NodeOptions.allowEmbed(
     "lets only the named sites show the folder's page in a frame; repeatable (default: any site may)"
   ),
-  trustProxy: NodeOptions.all.trustProxy,
-  proxyIp: NodeOptions.all.proxyIp
+  ...ProxyOptions.trust
 }
 
 type Given = Command.Command.ParseConfig<typeof options>
@@ -100,7 +100,7 @@ const meet = Effect.fnUntraced(function*(given: Given) {
     roomMegabytes: given.roomQuota,
     totalMegabytes: given.totalQuota,
     signalMegabytes: given.signalQuota,
-    proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined
+    ...ProxyOptions.trusted(given)
   })
   const scheme = directory === undefined ? "ws" : "http"
   const urls = Networks.addressesOf(address).map((one) => `${scheme}://${Networks.withPort(one, port)}/`)

@@ -1,13 +1,11 @@
 /** The options shared by all commands that run a node. */
 import { Args, type Command, HelpDoc, Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
-import { isIP } from "node:net"
 import { originOf } from "../core/eventrelay/Origins.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
 import { parse as parseBroker } from "../layers/broker/BrokerUrl.ts"
 import * as Embedding from "../layers/http/Embedding.ts"
-import { outsideOf } from "../layers/http/RequestChecks.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
@@ -16,6 +14,7 @@ import * as JournalOptions from "./JournalOptions.ts"
 import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as PerAddress from "./PerAddress.ts"
+import * as ProxyOptions from "./ProxyOptions.ts"
 import { didYouMean } from "./Suggestions.ts"
 
 export const portMax = 65_535
@@ -138,32 +137,8 @@ export const all = {
   share: Options.boolean("share").pipe(
     Options.withDescription("lets other machines and phones open this node's page, and shows a QR code of its address")
   ),
-  origin: OptionChecks.optional(
-    OptionChecks.parsed(
-      "origin",
-      "the URL of a page, such as https://game.example/pong/",
-      (text) => outsideOf(text)?.href ?? null
-    ),
-    "URL",
-    "the URL that players open when the page is behind a proxy; may use HTTPS and include a path"
-  ),
-  trustProxy: Options.boolean("trust-proxy").pipe(
-    Options.withDescription(
-      "reads client addresses from a proxy on this machine (X-Forwarded-For or Forwarded); connections "
-        + "from this machine then get no special rights"
-    )
-  ),
-  proxyIp: OptionChecks.parsedOption(
-    Options.repeated(Options.text("proxy-ip")),
-    (all) => all.every((one) => isIP(one) !== 0) ? all : null,
-    (all) =>
-      `--proxy-ip takes an address, such as 10.0.0.2, not ${
-        JSON.stringify(all.find((one) => isIP(one) === 0)!.slice(0, 60))
-      }.`
-  ).pipe(
-    Options.withPseudoName("IP"),
-    Options.withDescription("like --trust-proxy, and also trusts a proxy at this address; repeatable")
-  ),
+  origin: ProxyOptions.origin,
+  ...ProxyOptions.trust,
   operatorToken: OperatorToken.ofNode,
   perAddress: PerAddress.option,
   screensMax: OptionChecks.optional(
@@ -241,11 +216,12 @@ export type Given = Command.Command.ParseConfig<typeof all>
 export const pageOptions = (
   given: Pick<
     Given,
-    "allowEmbed" | "allowOrigin" | "app" | "origin" | "proxyIp" | "scene" | "screensMax" | "trustProxy"
+    "allowEmbed" | "allowOrigin" | "app" | "origin" | "proxyHops" | "proxyIp" | "scene" | "screensMax" | "trustProxy"
   >
 ) => ({
-  origin: Option.getOrUndefined(given.origin),
-  proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,
+  origin: given.origin[0],
+  originAliases: given.origin.slice(1),
+  ...ProxyOptions.trusted(given),
   screensMax: Option.getOrUndefined(given.screensMax),
   scene: Option.getOrUndefined(given.scene),
   app: Option.getOrUndefined(given.app),

@@ -27,6 +27,11 @@ const isGame = (value: unknown): value is AnyGame =>
 
 /** The module's default export, or else the only game that it exports. */
 const gameOf = (file: string, module: Readonly<Record<string, unknown>>): AnyGame => {
+  if (typeof module["onAuth"] === "function") {
+    throw new Error(
+      `${file} exports onAuth, which never runs there. Move it to defineServer in a server file, and pass that with --server.`
+    )
+  }
   if (isGame(module["default"])) return define(module["default"])
   const [game, ...others] = Object.values(module).filter(isGame)
   if (game !== undefined && others.length === 0) return define(game)

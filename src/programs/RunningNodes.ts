@@ -29,7 +29,7 @@ export const register = ({ page, peerId, playersPage }: Running): Effect.Effect<
         mkdirSync(nodes, { recursive: true, mode: 0o700 })
         writeFileSync(file, [page, peerId, playersPage].join("\n"), { mode: 0o600 })
       })),
-      () => Effect.sync(() => rmSync(file, { force: true }))
+      () => Effect.ignore(Effect.try(() => rmSync(file, { force: true })))
     )
   })
 

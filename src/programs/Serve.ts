@@ -16,6 +16,7 @@ import { ProgramTimes } from "../services/ProgramTimes.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as Commentary from "./Commentary.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as Hosting from "./Hosting.ts"
 import * as Introduction from "./Introduction.ts"
 import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
@@ -34,6 +35,7 @@ import * as WebRtcOptions from "./WebRtcOptions.ts"
 const options = {
   ...NodeOptions.all,
   ...WebRtcOptions.all,
+  httpPort: Hosting.httpPort,
   server: ServerOption.server,
   quiet: Commentary.quiet,
   game: Options.choice("game", Object.keys(games)).pipe(
@@ -91,12 +93,14 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
   if (Option.isSome(given.journalKeep)) {
     yield* Console.error("hostless: Servers with --storage record no replays, so --journal-keep has no effect.")
   }
+  yield* Hosting.warnIfKeyChanges(node)
   const { placed, server } = yield* Effect.promise(() => import("./cluster/Running.ts"))
   const sync = node.journal?.sync
   const runner = {
     ...node,
     httpPort: 0,
     share: false,
+    stopDelayMs: 0,
     journalSync: sync === "100ms" || sync === "off" ? 100 : sync
   } as const
   const gateway = {
@@ -141,10 +145,15 @@ const serve = (asked: Asked) =>
     const address = yield* NodeProgram.ownAddress(given)
     const privacy = yield* NodeOptions.invitationOf(given, game)
     const [node, setup] = [
-      { ...NodeOptions.layerOptions(given, { address, game, privacy }), key: yield* ClusterOptions.key },
+      {
+        ...NodeOptions.layerOptions(given, { address, game, privacy }),
+        ...yield* Hosting.pageOptions(given),
+        key: yield* ClusterOptions.key
+      },
       setupOf(given, address, privacy)
     ]
-    if (Option.isSome(given.storage)) return yield* Effect.provide(sharded(given, node, setup), hooks)
+    const archive = yield* Hosting.archiveOf(node, Option.getOrUndefined(given.storage))
+    if (Option.isSome(given.storage)) return yield* Effect.provide(sharded(given, node, setup), [hooks, archive])
     const server = LanNode.serverLayer(
       yield* WebRtcOptions.applied(site, {
         rehearse: yield* Timeouts.warmsUp,
@@ -157,7 +166,7 @@ const serve = (asked: Asked) =>
     )
     yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(privacy), Commentary.start(setup))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
-      Effect.provide(hooks),
+      Effect.provide([hooks, archive]),
       Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),

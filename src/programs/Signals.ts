@@ -3,6 +3,11 @@
  * Ctrl-C can arrive twice: the terminal signals the whole process group, and npm forwards its own copy. A signal that
  * closely follows the first is therefore ignored.
  */
+import * as Launchers from "./Launchers.ts"
+
+/** Found before the command is loaded, because a launcher that has already ended leaves no trace. */
+const launchers = Launchers.of(process.pid)
+const lookEveryMs = 250
 
 /** Long enough for a package manager or a service manager to forward a signal on a busy machine. */
 const forwardedWithinMs = 1_000
@@ -19,8 +24,10 @@ export const install = (): void => {
     process.removeAllListeners(signal).kill(process.pid, signal)
   }
   process.on("SIGINT", received).on("SIGTERM", received)
-  // Treat a closed terminal as a normal shutdown, so that a host hands over and temporary files are removed.
-  process.on("SIGHUP", () => {
+  const stop = (): void => {
     if (firstAtMs === null) process.emit("SIGTERM", "SIGTERM")
-  })
+  }
+  // Treat a closed terminal as a normal shutdown, so that a host hands over and temporary files are removed.
+  process.on("SIGHUP", stop)
+  if (launchers.length > 0) setInterval(() => launchers.some(Launchers.hasEnded) && stop(), lookEveryMs).unref()
 }

@@ -4,11 +4,16 @@ import { homedir } from "node:os"
 import { join } from "node:path"
 import { expandHome } from "../layers/identity/UserPath.ts"
 
+/**
+ * `homedir` throws for a user who has none, such as a container's arbitrary user id. Such a user gets Debian's name for a
+ * missing home, and so the same treatment as one whose home is read-only.
+ */
+const home = (): string => Option.getOrElse(Option.liftThrowable(homedir)(), () => "/nonexistent")
+
 /** `hostless` in $XDG_STATE_HOME or ~/.local/state. */
 export const stateDirectory: Effect.Effect<string> = Config.nonEmptyString("XDG_STATE_HOME").pipe(
   Config.option,
   Effect.orDie,
-  // `homedir` throws for a user who has none, such as systemd's `DynamicUser`, so it is called only when it is needed.
-  Effect.map(Option.getOrElse(() => join(homedir(), ".local", "state"))),
+  Effect.map(Option.getOrElse(() => join(home(), ".local", "state"))),
   Effect.map((state) => join(expandHome(state), "hostless"))
 )

@@ -47,6 +47,9 @@ const types: { readonly [extension: string]: string } = {
   ".xml": "application/xml"
 }
 
+/** Undefined for a type of file that is never served. */
+export const contentTypeOf = (path: string): string | undefined => types[extname(path)]
+
 /** The only file types served from a scene's asset directory. */
 export const sceneExtensions: ReadonlySet<string> = new Set([
   ".js",
@@ -85,7 +88,11 @@ const ofScene = async (scene: string, path: string): Promise<PublicFiles.File | 
 /** The limit on the size of a scene module. */
 export const megabytesMax = 256
 
-export const notFound = HttpServerResponse.text("Not found.\n", { status: 404 })
+/** A CDN must not cache this, because the next deploy may add the file. */
+export const notFound = HttpServerResponse.text("Not found.\n", {
+  status: 404,
+  headers: { "cache-control": "no-store" }
+})
 
 /** A request's path without its percent-encoding, or null if that is malformed. */
 export const decodedPath = (path: string): string | null => {
@@ -124,7 +131,7 @@ export const make = (webRoot: string | null, scene: string | null, isImmutable =
 
   const respond = (path: string, find: () => Promise<PublicFiles.File | null>, request: Headers) =>
     Effect.promise(async () => {
-      const contentType = types[extname(path)]
+      const contentType = contentTypeOf(path)
       const file = contentType === undefined ? null : await find()
       return contentType === undefined || file === null ? notFound : send(file, request, {
         contentType,

@@ -7,20 +7,17 @@ import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { usual } from "../../services/AddressLimits.ts"
 import * as Gate from "../sockets/Gate.ts"
 import * as Guarded from "../sockets/Guarded.ts"
-import * as Networks from "../sockets/Networks.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import * as ConnectionLimits from "./ConnectionLimits.ts"
-import { visitor, visitorBehind } from "./RequestChecks.ts"
+import * as Proxies from "./Proxies.ts"
 
-export interface Options {
+export interface Options extends Proxies.Options {
   /** Names the server in warnings, such as "the page". */
   readonly name: string
   /** The maximum number of idle connections per address. */
   readonly idle?: number
   readonly arrivals?: Gate.GateRates
   readonly requests?: AddressRates
-  /** The addresses of trusted proxies. If it is given, proxies on this machine are trusted too. */
-  readonly proxies?: ReadonlyArray<string> | undefined
   /** Maps sources that share their limits to one. */
   readonly widen?: (source: Source) => Source
   readonly admitted?: (socket: Socket) => void
@@ -43,6 +40,8 @@ export const tooManyRequests = "Too many requests from your address."
 
 /** Connections and requests per second, per address and in total, and how many connections may queue to be accepted. */
 const rates = { each: 250, all: 1_000, burst: 4, outside: 2_048 }
+/** Longer than routers keep idle connections. One that reuses a connection just as it closes answers 502. */
+const proxyKeepAliveMs = 620_000
 /** The socket options that Node's HTTP server uses when it listens itself. */
 const asHttp = { allowHalfOpen: true, noDelay: true } as const
 
@@ -59,9 +58,9 @@ export const refuse = (response: ServerResponse, status: number, reason: string)
 export const make = (answer: RequestListener, options: Options): LimitedServer => {
   const { admitted, arrivals = rates, idle = usual.idle, name, requests = rates, warn } = options
   const { tooMany = `Too many connections to ${name}; closing the oldest.`, widen = (source) => source } = options
-  const proxies = options.proxies === undefined ? null : new Set(options.proxies.map(Networks.plain))
-  const identify = proxies === null ? visitor : visitorBehind(proxies)
-  const visitorOf: LimitedServer["visitorOf"] = (remote, headers) => widen(identify(remote, headers))
+  const proxies = Proxies.make(options)
+  const visitorOf: LimitedServer["visitorOf"] = (remote, headers) =>
+    widen(proxies?.visitorOf(remote, headers) ?? sourceOf(remote))
   const senderOf = ({ headers, socket }: IncomingMessage): Source => visitorOf(socket.remoteAddress ?? "", headers)
   const asked = new AddressRateLimiter(requests, randomBytes(4).readUInt32BE(), performance.now())
   const isAllowed = (request: IncomingMessage): boolean => asked.passes(senderOf(request).name, performance.now())
@@ -71,10 +70,11 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
     if (isAllowed(request)) answer(request, response)
     else refuse(response, 429, tooManyRequests)
   })
+  if (proxies !== null) server.keepAliveTimeout = proxyKeepAliveMs
   // A proxy's connection cannot be attributed to a client before a request arrives, so it counts as local.
   const callerOf = (remote: string): Source => ({
     ...widen(sourceOf(remote)),
-    ...(proxies?.has(Networks.plain(remote)) === true && { isHere: true })
+    ...(proxies?.has(remote) === true && { isHere: true })
   })
   ConnectionLimits.bound(server, idle, callerOf, senderOf, (source) => warn(tooMany, { address: source.name }))
   // Node only enforces request timeouts after "listening".

@@ -9,7 +9,6 @@ import type { IncomingHttpHeaders, IncomingMessage, Server } from "node:http"
 import type { Server as Listener } from "node:net"
 import { isIP } from "node:net"
 import type { Duplex } from "node:stream"
-import { type Source, sourceOf, strangerOf } from "../../core/admission/Source.ts"
 import { isLoopback, plain } from "../sockets/Networks.ts"
 
 /** The path of the WebSocket endpoint. */
@@ -55,29 +54,42 @@ export const outsideOf = (text: string): URL | null => {
 }
 
 /**
- * Builds the allow lists. `places` holds each address, formatted for a URL, with its port. `outside` is the public URL.
+ * Builds the allow lists. `places` holds each address, formatted for a URL, with its port. `outside` has the public URLs.
  */
 export const allowListsOf = (
   places: Iterable<readonly [address: string, port: number]>,
-  outside: URL | null
+  outside: ReadonlyArray<URL>
 ): AllowLists => {
   const own = Array.from(places, ([address, port]) => [`${address}:${port}`, ...(port === 80 ? [address] : [])]).flat()
   return {
-    hosts: new Set([...own, ...(outside === null ? [] : [outside.host])]),
-    origins: new Set([...own.map((host) => `http://${host}`), ...(outside === null ? [] : [outside.origin])])
+    hosts: new Set([...own, ...outside.map(({ host }) => host)]),
+    origins: new Set([...own.map((host) => `http://${host}`), ...outside.map(({ origin }) => origin)])
   }
 }
 
 export const isOwnHost = (request: IncomingMessage, { hosts }: AllowLists): boolean =>
   hosts.has((request.headers.host ?? "").toLowerCase())
 
-/** Strips the public URL's path prefix from a request path, if the proxy has not already done so. */
-export const inside = (url: string, outside: URL | null): string =>
-  outside !== null && url.startsWith(outside.pathname) ? url.slice(outside.pathname.length - 1) : url
+/**
+ * Strips a public URL's path prefix from a request's path, if the proxy has not already done so. If the proxy has changed
+ * the host, any of the URLs may apply.
+ */
+export const inside = ({ headers, url = "/" }: IncomingMessage, outside: ReadonlyArray<URL>): string => {
+  const named = outside.filter(({ host }) => host === headers.host?.toLowerCase())
+  const matching = (named.length > 0 ? named : outside).filter(({ pathname }) => url.startsWith(pathname))
+  return url.slice(Math.max(0, ...matching.map(({ pathname }) => pathname.length - 1)))
+}
+
+/** The health check that a request asks for, if any. */
+export const healthCheckOf = ({ url = "" }: IncomingMessage): string | null =>
+  /^\/(alive|ready|serving)(?:\?|$)/.exec(url)?.[1] ?? null
 
 /** Headers that reverse proxies, tunnels and content delivery networks add. */
 const proxyHeader =
   /^(?:forwarded|via|x-forwarded-.*|x-original-.*|x-envoy-.*|cdn-loop|.*(?:real|client|connecting)-ip)$/
+
+/** Whether a request claims to have passed through a proxy. */
+export const isForwarded = (headers: Headers): boolean => Object.keys(headers).some((name) => proxyHeader.test(name))
 
 /**
  * Whether a request comes from a user on this machine, rather than from another site in their browser or through a
@@ -85,7 +97,7 @@ const proxyHeader =
  */
 export const isAtThisMachine = (remote: string, headers: IncomingHttpHeaders): boolean => {
   const { host, origin } = headers
-  return isLoopback(plain(remote)) && !Object.keys(headers).some((name) => proxyHeader.test(name))
+  return isLoopback(plain(remote)) && !isForwarded(headers)
     && (origin === undefined || origin.toLowerCase() === `http://${host}`.toLowerCase())
 }
 
@@ -95,42 +107,6 @@ export const isAtThisMachine = (remote: string, headers: IncomingHttpHeaders): b
  */
 export const isRemoteOrigin = (origin: string): boolean =>
   !/^https?:\/\/(?:(?:[^/:]+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1\])(?::\d+)?$/.test(origin)
-
-/** Strips the port and brackets from an address in a proxy header, such as `10.0.0.1:4711` or `[fd00::1]:4711`. */
-const bare = (written: string): string =>
-  /^(?:\[([^\]]*)\]|(\d+\.\d+\.\d+\.\d+))(?::\d+)?$/.exec(written)?.slice(1).join("") ?? written
-
-/** The `for` values of a `Forwarded` header (RFC 7239), such as `for=10.0.0.1;proto=https, for="[fd00::1]:4711"`. */
-const forwardedFor = (header: string): ReadonlyArray<string> =>
-  Array.from(
-    header.matchAll(/(?:^|[;,\s])for=(?:"([^"]*)"|([^",;\s]*))/gi),
-    ([, quoted, plain]) => quoted ?? plain ?? ""
-  )
-
-/**
- * Identifies the client for rate limits and quotas, trusting proxies on this machine and those in `proxies`.
- *
- * Each proxy appends its own client's address to `X-Forwarded-For` or `Forwarded`. The last address that is not a proxy
- * is therefore the client's, and earlier ones may be forged. A client can also forge whichever header the proxy does
- * not set, so if the two disagree, the request counts against the proxy.
- */
-export const visitorBehind =
-  (proxies: ReadonlySet<string>) => (remote: string, headers: IncomingHttpHeaders): Source => {
-    const proxy = plain(remote)
-    if (!isLoopback(proxy) && !proxies.has(proxy)) return strangerOf(proxy)
-    const { forwarded, "x-forwarded-for": list } = headers
-    const clients = [
-      ...(list === undefined ? [] : [String(list).split(",")]),
-      ...(forwarded === undefined ? [] : [forwardedFor(forwarded)])
-    ].map((told) =>
-      told.map((one) => plain(bare(one.trim()))).findLast((address) => address !== proxy && !proxies.has(address)) ?? ""
-    )
-    const [client = ""] = clients
-    return strangerOf(isIP(client) === 0 || clients.some((other) => other !== client) ? proxy : client)
-  }
-
-/** Identifies the client when no proxy is trusted. Forwarding headers are ignored. */
-export const visitor = (remote: string): Source => sourceOf(remote)
 
 /** Parses a request's path and query. A target such as `//:80` is treated as a path, never as a host. */
 export const urlOf = ({ url = "/" }: { readonly url?: string | undefined }): URL =>

@@ -5,13 +5,13 @@ import { join } from "node:path"
 import { decodeText } from "../../core/text/Typed.ts"
 
 /** Replaces the file atomically and durably. If it throws, no temporary file is left behind. */
-export const replace = async (directory: string, name: string, text: string): Promise<void> => {
+export const replace = async (directory: string, name: string, contents: string | Uint8Array): Promise<void> => {
   const path = join(directory, name)
   const temporary = `${path}.${randomBytes(4).toString("hex")}.tmp`
   try {
     const file = await Fs.open(temporary, "wx", 0o600)
     try {
-      await file.writeFile(text)
+      await file.writeFile(contents)
       await file.sync()
     } finally {
       await file.close()

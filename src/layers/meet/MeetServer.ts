@@ -59,8 +59,10 @@ export interface Options extends MeetFiles.Options {
    * @default 16384
    */
   readonly signalMegabytes?: number | undefined
-  /** The addresses of trusted proxies. If it is given, proxies on this machine are trusted too. */
+  /** The addresses or CIDR ranges of trusted proxies. If it is given, proxies on this machine are trusted too. */
   readonly proxies?: ReadonlyArray<string> | undefined
+  /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
+  readonly proxyHops?: number | undefined
 }
 
 /** Connections and requests per second. A class of thirty loads about a thousand files at once. */
@@ -70,7 +72,7 @@ const idlePerClient = 3
 
 /** Serves until the scope closes, and returns the port. */
 export const serve = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<number, LinkError, Scope.Scope> {
-  const { address, perAddressMax = defaults.perAddressMax, port = defaults.port, proxies } = options
+  const { address, perAddressMax = defaults.perAddressMax, port = defaults.port, proxies, proxyHops } = options
   const bytes = (name: "roomMegabytes" | "totalMegabytes" | "signalMegabytes"): number =>
     Math.round((options[name] ?? defaults[name]) * 1e6)
   const warn = yield* Warnings.make
@@ -80,9 +82,10 @@ export const serve = Effect.fnUntraced(function*(options: Options): Effect.fn.Re
       name: "the meeting server",
       idle: idlePerClient * Math.max(perAddressMax, defaults.perAddressMax),
       // All visitors' connections come from the proxy's address.
-      arrivals: proxies === undefined ? rates : { ...rates, each: rates.all },
+      arrivals: (proxies ?? proxyHops) === undefined ? rates : { ...rates, each: rates.all },
       requests: rates,
       proxies,
+      proxyHops,
       widen: siteOf,
       warn
     }

@@ -103,7 +103,8 @@ export interface RaftOptions {
 export interface GatewayOptions
   extends
     Options,
-    Pick<LanNode.Options, "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "allowEmbed" | "screensMax">
+    Pick<LanNode.Options, "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "allowEmbed" | "screensMax">,
+    Pick<LanNode.Options, "originAliases" | "proxyHops" | "stopDelayMs">
 {
   /** The link addresses of runners, each as `HOST:PORT` or `HOST`. One live runner is enough to discover the others. */
   readonly peers: ReadonlyArray<string>

@@ -70,12 +70,21 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
   readonly share?: boolean | undefined
   /** The page's public URL behind a reverse proxy, such as `https://game.example/pong/`. */
   readonly origin?: string | undefined
+  /** Further public URLs of the same page. Links use `origin`. */
+  readonly originAliases?: ReadonlyArray<string> | undefined
   /**
-   * The addresses of trusted proxies. If set, client addresses are read from the forwarding headers of requests from
+   * The addresses or CIDR ranges of trusted proxies. If set, client addresses are read from the forwarding headers of requests from
    * these addresses or from this machine, and no request gets a local user's privileges. By default those headers are
    * ignored.
    */
   readonly proxies?: ReadonlyArray<string> | undefined
+  /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
+  readonly proxyHops?: number | undefined
+  /**
+   * How long a stopping node keeps serving while `/serving` fails, so that a load balancer can notice.
+   * @default 2000 if `/serving` was requested in the last minute, otherwise 0
+   */
+  readonly stopDelayMs?: number | undefined
   /**
    * A secret of at least 16 characters, sent as `Authorization: Bearer …`. If set, the status, the metrics and
    * administrative actions require it or the owner's key, and the players' key only lets them play.
@@ -207,7 +216,7 @@ const rehearsalOf = ({ game, rehearse = false }: Options) =>
 /** The node's quotas and capacity. `capacity` supplies the defaults. */
 export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "screensMax">, capacity: NodeCapacity) =>
   Layer.merge(
-    Layer.succeed(AddressLimits, { ...usual, ...options.perAddress }),
+    Layer.succeed(AddressLimits, { ...usual, ...options.perAddress, explicit: options.perAddress ?? {} }),
     Layer.succeed(Capacity, {
       screens: options.screensMax ?? capacity.screens,
       rooms: options.roomsMax ?? capacity.rooms
@@ -254,24 +263,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
     )
   )
 
-const pageOf = (
-  { address, allowEmbed, allowOrigins, app, httpPort, invitation, key, operatorToken, origin, proxies, scene, share }:
-    Options
-) =>
-  PageServerHttp.layer({
-    port: httpPort,
-    address,
-    share,
-    origin,
-    proxies,
-    scene,
-    app,
-    allowOrigins,
-    allowEmbed,
-    operatorToken,
-    key,
-    invitation
-  })
+const pageOf = (options: Options) => PageServerHttp.layer({ ...options, port: options.httpPort })
 
 /**
  * Everything except the node's identity and its thin client port. `gateways` is the web gateway, plus the UDP one for a
@@ -328,7 +320,18 @@ export const headlessLayer = (options: HeadlessOptions) =>
 
 export type HeadlessOptions = Omit<
   Options,
-  "httpPort" | "share" | "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "allowEmbed" | "trace"
+  | "httpPort"
+  | "share"
+  | "origin"
+  | "originAliases"
+  | "proxies"
+  | "proxyHops"
+  | "stopDelayMs"
+  | "scene"
+  | "app"
+  | "allowOrigins"
+  | "allowEmbed"
+  | "trace"
 >
 
 export interface ServerOptions extends Options {

@@ -58,15 +58,16 @@ const wrongToken = HttpServerResponse.text(needsToken, {
   headers: { "cache-control": "no-store", "www-authenticate": "Bearer" }
 })
 
-const sceneSecret = ({ ownKey, page }: PageSocket): string =>
-  `hostless-scene-${new URL(page).port}=${createHash("sha256").update(`scene ${ownKey}`).digest("hex")}`
+/** It comes from the players' key, so all servers behind one router accept it. */
+const sceneSecret = ({ key }: PageSocket): string => createHash("sha256").update(`scene ${key}`).digest("hex")
 
 /**
  * A cookie that grants access to the scene's files and the rules, and nothing else. The browser fetches those itself,
  * without the page's key header. The cookie has no `Path`, so it applies below the URL that set it (RFC 6265, 5.1.4),
  * whatever prefix a proxy adds.
  */
-export const sceneCookie = (socket: PageSocket): string => `${sceneSecret(socket)}; HttpOnly; SameSite=Strict`
+export const sceneCookie = (socket: PageSocket): string =>
+  `hostless-scene-${new URL(socket.page).port}=${sceneSecret(socket)}; HttpOnly; SameSite=Strict`
 
 /** Route guards that answer 401 to unauthorised requests. */
 export const make = (socket: PageSocket) => {
@@ -96,7 +97,10 @@ export const make = (socket: PageSocket) => {
     toOperate: closed((request) => isOperator(socket, request), onlyOperators),
     /** Guards the scene's files and the rules. */
     toLoad: closed((request) =>
-      mayLook(socket, request) || (request.headers["cookie"] ?? "").split("; ").some((one) => isSecret(one, secret))
+      mayLook(socket, request) ||
+      (request.headers["cookie"] ?? "").split("; ").some((one) =>
+        isSecret(one.replace(/^hostless-scene-\d*=/, ""), secret)
+      )
     )
   }
 }

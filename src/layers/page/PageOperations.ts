@@ -79,15 +79,16 @@ export const decidedHere =
     })
 
 /**
- * The readiness probe for load balancers and rolling restarts. It needs no key, because it reveals only whether
- * the node is ready, and why not.
+ * The health checks: `ready` for alerts and rolling restarts, and `serving` for load balancers. They need no key, because
+ * they reveal only whether the node is healthy, and why not.
  */
-const readiness = ({ role, sharding }: Status): HttpServerResponse.HttpServerResponse => {
-  if (sharding?.isReady ?? (role === "host" || role === "peer")) {
-    return HttpServerResponse.empty({ ...fresh, status: 204 })
-  }
+const health = (check: "ready" | "serving") => ({ role, sharding }: Status): HttpServerResponse.HttpServerResponse => {
+  const isReady = sharding?.isReady ?? (role === "host" || role === "peer")
+  if (check === "ready" && isReady) return HttpServerResponse.empty({ ...fresh, status: 204 })
+  // Several platforms accept no status but 200.
+  if (check === "serving" && (sharding?.isServing ?? isReady)) return HttpServerResponse.text("Serving.\n", fresh)
   const reason = sharding?.notReady ?? (role === "stalled" ? "the host's events do not arrive" : "there is no host")
-  return HttpServerResponse.text(`Not ready: ${reason}.\n`, { ...fresh, status: 503 })
+  return HttpServerResponse.text(`Not ${check}: ${reason}.\n`, { ...fresh, status: 503 })
 }
 
 const noRoomList = HttpServerResponse.text("Only runners and gateways list rooms here.\n", { status: 404 })
@@ -206,7 +207,8 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
             HttpServerResponse.unsafeJson({ ...list, rooms: list.rooms.filter(isShown) }, fresh)))
       )
     ),
-    HttpRouter.get("/ready", shared(Effect.map(status, readiness))),
+    HttpRouter.get("/ready", shared(Effect.map(status, health("ready")))),
+    HttpRouter.get("/serving", shared(Effect.map(status, health("serving")))),
     HttpRouter.post("/api/drain", decided(Effect.flatMap(drain, ({ begin }) => begin))),
     HttpRouter.post("/api/voters/found", decided(Effect.flatMap(voters, ({ found }) => found))),
     HttpRouter.post(

@@ -9,9 +9,11 @@ import { RoomId } from "../../protocol/Ids.ts"
 import { Measure } from "../../protocol/Moderation.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Client } from "../../services/GameClient.ts"
+import type { PageArchiveService } from "../../services/PageArchive.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import type { ScreensService } from "../../services/Screens.ts"
 import * as AppFiles from "../assets/AppFiles.ts"
+import * as OtherBuilds from "../assets/OtherBuilds.ts"
 import * as PageFiles from "../assets/PageFiles.ts"
 import * as RulesFiles from "../assets/RulesFiles.ts"
 import * as Embedding from "../http/Embedding.ts"
@@ -133,12 +135,14 @@ export const make = (
   { isFull }: Pick<ScreensService, "isFull">,
   { moderate }: Pick<Client, "moderate">,
   game: AnyGame | null,
-  others: HttpRouter.HttpRouter<ParseResult.ParseError>
+  others: HttpRouter.HttpRouter<ParseResult.ParseError>,
+  archive: PageArchiveService | null
 ) => {
   const files = PageFiles.make(socket.webRoot, socket.scene)
   const app = socket.app === undefined ? null : AppFiles.make(socket.app)
   // An app bundles the rules itself.
   const rules = RulesFiles.make(socket.webRoot, app === null ? game : null)
+  const fromOtherBuilds = OtherBuilds.make(archive)
   const { arrive, move } = PageMoves.make(socket)
   const ancestors = Embedding.directiveOf(socket.allowEmbed ?? [])
   const decided = decidedHere(socket)
@@ -149,7 +153,7 @@ export const make = (
     Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => {
       const path = PageFiles.decodedPath(urlOf(request).pathname.slice(from.length))
       return path === null ? Effect.succeed(PageFiles.notFound) : file(path, request.headers)
-    })
+    }).pipe(Effect.filterOrElse(({ status }) => status !== 404, () => fromOtherBuilds))
   const index = Effect.flatMap(
     HttpServerRequest.HttpServerRequest,
     (request) => files.client("index.html", request.headers)

@@ -15,6 +15,7 @@ import {
   allowListsOf,
   closedWithScope,
   hasOperatorToken,
+  healthCheckOf,
   inside,
   isAllowedOrigin,
   isOwnHost,
@@ -33,6 +34,7 @@ import * as Networks from "../sockets/Networks.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import { keysOf } from "./PageAccess.ts"
+import * as PageShutdown from "./PageShutdown.ts"
 import * as Tickets from "./Tickets.ts"
 
 export interface PageServerOptions {
@@ -53,11 +55,20 @@ export interface PageServerOptions {
    * to peers whether or not `share` is set.
    */
   readonly origin?: string | undefined
+  /** Further public URLs of the same page. Links use `origin`. */
+  readonly originAliases?: ReadonlyArray<string> | undefined
   /**
-   * The addresses of trusted proxies. If set, client addresses are read from `X-Forwarded-For` or `Forwarded` in
+   * The addresses or CIDR ranges of trusted proxies. If set, client addresses are read from `X-Forwarded-For` or `Forwarded` in
    * requests from these addresses or from this machine. By default those headers are ignored.
    */
   readonly proxies?: ReadonlyArray<string> | undefined
+  /** How many proxies every request passes through. Unless `proxies` lists some, they may have any address. */
+  readonly proxyHops?: number | undefined
+  /**
+   * How long a stopping node keeps serving while `/serving` fails, so that a load balancer can notice.
+   * @default 2000 if `/serving` was requested in the last minute, otherwise 0
+   */
+  readonly stopDelayMs?: number | undefined
   /**
    * The path of the game's scene module, which is served at `/scene.js`. The directory of the same name next to it
    * (`coins/` for `coins.js`) holds its assets.
@@ -162,15 +173,17 @@ const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   return { bindPage, keys: { key: Invitation.clientKeysOf(playerKey).page, ownKey, playerKey } }
 })
 
-/** Parses the page's public URL and the other origins that may connect or embed it. */
+/** Parses the page's public URLs and the other origins that may connect or embed it. */
 const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
-  const outside = options.origin === undefined ? null : outsideOf(options.origin)
-  if (outside === null && options.origin !== undefined) {
+  const texts = [options.origin ?? [], options.originAliases ?? []].flat()
+  const invalid = texts.find((text) => outsideOf(text) === null)
+  if (invalid !== undefined) {
     return yield* because(
       "address",
-      `${options.origin} is not a valid page URL. Write one such as https://game.example/pong/.`
+      `${invalid} is not a valid page URL. Write one such as https://game.example/pong/.`
     )
   }
+  const outside = texts.map((text) => outsideOf(text)!)
   const listed = (options.allowOrigins ?? []).map((text) => originOf(text) ?? "")
   if (listed.includes("")) {
     const wrong = options.allowOrigins![listed.indexOf("")]
@@ -178,7 +191,7 @@ const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   }
   const embedProblem = Embedding.problemOf("allowEmbed", options.allowEmbed ?? [])
   if (embedProblem !== null) return yield* because("address", embedProblem)
-  const isPublic = outside !== null || listed.some(isRemoteOrigin)
+  const isPublic = outside.length > 0 || listed.some(isRemoteOrigin)
   return { outside, isPublic, allowsOther: otherOrigins(listed, options.app !== undefined) }
 })
 
@@ -193,64 +206,68 @@ const operatorTokenOf = (
   return problem === null ? Effect.succeed(operatorToken) : because("address", `The operator token ${problem}`)
 }
 
-interface Access extends Pick<PageServerOptions, "proxies"> {
+interface Access extends Pick<PageServerOptions, "proxies" | "proxyHops"> {
   readonly keys: Parameters<typeof keysOf>[0]
   readonly operatorToken: string | undefined
-  readonly outside: URL | null
+  readonly outside: ReadonlyArray<URL>
+  readonly shutdown: PageShutdown.PageShutdown
   readonly allowed: () => AllowLists
 }
 
 /** Checks each request and WebSocket upgrade, and passes it to the handlers once they are attached. */
-const serverOf = Effect.fnUntraced(function*({ allowed, keys, operatorToken, outside, proxies }: Access) {
-  const metrics = yield* GatewayMetrics.make
-  let handlers: PageHandlers | null = null
-  let refused = 0
+const serverOf = Effect.fnUntraced(
+  function*({ allowed, keys, operatorToken, outside, proxies, proxyHops, shutdown }: Access) {
+    const metrics = yield* GatewayMetrics.make
+    let handlers: PageHandlers | null = null
+    let refused = 0
 
-  const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
-  const { makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
-    // Monitoring may use any host name: a page that rebinds DNS does not know the token.
-    if (!isOwnHost(request, allowed()) && !hasOperatorToken(request.headers, operatorToken)) {
-      return LimitedServer.refuse(response, 403, notServed)
-    }
-    if (handlers === null) return LimitedServer.refuse(response, 503, "The node is starting.")
-    request.url = inside(request.url ?? "/", outside)
-    handlers.request(request, response)
-  }, {
-    name: "the page",
-    idle,
-    proxies,
-    admitted: Turns.keep,
-    tooMany,
-    warn
-  })
-  server.on("upgrade", (request, socket, head) => {
-    request.url = inside(request.url ?? "/", outside)
-    const refusal = refusalOf(request, allowed(), ...keysOf(keys))
-    if (refusal !== null || handlers === null) {
-      refused++
-      metrics.refused(1)
-      const [status, reason] = refusal ?? [503, "the node is starting"]
-      return refuseUpgrade(socket, `${status} Refused`, reason)
-    }
-    handlers.upgrade(request, socket, head)
-  })
-  return {
-    makeGate,
-    server,
-    visitorOf,
-    attach: (attached: PageHandlers) =>
-      Effect.acquireRelease(
-        Effect.sync(() => {
-          handlers = attached
-        }),
-        () =>
+    const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
+    const { makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
+      request.url = inside(request, outside)
+      // Monitoring may use any host name: health checks are public, and a page that rebinds DNS does not know the token.
+      const isMonitoring = healthCheckOf(request) !== null || hasOperatorToken(request.headers, operatorToken)
+      if (!isMonitoring && !isOwnHost(request, allowed())) return LimitedServer.refuse(response, 403, notServed)
+      if (shutdown.intercepts(request, response)) return
+      if (handlers === null) return LimitedServer.refuse(response, 503, "The node is starting.")
+      handlers.request(request, response)
+    }, {
+      name: "the page",
+      idle,
+      proxies,
+      proxyHops,
+      admitted: Turns.keep,
+      tooMany,
+      warn
+    })
+    server.on("upgrade", (request, socket, head) => {
+      request.url = inside(request, outside)
+      const refusal = refusalOf(request, allowed(), ...keysOf(keys))
+      if (refusal !== null || handlers === null) {
+        refused++
+        metrics.refused(1)
+        const [status, reason] = refusal ?? [503, "the node is starting"]
+        return refuseUpgrade(socket, `${status} Refused`, reason)
+      }
+      handlers.upgrade(request, socket, head)
+    })
+    return {
+      makeGate,
+      server,
+      visitorOf,
+      attach: (attached: PageHandlers) =>
+        Effect.acquireRelease(
           Effect.sync(() => {
-            handlers = null
-          })
-      ),
-    refused: Effect.sync(() => refused)
+            handlers = attached
+          }),
+          () =>
+            Effect.sync(() => {
+              handlers = null
+            })
+        ).pipe(Effect.zipRight(shutdown.onClose)),
+      refused: Effect.sync(() => refused)
+    }
   }
-})
+)
 
 const make = (options: PageServerOptions) =>
   Effect.gen(function*() {
@@ -262,12 +279,15 @@ const make = (options: PageServerOptions) =>
     const operatorToken = yield* operatorTokenOf(options, key)
     let addresses: ReadonlyArray<string> = []
     const { allowsOther, isPublic, outside } = yield* originsOf(options)
-    let allowed: AllowLists = allowListsOf([], null)
+    let allowed: AllowLists = allowListsOf([], [])
+    const isProxied = isPublic || (options.proxies ?? options.proxyHops) !== undefined
     const { attach, makeGate, refused, server, visitorOf } = yield* serverOf({
       keys,
       operatorToken,
       outside,
       proxies: options.proxies,
+      proxyHops: options.proxyHops,
+      shutdown: PageShutdown.make(isProxied, options.stopDelayMs),
       allowed: () => allowed
     })
     const gate = makeGate()
@@ -303,12 +323,12 @@ const make = (options: PageServerOptions) =>
         return this.sharedPages[0] ?? null
       },
       get sharedPages() {
-        return outside === null ? addresses.map(pageAt(portOutside, key)) : [`${outside.href}#key=${key}`]
+        return outside[0] === undefined ? addresses.map(pageAt(portOutside, key)) : [`${outside[0].href}#key=${key}`]
       },
       share,
       ...keys,
       operatorToken,
-      isProxied: isPublic || options.proxies !== undefined,
+      isProxied,
       visitor: visitorOf,
       ...Tickets.make(),
       scene: options.scene ?? null,

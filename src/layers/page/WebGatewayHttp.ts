@@ -9,10 +9,12 @@ import { strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { GameClient } from "../../services/GameClient.ts"
+import { PageArchive } from "../../services/PageArchive.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
+import * as OwnBuild from "../assets/OwnBuild.ts"
 import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import { refuseUpgrade } from "../http/RequestChecks.ts"
 import * as WebSocketWriter from "../http/WebSocketWriter.ts"
@@ -71,6 +73,9 @@ const make = Effect.gen(function*() {
     })
   }
 
+  const [archive, build] = [yield* PageArchive, socket.app ?? socket.webRoot]
+  if (archive !== null && build !== null) yield* OwnBuild.publish(archive, build)
+
   // Without these two, the page is served without moderation, replays and generated controls.
   const client = Option.getOrNull(yield* Effect.serviceOption(GameClient))
   const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
@@ -85,7 +90,8 @@ const make = Effect.gen(function*() {
       game === null ? HttpRouter.empty : yield* Effect.provideService(PageReplays.make(socket), CurrentGame, game),
       yield* PageMembers.make(socket),
       yield* PageOperations.make(socket)
-    )
+    ),
+    archive
   )
   const request = yield* NodeHttpServer.makeHandler(routes)
   yield* socket.attach({ request, upgrade })

@@ -6,6 +6,7 @@ import { parseSite } from "../../client/tab/SiteSettings.ts"
 import { decodeText } from "../../core/text/Typed.ts"
 import { problemOf } from "../../layers/webrtc/WebRtcNode.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
+import { plainText } from "../../protocol/Pasted.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
 import { jsonBytesMax } from "../../webrtc/Http.ts"
 import * as IceOptions from "../IceOptions.ts"
@@ -67,7 +68,7 @@ const fromDisk = Effect.fnUntraced(function*(path: string) {
 
 export const of = Effect.fnUntraced(function*(given: Given): Effect.fn.Return<Target, StartError> {
   const text = Option.getOrNull(given.site)
-  const hasSecret = text !== null && /#join=|^h1-/.test(text)
+  const hasSecret = text !== null && /#join=|^h1-/.test(plainText(text))
   const joining = hasSecret ? yield* Either.mapLeft(Invitations.parse(text), fail) : given.join
   const named = hasSecret || text === null ? joining?.link ?? null : text
   const link = named !== null && /^https?:\/\//i.test(named) && URL.canParse(named) ? named : null

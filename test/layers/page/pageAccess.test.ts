@@ -132,7 +132,7 @@ describe("with an operator token", () => {
       }
       assert.strictEqual((yield* get(port, "/game", { host, "hostless-key": guest })).status, 200)
       assert.strictEqual((yield* get(port, "/alive", { host })).status, 204)
-      assert.strictEqual((yield* get(port, "/alive", { host: "runner-1.internal" })).status, 403)
+      assert.strictEqual((yield* get(port, "/metrics", { host: "runner-1.internal" })).status, 403)
     }))
 
   it.scoped("a node does not start if the token is short or is the players' key", () =>

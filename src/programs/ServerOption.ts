@@ -6,6 +6,7 @@ import type { AnyGame } from "../games/Game.ts"
 import * as ServerFile from "../layers/backend/ServerFile.ts"
 import { defineServer, type ServerHooks } from "../server/ServerHooks.ts"
 import * as HookOrigins from "./HookOrigins.ts"
+import * as MisplacedHooks from "./MisplacedHooks.ts"
 import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as Uncaught from "./Uncaught.ts"
@@ -22,8 +23,17 @@ const read = async (file: string): Promise<ServerHooks> => {
   const { importOwn } = await import("./OwnGame.ts")
   return HookOrigins.track(async () => {
     const exported = await importOwn(file)
-    if (exported["default"] !== undefined) return defineServer(exported["default"] as ServerHooks)
-    throw new Error(`${file} has no default export. Add "export default defineServer({ … })" to it.`)
+    if (exported["default"] === undefined) {
+      throw new Error(`${file} has no default export. Add "export default defineServer({ … })" to it.`)
+    }
+    const hooks = defineServer(exported["default"] as ServerHooks)
+    const problem = MisplacedHooks.problemOf(exported, hooks)
+    if (problem !== null) throw new Error(`In ${file}, ${problem}`)
+    // Released files switch sign-in off in this way, so it cannot be refused.
+    if ("onAuth" in hooks && hooks.onAuth === undefined) {
+      console.error(`hostless: onAuth is undefined in ${file}, so nobody has to sign in.`)
+    }
+    return hooks
   })
 }
 
@@ -55,6 +65,8 @@ export const layerOf = Effect.fnUntraced(
       try: () => read(file.value),
       catch: (error) => new StartError({ detail: (error as Error).message })
     })
+    const misplaced = hooks?.onAuth === undefined ? MisplacedHooks.problemOfGame(game) : null
+    if (misplaced !== null) return yield* new StartError({ detail: misplaced })
     const detail = hooks === null && role === "gateway" ? null : problemOf(game, hooks ?? {})
     if (detail !== null) return yield* new StartError({ detail })
     return hooks === null ? Layer.empty : ServerFile.layer(hooks) as Layer.Layer<never>

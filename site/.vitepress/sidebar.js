@@ -45,6 +45,7 @@ const sidebars = {
       "latency",
       "internet",
       "operations",
+      "quotas",
       "servers",
       "private-clusters",
       "members",

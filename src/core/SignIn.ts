@@ -2,7 +2,7 @@
 import type { Schema } from "effect"
 import { type Account, accountIdLengthMax } from "../protocol/Account.ts"
 import { nameOf } from "../protocol/Ids.ts"
-import { check } from "./ClientValues.ts"
+import { check, type Checked } from "./ClientValues.ts"
 
 export interface Verified {
   readonly account: Account
@@ -14,13 +14,20 @@ export interface Verified {
 /** A shorter token is no secret. During development it is often just the player's name. */
 const secretLengthMin = 24
 
+export const lacksData = "The server's onAuth has returned no data, but the game's AccountData schema requires it."
+
+/** Omitted data is null, or an empty record for a schema whose fields are all optional. */
+const dataOf = (data: unknown, AccountData: Schema.Schema.AnyNoContext | undefined): Checked =>
+  data != null ? check("account's data", data, AccountData) : [null, {}]
+    .map((empty) => check("account's data", empty, AccountData)).find((one) => typeof one !== "string") ?? lacksData
+
 /** The account in normal form, or a sentence that says what is wrong with the result. */
 export const verified = (
   result: unknown,
   token: string | null,
   AccountData: Schema.Schema.AnyNoContext | undefined
 ): Verified | string => {
-  const { data = null, expiresAt, id, name, ...others }: Readonly<Record<string, unknown>> = Object(result)
+  const { data, expiresAt, id, name, ...others }: Readonly<Record<string, unknown>> = Object(result)
   if (typeof id !== "string" || id === "" || id.length > accountIdLengthMax || /^\ufeff|\p{Surrogate}/u.test(id)) {
     return `onAuth must return refuse(reason), or an object whose id is a text of 1 to ${accountIdLengthMax} characters.`
   }
@@ -34,7 +41,7 @@ export const verified = (
   if (Number.isNaN(expiresAtMs)) {
     return "The expiresAt that onAuth has returned is not a valid Date."
   }
-  const checked = check("account's data", data, AccountData)
+  const checked = dataOf(data, AccountData)
   if (typeof checked === "string") return checked
   const isSecret = token !== null && token.length >= secretLengthMin
   if (isSecret && JSON.stringify([id, name, checked.value]).includes(JSON.stringify(token).slice(1, -1))) {

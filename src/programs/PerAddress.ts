@@ -1,11 +1,13 @@
 /** `--per-address WHAT=N`: a node's quotas for each remote address. */
 import { Options } from "@effect/cli"
+import { further } from "../core/admission/Allowances.ts"
 import { plainSpelling } from "../core/text/Typed.ts"
 import { type PerAddress, usual } from "../services/AddressLimits.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
 const most = 10_000
-const names = Object.keys(usual) as ReadonlyArray<keyof PerAddress>
+const defaults = { ...usual, ...further }
+const names = Object.keys(defaults) as ReadonlyArray<keyof PerAddress>
 
 const limit = (text: string): readonly [keyof PerAddress, number] | null => {
   const [, name, digits] = /^([a-z]+)=(\d{1,5})$/.exec(plainSpelling(text)) ?? []
@@ -18,8 +20,8 @@ export const option: Options.Options<Partial<PerAddress>> = OptionChecks.parsedO
   Options.repeated(Options.text("per-address")).pipe(
     Options.withPseudoName("WHAT=N"),
     Options.withDescription(
-      `a quota for each remote address; repeatable (default: ${
-        names.map((name) => `${name}=${usual[name]}`).join(", ")
+      `a quota for each remote address and account; repeatable (default: ${
+        names.map((name) => `${name}=${defaults[name]}`).join(", ")
       })`
     )
   ),

@@ -1,7 +1,10 @@
 /** A player whom the developer's `onAuth` has admitted. The token that proved it stays on the node that checked it. */
 import { Schema } from "effect"
 
-export const accountIdLengthMax = 128
+/** The limit of OpenID Connect's `sub`. */
+export const accountIdLengthMax = 255
+/** A node of 0.4.0 rejects every message with a longer id. */
+export const olderIdLengthMax = 128
 
 export const Account = Schema.Struct({
   id: Schema.String.pipe(Schema.minLength(1), Schema.maxLength(accountIdLengthMax)),

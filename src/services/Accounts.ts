@@ -24,11 +24,11 @@ export interface AuthRequest {
 
 /** A player who has been admitted. */
 export interface SignedIn<Data = unknown> {
-  /** Up to 128 characters that never change. The player's seats belong to it. */
+  /** Up to 255 characters that never change. The player's seats belong to it. */
   readonly id: string
   /** Up to 24 characters. @default the name that the client has chosen */
   readonly name?: string | undefined
-  /** Up to 1,024 bytes of plain data for the rules' `join`. It becomes part of the room's log. */
+  /** Up to 1,024 bytes of plain data for the rules' `join`. It becomes part of the room's log. @default null, or `{}` */
   readonly data?: Data | undefined
   /** When the token expires. The client is asked for a new one before then. @default never */
   readonly expiresAt?: Date | undefined

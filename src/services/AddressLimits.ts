@@ -1,6 +1,7 @@
 /**
  * Per-address quotas at a node, so that one address cannot use up its capacity. An IPv6 /64 counts as one address, and
- * the node's own machine is exempt. Raise the quotas if several players share an address behind a router.
+ * the node's own machine is exempt. With `Accounts`, the defaults hold for each account, and an address has a higher
+ * ceiling. A value that you set holds for both.
  */
 import { Context } from "effect"
 
@@ -16,10 +17,25 @@ export interface PerAddress {
    */
   readonly seats: number
   /**
-   * Open rooms that the address created.
+   * Open, listed rooms that the address has created or taken over.
    * @default 4
    */
   readonly rooms: number
+  /**
+   * Open rooms with a code, and those of quick match.
+   * @default 16, or `rooms` if that is set
+   */
+  readonly unlisted?: number
+  /**
+   * Unfinished matches that first fell asleep within the last day.
+   * @default 64
+   */
+  readonly sleeping?: number
+  /**
+   * Bots that players have added.
+   * @default 8
+   */
+  readonly bots?: number
   /**
    * Idle connections, which are only waiting for the address's next message. A new one evicts the oldest.
    * @default 16

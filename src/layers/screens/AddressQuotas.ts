@@ -1,100 +1,122 @@
-/**
- * Per-address quotas on the seats taken and the rooms opened through this node. A seat counts for as long as the host
- * reserves it, even after its player disconnects, and a room for as long as it exists. Reconnecting therefore does not
- * reset a quota.
- */
-import { Effect } from "effect"
-import { Quota } from "../../core/admission/Quota.ts"
-import type { Source } from "../../core/admission/Source.ts"
+/** Quotas on the seats taken and the rooms opened through this node. Returning to one's own seat is never refused. */
+import { Deferred, Effect, Exit, type Scope } from "effect"
+import type { Holder } from "../../core/admission/Allowances.ts"
+import { kindOf, RoomCharges } from "../../core/admission/RoomCharges.ts"
+import { SeatCharges } from "../../core/admission/SeatCharges.ts"
 import { suspendedMax } from "../../core/sequencer/Lifecycle.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
+import type { RoomSummary } from "../../protocol/Session.ts"
 import { paced } from "../../services/Activity.ts"
-import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
-import { organ } from "../../services/Organs.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { GameClient } from "../../services/GameClient.ts"
+import { organ, runner } from "../../services/Organs.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
+import * as ClientAllowances from "./ClientAllowances.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
 const seatsPerScreen = 16
 /** The fraction of rooms reserved for users on this machine. */
 const roomsKept = 1 / 16
-/** A room that has not appeared within this time is assumed to have failed to open. */
-const openedWithinMs = 10_000
+const loadsWithinMs = 3_000
 const lookEveryMs = 1_000
-
-interface Seat {
-  readonly source: Source
-  /** When the seat stops counting; null while its player is connected. */
-  freeAtMs: number | null
-}
-
-interface Opened {
-  readonly source: Source
-  readonly atMs: number
-  wasThere: boolean
-}
-
-const nameOf = (room: RoomId, token: SeatToken): string => `${token} ${room}`
 
 /** `keptMs` is how long the host reserves the seat of a disconnected player. */
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
-  const limits = yield* AddressLimits
-  const capacity = yield* Capacity
-  const sleeping = yield* Sleeping
-  const seatQuota = new Quota({ each: limits.seats, strangers: capacity.screens * seatsPerScreen, here: Infinity })
-  const roomQuota = new Quota({
-    each: limits.rooms,
-    strangers: Math.ceil(capacity.rooms * (1 - roomsKept)),
-    here: Infinity
+  const [capacity, sleeping, client, { lifetime }] = yield* Effect.all([Capacity, Sleeping, GameClient, CurrentGame])
+  const run = yield* runner("seat lookups")
+  const clients = yield* ClientAllowances.make(now)
+  const { allowances, allows } = clients
+  const isGateway = client.runners !== undefined
+  const seats = new SeatCharges(allowances.seats)
+  const rooms = new RoomCharges({
+    allowances,
+    nowMs: now,
+    seatedIn: (room) => seats.holdersIn(room),
+    isStored: (room, awayMs) => isGateway ? awayMs < (lifetime?.roomMs ?? 0) : sleeping?.has(room) === true
   })
-  const seats = new Map<string, Seat>()
-  const opened = new Map<RoomId, Opened>()
-  let there: ReadonlySet<RoomId> = new Set([mainRoom])
+  /** The rooms that count towards this node's capacity. A gateway's runners have more. */
+  let counted: ReadonlySet<RoomId> = new Set([mainRoom])
+  let awake = new Map<RoomId, RoomSummary | null>()
+  yield* organ("seat quota cleanup", paced(lookEveryMs, lookEveryMs, Effect.sync(() => seats.expire(now()))))
 
-  let exempt: ReadonlySet<RoomId> = new Set()
+  const exists = (room: RoomId): boolean =>
+    room === mainRoom || awake.has(room) || rooms.has(room) || sleeping?.has(room) === true
+  const hasSeat = (room: RoomId, token: SeatToken): boolean => client.hasSeat?.(room, token) === true
+  const mayBeElsewhere = (room: RoomId): boolean =>
+    isGateway ? lifetime !== undefined || exists(room) : sleeping?.has(room) === true
 
-  const free = (name: string, { source }: Seat): void => {
-    if (seats.delete(name)) seatQuota.giveBack(source)
+  /** Keeps a room loaded until the scope closes, if it exists. Returns whether the token has a seat in its first view. */
+  const load = Effect.fnUntraced(function*(room: RoomId, token: SeatToken) {
+    const found = yield* Deferred.make<boolean>()
+    yield* client.follow(room, () => {
+      if (!awake.has(room)) awake.set(room, null)
+      Deferred.unsafeDone(found, Exit.succeed(hasSeat(room, token)))
+    })
+    return yield* Effect.orElseSucceed(Effect.timeout(found, loadsWithinMs), () => false)
+  })
+
+  const take = (room: RoomId, token: SeatToken, holder: Holder): boolean => {
+    const isOwn = hasSeat(room, token)
+    const isNodeFull = !holder.isHere && seats.remote >= capacity.screens * seatsPerScreen
+    if (!isOwn && !allows("seats", holder, isNodeFull)) {
+      if (rooms.isOpening(room)) rooms.left(room, holder)
+      return false
+    }
+    const [charge, seemsNew] = [seats.add(room, token, holder), rooms.isOpening(room)]
+    const refund = (wasOwn: boolean): void => {
+      charge.isVisit = wasOwn
+      if (wasOwn && seemsNew) rooms.release(room)
+    }
+    rooms.seated(room, holder)
+    if (lifetime === undefined || holder.isHere) return true
+    if (isOwn) charge.isVisit = true
+    else if (mayBeElsewhere(room)) run(Effect.map(Effect.scoped(load(room, token)), refund))
+    return true
   }
-  const tidy = Effect.sync(() => {
-    for (const [name, seat] of seats) if (seat.freeAtMs !== null && seat.freeAtMs <= now()) free(name, seat)
-  })
-  yield* organ("seat quota cleanup", paced(lookEveryMs, lookEveryMs, tidy))
 
   return {
-    /** Charges a seat to an address. Returns false if its quota is used up. */
-    sit: (room: RoomId, token: SeatToken, source: Source): boolean => {
-      const before = seats.get(nameOf(room, token))
-      if (before !== undefined) before.freeAtMs = null
-      else if (!seatQuota.take(source)) return false
-      else seats.set(nameOf(room, token), { source, freeAtMs: null })
-      return true
+    ...clients,
+    holdersIn: (room: RoomId): ReadonlyArray<Holder> => seats.holdersIn(room),
+    /** If a quota would refuse a seat that may be the player's own, the step that loads its room first. */
+    lookUp: (room: RoomId, token: SeatToken, holder: Holder): Effect.Effect<unknown, never, Scope.Scope> | null => {
+      const needed = exists(room) ? ["seats"] as const : ["seats", kindOf(room), "sleeping"] as const
+      const isAtLimit = needed.some((resource) => allowances[resource].refusal(holder) !== null)
+      return isAtLimit && mayBeElsewhere(room) && !hasSeat(room, token) ? load(room, token) : null
+    },
+    /** Charges a seat. Returns false if the holder's quota is used up. */
+    sit: (room: RoomId, token: SeatToken, holder: Holder): boolean => {
+      const charge = seats.get(room, token)
+      if (charge !== undefined) charge.freeAtMs = null
+      return charge !== undefined || take(room, token, holder)
     },
     /** Records that a seat's player has left. `isKept` means that the host still reserves the seat. */
     rise: (room: RoomId, token: SeatToken, isKept: boolean): void => {
-      const seat = seats.get(nameOf(room, token))
-      if (seat === undefined) return
-      if (isKept) seat.freeAtMs = now() + keptMs
-      else free(nameOf(room, token), seat)
+      const charge = seats.get(room, token)
+      if (charge === undefined) return
+      if (isKept && !charge.isVisit) charge.freeAtMs = now() + keptMs
+      else seats.release(room, token)
+      if (!isKept) rooms.left(room, charge.holder)
     },
-    /** Returns null if the room exists or the address may open it, and otherwise the reason for refusing. */
-    enter: (room: RoomId, source: Source): "address" | "too-many-rooms" | null => {
-      if (there.has(room) || opened.has(room) || sleeping?.has(room)) return null
-      if (there.size - exempt.size >= capacity.rooms || roomQuota.refusal(source) === "all") return "too-many-rooms"
-      if (!roomQuota.take(source)) return "address"
-      opened.set(room, { source, atMs: now(), wasThere: false })
+    /** Returns null if the room exists or the holder may open it, and otherwise the reason for refusing. */
+    enter: (room: RoomId, holder: Holder): "address" | "too-many-rooms" | null => {
+      if (exists(room)) return null
+      const isNodeFull = counted.size >= capacity.rooms ||
+        (!holder.isHere && rooms.countIn(counted) >= Math.ceil(capacity.rooms * (1 - roomsKept)))
+      if (!allows(kindOf(room), holder, isNodeFull)) return isNodeFull ? "too-many-rooms" : "address"
+      if (!allows("sleeping", holder)) return "address"
+      rooms.open(room, holder)
       return null
     },
-    /** Updates the set of existing rooms, and releases the quota of those that have closed or are suspended. */
-    look: (rooms: ReadonlyArray<RoomId>, suspended: ReadonlyArray<RoomId> = []): void => {
-      exempt = new Set(suspended.slice(0, suspendedMax))
-      there = new Set([mainRoom, ...rooms])
-      for (const [room, one] of opened) {
-        one.wasThere ||= there.has(room)
-        if ((there.has(room) && !exempt.has(room)) || (!one.wasThere && now() - one.atMs < openedWithinMs)) continue
-        opened.delete(room)
-        roomQuota.giveBack(one.source)
-      }
+    /** Updates the charges from the node's list of rooms. Suspended rooms are free. */
+    look: (listed: ReadonlyArray<RoomSummary>): void => {
+      const all = new Map([...client.runners?.rooms() ?? [], ...listed].map((one) => [one.room, one]))
+      const suspended = [...all.values()].flatMap(({ isSuspended, room }) => isSuspended ? room : [])
+      const exempt = new Set(suspended.slice(0, suspendedMax))
+      counted = new Set([mainRoom, ...listed.map(({ room }) => room)].filter((room) => !exempt.has(room)))
+      for (const room of exempt) rooms.release(room)
+      rooms.look(all)
+      awake = all
     }
   }
 })

@@ -8,9 +8,9 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
-import { type BotLevel, type Ping, ScreenMessage } from "../../protocol/Session.ts"
+import { type Ping, ScreenMessage } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient } from "../../services/GameClient.ts"
+import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { queued } from "../queues/HandleEach.ts"
@@ -18,6 +18,7 @@ import type { AddressQuotas } from "./AddressQuotas.ts"
 import type { Gate } from "./Gate.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import * as PageBots from "./PageBots.ts"
+import { refuse } from "./Refusals.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
 import { ScreenActions } from "./ScreenActions.ts"
@@ -73,7 +74,7 @@ export const make = Effect.fnUntraced(function*(
   const game = yield* CurrentGame
   const rejections = yield* Rejections
   const run = yield* runner("client messages")
-  const pageBots = yield* PageBots.make
+  const pageBots = yield* PageBots.make(quotas)
   const submit = yield* queued("client inputs", inputsWaitingMax)
 
   const countRejection = (): void => {
@@ -114,6 +115,8 @@ export const make = Effect.fnUntraced(function*(
     screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token, seat.renewal) ?? null
     if (!feeds.watch(screen, room)) return
     gate.entered(screen)
+    const reason = seat === null && chosen ? quotas.enter(room, screen.source) : null
+    if (reason !== null) refuse(screen, subscription, new SeatError({ reason }))
     if (seat === null) seats.release(screen)
     else seats.take(screen, { ...join, seat: { ...seat, ...chosen } })
   }
@@ -141,7 +144,7 @@ export const make = Effect.fnUntraced(function*(
       case "open":
         return open(screen, message.room, message.options)
       case "add-bot":
-        return addBot(screen, message.level)
+        return void run(pageBots.add(screen, message.level))
       case "restart":
         return feeds.restart(screen)
       case "sign-in":
@@ -160,11 +163,6 @@ export const make = Effect.fnUntraced(function*(
     run(Effect.timeoutOption(client.open(room, options), openWithinMs))
   }
 
-  /** Only a seated player may add a bot. */
-  const addBot = ({ feed, seating }: Screen, level: BotLevel): void => {
-    if (seating !== null && feed?.newest != null) run(pageBots.add(feed.newest.view, level))
-  }
-
   /** Handles one message. `body` is null for a frame that cannot hold one, such as a WebSocket text frame. */
   return (screen: Screen, body: Uint8Array | null): void => {
     if (!screen.allowance.take(1, now())) {
@@ -175,7 +173,10 @@ export const make = Effect.fnUntraced(function*(
     if (message === null) return reject(screen)
     screen.hasSpoken = true
     const cost = (costs[message._tag] ?? 1) - 1
-    if (cost > 0 && !screen.allowance.take(cost, now())) return metrics.limited(1)
+    if (cost > 0 && !screen.allowance.take(cost, now())) {
+      if (message._tag === "add-bot") PageBots.refuse(screen, "You are adding bots too quickly.")
+      return metrics.limited(1)
+    }
     gate.pass(screen, message, handle)
   }
 })

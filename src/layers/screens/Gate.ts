@@ -14,6 +14,9 @@ export interface Gate {
     message: ScreenMessage,
     handle: (screen: Screen, message: ScreenMessage) => void
   ) => void
+  readonly arrived?: (screen: Screen) => void
+  /** The cluster has changed, which may take these clients' access away. */
+  readonly review?: (screens: Iterable<Screen>) => void
   /** The client has begun to watch a room. */
   readonly entered: (screen: Screen) => void
   readonly gone: (screen: Screen) => void

@@ -3,20 +3,31 @@
  * With a data directory they return after a restart.
  */
 import { Effect, Fiber, Option, Stream } from "effect"
+import type { Holder } from "../../core/admission/Allowances.ts"
 import * as BotProfiles from "../../core/BotProfiles.ts"
-import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import { mainRoom, type PeerId, type RoomId, type SeatId, type SeatToken } from "../../protocol/Ids.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
 import type { RoomView } from "../../protocol/View.ts"
+import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import * as BotsPlaying from "../clients/BotsPlaying.ts"
+import type { AddressQuotas } from "./AddressQuotas.ts"
 import { PageStore, type SavedBot } from "./PageStore.ts"
+import { encode, type Screen } from "./Screen.ts"
 
-/** The maximum number of such bots on one node. */
-const botsMax = 8
+/** A node runs one such bot for this many clients of its capacity, and at least `botsLeast`. */
+const screensPerBot = 32
+const botsLeast = 8
+
+/** The player who is charged for a bot. Once that seat is gone, another player of the room is. */
+interface Sponsor {
+  holder: Holder
+  readonly seat: SeatId
+}
 
 interface RoomBots {
   /** Oldest first. */
@@ -38,7 +49,19 @@ const isExpected = (bot: SavedBot, view: RoomView, self: PeerId): boolean =>
     node === self && (profile.bot !== true || profile.name === bot.profile.name)
   )
 
-export const make = Effect.gen(function*() {
+export const refuse = (screen: Screen, reason: string): void =>
+  screen.send(encode({ _tag: "bot-refused", detail: `Cannot add a bot. ${reason}` }))
+
+/** Calls `refused` if the bot never gets a seat. */
+const play = (bot: SavedBot, refused?: (detail: string) => void) => {
+  let wasSeated = false
+  return Effect.catchAll(
+    BotsPlaying.play({ ...bot, record: () => void (wasSeated = true) }),
+    (error) => Effect.sync(() => wasSeated || error._tag === "BotFailedError" || refused?.(error.message))
+  )
+}
+
+export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const client = yield* GameClient
   const { name: game } = yield* CurrentGame
   const { peerId } = yield* NodeIdentity
@@ -46,6 +69,8 @@ export const make = Effect.gen(function*() {
   const store = yield* PageStore
   const run = yield* runner<GameClient | CurrentGame>("added bots")
   const byRoom = new Map<RoomId, RoomBots>()
+  const botsMax = Math.max(botsLeast, Math.floor((yield* Capacity).screens / screensPerBot))
+  const [allowance, sponsors] = [quotas.allowances.bots, new WeakMap<object, Sponsor>()]
 
   const saved = new Set(store?.found.bots)
   // Bots that stop because the node does must stay in the file.
@@ -59,11 +84,21 @@ export const make = Effect.gen(function*() {
     save()
   }
 
+  const passOn = (sponsor: Sponsor | undefined, { room, seats }: RoomView): void => {
+    if (sponsor === undefined || sponsor.seat in seats) return
+    const seated = quotas.holdersIn(room)
+    const next = seated.includes(sponsor.holder) ? undefined : seated.find((one) => allowance.refusal(one) === null)
+    if (next === undefined) return
+    allowance.add(sponsor.holder, -1)
+    allowance.add(sponsor.holder = next, 1)
+  }
+
   /** Removes one bot for each person who joins, and all bots when the last person leaves. */
   const makeRoom = (inRoom: RoomBots, view: RoomView): Effect.Effect<unknown> => {
     const people = peopleIn(view)
     const gone = people === 0 ? inRoom.bots.length : Math.max(0, people - inRoom.people)
     inRoom.people = people
+    for (const bot of inRoom.bots) passOn(sponsors.get(bot), view)
     return Fiber.interruptAll(inRoom.bots.splice(Math.max(0, inRoom.bots.length - gone)))
   }
 
@@ -79,9 +114,13 @@ export const make = Effect.gen(function*() {
 
   const isFull = (): boolean => [...byRoom.values()].reduce((sum, { bots }) => sum + bots.length, 0) >= botsMax
 
-  const start = (bot: SavedBot, view: RoomView): void => {
+  const start = (
+    bot: SavedBot,
+    view: RoomView,
+    refused?: (detail: string) => void
+  ): Fiber.RuntimeFiber<unknown, unknown> => {
     const { room } = bot
-    const fiber = run(Effect.ignore(BotsPlaying.play(bot)))
+    const fiber = run(play(bot, refused))
     const before = byRoom.get(room)
     const inRoom = before ?? { bots: [], people: peopleIn(view) }
     inRoom.bots.push(fiber)
@@ -90,9 +129,10 @@ export const make = Effect.gen(function*() {
       if (at !== -1) inRoom.bots.splice(at, 1)
       forget(bot)
     })
-    if (before !== undefined) return
+    if (before !== undefined) return fiber
     byRoom.set(room, inRoom)
     run(followRoom(room, inRoom))
+    return fiber
   }
 
   const resume = Effect.fnUntraced(function*(bot: SavedBot) {
@@ -109,15 +149,26 @@ export const make = Effect.gen(function*() {
   })
   for (const bot of saved) if (bot.game === game) run(resume(bot))
 
-  /** Adds a bot to the view's room, unless the limit has been reached. */
-  const add = Effect.fnUntraced(function*(view: RoomView, level: BotLevel) {
-    if (isFull()) return
+  /** Adds a bot to a player's room, or reports why not. */
+  const add = Effect.fnUntraced(function*(screen: Screen, level: BotLevel) {
     const token = yield* BotsPlaying.freshToken
+    const { feed, seating, source: holder } = screen
+    const view = feed?.newest?.view
+    if (seating === null || view === undefined || client.isRemoved?.(view.room, seating.token as SeatToken)) {
+      return refuse(screen, "Only a player with a seat can add a bot.")
+    }
+    if (!quotas.allows("bots", holder, isFull())) {
+      return refuse(screen, `${isFull() ? "This server" : "Your account or address"} has reached its limit of bots.`)
+    }
     const profile = BotProfiles.choose(token, Object.values(view.seats).map((seat) => seat.profile))
     const bot: SavedBot = { game, room: view.room, token, profile, level }
     saved.add(bot)
     save()
-    start(bot, view)
+    const sponsor: Sponsor = { holder, seat: seating.seat }
+    const fiber = start(bot, view, (detail) => refuse(screen, detail))
+    sponsors.set(fiber, sponsor)
+    allowance.add(holder, 1)
+    fiber.addObserver(() => allowance.add(sponsor.holder, -1))
   })
   return { add }
 })

@@ -7,13 +7,14 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
 import { Accounts } from "../../services/Accounts.ts"
-import { SeatError } from "../../services/GameClient.ts"
+import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import { refuse } from "./Refusals.ts"
 import * as RoomSearch from "./RoomSearch.ts"
 import { encode, type Screen } from "./Screen.ts"
+import { type Join, playerOf } from "./ScreenSeats.ts"
 import * as SignIns from "./SignIns.ts"
 
 type Handle = Parameters<Gate["pass"]>[2]
@@ -25,6 +26,11 @@ const waitingMax = 32
 /** Other messages have no effect without a room or a seat. */
 const requests: ReadonlySet<ScreenMessage["_tag"]> = new Set(["sign-in", "find", "open", "join", "leave"])
 
+const lacksOnAuth = new SeatError({
+  reason: "auth",
+  explanation: "This game needs you to sign in, but this server was started without onAuth."
+})
+
 interface Visitor {
   readonly waiting: Array<ScreenMessage>
   /** `step` holds up the waiting requests. `find` and `keep` run beside them. */
@@ -34,6 +40,7 @@ interface Visitor {
 
 export const make: GateMaker = Effect.fnUntraced(function*(desk) {
   const accounts = yield* Accounts
+  const { runners } = yield* GameClient
   const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
   const signIns = accounts && (yield* SignIns.make(accounts, desk))
   const finding = finder && (yield* RoomSearch.make(finder, desk.quotas))
@@ -51,16 +58,27 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
     else tasks.set(task, run(effect, { immediate: false }))
   }
 
+  const isShut = (): boolean => runners?.needAccounts() === true
+
   /** A client that was refused has been told so already. */
   const isAdmitted = (screen: Screen, message: ScreenMessage): boolean => {
     const { access } = screen
-    if (signIns === null || (access !== null && (!("room" in message) || message.room === access.room))) return true
+    const hasAccess = access !== null && (!("room" in message) || message.room === access.room)
+    if (signIns === null ? !isShut() : hasAccess) return true
     if (access === null && visitorOf(screen).hasSignedIn) return false
-    if (message._tag === "join") refuse(screen, message.subscription, new SeatError({ reason: "auth" }))
+    const error = signIns === null ? lacksOnAuth : new SeatError({ reason: "auth" })
+    if (message._tag === "join") refuse(screen, message.subscription, error)
     if (message._tag === "find") {
-      screen.send(encode({ _tag: "found", id: message.id, result: { reason: "auth", detail: "Sign in first." } }))
+      const detail = error.explanation ?? "Sign in first."
+      screen.send(encode({ _tag: "found", id: message.id, result: { reason: "auth", detail } }))
     }
     return false
+  }
+
+  const join = (screen: Screen, message: Join, handle: Handle): Effect.Effect<void> | void => {
+    const enter = (): void => isAdmitted(screen, message) ? handle(screen, message) : undefined
+    const lookUp = message.seat && desk.quotas.lookUp(message.room, playerOf(screen, message.seat).token, screen.source)
+    return lookUp === null ? enter() : Effect.scoped(Effect.map(lookUp, enter))
   }
 
   /** Handles a request, or returns the step that does. */
@@ -71,14 +89,15 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
     }
     if (!isAdmitted(screen, message)) return
     if (message._tag === "find") return begin(screen, "find", finding?.find(screen, message) ?? null)
-    if (!("room" in message) || !isUnlisted(message.room) || finding === null) return handle(screen, message)
+    const isHidden = "room" in message && isUnlisted(message.room) && finding !== null
     // Only `find` opens an unlisted room.
-    if (message._tag !== "join") return
-    if (message.room === screen.room) return handle(screen, message)
-    return Effect.map(finding.refusalOf(screen, message.room), (error) => {
-      if (error !== null) refuse(screen, message.subscription, error)
-      else if (isAdmitted(screen, message)) handle(screen, message)
-    })
+    if (message._tag !== "join") return isHidden ? undefined : handle(screen, message)
+    if (!isHidden || message.room === screen.room) return join(screen, message, handle)
+    return Effect.flatMap(
+      finding.refusalOf(screen, message.room),
+      (error) =>
+        (error === null ? join(screen, message, handle) : refuse(screen, message.subscription, error)) ?? Effect.void
+    )
   }
 
   const advance = (screen: Screen, handle: Handle): void => {
@@ -102,6 +121,14 @@ export const make: GateMaker = Effect.fnUntraced(function*(desk) {
       if (message._tag === "leave" && visitorOf(screen).tasks.has("step")) handle(screen, message)
       if (visitorOf(screen).waiting.push(message) > waitingMax) screen.end("invalid")
       else advance(screen, handle)
+    },
+    arrived: (screen) => signIns?.arrived(screen),
+    review: (screens) => {
+      if (!isShut()) return
+      for (const screen of screens) {
+        if (screen.room !== null) refuse(screen, screen.subscription, lacksOnAuth)
+        desk.expel(screen)
+      }
     },
     entered: (screen) => {
       const room = screen.room as RoomId

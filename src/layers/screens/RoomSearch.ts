@@ -1,6 +1,5 @@
-/** Answers clients that look for a room, and limits how fast an address can guess the codes of unlisted ones. */
-import { Clock, Duration, Effect, Option } from "effect"
-import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
+/** Answers clients that look for a room, and limits how fast a player can guess the codes of unlisted ones. */
+import { Duration, Effect, Option } from "effect"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { withoutCause } from "../../core/text/Disclosure.ts"
@@ -21,8 +20,6 @@ type Find = Extract<ScreenMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]
 type Problem = Extract<Result, { readonly reason: string }>
 
-/** Wrong codes per address. The burst lets all of its clients reconnect at once, since a right code is refunded. */
-const guesses = { perSecond: 0.2, atOnce: 20 }
 const waitForGuessMs = 1_000
 
 const tooMany: Problem = {
@@ -56,14 +53,13 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   const game = yield* CurrentGame
   const client = yield* GameClient
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
-  const buckets = new SourceBuckets(guesses.perSecond, guesses.atOnce)
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */
   const existing = Effect.fnUntraced(function*({ source }: Screen, room: RoomId) {
     const cost = codeOfRoom(room) === null ? 0 : 1
-    if (!buckets.take(source.name, cost, yield* Clock.currentTimeMillis)) return yield* Effect.fail(tooMany)
+    if (!quotas.guess(source, cost)) return yield* Effect.fail(tooMany)
     if (!(yield* Effect.mapError(finder.exists(room), problemOf))) return yield* Effect.fail(missing(room))
-    buckets.take(source.name, -cost, yield* Clock.currentTimeMillis)
+    quotas.guess(source, -cost)
     return room
   })
 

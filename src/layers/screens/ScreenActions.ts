@@ -2,12 +2,14 @@
 import type { Effect } from "effect"
 import * as Actions from "../../core/Actions.ts"
 import type { Watcher } from "../../core/screen/RoomFeed.ts"
+import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Result } from "../../protocol/Action.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { SendActions } from "../../protocol/Session.ts"
-import type { Client } from "../../services/GameClient.ts"
+import { type Client, SeatError } from "../../services/GameClient.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 export class ScreenActions implements Watcher {
@@ -44,6 +46,10 @@ export class ScreenActions implements Watcher {
       : Actions.refusalOf(game, spectator !== null)
     if (refusal === null) this.viewed()
     else this.answer(Actions.refusing(batch, refusal))
+    // A batch that was applied before the removal has its true result by now.
+    if (!this.isAnswered && spectator !== null && this.isRemoved(room)) {
+      this.answer(Actions.refusing(batch, new SeatError({ reason: "removed" }).detail))
+    }
     if (this.isAnswered) return typeof checked !== "string"
     // A player who is not seated here yet repeats the batch later.
     const request = spectator === null ? screen.seating?.held.relay?.(batch) : client.relay?.(room, spectator, batch)
@@ -61,6 +67,11 @@ export class ScreenActions implements Watcher {
     const { batch, client, screen } = this
     const shown = screen.feed?.newest
     return batch?.room !== screen.room || shown == null ? null : client.resultIn?.(shown, batch) ?? null
+  }
+
+  private isRemoved(room: RoomId): boolean {
+    const { access } = this.screen
+    return access !== null && this.client.isRemoved?.(room, tokenOfAccount(access.account)) === true
   }
 
   private answer(result: Result): void {

@@ -4,11 +4,8 @@
  * that keeps sending them is disconnected.
  */
 import { Effect, Stream } from "effect"
-import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { AddressLimits } from "../../services/AddressLimits.ts"
-import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
@@ -27,9 +24,6 @@ import * as ScreenPresence from "./ScreenPresence.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
 import * as Welcomes from "./Welcomes.ts"
 
-/** The minimum capacity for clients on this machine, however low the limit for remote ones. */
-const ownLeast = 2_048
-
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const client = yield* GameClient
   const game = yield* CurrentGame
@@ -41,8 +35,6 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
 
   const screens = new Set<Screen>()
   const admitted = new Set<Screen>()
-  const { screens: strangers } = yield* Capacity
-  const places = new Quota({ each: (yield* AddressLimits).screens, strangers, here: Math.max(strangers, ownLeast) })
   const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
   const quotas = yield* AddressQuotas.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
@@ -82,14 +74,14 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const unnamedSource = (): Source => ({ name: `client ${++unnamed}`, isHere: false })
 
   const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
-    places.take(source)
-    const screen = new Screen(socket, source, metrics, now, (_, { seat }) => {
+    const screen = new Screen(socket, quotas.connect(source), metrics, now, (_, { seat }) => {
       if (screen.room === null) return
       run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
     })
     screens.add(screen)
     metrics.screens(screens.size)
     welcomes.greet(screen)
+    gate.arrived?.(screen)
     if (gate.offers.accounts !== true) admit(screen)
     return {
       receive: (body) => {
@@ -109,7 +101,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       },
       gone: () => {
         if (!screens.delete(screen)) return
-        places.giveBack(source)
+        quotas.disconnect(screen.source)
         metrics.screens(screens.size)
         gate.gone(screen)
         expel(screen)
@@ -120,10 +112,8 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   yield* errand(
     "cluster view sender",
     Stream.runForEach(client.cluster, (view) => {
-      quotas.look(
-        view.rooms.map(({ room }) => room),
-        view.rooms.flatMap(({ isSuspended, room }) => isSuspended ? room : [])
-      )
+      quotas.look(view.rooms)
+      gate.review?.(screens)
       return Effect.flatMap(welcomes.follow(view), (isNews) => {
         if (isNews) screens.forEach(welcomeAgain)
         return cluster.publish(view)
@@ -136,7 +126,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
 
   return Screens.of({
     invitation,
-    isFull: (source = unnamedSource()) => places.refusal(source) !== null,
+    isFull: (source = unnamedSource()) => quotas.isFull(source),
     attach,
     count: Effect.sync(() => screens.size)
   })

@@ -1,11 +1,17 @@
 /** Checks clients' tokens with `Accounts`, and takes their access away when a token expires. */
-import { Clock, Effect } from "effect"
-import { renewInMs, verified } from "../../core/SignIn.ts"
+import { Data, Effect, Option, Schedule } from "effect"
+import type { Holder } from "../../core/admission/Allowances.ts"
+import { LogLimiter } from "../../core/admission/LogLimiter.ts"
+import { lacksData, renewInMs, verified } from "../../core/SignIn.ts"
+import { loggable } from "../../core/text/Thrown.ts"
+import { olderIdLengthMax } from "../../protocol/Account.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { type AccountsService, AuthError } from "../../services/Accounts.ts"
 import { paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { GameClient } from "../../services/GameClient.ts"
 import { organ } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
 import type { GateContext } from "./Gate.ts"
 import { encode, type Screen } from "./Screen.ts"
@@ -13,6 +19,9 @@ import { encode, type Screen } from "./Screen.ts"
 type SignIn = Extract<ScreenMessage, { readonly _tag: "sign-in" }>
 
 const answerWithinMs = 10_000
+const signsInWithinMs = 30_000
+/** Closing at once could discard the refusal on its way to the client. */
+const closeAfterMs = 500
 const lookEveryMs = 500
 const reasonLengthMax = 256
 
@@ -20,63 +29,133 @@ const failed = (detail: string): AuthError => new AuthError({ reason: "failed", 
 const refused = (detail: string): AuthError => new AuthError({ reason: "refused", detail })
 const expired = "Your sign-in has expired."
 
-export const make = Effect.fnUntraced(function*({ authenticate }: AccountsService, { admit, expel }: GateContext) {
-  const { AccountData } = yield* CurrentGame
-  const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
-  const expiries = new Map<Screen, number>()
+/** A failure whose cause the client may read. */
+class Obstacle extends Data.TaggedError("Obstacle")<{ readonly detail: string }> {}
 
-  const signOut = (screen: Screen): void => {
-    expiries.delete(screen)
-    screen.access = null
-    expel(screen)
-  }
+const tooManyConnections = "Your account has reached its limit of connections. Close another tab, and try again."
+const idTooLong =
+  `Account ids of over ${olderIdLengthMax} characters work once all servers run hostless 0.5.0 or later.`
+const wrongResult = "The server's onAuth has returned an invalid result. Its log has the details."
 
-  const check = ({ room, token }: SignIn) =>
-    Effect.suspend(() => authenticate({ token, room })).pipe(
-      Effect.map((result) => verified(result, token, AccountData)),
-      HookErrors.contained(failed),
-      Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") }),
-      Effect.filterOrFail((found) => typeof found !== "string", (problem) => failed(problem as string))
-    )
-
-  const grant = Effect.fnUntraced(function*(screen: Screen, message: SignIn) {
-    const { account, expiresAtMs, name } = yield* check(message)
-    const leftMs = (expiresAtMs ?? Infinity) - (yield* Clock.currentTimeMillis)
-    if (leftMs <= 0) return yield* refused(expired)
-    if (account.id !== (screen.access?.account ?? account).id) {
-      return yield* refused("The new token is for another account. Connect again to change accounts.")
-    }
-    // The client's `join` follows. Until then, it must not watch a room that this token was not checked for.
-    if (screen.room !== null && screen.room !== message.room) expel(screen)
-    screen.access = { account, name, room: message.room }
-    if (expiresAtMs === null) expiries.delete(screen)
-    else expiries.set(screen, expiresAtMs)
-    screen.send(encode({ _tag: "signed-in", renewInMs: expiresAtMs === null ? null : renewInMs(leftMs) }))
-    admit(screen)
-  })
-
-  const deny = (screen: Screen, { room, token }: SignIn, { detail, reason }: AuthError): Effect.Effect<void> => {
-    // A renewal that could not be checked leaves the earlier token in force.
-    if (reason === "refused" || screen.access?.room !== room) signOut(screen)
-    const told = reason === "refused"
-      ? detail.slice(0, reasonLengthMax)
-      : "The server could not check your sign-in. Try again."
-    screen.send(encode({ _tag: "signed-out", reason, detail: told }))
-    return reason === "refused" ? Effect.void : report("onAuth", detail, [token ?? ""])
-  }
-
-  const expire = (nowMs: number): void => {
-    for (const [screen, atMs] of expiries) {
-      if (atMs > nowMs) continue
-      signOut(screen)
-      screen.send(encode({ _tag: "signed-out", reason: "expired", detail: expired }))
-    }
-  }
-  yield* organ("token expiry", paced(lookEveryMs, lookEveryMs, Effect.map(Clock.currentTimeMillis, expire)))
-
-  return {
-    signIn: (screen: Screen, message: SignIn): Effect.Effect<void> =>
-      Effect.catchAll(grant(screen, message), (error) => deny(screen, message, error)),
-    gone: (screen: Screen): void => void expiries.delete(screen)
-  }
+/** Waits a moment, because a gateway that has just started has not heard from its runners. */
+const longIdCheck = Effect.gen(function*() {
+  const { runners } = yield* GameClient
+  const peers = Option.getOrNull(yield* Effect.serviceOption(PeerLinks))?.peers ?? Effect.succeed([])
+  return Effect.filterOrFail(
+    peers,
+    (all) => all.every(({ eventFormat }) => eventFormat !== 1) && runners?.readLongIds() !== false,
+    () => new Obstacle({ detail: idTooLong })
+  ).pipe(Effect.retry({ schedule: Schedule.spaced(lookEveryMs), times: 6 }))
 })
+
+export const make = Effect.fnUntraced(
+  function*({ authenticate }: AccountsService, { admit, expel, quotas }: GateContext) {
+    const [{ AccountData }, clock, checkLongId] = yield* Effect.all([CurrentGame, Effect.clock, longIdCheck])
+    const now = (): number => clock.unsafeCurrentTimeMillis()
+    const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
+    const limiter = new LogLimiter()
+    /** When a client's access expires or, if it has none, when its connection is closed. */
+    const deadlines = new Map<Screen, number>()
+    const turnedAway = new WeakSet<Screen>()
+
+    const logRefusal = (why: string, { token }: SignIn): Effect.Effect<void> => {
+      const admitted = limiter.admit(why, now())
+      return admitted === null
+        ? Effect.void
+        : Effect.annotateLogs(Effect.logWarning("sign-in refused"), {
+          reason: loggable(why, [token ?? ""]),
+          ...admitted
+        })
+    }
+
+    const signOut = (screen: Screen): void => {
+      if (screen.access !== null) deadlines.set(screen, now() + signsInWithinMs)
+      screen.access = null
+      expel(screen)
+    }
+
+    const check = ({ room, token }: SignIn) =>
+      Effect.suspend(() => authenticate({ token, room })).pipe(
+        Effect.map((result) => verified(result, token, AccountData)),
+        HookErrors.contained(failed),
+        Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") })
+      )
+
+    const grant = Effect.fnUntraced(function*(screen: Screen, message: SignIn) {
+      const found = yield* check(message)
+      if (typeof found === "string") {
+        yield* report("onAuth", found, [message.token ?? ""])
+        return yield* new Obstacle({ detail: found === lacksData ? found : wrongResult })
+      }
+      const { account, expiresAtMs, name } = found
+      const holder: Holder = screen.source
+      if (account.id.length > olderIdLengthMax && holder.account === undefined) {
+        yield* Effect.tapError(checkLongId, () => logRefusal(idTooLong, message))
+      }
+      if (!deadlines.has(screen)) return
+      const leftMs = (expiresAtMs ?? Infinity) - now()
+      if (leftMs <= 0) {
+        const why = `by this server's clock, expiresAt was ${Math.round(-leftMs / 1_000)} s ago`
+        return yield* new AuthError({ reason: "refused", detail: expired, why, isTemporary: true })
+      }
+      if (account.id !== (holder.account ?? account.id)) {
+        return yield* refused("The new token is for another account. Connect again to change accounts.")
+      }
+      if (!quotas.identify(holder, account.id)) return yield* new Obstacle({ detail: tooManyConnections })
+      // The client's `join` follows. Until then, it must not watch a room that this token was not checked for.
+      if (screen.room !== null && screen.room !== message.room) expel(screen)
+      screen.access = { account, name, room: message.room }
+      deadlines.set(screen, expiresAtMs ?? Infinity)
+      screen.send(encode({ _tag: "signed-in", renewInMs: expiresAtMs === null ? null : renewInMs(leftMs) }))
+      admit(screen)
+    })
+
+    /** The client may try again, and its earlier token for this room stays in force. */
+    const defer = (screen: Screen, { room }: SignIn, detail: string): void => {
+      if (screen.access?.room !== room) signOut(screen)
+      screen.send(encode({ _tag: "signed-out", reason: "failed", detail }))
+    }
+
+    const deny = (screen: Screen, message: SignIn, error: AuthError | Obstacle): Effect.Effect<void> => {
+      if (!deadlines.has(screen)) return Effect.void
+      if (error._tag === "Obstacle") return Effect.sync(() => defer(screen, message, error.detail))
+      const [{ isTemporary, reason, why }, detail] = [error, error.detail.slice(0, reasonLengthMax)]
+      if (reason === "failed") {
+        defer(screen, message, "The server could not check your sign-in. Try again.")
+        return report("onAuth", error.detail, [message.token ?? ""])
+      }
+      if (isTemporary && screen.access !== null) defer(screen, message, detail)
+      else {
+        signOut(screen)
+        turnedAway.add(screen)
+        deadlines.set(screen, now() + closeAfterMs)
+        screen.send(encode({ _tag: "signed-out", reason, detail, ...(isTemporary && { isTemporary }) }))
+      }
+      return why === undefined ? Effect.void : logRefusal(why, message)
+    }
+
+    const expire = (): void => {
+      const nowMs = now()
+      for (const [screen, atMs] of deadlines) {
+        if (atMs > nowMs) continue
+        if (screen.access === null) {
+          deadlines.delete(screen)
+          screen.end("invalid")
+        } else {
+          signOut(screen)
+          screen.send(encode({ _tag: "signed-out", reason: "expired", detail: expired }))
+        }
+      }
+    }
+    yield* organ("token expiry", paced(lookEveryMs, lookEveryMs, Effect.sync(expire)))
+
+    return {
+      arrived: (screen: Screen): void => void deadlines.set(screen, now() + signsInWithinMs),
+      signIn: (screen: Screen, message: SignIn): Effect.Effect<void> =>
+        turnedAway.has(screen)
+          ? Effect.void
+          : Effect.catchAll(grant(screen, message), (error) => deny(screen, message, error)),
+      gone: (screen: Screen): void => void deadlines.delete(screen)
+    }
+  }
+)

@@ -1,0 +1,134 @@
+/**
+ * Who is charged for each room that was opened through this node. The charge starts with the room's creator, and passes
+ * to a player who stays. A room that nobody here holds is `vacated`: it still takes a slot until it closes, so it counts
+ * towards a generous quota that only stops a loop of opening and leaving.
+ */
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { RoomSummary } from "../../protocol/Session.ts"
+import { isUnlisted } from "../../protocol/Unlisted.ts"
+import { type Allowance, type Holder, isSameHolder } from "./Allowances.ts"
+
+type Kind = "rooms" | "unlisted" | "sleeping" | "vacated"
+
+/** A room or its creator that has not appeared within this time is not expected any more. */
+const appearsWithinMs = 10_000
+const vacatedMs = 600_000
+/** A node does not learn of players who leave through another node, so a sleeping room's charge ends by itself. */
+const sleepingMs = 24 * 3_600_000
+const chargesMax = 16_384
+
+interface Charge {
+  holder: Holder
+  kind: Kind
+  /** When it became of this kind. */
+  sinceMs: number
+  /** When the room was last awake, or null if it has not appeared yet. */
+  seenAtMs: number | null
+  hadPlayer: boolean
+  isOver: boolean
+}
+
+export interface Surroundings {
+  readonly allowances: Readonly<Record<Kind, Allowance>>
+  /** The holders of the room's seats at this node. */
+  readonly seatedIn: (room: RoomId) => ReadonlyArray<Holder>
+  /** Whether a room that was last awake this long ago is in the storage. */
+  readonly isStored: (room: RoomId, awayMs: number) => boolean
+  readonly nowMs: () => number
+}
+
+export const kindOf = (room: RoomId): "rooms" | "unlisted" => isUnlisted(room) ? "unlisted" : "rooms"
+
+export class RoomCharges {
+  private readonly charges = new Map<RoomId, Charge>()
+
+  constructor(private readonly around: Surroundings) {}
+
+  /** Whether the room has been charged for, but has not appeared yet. */
+  isOpening(room: RoomId): boolean {
+    return this.charges.get(room)?.seenAtMs === null
+  }
+
+  has(room: RoomId): boolean {
+    return this.charges.has(room)
+  }
+
+  /** The number of remote holders' rooms that are opening or among `awake`. */
+  countIn(awake: ReadonlySet<RoomId>): number {
+    let count = 0
+    for (const [room, { holder, seenAtMs }] of this.charges) {
+      if (!holder.isHere && (seenAtMs === null || awake.has(room))) count++
+    }
+    return count
+  }
+
+  open(room: RoomId, holder: Holder): void {
+    const [kind, sinceMs] = [kindOf(room), this.around.nowMs()]
+    if (this.charges.size >= chargesMax) this.release(this.charges.keys().next().value!)
+    this.charges.set(room, { holder, kind, sinceMs, seenAtMs: null, hadPlayer: false, isOver: false })
+    this.around.allowances[kind].add(holder, 1)
+  }
+
+  release(room: RoomId): void {
+    const charge = this.charges.get(room)
+    if (charge !== undefined) this.around.allowances[charge.kind].add(charge.holder, -1)
+    this.charges.delete(room)
+  }
+
+  seated(room: RoomId, holder: Holder): void {
+    const charge = this.charges.get(room)
+    if (charge === undefined) return
+    charge.hadPlayer = true
+    if (charge.kind === "vacated") this.moveIfFits(charge, holder, kindOf(room))
+  }
+
+  /** The holder has given up a seat for good. */
+  left(room: RoomId, holder: Holder): void {
+    const charge = this.charges.get(room)
+    if (charge !== undefined && isSameHolder(charge.holder, holder)) this.passOn(room, charge)
+  }
+
+  look(awake: ReadonlyMap<RoomId, RoomSummary>): void {
+    const nowMs = this.around.nowMs()
+    for (const [room, charge] of this.charges) {
+      const [summary, ageMs] = [awake.get(room), nowMs - charge.sinceMs]
+      const hasLapsed = charge.kind === "vacated" ? ageMs > vacatedMs : charge.kind === "sleeping" && ageMs > sleepingMs
+      if (hasLapsed) this.release(room)
+      else if (summary !== undefined) {
+        charge.seenAtMs = nowMs
+        charge.hadPlayer ||= summary.players > 0
+        charge.isOver = summary.stage === "over"
+        if (summary.players > 0 && ageMs > appearsWithinMs && charge.kind !== "sleeping") this.passOn(room, charge)
+      } else if (charge.seenAtMs !== null || ageMs > appearsWithinMs) this.absent(room, charge, nowMs)
+    }
+  }
+
+  private absent(room: RoomId, charge: Charge, nowMs: number): void {
+    const { hadPlayer, holder, isOver, kind } = charge
+    charge.seenAtMs ??= nowMs
+    if (holder.isHere || !hadPlayer || isOver || !this.around.isStored(room, nowMs - charge.seenAtMs)) {
+      this.release(room)
+    } else if (kind !== "vacated" && kind !== "sleeping") this.move(charge, holder, "sleeping")
+  }
+
+  /** Does nothing while the holder has a seat in the room. */
+  private passOn(room: RoomId, charge: Charge): void {
+    const seated = this.around.seatedIn(room)
+    if (charge.kind === "vacated" || seated.some((one) => isSameHolder(one, charge.holder))) return
+    if (seated.some((one) => this.moveIfFits(charge, one, charge.kind))) return
+    this.moveIfFits(charge, charge.holder, "vacated")
+  }
+
+  private moveIfFits(charge: Charge, holder: Holder, kind: Kind): boolean {
+    const fits = this.around.allowances[kind].refusal(holder) === null
+    if (fits) this.move(charge, holder, kind)
+    return fits
+  }
+
+  private move(charge: Charge, holder: Holder, kind: Kind): void {
+    const { allowances, nowMs } = this.around
+    allowances[charge.kind].add(charge.holder, -1)
+    allowances[kind].add(holder, 1)
+    Object.assign(charge, { holder, kind, sinceMs: nowMs() })
+  }
+}

@@ -121,13 +121,14 @@ const start = async (world: World, shape: Shape, game: AnyGame, backend: Layer.L
     /** A hand-written client. */
     raw: () => {
       const heard: Array<{ _tag: string; reason?: string; result?: { reason: string } }> = []
+      let isClosed = false
       const events = {
         opened() {},
-        closed() {},
+        closed: () => void (isClosed = true),
         message: (body: Uint8Array) => void heard.push(decodeBody(body) as never)
       }
       const socket = endpointOf(doors[0]!, "127.0.0.1").open(events)
-      return { heard, send: (message: object) => socket.send(encodeBody(message, "msgpack")) }
+      return { heard, isClosed: () => isClosed, send: (message: object) => socket.send(encodeBody(message, "msgpack")) }
     },
     hostOf: async (room: string) => {
       for (const one of hosts.filter(({ isAlive }) => isAlive())) {

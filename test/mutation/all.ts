@@ -1,4 +1,5 @@
 /** The mutants of all suites. This imports none of the code under test. */
+import { mutants as admission } from "../backend/admissionMutants.ts"
 import { mutants as effects } from "../backend/mutants.ts"
 import { mutants as verdicts } from "../committed/mutants.ts"
 import { mutants as faults } from "../core/faults/mutants.ts"
@@ -48,6 +49,7 @@ const suites = {
   records,
   savedMatches,
   clocks,
+  admission,
   searches,
   seats,
   pages,

@@ -1,5 +1,6 @@
 /** The entry point of the bundle that contains all mutants. It judges one mutant for each message from `main.ts`. */
 import { writeFileSync } from "node:fs"
+import { play as admission } from "../backend/admission.ts"
 import { play as verdicts } from "../committed/verdicts.ts"
 import { play as faults } from "../core/faults/scenarios.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
@@ -58,6 +59,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   records,
   savedMatches,
   clocks,
+  admission,
   searches,
   seats,
   pages,

@@ -2,16 +2,22 @@
  * The scripts and assets of recent builds of the page. During a deploy, a page from one build asks servers of another for
  * its files (docs/operations.md#rolling-deploys).
  */
-import { Context, Effect } from "effect"
+import { Context, Effect, Schema } from "effect"
 import { Told } from "./Told.ts"
 
 /** How long a file is kept after it was last stored or renewed. */
 export const keptDays = 7
 
-export class PageArchiveError extends Told<PageArchiveError>()("PageArchiveError", {}) {}
+export class PageArchiveError extends Told<PageArchiveError>()("PageArchiveError", {
+  /** Whether another attempt may succeed at once. */
+  isTransient: Schema.Boolean
+}) {}
 
 export const attempt = <A>(action: () => Promise<A>): Effect.Effect<A, PageArchiveError> =>
-  Effect.tryPromise({ try: action, catch: (error) => new PageArchiveError({ detail: (error as Error).message }) })
+  Effect.tryPromise({
+    try: action,
+    catch: (error) => new PageArchiveError({ detail: (error as Error).message, isTransient: false })
+  })
 
 /** Both are SHA-256 hashes in hex, so no text from a request reaches a database or a disk. */
 export interface ArchivedFile {

@@ -8,6 +8,7 @@ import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as records } from "../layers/journal/mutants.ts"
+import { mutants as proxies } from "../layers/page/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
@@ -56,6 +57,7 @@ const suites = {
   absences,
   sleep,
   ledger,
+  proxies,
   webrtc,
   evenings
 }

@@ -8,6 +8,7 @@ import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as records } from "../layers/journal/recordRules.ts"
+import { play as proxies } from "../layers/page/forwarding.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as absences } from "../matrix/absences.ts"
 import { play as clocks } from "../matrix/clocks.ts"
@@ -66,6 +67,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   absences,
   sleep,
   ledger,
+  proxies,
   webrtc,
   evenings
 }

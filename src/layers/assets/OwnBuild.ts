@@ -10,8 +10,8 @@ import * as PublicFiles from "./PublicFiles.ts"
 
 const bytesMax = { file: 16 * 2 ** 20, build: 256 * 2 ** 20 } as const
 const renewEveryMs = 3_600_000
-/** It doubles with each failure, up to about ten minutes. */
-const retryAfterMs = 10_000
+/** It doubles with each failure, up to ten minutes. */
+const retryAfterMs = 1_000
 /** A slow archive delays the server's start by no more than this. */
 const waitMs = 15_000
 
@@ -68,20 +68,24 @@ const sizeProblem = (paths: ReadonlyArray<string>): string | null =>
   paths.length === 0 ? null : `The limit is ${bytesMax.file / 2 ** 20} MB for a file and ` +
     `${bytesMax.build / 2 ** 20} MB in total. Left out: ${paths.slice(0, 5).join(", ")}${paths.length > 5 ? ", …" : ""}`
 
-/** Returns after the first attempt, so that other servers have the files before any page asks for them. */
+/** Waits for the files to be stored, so that other servers have them before any page asks for them. */
 export const publish = Effect.fnUntraced(
   function*(archive: PageArchiveService, directory: string): Effect.fn.Return<void, never, Scope.Scope> {
     const attempted = yield* Deferred.make<void>()
-    let [hasWarned, failures] = [false, 0]
+    // A reason can name a temporary file, so each kind of failure is logged once.
+    const warned = new Set<string>()
+    let failures = 0
     const round = Effect.gen(function*() {
       const result = yield* Effect.either(storeBuild(archive, directory))
       const reason = Either.match(result, { onLeft: ({ detail }) => detail, onRight: sizeProblem })
-      if (reason !== null && !hasWarned) yield* Effect.annotateLogs(Effect.logWarning(warning), { reason })
-      if (reason === null && hasWarned) yield* Effect.logInfo("page files stored")
-      hasWarned = reason !== null
-      yield* Deferred.succeed(attempted, undefined)
+      const kind = Either.isRight(result) ? "size" : result.left.isTransient ? "transient" : "lasting"
+      if (reason !== null && !warned.has(kind)) yield* Effect.annotateLogs(Effect.logWarning(warning), { reason })
+      if (reason === null && warned.size > 0) yield* Effect.logInfo("page files stored")
+      if (reason === null) warned.clear()
+      else warned.add(kind)
+      if (kind !== "transient") yield* Deferred.succeed(attempted, undefined)
       failures = Either.isLeft(result) ? failures + 1 : 0
-      yield* Effect.sleep(failures === 0 ? renewEveryMs : retryAfterMs * Math.min(2 ** (failures - 1), 64))
+      yield* Effect.sleep(failures === 0 ? renewEveryMs : retryAfterMs * Math.min(2 ** (failures - 1), 600))
     })
     yield* errand("the page's archive", Effect.forever(round))
     yield* Effect.timeoutOption(Deferred.await(attempted), waitMs)

@@ -26,7 +26,8 @@ const errorOf = (error: unknown): PageArchiveError => {
   const advice = `. Run this as an administrator, with the server's role for ROLE: ${createTable}; `
     + "GRANT SELECT, INSERT, UPDATE, DELETE ON hostless_files TO ROLE;"
   return new PageArchiveError({
-    detail: problemOf(error).message + (codeOf(error) === insufficientPrivilege ? advice : "")
+    detail: problemOf(error).message + (codeOf(error) === insufficientPrivilege ? advice : ""),
+    isTransient: !isFromServer(error)
   })
 }
 

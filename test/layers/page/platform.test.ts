@@ -5,6 +5,7 @@ import { dirname, join } from "node:path"
 import * as PageArchiveFiles from "../../../src/layers/assets/PageArchiveFiles.ts"
 import * as Proxies from "../../../src/layers/http/Proxies.ts"
 import { temporaryDirectory } from "../../process/nodes.ts"
+import * as Forwarding from "./forwarding.ts"
 import { get, house, upgrade } from "./gatewayHouse.ts"
 
 const [origin, host] = ["https://game.example", "game.example"]
@@ -72,26 +73,7 @@ describe("behind a platform's router", () => {
 })
 
 describe("a client's address", () => {
-  const [router, client, forged] = ["10.1.2.3", "198.51.100.7", "192.0.2.1"]
-  const ranges = { proxies: ["10.0.0.0/8", "fd00::/8"] }
-  const cases: ReadonlyArray<readonly [Proxies.Options, string, string | undefined, string | undefined, string]> = [
-    [ranges, router, `${forged}, ${client}, 10.9.9.9`, undefined, client],
-    [ranges, `::ffff:${router}`, client, undefined, client],
-    [ranges, "fd00::1", `${client}, [fd00::2]:80`, undefined, client],
-    [{ proxies: [`::ffff:${router}`] }, router, client, undefined, client],
-    [ranges, client, forged, undefined, client],
-    [{ proxyHops: 1 }, router, `${forged}, ${client}`, undefined, client],
-    [{ proxyHops: 1 }, router, client, `for=${forged}`, router],
-    [{ proxyHops: 1 }, "127.0.0.1", undefined, undefined, "127.0.0.1"],
-    [{ proxyHops: 2 }, router, `${forged}, ${client}, 203.0.113.1`, "for=203.0.113.1", client],
-    [{ proxyHops: 2 }, router, forged, undefined, router],
-    [{ proxyHops: 2 }, router, undefined, `for=${forged}, for="x, for=${client}, for="[fd00::2]"`, client],
-    [{ ...ranges, proxyHops: 1 }, client, forged, undefined, client]
-  ]
-  it.each(cases)("%j from %s with %s and %s", (options, remote, list, forwarded, name) => {
-    const found = Proxies.make(options)!.visitorOf(remote, { "x-forwarded-for": list, forwarded })
-    assert.deepStrictEqual(found, { name, isHere: false })
-  })
+  it("is found behind ranges and hops, and cannot be forged", () => assert.isNull(Forwarding.play()))
 
   it.each(["10.0.0.0/33", "10.0.0.0/", "10/8", "0.0.0.0/0", "::/129", "proxy"])("%s is no range", (text) => {
     assert.isNull(Proxies.rangeOf(text))

@@ -102,6 +102,7 @@ test("sixty clients at two gateways get 30 full rooms, and one room each if a ru
   await eventually("the first new room", async () => (await present()).length > 60 || null, { everyMs: 10 })
   await owner.kill()
   const all = [...first, ...await asking]
+  await eventually("merged rooms", async () => new Set(all.map(({ id }) => id)).size === 60 || null)
   await sleep(2_000)
   assert.deepEqual(await present(), seatsOf(all))
   assert.equal(new Set(seatsOf(all)).size, 120)

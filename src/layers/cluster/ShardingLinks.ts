@@ -108,11 +108,17 @@ export const listing = (registry: () => Registry, group: string, self: Self | nu
 }
 
 /**
+ * `Sharding` remembers the id of every call until it next polls its message storage, and never polls `noop` itself. A copy
+ * stores nothing either, but is polled.
+ */
+const polledStorage = Layer.succeed(MessageStorage.MessageStorage, { ...MessageStorage.noop })
+
+/**
  * With `self` null, runs as a client only. Lists and refreshes are served from memory, so short intervals are cheap.
  */
 export const layer = (group: string, self: Self | null) =>
   Layer.fresh(Sharding.layer.pipe(
-    Layer.provide(runners),
+    Layer.provide([runners, polledStorage]),
     Layer.provide([RunnerHealth.layerNoop, MessageStorage.layerNoop, Snowflake.layerGenerator]),
     Layer.provide(ShardingConfig.layer({
       runnerAddress: Option.fromNullable(self && Ring.addressOf(self)),

@@ -46,16 +46,24 @@ const flags = {
   "max-rooms": 1_024,
   "log-level": "warning"
 }
+/** A busy machine must not make players count as absent. */
+const patient = {
+  HOSTLESS_FREEZE_AFTER_MS: "10000",
+  HOSTLESS_SUSPECT_AFTER_MS: "3000",
+  HOSTLESS_STALL_MS: "3000",
+  HOSTLESS_STALLED_AFTER_MS: "12000",
+  GAME_WARM_UP: "0"
+}
 const server = fork(
   fileAt("../../bin/hostless.js"),
   ["serve", ...Object.entries(flags).flatMap(([name, value]) => [`--${name}`, `${value}`])],
-  { execArgv: ["--expose-gc"], stdio: ["ignore", "pipe", "inherit", "ipc"] }
+  { env: { ...patient, ...process.env }, execArgv: ["--expose-gc"], stdio: ["ignore", "pipe", "inherit", "ipc"] }
 )
 process.on("exit", () => server.kill("SIGKILL"))
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(2))
 server.on("exit", () => process.exit(2))
 
-const reports = new EventEmitter()
+const reports = new EventEmitter().setMaxListeners(0)
 server.on("message", ({ room, usage }) => reports.emit(room ?? "usage", usage))
 server.stdout.on("data", (text) => `${text}`.match(/http:\/\/\S+/)?.forEach((page) => reports.emit("page", page)))
 const [url] = await once(reports, "page")
@@ -98,7 +106,7 @@ const playUpTo = async (count) => {
 
 /** Waits until the rooms have left memory, so that each measurement finds the server in the same state. */
 const measure = async (matches) => {
-  while ((await (await get("/api/rooms")).json()).rooms.some(({ room }) => room !== "main")) await sleep(5_000)
+  while (!/^hostless_runner_rooms\{.*\} [01]$/m.test(await (await get("/metrics")).text())) await sleep(5_000)
   await sleep(20_000)
   server.send({ snapshot: options.snapshots && resolve(options.snapshots, `${matches}.heapsnapshot`) })
   const [{ external, heapUsed, system, user }] = await once(reports, "usage")

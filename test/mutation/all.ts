@@ -14,6 +14,7 @@ import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
+import { mutants as isolated } from "../matrix/isolatedMutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
 import { mutants as searches } from "../matrix/searches/mutants.ts"
@@ -51,6 +52,7 @@ const suites = {
   savedMatches,
   clocks,
   admission,
+  isolated,
   searches,
   seats,
   pages,

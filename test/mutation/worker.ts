@@ -14,6 +14,7 @@ import { play as absences } from "../matrix/absences.ts"
 import { play as clocks } from "../matrix/clocks.ts"
 import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
+import { play as isolated } from "../matrix/isolated.ts"
 import { play as savedMatches } from "../matrix/savedMatches.ts"
 import { play as searches } from "../matrix/searches/stories.ts"
 import { play as seats } from "../matrix/seats.ts"
@@ -61,6 +62,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   savedMatches,
   clocks,
   admission,
+  isolated,
   searches,
   seats,
   pages,

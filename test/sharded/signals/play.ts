@@ -120,7 +120,8 @@ export const scenarios = {
   }),
 
   "a working storage that rejects a room's rows": Effect.fnUntraced(function*() {
-    const { faults, gateway, runner } = yield* onDatabase(1, lettersOf(1), Effect.void)
+    const { migrations: _, ...letters } = lettersOf(1)
+    const { faults, gateway, runner } = yield* onDatabase(1, letters, Effect.void)
     const { held } = yield* gateway.run(stay("table", "Ada", 1))
     faults.rows = Effect.fail(new ClusterStorageError({ reason: "away", detail: "out of range" }))
     yield* Effect.sleep(1_500)

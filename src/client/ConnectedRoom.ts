@@ -435,7 +435,7 @@ export class ConnectedRoom implements Room {
     // A listener may look at `connection.isSuperseded`.
     if (this.arrival === null && reason === "token") this.refresh()
     if (this.arrival === null) this.report(error)
-    else if (reason !== "token" || !this.seating.isAutomatic) this.arrival(error)
+    else if (reason !== "token" || this.seating.retry === undefined) this.arrival(error)
   }
 
   private refresh(): void {

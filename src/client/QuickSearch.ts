@@ -115,15 +115,15 @@ export class QuickSearch {
   private move(to: RoomId | null): void {
     const { client, client: { isReady }, seating: { wanted: { room } } } = this
     this.learnOptions()
-    void this.search({}, to, room).then(
+    void this.search(null, to, room).then(
       () => isReady && client.setReady(true),
       (error: ClientError) => error.reason !== "cancelled" && this.requests.report(error)
     ).then(() => this.wait())
   }
 
-  /** Tries `first`, if there is one, and then the rooms that the node chooses. */
+  /** Tries `first`, if there is one, and then the rooms that the node chooses. `given` is null unless the app has asked. */
   private async search(
-    given: JoinOptions,
+    given: JoinOptions | null,
     first: RoomId | null,
     except: RoomId | null,
     onChoice?: () => void
@@ -135,7 +135,10 @@ export class QuickSearch {
       for (let room = first;; [except, room] = [room, null]) {
         const chosen = room ??= await find({ _tag: "quick", options: this.options, token, except })
         onChoice?.()
-        const choose = () => this.seating.choose({ ...given, room: chosen, options: undefined }, "play", token)
+        const choose = (): void => {
+          this.seating.choose({ ...given, room: chosen, options: undefined }, "play", token)
+          if (given === null) this.seating.retry = { isSearch: true }
+        }
         const error = await go(choose).then(() => null, (refusal: ClientError) => refusal)
         if (error === null) return
         if (!isPassing(error)) throw error

@@ -5,6 +5,7 @@ import { mainRoom, nameOf, type RoomId, type SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { isShowing, roomIdOf } from "../protocol/RoomName.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import type { Retry } from "../protocol/SeatTokens.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import { isAfterUpdate } from "./reloadForUpdate.ts"
@@ -32,8 +33,8 @@ export class Seating {
   inherited: SavedSeat | null = null
   /** The token of the seat that another device or tab has taken. */
   superseded: Wanted["token"] = null
-  /** Whether the page has reloaded by itself, so that the player has not asked for the seat. */
-  isAutomatic = false
+  /** Set if the player has not asked for the seat, because the page has reloaded or searched again by itself. */
+  retry: Retry | undefined
   private readonly id = randomToken()
   private options: RoomOptions | undefined
   private freshToken = ""
@@ -86,7 +87,7 @@ export class Seating {
     if (token === fresh) this.freshToken = fresh
     const isAutomatic = !this.isChosen && stored !== null && isAfterUpdate()
     this.change({ room, profile: { name, color }, token, refused })
-    this.isAutomatic = isAutomatic
+    if (isAutomatic) this.retry = {}
     this.options = options
   }
 
@@ -127,7 +128,7 @@ export class Seating {
     // A player's request opens a room with the default options. A spectator's does not.
     const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
     if (opening !== undefined) client.signIn.send({ _tag: "open", room, options: opening })
-    const player = { profile, keepsSeat: this.keepsSeat, retry: this.isAutomatic ? {} : undefined }
+    const player = { profile, keepsSeat: this.keepsSeat, retry: this.retry }
     client.enter(room, token === null ? null : { ...player, token }, profile.name, played)
   }
 
@@ -177,7 +178,7 @@ export class Seating {
     this.isChosen = true
     this.inherited = null
     this.seats.catchUp(wanted)
-    this.isAutomatic = false
+    this.retry = undefined
     this.superseded = null
     this.store(wanted)
   }

@@ -37,7 +37,11 @@ export const Grant = Schema.Struct({ reign: ReignRef, seq: Seq })
 export type Grant = typeof Grant.Type
 
 /** Marks a request that the client repeats by itself. Unlike the player's own, it takes no seat from another device. */
-export const Retry = Schema.Struct({ grant: optional(Grant) })
+export const Retry = Schema.Struct({
+  grant: optional(Grant),
+  /** Quick match has led the client here, so it may have the account's seat if that is away. */
+  isSearch: optional(Schema.Literal(true))
+})
 export type Retry = typeof Retry.Type
 
 /** What a client stores about the tokens of one seat. */

@@ -25,10 +25,12 @@ interface Stage {
   /** How Ada finds a room in which she is alone. Otherwise Bo is with her. */
   readonly finds?: "quickMatch" | "unlisted"
   readonly match?: "playing" | "pending" | "over"
+  readonly manners?: ReadonlyArray<typeof manners[number]>
 }
 
 const stages: Readonly<Record<string, Stage>> = {
-  "While searching": { finds: "quickMatch" },
+  "While searching": { finds: "quickMatch", manners: ["cut", "closed tab"] },
+  "While searching, for another device": { finds: "quickMatch", manners: ["other device"] },
   "In the lobby": {},
   "In the lobby of their own code": { finds: "unlisted" },
   "On their turn": { match: "playing" },
@@ -68,7 +70,10 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
     const isSent = pending !== undefined && manner === "cut" && isSame
     assert.deepEqual([await pending === "ok", ada.view.notes], [isSent, isSent ? [1] : []])
     if (ada.seat === null) return "No seat"
-    if (manner === "other device" && first.seat !== null) return "Both devices play"
+    if (manner === "other device" && first.seat !== null) {
+      if (first.id === ada.id) return "Both devices play"
+      first.leave()
+    }
     if (finds === "quickMatch") {
       const other = await running.join(opponent, asked)
       await world.sleep(3_000)
@@ -102,7 +107,7 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
 const tell = (way: Way, column: string, chosen: typeof rows, runMs: number): Promise<void> =>
   story(way, duelOf(column.includes("lifetime")), accounts, async (running, world) => {
     const cells = await Promise.all(
-      chosen.flatMap((row) => manners.map((manner) => ({ row, manner, stage: stages[row[0]!]! })))
+      chosen.flatMap((row) => (stages[row[0]!]!.manners ?? manners).map((manner) => ({ row, manner, stage: stages[row[0]!]! })))
         .map(async (cell, pool) => ({ ...cell, ...await prepare(running, world, cell.stage, cell.manner, pool) }))
     )
     const open = (manner: string) => Promise.all(cells.filter((one) => one.manner === manner).map((one) => one.open()))

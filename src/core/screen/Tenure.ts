@@ -59,6 +59,7 @@ export class Tenure {
     if (record === undefined) return !isWished && state.seats.some(({ aliases }) => aliases?.includes(claim.tokenHash))
     if (claim.owns(record)) return false
     if (player.account === undefined) return true
+    if (player.retry?.isSearch && grant === undefined) return record.awaySince === null
     const isThirdToken = replaced !== undefined && replaced !== record.current?.hash
     return !isWished && (grant === undefined || contains(state, grant) || isThirdToken)
   }

@@ -261,6 +261,8 @@ export class ConnectedRoom implements Room {
 
   readonly leave = (): void => {
     if (this.isClosed) return
+    // A spectator may have opened the room, and gets that quota back.
+    if (this.seating.wanted.token === null) this.client.connection.send({ _tag: "leave" })
     this.seating.leave()
     this.opening.seats.created = null
     this.keeper?.left()

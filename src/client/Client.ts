@@ -26,6 +26,8 @@ import type { Endpoint } from "./Transport.ts"
 
 /** The longest silence during a match, which freezes if the node hears nothing from a player for `freezeAfterMs`. */
 const heardEveryMs = 90
+/** Below this tick rate, views are too rare to prompt the keepalives. */
+const promptingTickRate = 4
 const pingsKept = 5
 /** Inputs and actions are resent on a timer, because a hidden page draws no frames. */
 const flushEveryMs = 100
@@ -269,6 +271,7 @@ export class Client {
   private flush(): void {
     const nowMs = this.clock.nowMs()
     this.play.flush(nowMs)
+    if (this.session.isWelcome && this.session.node!.tickRate < promptingTickRate) this.attendMatch()
     if ((Session.wakeAtMs(this.session) ?? Infinity) <= nowMs) this.put({ _tag: "wake" })
   }
 

@@ -65,7 +65,7 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
   let pending: Promise<string> | undefined
 
   const outcome = async (): Promise<string> => {
-    if (error !== null) return error === "no-room" ? "The room is gone" : error
+    if (error !== null) return error === "no-room" ? "No room" : error
     const isSame = ada.id === id && ada.seat === seat
     const isSent = pending !== undefined && manner === "cut" && isSame
     assert.deepEqual([await pending === "ok", ada.view.notes], [isSent, isSent ? [1] : []])
@@ -107,7 +107,9 @@ const prepare = async (running: Running, world: World, { finds, match }: Stage, 
 const tell = (way: Way, column: string, chosen: typeof rows, runMs: number): Promise<void> =>
   story(way, duelOf(column.includes("lifetime")), accounts, async (running, world) => {
     const cells = await Promise.all(
-      chosen.flatMap((row) => (stages[row[0]!]!.manners ?? manners).map((manner) => ({ row, manner, stage: stages[row[0]!]! })))
+      chosen.flatMap((row) =>
+        (stages[row[0]!]!.manners ?? manners).map((manner) => ({ row, manner, stage: stages[row[0]!]! }))
+      )
         .map(async (cell, pool) => ({ ...cell, ...await prepare(running, world, cell.stage, cell.manner, pool) }))
     )
     const open = (manner: string) => Promise.all(cells.filter((one) => one.manner === manner).map((one) => one.open()))
@@ -122,7 +124,9 @@ const tell = (way: Way, column: string, chosen: typeof rows, runMs: number): Pro
     await open("closed tab")
     await world.sleep(8_000)
     const found = await Promise.all(cells.map(async (cell) => ({ ...cell, actual: await cell.outcome() })))
-    const wrong = found.filter(({ actual, row }) => actual !== row[header!.indexOf(column)])
+    const expected = (row: ReadonlyArray<string>) =>
+      row[header!.indexOf(column)]!.split(". Runners: ").at(modes[way].engine === "runners" ? -1 : 0)
+    const wrong = found.filter(({ actual, row }) => actual !== expected(row))
     assert.equal(wrong.map(({ actual, manner, row }) => `${row[0]}, ${manner}: ${actual}`).join("\n"), "")
   }, {
     limitMs: runMs + 120_000,

@@ -20,3 +20,5 @@ it.each(["servers", "runners", "tabs"] as const)(
 )
 
 it("players who are away for 5 s return to what the docs say", () => checkColumn("servers", "For 5 s"))
+
+it("players stay present between slow ticks", () => stories["players stay present between slow ticks"]("runners"))

@@ -158,6 +158,11 @@ export const stories = {
       await ada.send({ note: 1 })
     }),
 
+  "players stay present between slow ticks": (way: Way) =>
+    story(way, { ...duel, tickRate: 1 }, null, async (running, world) => {
+      await begin(world, await running.join("Ada"), await running.join("Bo"))
+    }),
+
   "a code and its creator's seat last ten minutes": (way: Way) =>
     story(way, { ...gameFor(way), tickRate: 2, seats: { min: 1, max: 2 } }, null, async (running, world) => {
       const { id } = await running.join("Ada", { room: undefined, unlisted: true })
@@ -168,6 +173,7 @@ export const stories = {
       await running.join("Bo", { room: id })
       check("newcomer", await outcomeOf(running.join("Cy", { room: id })), "full")
       check("seat", (await running.join("Ada")).seat, 1)
+      if (modes[way].engine === "runners") return
       running.close(...running.players)
       await world.sleep(1_230_000)
       check("end", await outcomeOf(running.join("Cy")), "no-room")

@@ -5,7 +5,7 @@ import { pendingIn } from "../../core/Outbox.ts"
 import * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
 import type { InputCounters } from "../../core/sequencer/Inputs.ts"
-import { emptyKeptMs, isEmpty, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
+import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
 import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import * as Sleep from "../../core/sequencer/Sleep.ts"
@@ -18,7 +18,6 @@ import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefusal } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
-import { codeOfRoom } from "../../protocol/Unlisted.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import { RoomJournal } from "./RoomJournal.ts"
 
@@ -120,8 +119,7 @@ export class HostedRoom {
     if (this.context.supervisor.retries.due(state) !== null) return false
     const [sleeps, hasEffects] = [game.lifetime !== undefined, pendingIn(state).length > 0]
     if (audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))) this.usedAtMs = nowMs
-    const awaitsGuests = isEmpty(game, state) && codeOfRoom(state.room) !== null
-    if (hasEffects || nowMs - this.usedAtMs < (sleeps && !awaitsGuests ? Sleep.restMs : emptyKeptMs(state))) {
+    if (hasEffects || nowMs - this.usedAtMs < (sleeps ? Sleep.restMs : emptyRoomMs)) {
       return false
     }
     return sleeps

@@ -67,7 +67,12 @@ export const endpointOf = (
       },
       sendNewest: null,
       ask: () => toServer(() => screen.heard()),
-      end
+      end: (why) => {
+        if (why !== "silent" || !isServerOpen) return end()
+        // A server drops a silent connection without waiting for the client.
+        reset()
+        world.after(0, () => server.onExit.delete(reset) && screen.gone())
+      }
     }, sourceOf("127.0.0.1"))
     return { send: (body) => toServer(() => screen.receive(body)), close }
   }

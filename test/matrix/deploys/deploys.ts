@@ -20,6 +20,8 @@ const oneByOne: Install = async (fleet, edition, beforeLast) => {
 const together = (how?: "stop" | "kill"): Install => async (fleet, edition, beforeLast) => {
   await fleet.disturb()
   await fleet.end(fleet.nodes, how)
+  // The ledger takes a node that runs when an acknowledgement arrives to hold that move, which needs a disk.
+  if (fleet.stage.mode.storage === "none") await fleet.stage.world.sleep(20)
   fleet.pages.published = edition
   beforeLast?.()
   for (const node of fleet.chance.shuffled(fleet.nodes)) {

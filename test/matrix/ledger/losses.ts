@@ -104,12 +104,13 @@ const startOf = (history: History, confirmed: Entry): Entry =>
 export const mayLose = (mode: Mode, history: History, confirmed: Entry, missed: Entry): boolean => {
   const all = momentsOf(history).slice(0, history.indexOf(missed) + 1)
   const moments = all.slice(history.indexOf(confirmed))
-  const sinceSent = all.slice(history.indexOf(startOf(history, confirmed)))
-  const recent = sinceSent.filter(({ entry }) => entry.atMs <= confirmed.atMs + recentMs)
+  const recent = all.slice(history.indexOf(startOf(history, confirmed))).filter(({ entry }) =>
+    entry.atMs <= confirmed.atMs + recentMs
+  )
   // Runners deliver an effect only once their storage has it.
   const isStored = mode.engine === "runners" && confirmed.type === "effect"
   if (!isStored && wasTooRecent(mode, recent)) return true
   return mode.hasMajority
     ? mode.storage === "disks" && hasLostMajority(moments)
-    : moments[0]!.isSplit || hasLostHolders(mode, sinceSent)
+    : moments[0]!.isSplit || hasLostHolders(mode, moments)
 }

@@ -76,14 +76,6 @@ it.each<[string, Way, Steps, string]>([
   ["dies with two runners", "runners", [effect("a"), kill("AB"), final("")], "effect undone"]
 ])("judges an effect that %s", (_, way, steps, kinds) => assert.equal(kindsOf(way, steps), kinds))
 
-it.each<[Way, number, string]>([["LAN", 1, ""], ["LAN", 500, "lost"], ["servers", 1, "lost"]])(
-  "judges a loss in %s if the acknowledgement arrives %i ms after all nodes were killed",
-  (way, delayMs, kinds) => {
-    const late: Steps = [sent("a"), kill("ABC"), start("A"), delayMs, { type: "acknowledged", move: "a" }]
-    assert.equal(kindsOf(way, [...late, 500, vanished, notice(), final("")]), kinds)
-  }
-)
-
 const [undo, undone] = [{ type: "undo", version: 2 }, { type: "undone", version: 2 }] as const
 const inVersion2: Array<Step> = [sent("a", 1, 2), { type: "acknowledged", move: "a" }, effect("a")]
 const applied = (rules: string): Step => ({ type: "applied", move: "a", rules })

@@ -90,6 +90,8 @@ export interface Tab {
   readonly page: Page
   /** Uncaught exceptions. */
   readonly errors: Array<string>
+  /** Closes the whole browser. */
+  readonly quit: () => Promise<void>
   /** Minimises or restores the tab's window. */
   readonly setHidden: (isHidden: boolean) => Promise<void>
   /** The id of the tab's renderer process. */
@@ -135,23 +137,25 @@ const namespaceFlags = [
 ]
 
 /**
- * Starts a browser with a fresh profile for this test, on loopback or in a network namespace. Returns a function that
+ * Starts a browser, by default with a fresh profile, on loopback or in a network namespace. Returns a function that
  * opens a tab in a window of its own.
  */
 export const startBrowser = async (
-  machine?: Namespace
+  machine?: Namespace,
+  profile = temporaryDirectory()
 ): Promise<(url: string, options?: TabOptions) => Promise<Tab>> => {
-  const args = [...flags, `--user-data-dir=${temporaryDirectory()}`, "about:blank"]
+  const args = [...flags, `--user-data-dir=${profile}`, "about:blank"]
   const program = machine?.start(findChromium()!, ...namespaceFlags, ...args)
     ?? new Run([...loopbackFlags, ...args], {}, [findChromium()!])
   const url = new URL(await eventually("Chromium to start", async () => /ws:\S+/.exec(program.stderr)?.[0] ?? null))
   if (machine !== undefined) url.port = String(await machine.forward(Number(url.port)))
   const browser = await chromium.connectOverCDP(url.href, { noDefaults: true })
   const control = await browser.newBrowserCDPSession()
-  onTestFinished(async () => {
+  const quit = async () => {
     void control.send("Browser.close").catch(() => {})
     await program.end().catch(() => {})
-  })
+  }
+  onTestFinished(quit)
   const context = browser.contexts()[0]!
   context.setDefaultTimeout(Number(process.env["TAB_PATIENCE_MS"] ?? 120_000))
 
@@ -171,6 +175,7 @@ export const startBrowser = async (
     return {
       page,
       errors,
+      quit,
       setHidden: async (isHidden) => {
         const { windowId } = await control.send("Browser.getWindowForTarget", { targetId })
         const bounds = { windowState: isHidden ? "minimized" : "normal" } as const

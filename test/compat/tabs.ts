@@ -87,7 +87,7 @@ export const tabApp = async (root: string) => {
     expectKept: async ({ expected, link, storage }: SavedTab, variant: string): Promise<void> => {
       await clear()
       await restore(blank, storage)
-      // Since 0.4.0, a link does not keep the page's query.
+      // A link of 0.4.0 does not keep the page's query.
       const what = `?${variant}${new URL(link, site).hash}`
       const { errors, page } = await openTab(site + what)
       expect(await essentials(page), what).toEqual(expected)

@@ -2,8 +2,8 @@
  * The seats used in one browser, so that a player who closed the page can resume while the room still keeps the seat.
  */
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
-import type { TokenChain } from "../../protocol/SeatTokens.ts"
 import type { Stage } from "../../protocol/Match.ts"
+import type { TokenChain } from "../../protocol/SeatTokens.ts"
 import type { Welcome } from "../../protocol/Session.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"

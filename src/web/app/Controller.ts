@@ -43,8 +43,6 @@ export class Controller {
   private readonly display: RoomDisplay
   private readonly notices: Notices
   private known: SessionDetails | null = null
-  /** The seat that this page had last, which another window may have taken since. */
-  private lastSeat: SavedSeat | null = null
   private about: Promise<Response> | null = null
   /** How the latest frame was predicted, for the debug panel. */
   prediction: Frame<unknown>["prediction"]
@@ -139,9 +137,9 @@ export class Controller {
     this.session.addBot(level)
   }
 
-  /** Takes the seat back from another window. */
+  /** Takes the seat back from another window or device. */
   playHere(): void {
-    if (this.lastSeat !== null) this.resume(this.lastSeat)
+    this.enter(this.room!, "joining", () => this.session.playHere!())
   }
 
   /** Leaves the seat to the other window, so that this one can join as a new player. */
@@ -289,6 +287,7 @@ export class Controller {
     this.followSeat(now)
     if (view !== null && view !== before?.view) {
       if (this.session.tab === null) this.joinAfterMatch(view)
+      if (before?.view != null) this.clearRefusal(before.view, view)
       this.display.viewed()
       this.notices.viewed(nowMs)
     }
@@ -304,8 +303,7 @@ export class Controller {
   }
 
   private seated(): void {
-    const { profile, room, token } = this.session.savedSeat!
-    this.lastSeat = { profile, room, token }
+    const { room } = this.session.savedSeat!
     this.set(state.presence, { stance: "playing", room, refusal: null })
     this.display.updatePlayers()
   }
@@ -314,6 +312,7 @@ export class Controller {
     const reason = error instanceof ClientError ? error.reason : "invalid"
     if (reason === "game") location.reload()
     else if (error instanceof ClientError && error.isOutdated) this.notices.reload = reloadForUpdate()
+    else if (reason === "busy") this.notices.botRefused()
     else if (reason in words.refusals) this.refused(reason as keyof typeof words.refusals)
     else if (reason !== "cancelled") this.field.report(error)
   }
@@ -347,6 +346,15 @@ export class Controller {
     }
     this.set(state.presence, { stance, room, refusal: null })
     request().catch(this.failed)
+  }
+
+  /** The lobby stops saying that a room is full or locked once that has changed. */
+  private clearRefusal(before: RoomView, now: RoomView): void {
+    const presence = this.get(state.presence)
+    const isOver = presence.refusal === words.refusals.full
+      ? Object.keys(now.seats).length < Object.keys(before.seats).length
+      : presence.refusal === words.refusals.locked && before.moderation?.isLocked === true && !now.moderation?.isLocked
+    if (isOver) this.set(state.presence, { ...presence, refusal: null })
   }
 
   /** A player who arrived during a match has been watching. Seats them once there is room. */

@@ -29,6 +29,7 @@ export class Notices {
   resumes = false
   /** Set once the game has been updated. */
   reload: Reload | null = null
+  private refusal: Situation["measure"] = null
   private changed: Situation["changed"] = null
   private moved: Required<Situation>["moved"] = null
   /** The state from before a move, until the game is visible again and the banner can explain it. */
@@ -49,6 +50,10 @@ export class Notices {
     if (view === null) return
     this.measures.viewed(view, nowMs)
     this.botDepartures.viewed(view, nowMs)
+  }
+
+  botRefused(): void {
+    this.refusal = { text: words.banner.noBot, atMs: performance.now() }
   }
 
   undone(rollback: Rollback): void {
@@ -111,7 +116,7 @@ export class Notices {
       tooSlow: cluster?.tooSlow?.map(this.display.nameOf) ?? [],
       told: this.told,
       isMuted: isMuted(this.session.details.view?.moderation, this.session.details.seat),
-      measure: newest(this.measures.last, this.botDepartures.last),
+      measure: newest(newest(this.measures.last, this.botDepartures.last), this.refusal),
       moved: this.moved,
       changed: this.changed,
       lost: this.lost

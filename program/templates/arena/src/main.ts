@@ -48,7 +48,8 @@ const play = (room: Arena) => {
 
   const update = () => {
     // A player who joins a suspended room gets a seat only when the game continues, but can start it again.
-    form.hidden = room.seat !== null || room.connection.fault?.canRestart === true
+    form.hidden = room.seat !== null || room.connection.fault?.canRestart === true ||
+      room.connection.isSuperseded === true
     showScores(room)
     if (banner.textContent !== bannerOf(room)) banner.textContent = bannerOf(room)
   }

@@ -4,8 +4,9 @@ import game from "../game.ts"
 import { Card } from "./Card.tsx"
 import { Players } from "./Players.tsx"
 import type { RoomProps } from "./props.ts"
+import { SavedMatches } from "./SavedMatches.tsx"
 
-export const Welcome = ({ onEnter }: { onEnter: (name: string) => void }) => (
+export const Welcome = ({ onEnter }: { onEnter: (name: string, resume?: string) => void }) => (
   <form
     className="sheet"
     action={(form) => onEnter(String(form.get("player")).trim())}
@@ -17,6 +18,7 @@ export const Welcome = ({ onEnter }: { onEnter: (name: string) => void }) => (
     </div>
     <h1>Sly Eights</h1>
     <p>Crazy Eights for liars, with two to five players.</p>
+    <SavedMatches onResume={({ id, name }) => onEnter(name ?? "", id)} />
     <input name="player" aria-label="Your name" placeholder="Your name" maxLength={16} pattern=".*\S.*" required />
     <button className="primary">Play</button>
   </form>

@@ -23,26 +23,28 @@ export const Status = ({ room }: RoomProps) => {
   return <p id="status" role="status" data-state={status}>{error?.message ?? texts[status] ?? "Disconnected"}</p>
 }
 
-/** Where no server hosts the game, a player can give up a game whose rules have failed. */
-const Fault = ({ canRestart, message, room }: RoomProps & { canRestart: boolean; message: string }) => {
+/** A notice with a button. If the button's request fails, the reason replaces the text. */
+const Offer = ({ act, id, label, text }: { act?: () => Promise<void>; id: string; label: string; text: string }) => {
   const [problem, setProblem] = useState<string | null>(null)
-  const restart = () => room.restart().catch((error) => setProblem(error.message))
   return (
-    <p id="fault">
-      {problem ?? message}
-      {canRestart && <button onClick={restart}>Start again</button>}
+    <p id={id}>
+      {problem ?? text}
+      {act && <button onClick={() => act().catch((error) => setProblem(error.message))}>{label}</button>}
     </p>
   )
 }
 
 export const Notices = ({ room }: RoomProps) => {
-  const { fault, isSaved, majority } = useConnection(room)
+  const { fault, isSaved, isSuperseded, majority } = useConnection(room)
   const [rollback, dismiss] = useRollback(room)
-  const [problem, setProblem] = useState<string | null>(null)
-  const recover = () => room.recover().catch((error) => setProblem(error.message))
   return (
     <div className="notices" role="status">
-      {fault && <Fault room={room} {...fault} />}
+      {fault && (
+        <Offer id="fault" text={fault.message} label="Start again" act={fault.canRestart ? room.restart : undefined} />
+      )}
+      {isSuperseded && (
+        <Offer id="elsewhere" text="You are playing on another device or tab." label="Play here" act={room.playHere} />
+      )}
       {rollback && (
         <p id="rollback">
           The last {Math.ceil(rollback.seconds)} s of play were undone, because the game also went on without you.
@@ -50,10 +52,12 @@ export const Notices = ({ room }: RoomProps) => {
         </p>
       )}
       {majority && (
-        <p>
-          {problem ?? `The game is paused until ${majority.needed} of its ${majority.of} devices are back.`}
-          <button onClick={recover}>Continue without them</button>
-        </p>
+        <Offer
+          id="majority"
+          text={`The game is paused until ${majority.needed} of its ${majority.of} devices are back.`}
+          label="Continue without them"
+          act={room.recover}
+        />
       )}
       {!isSaved && !import.meta.env.DEV && <p id="unsaved">This match is not being saved on this device.</p>}
     </div>

@@ -27,21 +27,29 @@ const Room = ({ room }: RoomProps) => {
 }
 
 /** A player who arrives during a match, or at a full table, watches until there is a seat. */
-const Connect = ({ name }: { name: string }) => {
+const Connect = ({ name, resume }: { name: string; resume?: string }) => {
   const [progress, setProgress] = useState("Connecting…")
-  const { error, room } = useRoom({ game, name, spectate: "if-full", onUpdating: () => setProgress(updating) })
+  const { error, room } = useRoom({ game, name, resume, spectate: "if-full", onUpdating: () => setProgress(updating) })
   const reload = useReload({ error, room })
   if (reload !== null) return <p id="updated" className="sheet" role="status">{updates[reload]}</p>
-  return room === null ? <p className="sheet" role="status">{error?.message ?? progress}</p> : <Room room={room} />
+  if (room !== null) return <Room room={room} />
+  return (
+    <p className="sheet" role="status">
+      {error?.message ?? progress}
+      {error && resume && <button onClick={() => location.reload()}>Play another game</button>}
+    </p>
+  )
 }
 
 const App = () => {
   const [name, setName] = useState(sessionStorage.getItem("name"))
-  const enter = (given: string) => {
+  const [resume, setResume] = useState<string>()
+  const enter = (given: string, match?: string) => {
     sessionStorage.setItem("name", given)
     setName(given)
+    setResume(match)
   }
-  return name === null ? <Welcome onEnter={enter} /> : <Connect name={name} />
+  return name === null ? <Welcome onEnter={enter} /> : <Connect name={name} resume={resume} />
 }
 
 createRoot(document.querySelector("#app")!).render(

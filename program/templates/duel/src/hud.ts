@@ -49,7 +49,7 @@ const showMenu = (room: Duel) => {
   const { ready, stage } = room.match!
   const opponent = room.players.find(({ self }) => !self)
   const isOpen = stage === "lobby" || stage === "over"
-  byId("menu").hidden = !isOpen || room.connection.fault?.canRestart === true
+  byId("menu").hidden = !isOpen || room.connection.fault?.canRestart === true || room.connection.isSuperseded === true
   byId("pad").hidden = isOpen || room.seat === null
   byId("watching").hidden = isOpen || room.seat !== null
   byId("join").hidden = room.seat !== null

@@ -38,10 +38,23 @@ const showFaults = (room: Room, panel: HTMLElement) => {
   })
 }
 
+/** Offers to take back a seat that has moved to another device or tab. */
+const showElsewhere = (room: Room, panel: HTMLElement) => {
+  const [text, button] = [panel.querySelector("p")!, panel.querySelector("button")!]
+  button.addEventListener("click", () => room.playHere!().catch((error) => text.textContent = error.message))
+  room.subscribe(({ connection: { isSuperseded } }) => {
+    if (panel.hidden && isSuperseded) text.textContent = "You are playing on another device or tab."
+    panel.hidden = !isSuperseded
+  })
+}
+
 export const showNotices = (room: Room, status: HTMLElement, notice: HTMLElement) => {
   let connection: ConnectionState | null = null
+  let seat = room.seat
   const update = () => {
-    if (connection === room.connection) return
+    // Getting a seat also clears the error of an earlier attempt.
+    if (connection === room.connection && seat === room.seat) return
+    seat = room.seat
     connection = room.connection
     status.textContent = statusOf(connection)
     status.dataset.state = connection.status
@@ -49,6 +62,7 @@ export const showNotices = (room: Room, status: HTMLElement, notice: HTMLElement
   room.subscribe(update)
   update()
   showFaults(room, document.getElementById("fault")!)
+  showElsewhere(room, document.getElementById("elsewhere")!)
 
   let timer: ReturnType<typeof setTimeout> | undefined
   room.onRollback(({ seconds }) => {

@@ -27,25 +27,29 @@ export const updating = "The game is being updated. Your match is saved, and con
 
 export const explain = (error: ClientError): string => problems[error.reason] ?? error.message
 
-/** Where no server hosts the game, a player can give up a game whose rules have failed. */
-const Fault = ({ canRestart, message, room }: RoomProps & { canRestart: boolean; message: string }) => {
+/** A notice with a button. If the button's request fails, the reason replaces the text. */
+const Offer = ({ act, id, label, text }: { act?: () => Promise<void>; id: string; label: string; text: string }) => {
   const [problem, setProblem] = useState<string | null>(null)
-  const restart = () => room.restart().catch((error) => setProblem(error.message))
   return (
-    <p id="fault">
-      {problem ?? message}
-      {canRestart && <button onClick={restart}>Start again</button>}
+    <p id={id}>
+      {problem ?? text}
+      {act && <button onClick={() => act().catch((error) => setProblem(error.message))}>{label}</button>}
     </p>
   )
 }
 
 export const Notices = ({ room }: RoomProps) => {
-  const { fault, host, hostPlayer, status } = useConnection(room)
+  const { fault, host, hostPlayer, isSuperseded, status } = useConnection(room)
   const [rollback, dismiss] = useRollback(room)
   return (
     <div id="status" role="status" data-state={status} data-host={hostPlayer ?? host}>
       {status !== "connected" && status !== "suspended" && <p>Reconnecting…</p>}
-      {fault && <Fault room={room} {...fault} />}
+      {fault && (
+        <Offer id="fault" text={fault.message} label="Start again" act={fault.canRestart ? room.restart : undefined} />
+      )}
+      {isSuperseded && (
+        <Offer id="elsewhere" text="You are playing on another device or tab." label="Play here" act={room.playHere} />
+      )}
       {rollback && (
         <p>
           The connection dropped, and the game went back {Math.ceil(rollback.seconds)} s.

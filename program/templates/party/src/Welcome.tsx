@@ -1,5 +1,6 @@
 import { useState } from "react"
 import type { Entry } from "./entry.ts"
+import { SavedMatches } from "./SavedMatches.tsx"
 
 export const Logo = () => (
   <h1 className="logo">
@@ -26,6 +27,7 @@ export const Welcome = ({ isInvited, last, onEnter, problem }: WelcomeProps) => 
     <main className="welcome">
       <Logo />
       <p>Draw on your phone, and guess what your friends are drawing. For 2 to 8 players and one TV.</p>
+      <SavedMatches onResume={(match) => onEnter({ name: match.name, resume: match.id, invited: false })} />
       <form className="card" action={() => onEnter({ ...place, name: name.trim() })}>
         {!isInvited && (
           <label>

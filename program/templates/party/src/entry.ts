@@ -5,6 +5,8 @@ export interface Entry {
   /** The room's code. Without one, the tab follows the link that it was `invited` by, or opens a room. */
   readonly code?: string
   readonly invited: boolean
+  /** The saved match that the player has chosen to continue. */
+  readonly resume?: string
 }
 
 /** Whether the page was opened through the TV's QR code, or another link to a room. Messengers add marks and change dashes. */

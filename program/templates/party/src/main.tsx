@@ -16,7 +16,8 @@ const Room = ({ isTv, room }: RoomProps & { isTv: boolean }) => {
   const { secondsLeft, stage } = useMatch(room)!
   const seat = useSeat(room)
   const [error, setError] = useState<ClientError | null>(null)
-  useEffect(() => room.onError(setError), [room])
+  // Notices offers to take back a seat that has moved to another screen.
+  useEffect(() => room.onError((failure) => setError(failure.reason === "token" ? null : failure)), [room])
   const leave = () => {
     room.leave()
     startOver()
@@ -57,6 +58,7 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
     game,
     name: entry.name ?? "TV",
     spectate: isTv,
+    resume: entry.resume,
     code: entry.code,
     unlisted: entry.code === undefined && !entry.invited,
     onCheck: (pictures, words) => setCheck({ pictures, words }),

@@ -97,7 +97,7 @@ export const english = {
     watch: "Just watch",
     continueAs: (name: string) => `Continue as ${name}`,
     elsewhere: "Playing in another window",
-    elsewhereBecause: "Your seat is now being used in another window.",
+    elsewhereBecause: "Your seat is now being used in another window or on another device.",
     playHere: "Play here",
     takeOther: "Join as a new player"
   },
@@ -291,6 +291,7 @@ export const english = {
     moving: (to: string) => `Lost the connection. Switching to ${to}…`,
     seatComes: "You keep your seat.",
     lost: "Lost the connection. Reconnecting…",
+    noBot: "No more bots can be added right now.",
     reconnecting: "Reconnecting…",
     seatKept: "Your seat is reserved for a short time.",
     hostGone: "Lost the host. Choosing a new one…",

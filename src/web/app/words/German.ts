@@ -95,7 +95,7 @@ export const german: Words = {
     watch: "Nur zuschauen",
     continueAs: (name) => `Weiter als ${name}`,
     elsewhere: "In einem anderen Fenster geöffnet",
-    elsewhereBecause: "Dein Platz wird jetzt in einem anderen Fenster verwendet.",
+    elsewhereBecause: "Dein Platz wird jetzt in einem anderen Fenster oder auf einem anderen Gerät verwendet.",
     playHere: "Hier spielen",
     takeOther: "Als neuer Spieler beitreten"
   },
@@ -296,6 +296,7 @@ export const german: Words = {
     moving: (to) => `Verbindung verloren. Wechsel zu ${to} …`,
     seatComes: "Du behältst deinen Platz.",
     lost: "Verbindung verloren. Neuer Versuch …",
+    noBot: "Im Moment sind keine weiteren Bots möglich.",
     reconnecting: "Verbindung wird wiederhergestellt …",
     seatKept: "Dein Platz bleibt kurze Zeit reserviert.",
     hostGone: "Der Host ist ausgefallen. Ein neuer wird gewählt …",

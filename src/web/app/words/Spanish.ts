@@ -95,7 +95,7 @@ export const spanish: Words = {
     watch: "Solo mirar",
     continueAs: (name) => `Continuar como ${name}`,
     elsewhere: "Abierto en otra ventana",
-    elsewhereBecause: "Tu puesto se está usando en otra ventana.",
+    elsewhereBecause: "Tu puesto se está usando en otra ventana o en otro dispositivo.",
     playHere: "Jugar aquí",
     takeOther: "Entrar como otro jugador"
   },
@@ -293,6 +293,7 @@ export const spanish: Words = {
     moving: (to) => `Se perdió la conexión. Cambiando a ${to}…`,
     seatComes: "Conservas tu puesto.",
     lost: "Se perdió la conexión. Reconectando…",
+    noBot: "Ahora mismo no se pueden añadir más bots.",
     reconnecting: "Reconectando…",
     seatKept: "Tu puesto queda reservado unos instantes.",
     hostGone: "Se perdió el anfitrión. Eligiendo otro…",

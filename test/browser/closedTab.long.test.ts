@@ -13,28 +13,32 @@ import { plays, seatsAt, server } from "./updatedServers.ts"
 describe.skipIf(findChromium() === null)("a closed tab (skipped without Chromium)", () => {
   const browser = browsing({ webgl: false })
 
-  test.each(["party", "arena", "cards"])("%s continues from the bare address, and offers to play here", async (name) => {
-    const project = await builtTemplate(name)
-    const rules = join(project, "game.ts")
-    edit(rules, "version: 1,", "version: 1, lifetime: { roomMs: 86_400_000 },")
-    const node = await server(new Lan(), "one", "--game", rules, "--app", join(project, "dist"))()
-    const [{ page: ada }, { page: bo }] = [await browser.open(node.page), await browser.open(node.page)]
-    await plays[name]!(ada, bo, node.page)
-    const seats = await seatsAt(node, 2)
-    await ada.close()
-    await seatsAt(node, 1)
+  test.each(["party", "arena", "cards"])(
+    "%s continues from the bare address, and offers to play here",
+    async (name) => {
+      const project = await builtTemplate(name)
+      const rules = join(project, "game.ts")
+      edit(rules, "version: 1,", "version: 1, lifetime: { roomMs: 86_400_000 },")
+      const node = await server(new Lan(), "one", "--game", rules, "--app", join(project, "dist"))()
+      const [{ page: ada }, { page: bo }] = [await browser.open(node.page), await browser.open(node.page)]
+      await plays[name]!(ada, bo, node.page)
+      const seats = await seatsAt(node, 2)
+      await ada.close()
+      await seatsAt(node, 1)
 
-    const next = await ada.context().newPage()
-    await next.goto(node.url)
-    // The arena has one room and no start screen.
-    if (name !== "arena") await next.getByRole("button", { name: "Continue with Bo" }).click()
-    assert.deepEqual(await seatsAt(node, 2), seats)
+      const next = await ada.context().newPage()
+      await next.goto(node.url)
+      // The arena has one room and no start screen.
+      if (name !== "arena") await next.getByRole("button", { name: "Continue with Bo" }).click()
+      assert.deepEqual(await seatsAt(node, 2), seats)
 
-    // Like a duplicated tab, this window starts with a copy of the sessionStorage.
-    const [twin] = await Promise.all([next.waitForEvent("popup"), next.evaluate("void open(location.href)")])
-    await press(next, "Play here")
-    await twin.locator("#elsewhere").waitFor()
-    await next.locator("#elsewhere").waitFor({ state: "hidden" })
-    assert.deepEqual(await seatsAt(node, 2), seats)
-  }, 600_000)
+      // Like a duplicated tab, this window starts with a copy of the sessionStorage.
+      const [twin] = await Promise.all([next.waitForEvent("popup"), next.evaluate("void open(location.href)")])
+      await press(next, "Play here")
+      await twin.locator("#elsewhere").waitFor()
+      await next.locator("#elsewhere").waitFor({ state: "hidden" })
+      assert.deepEqual(await seatsAt(node, 2), seats)
+    },
+    600_000
+  )
 })

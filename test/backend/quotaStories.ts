@@ -63,6 +63,14 @@ export const stories = {
       await as(cluster, "bo", "192.0.2.2")({ room: "more" })
     }),
 
+  "a player or a TV that leaves a room with a code can open another at once": (shape: Shape) =>
+    story(shape, shop, backend({ unlisted: 1 }), async (cluster) => {
+      const open = (spectate: boolean) => as(cluster, "ada")({ unlisted: true, spectate })
+      for (const spectate of [false, true, false, true]) (await open(spectate)).leave()
+      ;(await open(true)).close()
+      await isRefused(open(true))
+    }),
+
   "each player gets a bot, or the reason why not": (shape: Shape) =>
     story(shape, shop, backend({ bots: 1 }), async (cluster, world) => {
       const errors: Array<string> = []

@@ -88,6 +88,11 @@ export class RoomCharges {
     if (charge !== undefined && isSameHolder(charge.holder, holder)) this.passOn(room, charge)
   }
 
+  /** A spectator, such as a TV, can open a room too. In a room that has slept, the holder may still have a seat. */
+  spectatorLeft(room: RoomId, holder: Holder): void {
+    if (this.charges.get(room)?.kind !== "sleeping") this.left(room, holder)
+  }
+
   look(awake: ReadonlyMap<RoomId, RoomSummary>): void {
     const nowMs = this.around.nowMs()
     for (const [room, charge] of this.charges) {

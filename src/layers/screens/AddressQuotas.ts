@@ -98,6 +98,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
       else seats.release(room, token)
       if (!isKept) rooms.left(room, charge.holder)
     },
+    stopWatching: (room: RoomId, holder: Holder): void => rooms.spectatorLeft(room, holder),
     /** Returns null if the room exists or the holder may open it, and otherwise the reason for refusing. */
     enter: (room: RoomId, holder: Holder): "address" | "too-many-rooms" | null => {
       if (exists(room)) return null

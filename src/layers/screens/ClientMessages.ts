@@ -137,6 +137,7 @@ export const make = Effect.fnUntraced(function*(
       case "join":
         return join(screen, message)
       case "leave":
+        if (screen.token === null && screen.room !== null) quotas.stopWatching(screen.room as RoomId, screen.source)
         return seats.leave(screen)
       case "act":
         if (screen.seating !== null) run(screen.seating.held.act(message.act, message.ballot))

@@ -72,6 +72,11 @@ export class Followers {
     return this.held.get(peer)?.get(room) ?? 0
   }
 
+  /** The followers that can hold the room, but have not acknowledged it up to `seq`. */
+  behind(room: RoomId, seq: Seq): ReadonlyArray<PeerId> {
+    return [...this.peers].filter((peer) => this.heldBy(peer, room) < seq && !this.lacking.get(room)?.has(peer))
+  }
+
   get size(): number {
     return this.held.size
   }

@@ -31,7 +31,7 @@ export const successors = ({ deploying, rules }: HostContext): ReadonlyArray<Pee
   return situation.reachable.filter((node) => isSame(node.rules, target)).map(({ peerId }) => peerId)
 }
 
-type SendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "lag") => Effect.Effect<unknown>
+export type SendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "lag") => Effect.Effect<unknown>
 
 export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, sendSnapshot: SendSnapshot) => {
   const { buffers, game, journal, rooms, rules, store } = context

@@ -20,6 +20,7 @@ import type { HostContext } from "./HostContext.ts"
 import type { Hosting, IsSure } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
+import * as Reminding from "./Reminding.ts"
 import { reportBlock, reportUnread } from "./SyncWarnings.ts"
 import * as UnusableCopies from "./UnusableCopies.ts"
 
@@ -128,6 +129,7 @@ export const make = (
   const { activate, askAgain, counters, differs, missing, sendSnapshot } = CatchingUp.make(context, ordering)
   const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
   const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
+  const remind = Reminding.make(context, sendSnapshot)
   const late = LateLogs.make(context, activate)
   const unusable = UnusableCopies.make(context)
   const whileHosting = whileHostingIn(context)
@@ -227,7 +229,11 @@ export const make = (
     askAgain: whileHosting((mine) =>
       unusable.skipOverdue(mine).pipe(
         Effect.zipRight(step(mine, { _tag: "ask" })),
-        Effect.flatMap(() => mine.running ? Effect.zipRight(retry(mine), giveWay(mine)) : reportBlock(context, mine))
+        Effect.flatMap(() =>
+          mine.running
+            ? Effect.all([remind(mine), retry(mine), giveWay(mine)], { discard: true })
+            : reportBlock(context, mine)
+        )
       )
     )
   }

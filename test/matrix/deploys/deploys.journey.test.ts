@@ -21,3 +21,5 @@ const kinds: Readonly<Record<Way, Kind>> = {
 for (const [way, kind] of Object.entries(kinds)) {
   it(`${deploys[kind].title} (${way})`, () => run({ way: way as Way, kind }, 1))
 }
+
+it("a follower that doubts its host still gets a suspended room", () => run({ way: "Raft" }, 145))

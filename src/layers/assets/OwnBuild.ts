@@ -2,13 +2,14 @@
 import { Deferred, Effect, Either, type Scope } from "effect"
 import { createHash, webcrypto } from "node:crypto"
 import { readdir, readFile } from "node:fs/promises"
-import { basename, extname, join, sep } from "node:path"
+import { basename, extname, sep } from "node:path"
 import { errand } from "../../services/Organs.ts"
 import { type ArchivedFile, attempt, type PageArchiveService } from "../../services/PageArchive.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PublicFiles from "./PublicFiles.ts"
 
 const bytesMax = { file: 16 * 2 ** 20, build: 256 * 2 ** 20 } as const
+const concurrency = 4
 const renewEveryMs = 3_600_000
 /** It doubles with each failure, up to ten minutes. */
 const retryAfterMs = 1_000
@@ -27,38 +28,48 @@ export const isBuildFile = (path: string): boolean =>
 
 export const nameOf = (path: string): string => createHash("sha256").update(path).digest("hex")
 
+type Source = readonly [path: string, file: PublicFiles.File]
+
 interface Build {
   /** Code comes first, because a page cannot start without it. */
-  readonly files: ReadonlyArray<ArchivedFile & { readonly source: string }>
-  readonly tooLarge: ReadonlyArray<string>
+  readonly sources: Array<Source>
+  readonly tooLarge: Array<string>
 }
 
 const buildIn = async (directory: string): Promise<Build> => {
   const paths = (await readdir(directory, { recursive: true })).map((path) => path.replaceAll(sep, "/"))
-  const [files, tooLarge]: [Array<Build["files"][number]>, Array<string>] = [[], []]
+    .filter(isBuildFile).sort((a, b) => Number(isCode(b)) - Number(isCode(a)))
+  const found = await Promise.all(paths.map((path) => PublicFiles.find(directory, path)))
+  const build: Build = { sources: [], tooLarge: [] }
   let bytes = 0
-  for (const path of paths.filter(isBuildFile).sort((a, b) => Number(isCode(b)) - Number(isCode(a)))) {
-    const file = await PublicFiles.find(directory, path)
+  for (const [at, file] of found.entries()) {
     if (file === null) continue
     if (file.size > bytesMax.file || bytes + file.size > bytesMax.build) {
-      tooLarge.push(join(directory, path))
-      continue
+      build.tooLarge.push(file.path)
+    } else {
+      bytes += file.size
+      build.sources.push([paths[at]!, file])
     }
-    bytes += file.size
-    // Unlike `createHash`, this runs in the thread pool.
-    const digest = Buffer.from(await webcrypto.subtle.digest("SHA-256", await readFile(file.path))).toString("hex")
-    files.push({ name: nameOf(path), digest, source: file.path })
   }
-  return { files, tooLarge }
+  return build
+}
+
+const hashed = async ([path, file]: Source): Promise<ArchivedFile & { readonly source: string }> => {
+  // Unlike `createHash`, this runs in the thread pool.
+  const digest = await webcrypto.subtle.digest("SHA-256", await readFile(file.path))
+  return { name: nameOf(path), digest: Buffer.from(digest).toString("hex"), source: file.path }
 }
 
 /** Returns the files that were left out. */
 const storeBuild = Effect.fnUntraced(function*(archive: PageArchiveService, directory: string) {
-  const { files, tooLarge } = yield* attempt(() => buildIn(directory))
+  const { sources, tooLarge } = yield* attempt(() => buildIn(directory))
+  const files = yield* Effect.forEach(sources, (source) => attempt(() => hashed(source)), { concurrency })
   const stored = new Set(yield* archive.renew(files))
-  for (const file of files) {
-    if (!stored.has(file.name)) yield* archive.store(file, yield* attempt(() => readFile(file.source)))
-  }
+  yield* Effect.forEach(
+    files.filter(({ name }) => !stored.has(name)),
+    (file) => Effect.flatMap(attempt(() => readFile(file.source)), (bytes) => archive.store(file, bytes)),
+    { concurrency }
+  )
   return tooLarge
 })
 

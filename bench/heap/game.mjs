@@ -14,7 +14,8 @@ export default define({
     Options: Schema.Struct({ number: Schema.Int }),
     defaults: { number: 0 },
     players: () => ({ min: 2, max: 2 }),
-    absence: () => "forfeit"
+    absence: () => "forfeit",
+    pauseWhenAway: false
   },
   ...process.env.HEAP_LIFETIME === "true" && { lifetime: { roomMs: 86_400_000 } },
   State: Schema.Struct({ moved: Schema.Array(Schema.Int) }),

@@ -108,7 +108,9 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
       // On a LAN, a deploy may continue once the node with other rules holds the rooms.
       const onlyHolds = ({ rooms }: Status): boolean =>
         mode.storage === "none" && leader?.waitsFor === null && rooms.length === leader.rooms.length
-      return leader !== undefined &&
+      // A link that is still relayed after a cut would split the cluster again when its carrier stops.
+      const isDirect = all.every(({ peers }) => peers.every(({ via }) => via === null))
+      return leader !== undefined && isDirect &&
         all.every(({ epoch, host, peerId, waitsFor }, at) =>
           host === leader.peerId && epoch === leader.epoch && (waitsFor === null || onlyHolds(all[at]!))
           && (leader.election.group === null || leader.election.voters.includes(peerId))

@@ -22,6 +22,12 @@ const times: KeepAlive.Times = {
   stalledMs: 1_000
 }
 
+/**
+ * A node that answers probes but opens no socket in time has a backlog of connections. If its clients kept giving up as
+ * quickly, it would only ever accept sockets that they have abandoned. So their patience doubles, up to this limit.
+ */
+const backlogMsMax = 32_000
+
 export interface ConnectionEvents {
   readonly link: (link: NodeLink.NodeLink) => void
   readonly connected: () => void
@@ -53,13 +59,15 @@ export class Connection {
   /** Runs until `close` is called. */
   async run(first: Endpoint): Promise<void> {
     this.events.link(this.link)
-    for (let endpoint = first; !this.isClosed;) {
+    for (let [endpoint, openMs] = [first, times.openMsMax]; !this.isClosed;) {
       const beganAtMs = this.clock.nowMs()
       this.isMovingOn = false
-      const end = await this.attempt(this.endpoint = endpoint)
+      const end = await this.attempt(this.endpoint = endpoint, openMs)
+      const hasTimedOut = end._tag === "failed" && this.clock.nowMs() - beganAtMs >= openMs
       if (this.isClosed) return
       this.put(end)
       const other = await this.events.seek(this.link)
+      openMs = hasTimedOut && other !== null ? Math.min(2 * openMs, backlogMsMax) : times.openMsMax
       endpoint = other ?? endpoint
       // The second condition keeps a node that accepts and then drops every connection from causing a busy loop.
       if (other === null || (this.clock.nowMs() - beganAtMs < backoffMs.first && !this.isMovingOn)) {
@@ -94,7 +102,7 @@ export class Connection {
   }
 
   /** Runs one socket and returns how it ended. */
-  private attempt(endpoint: Endpoint): Promise<NodeLink.Input> {
+  private attempt(endpoint: Endpoint, openMs: number): Promise<NodeLink.Input> {
     return new Promise((resolve) => {
       let isOver = false
       let alive = KeepAlive.dialing(this.clock.nowMs())
@@ -107,7 +115,7 @@ export class Connection {
         resolve(alive.isOpen ? { _tag: "broke", left } : { _tag: "failed" })
       }
       const { slackMs } = this
-      const patient = { ...times, openMsMax: times.openMsMax + slackMs, silentMsMax: times.silentMsMax + slackMs }
+      const patient = { ...times, openMsMax: openMs + slackMs, silentMsMax: times.silentMsMax + slackMs }
       const stopWatching = repeat(this.clock, times.lookEveryMs, () => {
         const [looked, finding] = KeepAlive.look(alive, patient, this.clock.nowMs())
         alive = looked

@@ -13,6 +13,10 @@ if (!process.env.GAME_STORAGE && !process.argv.some((argument) => argument.start
   console.error("GAME_STORAGE is not set, so matches are saved on this machine's disk.")
   process.env.GAME_STORAGE = "raft"
 }
+// Machines on Fly reach each other only at this IPv6 address.
+if (process.env.FLY_PRIVATE_IP && process.env.GAME_STORAGE !== "raft") {
+  process.env.GAME_ADVERTISE ||= process.env.FLY_PRIVATE_IP
+}
 
 const files = ["--game", "dist-node/game.js", "--app", "dist", ...hasAccounts ? ["--server", serverFile] : []]
 process.argv.splice(2, 0, "serve", ...files, "--share")

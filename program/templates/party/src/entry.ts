@@ -31,5 +31,7 @@ export const token = async (): Promise<string | null> => {
   const response = await fetch(url, { credentials: "include", cache: "no-store" })
   if (response.status === 401) return null
   if (!response.ok) throw new Error(`${url} answered with status ${response.status}.`)
-  return response.text()
+  const text = await response.text()
+  if (text.startsWith("<")) throw new Error(`${url} answered with a page instead of a token. Route it to your backend.`)
+  return text
 }

@@ -69,13 +69,16 @@ export class Client {
   private lastAction = 0
   private readonly outputs: Array<Session.Output> = []
   private isHandling = false
+  /** The subscription in which the node last granted the seat. */
+  private seatedIn: number | null = null
 
   constructor(
     private readonly events: ClientEvents,
     private readonly tokens: TokenStore,
     readonly clock: Clock,
     token: Token = null,
-    versionOf?: Session.Options["versionOf"]
+    versionOf?: Session.Options["versionOf"],
+    sender = randomToken()
   ) {
     this.session = Session.initial({
       version: protocolVersion,
@@ -83,7 +86,7 @@ export class Client {
       isView,
       foresees: true,
       faults: true,
-      sender: randomToken()
+      sender
     })
     this.connection = new Connection({
       link: events.link,
@@ -106,6 +109,13 @@ export class Client {
   /** Whether the player wants the next match to begin. */
   get isReady(): boolean {
     return this.acts.wants
+  }
+
+  /** Whether the node would pass a `leave` on to the room's host. @internal */
+  get canLeave(): boolean {
+    const { isWelcome, seat, subscription } = this.session
+    const isSeated = isWelcome && seat !== null && this.seatedIn === subscription
+    return isSeated && this.signIn.failures === 0 && this.cluster?.host !== null
   }
 
   start(endpoint: Endpoint): void {
@@ -231,6 +241,7 @@ export class Client {
         this.attendMatch()
         break
       case "seated":
+        this.seatedIn = this.session.subscription
         confirm(this.tokens)
         this.play.seated(output.seat)
         this.measure()

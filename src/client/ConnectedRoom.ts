@@ -9,6 +9,7 @@ import { codeOfRoom, isUnlisted } from "../protocol/Unlisted.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError, refusalError } from "./ClientError.ts"
 import { Events } from "./Events.ts"
+import { farewellOf } from "./Farewell.ts"
 import { Finder } from "./Finder.ts"
 import { frameLoop } from "./FrameLoop.ts"
 import { Listeners } from "./Listeners.ts"
@@ -199,6 +200,9 @@ export class ConnectedRoom implements Room {
     if (game !== undefined && game.Action === undefined) {
       throw new ClientError("invalid", "This game defines no Action.")
     }
+    if (this.seating.superseded !== null && game !== undefined && game.onSpectatorAction === undefined) {
+      throw new ClientError("refused", "Your seat is now being played on another device or in another tab.")
+    }
     tab?.node.willPlay()
     const sent = client.send(action)
     if (this.optimism !== undefined) this.refresh()
@@ -263,7 +267,9 @@ export class ConnectedRoom implements Room {
     if (this.isClosed) return
     // A spectator may have opened the room, and gets that quota back.
     if (this.seating.wanted.token === null) this.client.connection.send({ _tag: "leave" })
+    const farewell = farewellOf(this.client, this.opening, this.setup.token)
     this.seating.leave()
+    farewell?.()
     this.opening.seats.created = null
     this.keeper?.left()
     this.close()
@@ -425,7 +431,8 @@ export class ConnectedRoom implements Room {
 
   private refused(error: ClientError): void {
     const { reason } = error
-    if (reason === "version") return this.end(error)
+    // The tokens stay in the storage, for a reload or for `keepSeat`.
+    if (reason === "version" || (reason === "auth" && this.client.session.node?.accounts)) return this.end(error)
     this.keeper?.refused(error)
     // The seat is still in the stored room, and a repaired migration brings it back.
     if (reason !== "migration") this.seating.refused(reason === "token")

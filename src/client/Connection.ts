@@ -28,6 +28,9 @@ const times: KeepAlive.Times = {
  */
 const backlogMsMax = 32_000
 
+/** The timestamp of the ping that `drain` sends. No clock gives it. */
+const lastPingAt = -1
+
 export interface ConnectionEvents {
   readonly link: (link: NodeLink.NodeLink) => void
   readonly connected: () => void
@@ -51,6 +54,7 @@ export class Connection {
   hangUp: (left?: boolean) => void = () => {}
   private isClosed = false
   private isMovingOn = false
+  private drained: ((hasArrived: boolean) => void) | null = null
 
   constructor(private readonly events: ConnectionEvents, private readonly clock: Clock) {
     this.link = NodeLink.initial(clock.nowMs())
@@ -98,7 +102,21 @@ export class Connection {
 
   close(): void {
     this.isClosed = true
-    this.hangUp()
+    if (this.drained === null) this.hangUp()
+  }
+
+  /** Closes once the node has read all that was sent, and reports whether it has. A dead socket may look open. @internal */
+  drain(report: (hasArrived: boolean) => void): void {
+    this.isClosed = true
+    if (this.socket === null) return report(false)
+    const cancel = this.clock.after(times.openMsMax + this.slackMs, () => this.hangUp())
+    this.drained = (hasArrived) => {
+      this.drained = null
+      cancel()
+      this.hangUp()
+      report(hasArrived)
+    }
+    this.send({ _tag: "ping", at: lastPingAt })
   }
 
   /** Runs one socket and returns how it ended. */
@@ -112,6 +130,7 @@ export class Connection {
         stopWatching()
         this.socket = null
         socket.close()
+        this.drained?.(false)
         resolve(alive.isOpen ? { _tag: "broke", left } : { _tag: "failed" })
       }
       const { slackMs } = this
@@ -133,7 +152,9 @@ export class Connection {
           this.cable("down", body.length, () => {
             alive = KeepAlive.heard(alive, this.clock.nowMs())
             const message = readFromNode(body)
-            if (message !== null && !isOver) this.events.message(message)
+            if (message === null || isOver) return
+            if (this.drained === null) this.events.message(message)
+            else if (message._tag === "pong" && message.at === lastPingAt) this.drained(true)
           }),
         closed: end
       })

@@ -23,7 +23,8 @@ const errorOf = (endpoints: ReadonlyArray<Endpoint>, admissions: ReadonlyArray<A
     case "origin":
       return new ClientError(
         "origin",
-        `${address} does not accept this page. Start the node with --allow-origin ${globalThis.location?.origin}`
+        `${address} does not accept ${globalThis.location?.origin ?? "this client's origin"}. Start the node with `
+          + "--origin (or GAME_ORIGIN) if that is its public address, or with --allow-origin for a page on another site."
       )
     case "full":
       return new ClientError("busy", `${address} has reached its limit of clients. Try again later.`)

@@ -294,7 +294,7 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   playHere?(): Promise<void>
   /** Gives up the seat, if any, and spectates in this or another room. */
   watch(room?: string): Promise<void>
-  /** Gives up the seat and disconnects. */
+  /** Gives up the seat and closes the room. Without a connection, it keeps trying to tell the server for 30 s. */
   leave(): void
   /** Disconnects. The seat is kept for a while, as it is when a tab closes. */
   close(): void

@@ -24,6 +24,13 @@ const secondChancesMax = 3
 /** A node closes a refused connection sooner, unless it runs 0.4.0. */
 const secondChanceMs = 2_000
 
+const problemOf = (token: unknown): string =>
+  typeof token === "string"
+    ? `it has ${token.length} characters, and the limit is ${tokenLengthMax}`
+    : token instanceof Promise
+    ? "it is a promise. Await it, or pass a function that returns it"
+    : `its type is ${typeof token}, not string`
+
 /** One connection to a node that has accounts. */
 interface Line {
   /** Keeps requests behind the token that admits them. */
@@ -149,7 +156,7 @@ export class SignIn {
     if (this.fallsBack && accepted !== null && this.leftMs > 0) return accepted.token
     const token = (typeof source === "function" ? await this.inTime(source()) : source) ?? null
     if (token === null || (typeof token === "string" && token.length <= tokenLengthMax)) return token
-    throw new Error(`it is not a text of at most ${tokenLengthMax} characters`)
+    throw new Error(problemOf(token))
   }
 
   private inTime<A>(result: A | Promise<A>): Promise<A> {

@@ -80,6 +80,11 @@ export class Claim {
     })[0]
   }
 
+  /** Whether these tokens include the seat's current one, whoever the seat belongs to. */
+  holds(record: SeatRecord): boolean {
+    return proves(this.proofFor(record), record)
+  }
+
   private proofFor({ current }: SeatRecord): SeatToken | undefined {
     if (current === undefined) return this.first
     return current.salt === undefined ? this.byHash.get(current.hash) : derived(this.first, current.salt)

@@ -32,15 +32,17 @@ export const Renewal = Schema.Struct({
 })
 export type Renewal = typeof Renewal.Type
 
-/** A position in a room's log at which a client had its seat. */
-export const Grant = Schema.Struct({ reign: ReignRef, seq: Seq })
+/** A position in a room's log at which a client had its seat, and the hash that names that seat's account. */
+export const Grant = Schema.Struct({ reign: ReignRef, seq: Seq, holder: optional(TokenHash) })
 export type Grant = typeof Grant.Type
 
 /** Marks a request that the client repeats by itself. Unlike the player's own, it takes no seat from another device. */
 export const Retry = Schema.Struct({
   grant: optional(Grant),
   /** Quick match has led the client here, so it may have the account's seat if that is away. */
-  isSearch: optional(Schema.Literal(true))
+  isSearch: optional(Schema.Literal(true)),
+  /** The client has only come to give its seat up, so it must not get a new one. */
+  isLeaving: optional(Schema.Literal(true))
 })
 export type Retry = typeof Retry.Type
 

@@ -112,6 +112,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   lifetimeMs: optional(Schema.Number),
   /** Whether the node answers a ping that is part of an `inputs` message. */
   pingsInInputs: optional(Schema.Boolean),
+  /** The node understands `Retry.isLeaving`. */
+  lateLeaves: optional(Schema.Literal(true)),
   /** Whether the game has a bot. */
   hasBots: optional(Schema.Boolean),
   /** Whether a node needs an invitation to join the cluster. */

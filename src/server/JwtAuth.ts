@@ -9,6 +9,8 @@ import { ProviderKeys } from "./ProviderKeys.ts"
 
 /** A token that arrives with less time left suggests that the clocks differ, so only it gets the tolerance added. */
 const nearlyExpiredMs = 5_000
+/** In seconds this is the year 5138, and in milliseconds 1973. */
+const expMax = 1e11
 
 const mismatch = (claim: string, found: unknown, wanted: unknown): Grounds => ({
   why: found === undefined
@@ -84,6 +86,9 @@ export const jwtAuth = <Data = never>(
       )
       .catch((error) => error instanceof errors.JOSEError ? error : Promise.reject(error))
     if (claims instanceof errors.JOSEError) return refusal(groundsOf(claims, options))
+    if (claims.exp > expMax) {
+      return refusal({ why: `the token's "exp" is in milliseconds, but must be in seconds since 1970` })
+    }
     for (const [claim, values] of Object.entries(wanted)) {
       const isAccepted = [values].flat().some((value) => [claims[claim]].flat().includes(value))
       if (!isAccepted) return refusal(mismatch(claim, claims[claim], values))
@@ -93,6 +98,9 @@ export const jwtAuth = <Data = never>(
       throw new TypeError("The account option of jwtAuth must return an object or refuse(reason).")
     }
     if (reasonOf(more) !== null) return more as Refusal
+    if (!(more && "id" in more) && (typeof claims.sub !== "string" || claims.sub === "")) {
+      return refusal({ why: `the token's "sub" is ${JSON.stringify(claims.sub)}, but must be a non-empty string` })
+    }
     const endMs = claims.exp * 1_000
     const expiresAt = new Date(endMs - Date.now() < nearlyExpiredMs ? endMs + clockToleranceMs : endMs)
     return { id: claims.sub, ...more, expiresAt }

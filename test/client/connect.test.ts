@@ -220,6 +220,7 @@ describe("a connected room", () => {
     for (const [admission, reason] of [["key", "key"], ["origin", "origin"], [null, "unreachable"]] as const) {
       const transport = { endpoints: async () => [{ ...endpointOf(host), probe: async () => admission }] }
       await expect(open({ transport })).rejects.toMatchObject({ reason })
+      if (reason === "origin") await expect(open({ transport })).rejects.toThrow(/this client's origin.*GAME_ORIGIN/)
     }
   })
 })

@@ -18,6 +18,18 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^another account/
   },
   {
+    lacks: "refusing a retry as another account",
+    edits: [edit("core/screen/Tenure.ts", "own.holds(record)", "false")],
+    scenario: on("a retry as another account takes no second seat"),
+    caughtBy: /^retry/
+  },
+  {
+    lacks: "keeping a late leave from taking a seat",
+    edits: [edit("client/Farewell.ts", ", isLeaving: true", "")],
+    scenario: on("a leave outlasts a disconnect"),
+    caughtBy: /^seats/
+  },
+  {
     lacks: "banning a guest's aliases",
     edits: [edit("core/Moderation.ts", ", ...barredAliases]", "]")],
     scenario: on("bans follow the seat"),

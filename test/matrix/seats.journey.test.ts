@@ -8,6 +8,8 @@ describe.each(["servers", "committed", "runners"] as const)("%s", (way) => {
       "a phone that wakes leaves the seat to the laptop",
       "a tab that wakes leaves the seat to its duplicate",
       "a guest signs in and keeps the seat",
+      "a retry as another account takes no second seat",
+      "a leave outlasts a disconnect",
       "bans follow the seat",
       "the rules get back only after away"
     ] as const
@@ -20,5 +22,7 @@ it.each(["servers", "runners", "tabs"] as const)(
 )
 
 it("players who are away for 5 s return to what the docs say", () => checkColumn("servers", "For 5 s"))
+
+it("an unusable token is explained", () => stories["an unusable token is explained"]("servers"))
 
 it("players stay present between slow ticks", () => stories["players stay present between slow ticks"]("runners"))

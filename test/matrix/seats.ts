@@ -43,6 +43,7 @@ const gameFor = (way: Way): AnyGame => {
   }
 }
 
+const lifetime = { roomMs: 3_600_000 }
 const duel = gameWith(["matches"])
 const timed: AnyGame = {
   ...duel,
@@ -66,6 +67,7 @@ export const stories = {
         check("stale move", await stale, "unknown")
         await laptop.send({ note: 1 })
         check("phone", [phone.seat, phone.privateView, phone.connection.isSuperseded], [null, null, true])
+        await assert.rejects(phone.send({ note: 0 }), /another device/)
         await phone.playHere!()
         await phone.send({ note: 2 })
         await world.sleep(1_000)
@@ -106,6 +108,53 @@ export const stories = {
       check("another account", (await signIn("bo")).seat, 3)
       await running.killHost()
       check("another device", (await running.join("laptop", { token: "ada" })).seat, 1)
+    }),
+
+  "a retry as another account takes no second seat": (way: Way) =>
+    story(way, { ...gameFor(way), lifetime }, accounts, async (running, world) => {
+      let prefix = "guest:"
+      const guest = await running.join("Ada", { token: () => `${prefix}ada` })
+      const bo = await running.join("Bo", { token: () => `${prefix}bo`, keepSeat: true })
+      const errors = errorsOf(guest)
+      prefix = ""
+      running.cut("Ada", "Bo")
+      await world.sleep(5_000)
+      running.heal()
+      await world.sleep(6_000)
+      check("retry", [errors, bo.players.map(({ name }) => name)], [["auth"], ["guest:ada", "bo"]])
+      assert.match(guest.connection.error!.message, /keepSeat/)
+      check("seat", (await running.join("Ada", { token: "ada", keepSeat: true })).seat, 1)
+    }),
+
+  "a leave outlasts a disconnect": (way: Way) =>
+    story(way, { ...gameFor(way), lifetime, seats: { min: 1, max: 8 } }, accounts, async (running, world) => {
+      const pages = ["early", "late", "moved", "gone", "again"]
+      const rooms: Array<Room> = []
+      for (const page of pages) rooms.push(await running.join(page))
+      const owner = await running.join("Owner")
+      running.cut(...pages)
+      rooms[0]!.leave()
+      await world.sleep(5_000)
+      for (const room of rooms) room.leave()
+      check("status", rooms[1]!.connection.status, "closed")
+      const laptop = await running.join("laptop", { token: "moved" })
+      const tablet = await running.join("tablet", { token: "gone" })
+      await world.sleep(1_500)
+      tablet.leave()
+      await world.sleep(500)
+      running.heal()
+      const again = await running.join("again")
+      await world.sleep(8_000)
+      check("left", owner.players.map(({ name }) => name), ["moved", "again", "Owner"])
+      check("seats", [laptop.seat, again.seat, (await running.join("Cy")).seat], [3, 5, 7])
+    }),
+
+  "an unusable token is explained": (way: Way) =>
+    story(way, gameFor(way), accounts, async (running) => {
+      const cases = [[Promise.resolve("a"), /a promise/], [{}, /object/], ["a".repeat(99_999), /99999 char/]] as const
+      for (const [token, message] of cases) {
+        await assert.rejects(running.join("Ada", { token: token as string }), message)
+      }
     }),
 
   "bans follow the seat": (way: Way) =>

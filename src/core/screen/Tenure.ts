@@ -10,7 +10,7 @@ import type { PeerId, TokenHash } from "../../protocol/Ids.ts"
 import type { TakeSeat } from "../../protocol/Input.ts"
 import type { Grant } from "../../protocol/SeatTokens.ts"
 import { contains, type RoomState } from "../Room.ts"
-import { Claim, hashToken, isGuest } from "../SeatTokens.ts"
+import { Claim, hashToken, isGuest, isGuestSeat } from "../SeatTokens.ts"
 import type { Player } from "./State.ts"
 
 type Request = ReturnType<Claim["request"]> & Pick<typeof TakeSeat.Type, "alias">
@@ -47,8 +47,8 @@ export class Tenure {
       return true
     }
     this.isWished = false
-    if (this.grant !== undefined && contains(state, this.grant)) return false
-    this.grant = { reign: state.reign, seq: state.seq }
+    if (this.grant?.holder === record.tokenHash && contains(state, this.grant)) return false
+    this.grant = { reign: state.reign, seq: state.seq, holder: record.tokenHash }
     return true
   }
 
@@ -56,18 +56,32 @@ export class Tenure {
     const { claim, grant, isWished, player, replaced } = this
     if (state === null || state.ended) return false
     const record = this.recordIn(state)
+    if (record === undefined && player.retry?.isLeaving) return grant === undefined || contains(state, grant)
     if (record === undefined) return !isWished && state.seats.some(({ aliases }) => aliases?.includes(claim.tokenHash))
     if (claim.owns(record)) return false
     if (player.account === undefined) return true
-    if (player.retry?.isSearch && grant === undefined) return record.awaySince === null
+    if (player.retry?.isSearch && !player.retry.isLeaving && grant === undefined) return record.awaySince === null
     const isThirdToken = replaced !== undefined && replaced !== record.current?.hash
     return !isWished && (grant === undefined || contains(state, grant) || isThirdToken)
   }
 
-  /** The fields of a `take-seat`. Null while a host of an earlier release would answer an adoption with a second seat. */
+  /** Whether a retry would take a second seat, because its client has signed in as somebody else since it got the first. */
+  hasChangedAccount(state: RoomState | null): boolean {
+    const { adopts, claim, grant, player: { clientToken, renewal, retry } } = this
+    if (retry === undefined || clientToken === undefined || this.recordIn(state) !== undefined) return false
+    if (state === null) return !adopts && (grant?.holder ?? claim.tokenHash) !== claim.tokenHash
+    const own = new Claim(clientToken, renewal)
+    return !state.ended && state.seats.some((record) => own.holds(record) && !(adopts && isGuestSeat(record)))
+  }
+
+  /**
+   * The fields of a `take-seat`. Null if it would seat a client that is leaving, and while a host of an earlier release would
+   * answer an adoption with a second seat.
+   */
   request(state: RoomState | null, node: PeerId, salt: string): Request | null {
     const { account, clientToken, renewal } = this.player
     const record = this.recordIn(state)
+    if (record === undefined && this.player.retry?.isLeaving) return null
     const request = this.claim.request(record, node, salt)
     if (record !== undefined || clientToken === undefined || !(this.adopts || isGuest(account))) return request
     const proof = this.adopts && state?.ended === false && new Claim(clientToken, renewal).guestProof(state.seats)

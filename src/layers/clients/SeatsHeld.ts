@@ -48,6 +48,9 @@ export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
   >
 }
 
+const otherAccount = "You are now signed in as somebody else than the player in your seat. "
+  + "Connect again, with keepSeat to keep a guest's seat."
+
 /** An account has the same token in every room. */
 const keyOf = (room: RoomId, tokenHash: TokenHash): string => `${tokenHash} ${room}`
 
@@ -237,6 +240,9 @@ const take = (deps: SeatDeps): Client["take"] =>
     const look = () => {
       const state = replica.now(room)
       if (held.end === null && tenure.isSuperseded(state)) return lose(new SeatError({ reason: "token" }))
+      if (held.end === null && tenure.hasChangedAccount(state)) {
+        return lose(new SeatError({ reason: "auth", explanation: otherAccount }))
+      }
       if (tenure.observe(state)) held = { ...held, seat: null }
       return perform(HeldSeats.look(held, standing(), 0, 0))
     }

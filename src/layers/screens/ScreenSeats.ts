@@ -94,10 +94,10 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
           Effect.never
         )
       ),
-      Effect.catchTag("SeatError", ({ reason }) =>
+      Effect.catchTag("SeatError", (error) =>
         Effect.sync(() => {
           if (joined.get(screen)?.seat === seat) withdraw(screen, false)
-          if (!ofWholeRoom.has(reason)) refuse(screen, subscription, reason)
+          if (!ofWholeRoom.has(error.reason)) Refusals.refuse(screen, subscription, error)
         })),
       Effect.scoped
     )

@@ -41,6 +41,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
       name,
       seatKeptMs: keptMs,
       ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
+      lateLeaves: true,
       pingsInInputs: true,
       hasBots: game.bot !== undefined,
       isPrivate: invitation !== undefined,

@@ -23,6 +23,7 @@ describe.skipIf(findChromium() === null)("a closed tab (skipped without Chromium
       const [{ page: ada }, { page: bo }] = [await browser.open(node.page), await browser.open(node.page)]
       await plays[name]!(ada, bo, node.page)
       const seats = await seatsAt(node, 2)
+      await ada.waitForFunction(() => Object.values(localStorage).join().includes(`"others":["Bo"]`))
       await ada.close()
       await seatsAt(node, 1)
 

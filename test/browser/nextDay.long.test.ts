@@ -5,7 +5,7 @@ import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { complete } from "../process/commands.ts"
-import { node, program, temporaryDirectory } from "../process/nodes.ts"
+import { node, program, Run, temporaryDirectory } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
 import {
   configure,
@@ -27,6 +27,11 @@ const names = ["Ada", "Bo", "Cleo"]
 /** The first evening runs a day early, so that the second can use the true date. */
 const yesterday = "{ const { now } = Date; Date.now = () => now() - 86400000 }\n"
 
+const relayOfYesterday = () =>
+  new Run(["meet", "--ip", "127.0.0.1", "--port", "0"], {
+    NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(yesterday)}`
+  }).firstLine()
+
 const offerTo = (page: Page, name: string) =>
   page.getByRole("button", { name: `Continue with ${names.filter((one) => one !== name).join(" and ")}` })
 
@@ -34,7 +39,7 @@ describe.skipIf(findChromium() === null)("the next day (skipped without Chromium
   test("each player opens the bare address and continues with the same hand", { timeout: 900_000 }, async () => {
     const project = copyTemplate("cards")
     edit(join(project, "game.ts"), "players: () => ({ min: 2,", "players: () => ({ min: 3,")
-    await complete(project, node, program, "build", "./game.ts", "--relay", (await startRelay()).url)
+    await complete(project, node, program, "build", "./game.ts", "--relay", await relayOfYesterday())
     const site = join(project, "dist-web")
     // No bot may move for a player whose browser is slow to close or to start.
     configure(site, { timeouts: { ...timeouts, ...noSuspicion, dropAfterMs: 600_000 } })
@@ -66,6 +71,7 @@ describe.skipIf(findChromium() === null)("the next day (skipped without Chromium
     // A browser that is killed may not have written any of its localStorage.
     rmSync(join(profiles[0]!, "Default/Local Storage"), { recursive: true })
     writeFileSync(worker, code)
+    configure(site, { relays: [(await startRelay()).url] })
 
     const back = await Promise.all(profiles.map(async (profile) => (await startBrowser(undefined, profile))(address)))
     for (const [at, { page }] of back.entries()) await offerTo(page, names[at]!).click()

@@ -9,6 +9,9 @@ import { useController } from "./context.ts"
 
 type Match = SavedMatch & { readonly seat: SavedSeat }
 
+/** Nothing reports that another tab has closed. */
+const loadEveryMs = 2_000
+
 const Row = ({ match }: { readonly match: Match }): JSX.Element | null => {
   const controller = useController()
   const [step, setStep] = useState<"offer" | "question" | "closeFirst" | "forgotten">("offer")
@@ -39,7 +42,12 @@ export const SavedMatches = (): JSX.Element | null => {
   const vacant = useAtomValue(state.offers)
   const game = useAtomValue(state.node)?.game
   const [matches, setMatches] = useState<ReadonlyArray<Match> | null>(null)
-  useEffect(() => void controller.session.savedMatches?.().then(setMatches), [controller, game, vacant])
+  useEffect(() => {
+    const load = (): void => void controller.session.savedMatches?.().then(setMatches)
+    const timer = setInterval(load, loadEveryMs)
+    load()
+    return () => clearInterval(timer)
+  }, [controller, game])
   if (matches === null) return null
   const unlisted = vacant.filter(({ token }) => matches.every(({ seat }) => seat.token !== token))
   return (

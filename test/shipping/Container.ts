@@ -1,5 +1,6 @@
 /** An image that runs as in a container: as process 1 and the image's user, with nothing writable but its volume. */
 import { readFileSync, realpathSync } from "node:fs"
+import { onTestFailed } from "vitest"
 import type { Namespace } from "../nat/namespace.ts"
 import { eventually, node, Run, temporaryDirectory } from "../process/nodes.ts"
 import type { Image } from "./dockerfile.ts"
@@ -36,6 +37,7 @@ export class Container extends Run {
     const script = `${mounts(image, placement, root)}\nexec chroot --userspec=${image.user} ${root} "$@"`
     super(["unshare", "--mount", "--pid", "--fork", "sh", "-ec", script, "sh", ...inside], {}, placement.network.enter)
     this.address = placement.address
+    onTestFailed(() => console.log(`${this.address}:\n${this.stdout}\n${this.stderr}`))
   }
 
   /** `unshare` does not pass signals on. */

@@ -87,7 +87,7 @@ export const make = (
     for (const [room, atMs] of refusedAtMs) if (nowMs() - atMs > retryAfterMs) refusedAtMs.delete(room)
     if (keepsTime(game)) yield* wakeDue(group)
     for (const from of yield* versions.sources) {
-      if (versions.isRunning(from)) orphans.delete(from)
+      if (!versions.inherits(from)) orphans.delete(from)
       else {
         if (keepsTime(game)) yield* wakeDue(from)
         if (index !== null) yield* wakeOrphans(from, index)

@@ -55,6 +55,15 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
     sources: Effect.map(others, (all) => (all ?? []).filter((group) => versionOf(group) <= game.version)),
     isRunning,
     isNewer,
+    /**
+     * Whether it falls to this group to wake the rooms of another. The oldest group that can continue them does, because a
+     * newer one may be a canary.
+     */
+    inherits: (from: string): boolean =>
+      !isRunning(from) &&
+      !known.now.members.some(({ group, isDraining }) =>
+        !isDraining && versionOf(group) >= versionOf(from) && versionOf(group) < game.version
+      ),
     isWithdrawn,
     undo: () => undo,
     mayUndo: (version: number): boolean => undo === "begun" && isWithdrawn(version),

@@ -58,7 +58,16 @@ export class Fleet {
     how: "stop" | "kill" | "cutPower" = this.chance.weighted({ stop: 3, kill: 2, cutPower: 1 })
   ): Promise<void> {
     const { running } = this.stage
+    if (this.isTabs) await this.awaitNotices(nodes)
     await running[how](...nodes.filter((node) => running.nodes.includes(node)))
+  }
+
+  /** A page reports a loss half a second after it has shown it. The ledger does not accept that notice from a later page. */
+  private async awaitNotices(players: ReadonlyArray<string>): Promise<void> {
+    const { ledger: { history }, world } = this.stage
+    const shown = history.findLast((entry) => entry.type === "vanished" && players.includes(entry.move.split("-")[0]!))
+    const waitMs = (shown?.atMs ?? -Infinity) + 750 - world.nowMs
+    if (waitMs > 0) await world.sleep(waitMs)
   }
 
   /** Without disks, the rooms survive only if the node has them again before the next one restarts. */

@@ -120,7 +120,9 @@ const orders = {
     await Promise.all(loops)
     await sleep(2_000)
     return { pages, problems, players: players.map(({ report }) => report) }
-  }
+  },
+  /** Ends the matches. */
+  leave: () => players.forEach(({ room }) => room.leave())
 }
 
 for await (const line of createInterface({ input: process.stdin })) {

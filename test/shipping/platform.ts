@@ -63,6 +63,7 @@ export const startPlatform = async (project: string) => {
     /** Where all players are, behind one address. */
     home: house.through("unshare", "--mount", "sh", "-ec", withNames, "sh"),
     route: await startCaddy(edge, etc),
+    sql: (query: string): string => edge.sh(`psql ${variables["DATABASE_URL"]} -Atc "${query}"`).trim(),
     tellProvider: (order: "rotate" | "retire") => edge.sh(`curl --fail --silent http://10.0.0.9:3000/${order}`),
     start: async (image: Image, { apartFrom = [], volume }: StartOptions = {}): Promise<Container> => {
       const [number, network] = [++last, await Namespace.create()]

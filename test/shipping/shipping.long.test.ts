@@ -5,7 +5,7 @@ import { describe, test } from "vitest"
 import { findChromium } from "../browser/chromium.ts"
 import { edit } from "../browser/templateProject.ts"
 import { isRootWith } from "../process/commands.ts"
-import { sleep, temporaryDirectory } from "../process/nodes.ts"
+import { eventually, sleep, temporaryDirectory } from "../process/nodes.ts"
 import { hasPostgres } from "../process/postgres.ts"
 import { builder } from "./dockerfile.ts"
 import { createProject } from "./guide.ts"
@@ -30,7 +30,7 @@ describe.skipIf(!canRun)("the shipping guide (needs root, Caddy, PgBouncer, Post
     const newRules = await changed("settings.ts", "guessPoints: 100", "guessPoints: 110")
     const newVersion = await changed("game.ts", "version: 1,", "version: 2, migrations: { 1: (old) => old },")
 
-    const { home, route, start, stop, tellProvider } = await startPlatform(project)
+    const { home, route, sql, start, stop, tellProvider } = await startPlatform(project)
     let servers = await Promise.all([start(first), start(first)])
     route(servers)
     const crowd = await startCrowd(home, first)
@@ -44,7 +44,7 @@ describe.skipIf(!canRun)("the shipping guide (needs root, Caddy, PgBouncer, Post
     }
     await play("the start")
 
-    for (const [at, old] of [...servers.entries()]) {
+    for (const [at, old] of servers.entries()) {
       const next = await start(newPage)
       route([...servers, next])
       await phone.page.reload()
@@ -75,6 +75,11 @@ describe.skipIf(!canRun)("the shipping guide (needs root, Caddy, PgBouncer, Post
     const all = (field: string): Array<number> => players.flatMap((player: never) => player[field])
     const [moves, interrupted] = [all("acknowledged").length, all("interrupted").length]
     console.log({ pages, moves, interrupted, longestMs: Math.max(...all("longestMs")) })
+    await crowd.ask("leave")
+    await eventually(
+      "Ada's result",
+      async () => sql("SELECT games FROM leaderboard WHERE account = 'ada'") === "1" || null
+    )
   })
 
   test("one machine keeps its match on a volume, through a stop and a kill", { timeout: 900_000 }, async () => {

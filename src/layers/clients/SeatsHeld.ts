@@ -26,6 +26,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import type { Replica } from "../../services/Replica.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
+import { Leaving } from "./Leaving.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
 import { randomToken } from "./Tokens.ts"
 
@@ -69,6 +70,7 @@ interface SeatDeps {
   readonly refused: Refused
   readonly acting: Dependencies
   readonly layerScope: Scope.Scope
+  readonly leaving: Leaving
   /** The number of local holders of each seat, by `keyOf`. */
   readonly holders: Map<string, number>
   /** One function per held seat, which checks the seat and takes any action that is needed. */
@@ -204,6 +206,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const { config, looks, peerId, replica, server, stateOf } = deps
     const tenure = new Tenure(player)
     const { claim, claim: { tokenHash } } = tenure
+    deps.leaving.cancel(keyOf(room, tokenHash))
     const record = () => tenure.recordIn(replica.now(room))
     const standing = () => standingAt(peerId, claim, record())
     const shownSeat = yield* SubscriptionRef.make<SeatId | null>(null)
@@ -307,7 +310,8 @@ const take = (deps: SeatDeps): Client["take"] =>
       leave: Effect.suspend(() => {
         held = HeldSeats.left(held)
         actions.close("the player left the seat")
-        return quit("leave")
+        const isSeated = (): boolean => record()?.node === peerId
+        return deps.leaving.begin(keyOf(room, tokenHash), { room, isSeated, request: quit("leave") })
       })
     } satisfies HeldSeat
   })
@@ -323,6 +327,7 @@ export const make = Effect.fnUntraced(
     const config = yield* ClusterConfig
     const { peerId } = yield* NodeIdentity
     const layerScope = yield* Effect.scope
+    const leaving = new Leaving(replica, layerScope)
     const refused = yield* refusals(server)
     /** The number of local holders of each seat, by `keyOf`. */
     const holders = new Map<string, number>()
@@ -366,7 +371,7 @@ export const make = Effect.fnUntraced(
     return {
       giveUpOrphans,
       isOutdated: (room: RoomId, player: Player) => new Tenure(player).isSuperseded(replica.now(room)),
-      take: take({ acting, config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
+      take: take({ acting, config, holders, layerScope, leaving, looks, peerId, refused, replica, server, stateOf })
     }
   }
 )

@@ -130,6 +130,7 @@ export const make = (
   const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
   const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
   const remind = Reminding.make(context, sendSnapshot)
+  const maintain = (mine: Hosting) => Effect.all([remind(mine), retry(mine), giveWay(mine)], { discard: true })
   const late = LateLogs.make(context, activate)
   const unusable = UnusableCopies.make(context)
   const whileHosting = whileHostingIn(context)
@@ -229,11 +230,7 @@ export const make = (
     askAgain: whileHosting((mine) =>
       unusable.skipOverdue(mine).pipe(
         Effect.zipRight(step(mine, { _tag: "ask" })),
-        Effect.flatMap(() =>
-          mine.running
-            ? Effect.all([remind(mine), retry(mine), giveWay(mine)], { discard: true })
-            : reportBlock(context, mine)
-        )
+        Effect.flatMap(() => mine.running ? maintain(mine) : reportBlock(context, mine))
       )
     )
   }

@@ -31,7 +31,7 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
 
   const limiter = new LogLimiter()
   const report = (quota: Resource | "codes", per: "account" | "address" | "node", { account, name }: Holder): void => {
-    const admitted = limiter.admit(`${quota} ${per} ${name}`, now())
+    const admitted = limiter.admit(`${quota} ${per} ${per === "node" ? "" : name}`, now())
     const fields = { quota, per, address: name, ...(account !== undefined && { account: loggable(account) }) }
     if (admitted !== null) run(Effect.annotateLogs(Effect.logWarning("quota reached"), { ...fields, ...admitted }))
   }

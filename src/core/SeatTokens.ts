@@ -80,7 +80,7 @@ export class Claim {
     })[0]
   }
 
-  /** Whether these tokens include the seat's current one, whoever the seat belongs to. */
+  /** Whether these tokens include the seat's current one, regardless of its owner. */
   holds(record: SeatRecord): boolean {
     return proves(this.proofFor(record), record)
   }

@@ -38,7 +38,7 @@ export interface Absence {
 /** A player whose node has been updated cannot return before the others are, so the seat is kept at least this long. */
 const seatKeptForUpdateMs = 600_000
 
-/** Whoever sends a code from a phone has to leave the browser, which closes its connections. */
+/** To send a code from a phone, a player has to leave the browser, which closes its connections. */
 const invitationMs = 600_000
 
 /** Whether this is the first player of a room with a code, who may be away to pass that code on. */

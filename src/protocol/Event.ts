@@ -8,6 +8,7 @@ import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { Actions, actionsPerBatchMax, Actor, Receipts } from "./Action.ts"
 import { announcedFields } from "./Announced.ts"
+import { BackendRecord, FormerAccounts } from "./BackendRecord.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
@@ -299,6 +300,9 @@ export const RoomSnapshot = Schema.Struct({
   suspended: optional(Suspension),
   /** How often the room's game has been started again after a failure. */
   restarts: optional(Count),
+  /** Set once the backend has created or changed the room. Release 0.4.0 cannot run such a room. */
+  backend: optional(BackendRecord),
+  former: optional(FormerAccounts),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type

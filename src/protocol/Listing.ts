@@ -1,22 +1,45 @@
 /** What is known about a stored room without loading it. */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
+import { BackendId, FormerAccounts } from "./BackendRecord.ts"
 import { seatsMax } from "./Event.ts"
 import { Count, Profile, RoomId, SeatId } from "./Ids.ts"
 import { Stage } from "./Match.ts"
+import { optional } from "./Optional.ts"
 
 const player = { seat: SeatId, name: Profile.fields.name }
 const seats = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(seatsMax))
 
-/** Times are in milliseconds since 1970. */
+/** The result of the game's `summary` for a seat. */
+const summary = optional(Schema.Unknown)
+
+/** Times are in milliseconds since 1970. Release 0.4.0 stores none of the optional fields. */
 export const Listing = Schema.Struct({
   /** When the room has to be awake. Null if only a client needs it. */
   wakeAtMs: Schema.NullOr(Count),
   deadlineAtMs: Schema.NullOr(Count),
   stage: Schema.NullOr(Stage),
-  players: seats(Schema.Struct({ ...player, id: Schema.NullOr(Account.fields.id) }))
+  players: seats(Schema.Struct({ ...player, id: Schema.NullOr(Account.fields.id), summary })),
+  /** Missing while the room is in play, awake or asleep. Read it with `statusOf`. */
+  status: optional(Schema.Literal("suspended", "over")),
+  /** Set if the backend has created the room. */
+  id: optional(BackendId),
+  former: optional(FormerAccounts),
+  /** The number of effects and results that have not been handled, if there are any. */
+  waitingEffects: optional(Count)
 })
 export type Listing = typeof Listing.Type
+
+export const RoomStatus = Schema.Literal("playing", "asleep", "suspended", "over")
+export type RoomStatus = typeof RoomStatus.Type
+
+export const statusOf = ({ stage, status }: Listing, isAwake: boolean): RoomStatus =>
+  status ?? (stage === "over" ? "over" : isAwake ? "playing" : "asleep")
+
+/** The accounts that have a seat in the room, or have had one. */
+export const accountsOf = ({ former, players }: Listing): ReadonlyArray<string> => [
+  ...new Set([...players.flatMap(({ id }) => id ?? []), ...former?.ids ?? []])
+]
 
 /** The most rooms that are listed for one account. */
 export const ownRoomsMax = 200
@@ -25,7 +48,8 @@ export const ownRoomsMax = 200
 export const OwnRoom = Schema.Struct({
   room: RoomId,
   seat: SeatId,
-  ...Listing.pick("deadlineAtMs", "stage").fields,
+  ...Listing.pick("deadlineAtMs", "stage", "id").fields,
+  summary,
   players: seats(Schema.Struct(player))
 })
 export type OwnRoom = typeof OwnRoom.Type

@@ -1,0 +1,50 @@
+/** The part of a room's state that records what the developer's backend has done to it. */
+import { Schema } from "effect"
+import { Account } from "./Account.ts"
+import { reasonLengthMax } from "./Action.ts"
+import { Count, type PeerId, SeatId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
+import { bytesUpTo } from "./PlainData.ts"
+
+/** The node of a seat whose player has not connected since the room was created or imported. */
+export const noNode = "00000000-0000-0000-0000-000000000000" as PeerId
+
+/** The id under which the backend has created a room. */
+export const BackendId = Schema.String.pipe(Schema.minLength(1), Schema.maxLength(255))
+
+export const accountsMax = 1_024
+export const AccountIds = Schema.Array(Account.fields.id).pipe(Schema.maxItems(accountsMax))
+
+/** The accounts that have lost or given up a seat, oldest first. `isPartial` is set once the list has overflowed. */
+export const FormerAccounts = Schema.Struct({ ids: AccountIds, isPartial: optional(Schema.Literal(true)) })
+
+export const keyBytes = 16
+export const keysPerPage = 100
+export const keyPagesMax = 200
+
+/** The keys of consecutive commands. See `core/backend/CommandKeys.ts`. */
+export const KeyPage = Schema.Struct({
+  /** When the last of them was applied, in milliseconds since 1970. */
+  atMs: Count,
+  entries: bytesUpTo(keysPerPage * keyBytes),
+  reasons: Schema.Array(Schema.String.pipe(Schema.maxLength(reasonLengthMax))).pipe(Schema.maxItems(keysPerPage))
+})
+export type KeyPage = typeof KeyPage.Type
+
+export const callsMax = 16
+
+export const BackendRecord = Schema.Struct({
+  id: optional(BackendId),
+  /** The hashes of the requests that created and imported the room, by which a repeat is recognised. */
+  created: optional(Count),
+  imported: optional(Count),
+  /** If set, only these accounts may play or watch. */
+  admitted: optional(AccountIds),
+  /** Oldest first. */
+  keys: optional(Schema.Array(KeyPage).pipe(Schema.maxItems(keyPagesMax))),
+  /** The hashes of the keys of the latest calls that ended a match or repaired the state. */
+  calls: optional(Schema.Array(Count).pipe(Schema.maxItems(callsMax))),
+  /** The latest match that the backend has ended. `round` is 0 in a game without matches, which then stays over. */
+  finished: optional(Schema.Struct({ round: Count, winner: Schema.NullOr(SeatId) }))
+})
+export type BackendRecord = typeof BackendRecord.Type

@@ -45,6 +45,10 @@ const isFaultEvent = (draft: Draft): draft is WishOf<"fault">["event"] =>
 export const faultsOf = (state: RoomState, drafts: ReadonlyArray<Draft>): ReadonlyArray<WishOf<"fault">> =>
   drafts.filter(isFaultEvent).map((event) => ({ _tag: "fault", room: state.room, ...attemptOf(state), event }))
 
+/** Whether nothing in the room waits for the leader, so that any node can give a verdict. */
+const isSettled = ({ backlog, behind }: RecordedRooms, room: RoomId): boolean =>
+  backlog.of(room).length === 0 && !behind.has(room)
+
 export class Vetting {
   /** When this process began to run its present rules, in milliseconds since 1970. */
   private started: { readonly revision: string; readonly atMs: number }
@@ -104,6 +108,9 @@ export class Vetting {
   allows(wish: Wish): boolean {
     const [{ blocked, hasRules, records }, room] = [this.rooms.log()!, roomOf(wish)]
     if (room === undefined) return true
+    // Without this node's verdict, a retry would run under the leader's rules and keep the next retry from having one.
+    const isRetry = wish._tag === "fault" && wish.event._tag === "resumed"
+    if (isRetry && records !== null && !this.isHost(records) && !isSettled(records, room)) return false
     return hasRules && !blocked.has(room) && (records !== null || (wish._tag !== "fault" && wish._tag !== "absent"))
   }
 
@@ -158,7 +165,7 @@ export class Vetting {
     const halted = new Set(wishes.filter(isSuspension).map(roomOf))
     const rooms = this.isHost(log)
       ? [...backlog.rooms, ...own, ...behind]
-      : own.filter((room) => backlog.of(room).length === 0 && !behind.has(room))
+      : own.filter((room) => isSettled(log, room))
     return [...new Set(rooms)].filter((room) => !halted.has(room))
   }
 

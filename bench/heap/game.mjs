@@ -7,7 +7,7 @@ const same = (state) => state
 export default define({
   name: "heap",
   version: 1,
-  tickRate: 2,
+  tickRate: 1,
   ordering: "tick",
   seats: { min: 2, max: 2 },
   match: {

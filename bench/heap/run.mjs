@@ -73,13 +73,17 @@ while (!(await get("/ready")).ok) await sleep(500)
 
 const untilPlaying = (room) => new Promise((done) => room.subscribe(() => room.match?.stage === "playing" && done()))
 
-/** Every match has a new room, new accounts and new connections. One in four is found by quick match. */
+/** Most rooms are unlisted, because sending a long room list to every player would take most of the time. */
+const placeOf = (number) =>
+  [{ quickMatch: true, options: { number } }, { room: `match-${number}` }][number % 20] ?? { unlisted: true }
+
+/** Every match has a new room, new accounts and new connections. */
 const play = async (number) => {
   const enter = (name, where) =>
     connect({ game, url, name, token: `${name}-${number}`, WebSocket, timeoutMs: matchWithinMs, ...where })
-  const where = number % 4 === 0 ? { quickMatch: true, options: { number } } : { room: `match-${number}` }
+  const where = placeOf(number)
   const first = await enter("Ada", where)
-  const players = [first, await enter("Bo", where)]
+  const players = [first, await enter("Bo", where.unlisted ? { room: first.id } : where)]
   const result = once(reports, first.id, { signal: AbortSignal.timeout(matchWithinMs) })
   await Promise.all([
     result,

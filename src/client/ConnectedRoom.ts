@@ -287,10 +287,12 @@ export class ConnectedRoom implements Room {
     this.keeper?.close(error)
     this.queue.leave()
     this.passing.reset()
+    // A page that is about to reload shows a notice only briefly, so the next one has to repeat it.
+    const wasOwed = this.news.isOwed
     this.client.close()
     this.news.tell()
     // The updated page finds out whether the play so far has survived the update.
-    if (error?.isOutdated && this.opening.tab === null && this.shown !== null && !this.news.isOwed) {
+    if (error?.isOutdated && this.opening.tab === null && this.shown !== null && !wasOwed) {
       this.opening.positions.handOver(this.shown.view.room, positionOf(this.client.session.played ?? this.shown.view))
     }
     this.refresh()
@@ -347,7 +349,7 @@ export class ConnectedRoom implements Room {
     this.errors.isEmpty ? console.error(error) : this.errors.emit(error)
 
   private readonly handle: ClientEvents["output"] = (output) => {
-    if (this.isClosed) return
+    if (this.isClosed) return output._tag === "set-back" ? this.news.handle(output) : undefined
     if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
     else if (output._tag === "refused") this.refused(refusalError(output.reason, output.detail))

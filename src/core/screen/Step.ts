@@ -102,6 +102,7 @@ export const step = (
       queueAction(draft, input)
       break
     case "close":
+      reportRollback(draft, Infinity)
       draft.abandon("all", "the client was closed")
       break
     case "leave":

@@ -58,7 +58,7 @@ export class Fleet {
     how: "stop" | "kill" | "cutPower" = this.chance.weighted({ stop: 3, kill: 2, cutPower: 1 })
   ): Promise<void> {
     const { running } = this.stage
-    if (this.isTabs) await this.awaitNotices(nodes)
+    if (this.isTabs && how !== "stop") await this.awaitNotices(nodes)
     await running[how](...nodes.filter((node) => running.nodes.includes(node)))
   }
 

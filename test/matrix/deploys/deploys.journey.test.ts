@@ -25,3 +25,5 @@ for (const [way, kind] of Object.entries(kinds)) {
 it("a follower that doubts its host still gets a suspended room", () => run({ way: "Raft" }, 145))
 
 it("a canary leaves the rooms of a stopped version to the one in force", () => run({ way: "committed runners" }, 229))
+
+it("a page that is outdated just after a rollback reports it", () => run({ way: "servers" }, 276))

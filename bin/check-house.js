@@ -16,7 +16,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
               client may import protocol, core and games, react only games and client, and vite only layers;
               testkit may import protocol, core and games;
-              server may import core, games and services, and is open to layers and programs;
+              server may import protocol, core, games and services, and is open to layers and programs;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
               the built-in page (src/web/app) uses the client only through src/client/index.ts;
               worker may import client and all that layers may;
@@ -55,7 +55,7 @@ const mayImport = {
   games: ["protocol", "core"],
   webrtc: [],
   services: ["protocol", "core", "games", "webrtc"],
-  server: ["core", "games", "services"],
+  server: ["protocol", "core", "games", "services"],
   layers: ["protocol", "core", "games", "webrtc", "services", "server"],
   simulation: ["protocol", "core", "games", "webrtc", "services", "layers"],
   testing: ["protocol", "core", "games", "webrtc", "services", "layers"],
@@ -92,6 +92,7 @@ const floors = [
   ["committed"],
   ["clients"],
   ["screens", "sleeping"],
+  ["port", "rooms"],
   ["engine", "page", "eventrelay", "meet"],
   ["cluster"],
   ["runner", "gateway"],

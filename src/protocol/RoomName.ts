@@ -1,6 +1,7 @@
 /** Turns a room name as a person typed it into a `RoomId`. */
 import { Schema } from "effect"
 import { RoomId } from "./Ids.ts"
+import { roomOfUuid } from "./Unlisted.ts"
 
 /** The prefix of replay rooms. Room names entered by users never contain two consecutive hyphens. */
 export const showingPrefix = "replay--"
@@ -19,7 +20,7 @@ const fullWidth = 0xfee0
 
 /**
  * The id of the room with this name, or null if the name is empty, is longer than 32 characters, contains control
- * characters or is reserved for replays.
+ * characters or is reserved for replays. A UUID gives the name of the room that a backend has created with that id.
  *
  * Spellings of one name give one id: letter case, Unicode normalisation, full-width forms, curly quotes and spacing
  * make no difference. Every other difference, punctuation included, gives another id. Characters that file names cannot
@@ -47,5 +48,5 @@ export const roomIdOf = (typed: string): RoomId | null => {
     .replace(/[\s-]+/g, (gap) => /\s/.test(gap) ? "-" : gap)
     .replace(/["*/:<>?\\|]/g, (sign) => String.fromCharCode(sign.charCodeAt(0) + fullWidth))
     .normalize("NFC")
-  return isRoomId(id) && !isShowing(id) ? id : null
+  return isRoomId(id) && !isShowing(id) ? id : roomOfUuid(id)
 }

@@ -1,4 +1,4 @@
-/** Rooms that no list shows. The name says so, and only a node opens such a room, under a random name. */
+/** Rooms that no list shows. The name says so, and no client can open such a room by entering it. */
 import type { RoomId } from "./Ids.ts"
 import { plainText } from "./Pasted.ts"
 
@@ -32,4 +32,25 @@ export const createQuickRoom = (randomBytes: RandomBytes): RoomId =>
 
 export const isQuickRoom = (room: string): boolean => /^quick--\w{20}$/.test(room)
 
-export const isUnlisted = (room: string): boolean => isQuickRoom(room) || codeOfRoom(room) !== null
+/** A UUID is too long for a room's name, so the name holds its 128 bits in base 32. Null if the text is no UUID. */
+export const roomOfUuid = (text: string): RoomId | null =>
+  /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text)
+    ? `uuid--${BigInt(`0x${text.replaceAll("-", "")}`).toString(32).padStart(26, "0")}` as RoomId
+    : null
+
+const uuidRoom = /^uuid--([0-7][0-9a-v]{25})$/
+
+/** The id by which a backend knows a room: its UUID if it has one, and otherwise its name. */
+export const idOfRoom = (room: string): string =>
+  room.replace(
+    uuidRoom,
+    (_, bits: string) =>
+      Array.from(bits).reduce((sum, digit) => sum * 32n + BigInt(parseInt(digit, 32)), 0n)
+        .toString(16).padStart(32, "0").replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-")
+  )
+
+/** Whether only a backend can create a room of this name. */
+export const isBackendRoom = (room: string): boolean => uuidRoom.test(room) || /^id--./.test(room)
+
+export const isUnlisted = (room: string): boolean =>
+  isQuickRoom(room) || codeOfRoom(room) !== null || isBackendRoom(room)

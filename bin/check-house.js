@@ -19,6 +19,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
               server may import protocol, core, games and services, and is open to layers and programs;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
               the built-in page (src/web/app) uses the client only through src/client/index.ts;
+              attach may import layers, server and all below them;
               worker may import client and all that layers may;
               webrtc imports nothing, and is open to client, services and all that may import services;
               src imports nothing outside src, and bench may import anything in src
@@ -78,6 +79,7 @@ const mayImport = {
   react: ["games", "client"],
   testkit: ["protocol", "core", "games"],
   vite: ["layers"],
+  attach: ["protocol", "core", "games", "services", "server", "layers"],
   web: ["protocol", "core", "games", "webrtc", "services", "client"]
 }
 
@@ -106,7 +108,7 @@ const floorOf = (folder) => floors.findIndex((folders) => folders.includes(folde
 const clientInternals = /^src\/(?:client\/(?!index\.ts$)|core\/(?:screen|tab)\/|webrtc\/|services\/)/
 
 /** The modules that run only on Node. */
-const onNode = new Set(["layers", "simulation", "testing", "programs", "vite"])
+const onNode = new Set(["layers", "simulation", "testing", "programs", "vite", "attach"])
 
 /** The directories whose file names are checked. */
 const named = ["src", "test", "bench", "bin", "docs"]

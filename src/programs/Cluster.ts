@@ -2,6 +2,7 @@
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option, Struct } from "effect"
 import { games } from "../games/index.ts"
+import { warnIfKeyChanges } from "../layers/node/StartChecks.ts"
 import type { Status } from "../protocol/Status.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as ExitCode from "./ExitCode.ts"
@@ -155,7 +156,7 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
       address: yield* NodeProgram.ownAddress(given),
       peers: given.peer.length > 0 ? given.peer : [Option.getOrElse(given.ip, () => "127.0.0.1")]
     }
-    if (Hosting.isProxied(node)) yield* Hosting.warnIfKeyChanges(node)
+    if (Hosting.isProxied(node)) yield* warnIfKeyChanges(node)
     const run = Effect.provide((yield* running).gateway(node), yield* Hosting.archiveOf(node))
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(

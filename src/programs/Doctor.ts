@@ -2,6 +2,7 @@
 import { Args, Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import { type Check, type Checkup, judge } from "../core/diagnosis/Checkup.ts"
+import * as OwnAddress from "../layers/node/OwnAddress.ts"
 import { readable } from "../protocol/Ids.ts"
 import { checkIce } from "../webrtc/IceCheck.ts"
 import { checkRelays, invalidRelay, redacted } from "../webrtc/ServerUrls.ts"
@@ -13,7 +14,6 @@ import * as IceOptions from "./IceOptions.ts"
 import * as Ink from "./Ink.ts"
 import * as Invitations from "./Invitations.ts"
 import * as NodeOptions from "./NodeOptions.ts"
-import * as OwnAddress from "./OwnAddress.ts"
 
 const options = {
   site: Args.text({ name: "site" }).pipe(

@@ -5,13 +5,13 @@ import { join } from "node:path"
 import * as PageArchiveFiles from "../layers/assets/PageArchiveFiles.ts"
 import { expandHome } from "../layers/identity/UserPath.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
+import { stateDirectory } from "../layers/node/StateDirectory.ts"
+import type { Storage } from "../layers/node/StorageAddress.ts"
 import type { ClusterStorageError } from "../services/ClusterStorage.ts"
-import type { Storage } from "./cluster/ClusterOptions.ts"
 import * as Launchers from "./Launchers.ts"
 import { type Given, portMax } from "./NodeOptions.ts"
 import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
-import { stateDirectory } from "./StateDirectory.ts"
 
 const stopDelayMaxMs = 600_000
 
@@ -54,13 +54,6 @@ export const pageOptions = Effect.fnUntraced(function*(given: Pick<Given, "httpP
 
 export const isProxied = ({ origin, proxies, proxyHops }: LanNode.Options): boolean =>
   (origin ?? proxies ?? proxyHops) !== undefined
-
-/** For a process that does not store its key. A private cluster derives the key from its invitation. */
-export const warnIfKeyChanges = ({ invitation, key }: LanNode.Options): Effect.Effect<void> =>
-  (key ?? invitation) !== undefined ? Effect.void : Effect.logWarning(
-    "GAME_KEY is not set, so the players' key changes at every start and differs between servers. Links and open pages "
-      + "will stop working. Give all servers the same GAME_KEY, from \"openssl rand -hex 16\"."
-  )
 
 /** Provides a `PageArchive` to a server that is behind a proxy, or that has both an app and a storage. */
 export const archiveOf = Effect.fnUntraced(

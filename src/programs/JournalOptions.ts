@@ -5,8 +5,8 @@ import { join } from "node:path"
 import type { Keep } from "../layers/journal/Archive.ts"
 import * as DesyncReportsFiles from "../layers/journal/DesyncReportsFiles.ts"
 import { usualKeep } from "../layers/journal/JournalOver.ts"
+import { stateDirectory } from "../layers/node/StateDirectory.ts"
 import * as OptionChecks from "./OptionChecks.ts"
-import { stateDirectory } from "./StateDirectory.ts"
 
 const bytesOf: Readonly<Record<string, number>> = { kb: 1e3, mb: 1e6, gb: 1e9 }
 

@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { mkdir } from "node:fs/promises"
 import * as WholeFile from "../layers/identity/WholeFile.ts"
+import { stateDirectory } from "../layers/node/StateDirectory.ts"
 import type { SeatToken, TokenHash } from "../protocol/Ids.ts"
-import { stateDirectory } from "./StateDirectory.ts"
 
 const fileName = "moderator"
 const secretBytes = 32

@@ -7,21 +7,20 @@ import { isIPv6 } from "node:net"
 import { join, resolve, sep } from "node:path"
 import type { AnyGame } from "../games/Game.ts"
 import * as PageFiles from "../layers/assets/PageFiles.ts"
+import * as OwnAddress from "../layers/node/OwnAddress.ts"
+import { StartError } from "../layers/node/StartChecks.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
 import { ClusterMembers } from "../services/ClusterMembers.ts"
 import { GameServer } from "../services/GameServer.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { Organs } from "../services/Organs.ts"
 import { PageServer } from "../services/PageServer.ts"
-import { Told } from "../services/Told.ts"
 import { WebGateway } from "../services/WebGateway.ts"
 import type { Given } from "./NodeOptions.ts"
-import * as OwnAddress from "./OwnAddress.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Uncaught from "./Uncaught.ts"
 
-/** The command cannot start as requested. `detail` says why, and what to do. */
-export class StartError extends Told<StartError>()("StartError", {}) {}
+export { StartError }
 
 export const checkScene = Effect.fnUntraced(function*(scene: Given["scene"]) {
   if (Option.isSome(scene)) {

@@ -5,8 +5,8 @@
 import { Effect, type Scope } from "effect"
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
+import { stateDirectory } from "../layers/node/StateDirectory.ts"
 import { NearbyPages } from "../services/NearbyPages.ts"
-import { stateDirectory } from "./StateDirectory.ts"
 
 const directory = Effect.map(stateDirectory, (state) => join(state, "nodes"))
 

@@ -7,6 +7,7 @@ import { Console, Effect, Layer, Option } from "effect"
 import { games } from "../games/index.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../layers/node/ProcessMetrics.ts"
+import { warnIfKeyChanges } from "../layers/node/StartChecks.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
 import { ClientGateway } from "../services/ClientGateway.ts"
 import { JoinCommand } from "../services/JoinCommand.ts"
@@ -93,7 +94,7 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
   if (Option.isSome(given.journalKeep)) {
     yield* Console.error("hostless: Servers with --storage record no replays, so --journal-keep has no effect.")
   }
-  yield* Hosting.warnIfKeyChanges(node)
+  yield* warnIfKeyChanges(node)
   const { placed, server } = yield* Effect.promise(() => import("./cluster/Running.ts"))
   const sync = node.journal?.sync
   const runner = {

@@ -4,10 +4,10 @@ import { Effect, Layer, Option } from "effect"
 import { existsSync } from "node:fs"
 import type { AnyGame } from "../games/Game.ts"
 import * as ServerFile from "../layers/backend/ServerFile.ts"
+import { hooksProblem, StartError } from "../layers/node/StartChecks.ts"
 import { defineServer, type ServerHooks } from "../server/ServerHooks.ts"
 import * as HookOrigins from "./HookOrigins.ts"
 import * as MisplacedHooks from "./MisplacedHooks.ts"
-import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as Uncaught from "./Uncaught.ts"
 
@@ -37,18 +37,6 @@ const read = async (file: string): Promise<ServerHooks> => {
   })
 }
 
-const problemOf = ({ Effect, match, name }: AnyGame, { onEffect, onMatchEnd }: ServerHooks): string | null => {
-  if (Effect !== undefined && onEffect === undefined) {
-    return `${name} has effects, but nothing would handle them. Add --server with a file that has onEffect.`
-  }
-  if (Effect === undefined && onEffect !== undefined) {
-    return `The server file has onEffect, but ${name} has no Effect schema. For the results of matches, use onMatchEnd.`
-  }
-  return match === undefined && onMatchEnd !== undefined
-    ? `The server file has onMatchEnd, but ${name} has no matches. Let its rules emit an effect instead.`
-    : null
-}
-
 /**
  * The services of the server file. A `gateway` handles no effects, so it needs no file for them. `tabs` is a node that
  * links to browser tabs.
@@ -67,7 +55,7 @@ export const layerOf = Effect.fnUntraced(
     })
     const misplaced = hooks?.onAuth === undefined ? MisplacedHooks.problemOfGame(game) : null
     if (misplaced !== null) return yield* new StartError({ detail: misplaced })
-    const detail = hooks === null && role === "gateway" ? null : problemOf(game, hooks ?? {})
+    const detail = hooks === null && role === "gateway" ? null : hooksProblem(game, hooks ?? {})
     if (detail !== null) return yield* new StartError({ detail })
     return hooks === null ? Layer.empty : ServerFile.layer(hooks) as Layer.Layer<never>
   }

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { onTestFinished } from "vitest"
-import * as RunnerData from "../../src/programs/cluster/RunnerData.ts"
+import * as RunnerData from "../../src/layers/node/RunnerData.ts"
 import { logTo } from "../sharded/signals/play.ts"
 
 const place = { address: "10.0.0.1", port: 43234 }

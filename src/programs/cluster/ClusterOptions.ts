@@ -2,25 +2,16 @@
 import { Options } from "@effect/cli"
 import { Config, Effect } from "effect"
 import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
-import { isAddress } from "../../layers/postgres/PostgresAddress.ts"
+import * as StorageAddress from "../../layers/node/StorageAddress.ts"
 import { StartError } from "../NodeProgram.ts"
 import * as OptionChecks from "../OptionChecks.ts"
-
-export type Storage = { readonly url: string } | { readonly voters: ReadonlyArray<string> }
-
-const parse = (text: string): Storage | null => {
-  if (isAddress(text)) return { url: text }
-  if (text.toLowerCase() === "raft") return { voters: [] }
-  const voters = /^raft:(?:\/\/)?(.+)/i.exec(text)?.[1]!.split(",").map((one) => one.trim())
-  return voters?.every((one) => StaticPlaces.parse(one) !== null) ? { voters } : null
-}
 
 /** The error does not echo the value, which may contain a password. */
 export const storage = (description: string) =>
   OptionChecks.optional(
     OptionChecks.parsedOption(
       Options.withFallbackConfig(Options.text("storage"), Config.string("GAME_STORAGE")),
-      parse,
+      StorageAddress.parse,
       () =>
         "--storage takes raft:HOST:PORT,HOST:PORT,… or postgres://USER:PASSWORD@HOST:PORT/DATABASE, and so does GAME_STORAGE."
     ),

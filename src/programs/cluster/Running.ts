@@ -1,12 +1,12 @@
 /** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
-import { Console, Context, Effect, Layer } from "effect"
+import { Console, Effect, Layer } from "effect"
 import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
-import * as OwnRunner from "../../layers/gateway/OwnRunner.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
-import { everywhere, isLoopback, withPort } from "../../layers/sockets/Networks.ts"
+import * as ShardedServer from "../../layers/node/ShardedServer.ts"
+import { warnIfOpen } from "../../layers/node/StartChecks.ts"
+import { everywhere, withPort } from "../../layers/sockets/Networks.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { Organs } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import * as Commentary from "../Commentary.ts"
 import * as Invitations from "../Invitations.ts"
@@ -14,16 +14,13 @@ import * as NodeProgram from "../NodeProgram.ts"
 import * as RunningNodes from "../RunningNodes.ts"
 import * as Telemetry from "./Telemetry.ts"
 
-export { placed } from "./Placement.ts"
+export { placed } from "../../layers/node/Placement.ts"
 
 /** Where gateways on other machines reach a runner. */
 const publicAddressOf = ({ address, advertise = address, linkPort }: ClusterNode.RunnerOptions): string => {
   const { host, port } = StaticPlaces.parse(advertise)!
   return withPort(host, port ?? linkPort!)
 }
-
-const localAddressOf = ({ address, linkPort }: ClusterNode.RunnerOptions): string =>
-  withPort(address === everywhere ? "127.0.0.1" : address, linkPort!)
 
 const around = (role: string) => Effect.provide(Layer.merge(Telemetry.layer(`hostless-${role}`), ProcessMetrics.layer))
 
@@ -33,12 +30,6 @@ const registerRunner = Effect.gen(function*() {
   yield* RunningNodes.register({ page, peerId, playersPage: "" })
   yield* Console.log(page)
 })
-
-const warnIfOpen = ({ address, invitation }: Pick<ClusterNode.RunnerOptions, "address" | "invitation">) =>
-  invitation !== undefined || isLoopback(address) ? Effect.void : Effect.logWarning(
-    "This cluster has no invitation, so anybody who can reach a runner's link port can read, take over or close its "
-      + "rooms. Start one runner with --private, and the other runners and the gateways with --join."
-  ).pipe(Effect.annotateLogs({ address }))
 
 export const runner = (options: ClusterNode.RunnerOptions, privacy: Invitations.Chosen) =>
   NodeProgram.untilInterrupted(
@@ -72,20 +63,16 @@ export const server = (
   ofGateway: Parameters<typeof ClusterNode.serverGatewayLayer>[0],
   setup: Commentary.Setup
 ) =>
-  Effect.flatMap(
-    Layer.build(ClusterNode.runnerLayer(ofRunner)),
-    (services) =>
+  ShardedServer.run(
+    ofRunner,
+    (peers) => ClusterNode.serverGatewayLayer({ ...ofGateway, peers }),
+    (runnerFailure) =>
       NodeProgram.untilInterrupted(
         NodeProgram.showPage.pipe(
           Effect.zipRight(Invitations.show(setup.privacy, true)),
           Effect.zipRight(warnIfOpen(ofRunner)),
           Effect.zipRight(Commentary.start(setup)),
-          Effect.zipRight(Context.get(services, Organs).failure)
+          Effect.zipRight(runnerFailure)
         )
-      ).pipe(
-        Effect.provide(
-          ClusterNode.serverGatewayLayer({ ...ofGateway, peers: [localAddressOf(ofRunner)] })
-        ),
-        Effect.provide(OwnRunner.from(services))
       )
-  ).pipe(Effect.scoped, around("server"), RunningNodes.known)
+  ).pipe(around("server"), RunningNodes.known)

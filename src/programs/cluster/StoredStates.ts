@@ -9,6 +9,7 @@ import { StorageMachine } from "../../layers/cluster/StorageMachine.ts"
 import { logOf } from "../../layers/cluster/voters/RunnerDirectory.ts"
 import * as VoterDisk from "../../layers/cluster/voters/VoterDisk.ts"
 import * as StoredRooms from "../../layers/committed/StoredRooms.ts"
+import * as RunnerData from "../../layers/node/RunnerData.ts"
 import { refused } from "../../layers/postgres/PostgresErrors.ts"
 import * as PostgresReader from "../../layers/postgres/PostgresReader.ts"
 import { Applied } from "../../layers/raft/Applied.ts"
@@ -18,7 +19,6 @@ import { isReserved } from "../../layers/runner/RoomJournal.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
 import type { ClusterStorageError } from "../../services/ClusterStorage.ts"
-import * as RunnerData from "./RunnerData.ts"
 
 /** The room that a runner of the game would continue under this name, or why it cannot be read. */
 export type StoredState = { readonly room: RoomId } & ({ readonly state: RoomState } | { readonly problem: string })

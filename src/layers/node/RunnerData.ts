@@ -5,12 +5,12 @@ import { existsSync } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { isIP } from "node:net"
 import { join } from "node:path"
-import { lastPlace, logOf } from "../../layers/cluster/voters/RunnerDirectory.ts"
-import * as DirectoryLock from "../../layers/identity/DirectoryLock.ts"
-import { expandHome } from "../../layers/identity/UserPath.ts"
-import * as Networks from "../../layers/sockets/Networks.ts"
 import type { Place } from "../../services/Discovery.ts"
-import { StartError } from "../NodeProgram.ts"
+import { lastPlace, logOf } from "../cluster/voters/RunnerDirectory.ts"
+import * as DirectoryLock from "../identity/DirectoryLock.ts"
+import { expandHome } from "../identity/UserPath.ts"
+import * as Networks from "../sockets/Networks.ts"
+import { StartError } from "./StartChecks.ts"
 
 export interface Wanted {
   readonly game: string

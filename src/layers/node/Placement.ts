@@ -2,20 +2,22 @@
 import { Effect, Option } from "effect"
 import { isIP } from "node:net"
 import { join } from "node:path"
-import { localOf, textOf } from "../../layers/cluster/RunnerPlaces.ts"
-import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
-import type { RunnerOptions } from "../../layers/node/ClusterNode.ts"
-import * as Networks from "../../layers/sockets/Networks.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { Place } from "../../services/Discovery.ts"
-import type * as NodeOptions from "../NodeOptions.ts"
-import { StartError } from "../NodeProgram.ts"
-import * as OwnAddress from "../OwnAddress.ts"
-import { stateDirectory } from "../StateDirectory.ts"
-import type { Storage } from "./ClusterOptions.ts"
+import { localOf, textOf } from "../cluster/RunnerPlaces.ts"
+import * as StaticPlaces from "../discovery/StaticPlaces.ts"
+import * as Networks from "../sockets/Networks.ts"
+import type { RunnerOptions } from "./ClusterNode.ts"
+import * as OwnAddress from "./OwnAddress.ts"
 import * as RunnerData from "./RunnerData.ts"
+import { StartError } from "./StartChecks.ts"
+import { stateDirectory } from "./StateDirectory.ts"
+import type { Storage } from "./StorageAddress.ts"
 
-interface Given extends Pick<NodeOptions.Given, "cluster" | "dataDir" | "ip"> {
+interface Given {
+  readonly cluster: string
+  readonly dataDir: Option.Option<string>
+  readonly ip: Option.Option<string>
   readonly storage: Option.Option<Storage>
   readonly linkPort: Option.Option<number>
   readonly advertise: Option.Option<string>

@@ -1,0 +1,43 @@
+/** The checks that the commands and `attach` make before a server starts. */
+import { Effect } from "effect"
+import type { AnyGame } from "../../games/Game.ts"
+import type { ServerHooks } from "../../server/ServerHooks.ts"
+import { Told } from "../../services/Told.ts"
+import { isLoopback } from "../sockets/Networks.ts"
+import type * as LanNode from "./LanNode.ts"
+
+/** The program cannot start as requested. `detail` says why, and what to do. */
+export class StartError extends Told<StartError>()("StartError", {}) {}
+
+/** Why the hooks do not fit the game, or null. */
+export const hooksProblem = (
+  { Effect, match, name }: AnyGame,
+  { onEffect, onMatchEnd }: ServerHooks
+): string | null => {
+  if (Effect !== undefined && onEffect === undefined) {
+    return `${name} has effects, but nothing would handle them. Add --server with a file that has onEffect.`
+  }
+  if (Effect === undefined && onEffect !== undefined) {
+    return `The server file has onEffect, but ${name} has no Effect schema. For the results of matches, use onMatchEnd.`
+  }
+  return match === undefined && onMatchEnd !== undefined
+    ? `The server file has onMatchEnd, but ${name} has no matches. Let its rules emit an effect instead.`
+    : null
+}
+
+/** For a process that does not store its key. A private cluster derives the key from its invitation. */
+export const warnIfKeyChanges = (
+  { invitation, key }: Pick<LanNode.Options, "invitation" | "key">
+): Effect.Effect<void> =>
+  (key ?? invitation) !== undefined ? Effect.void : Effect.logWarning(
+    "GAME_KEY is not set, so the players' key changes at every start and differs between servers. Links and open pages "
+      + "will stop working. Give all servers the same GAME_KEY, from \"openssl rand -hex 16\"."
+  )
+
+export const warnIfOpen = (
+  { address, invitation }: Pick<LanNode.Options, "address" | "invitation">
+): Effect.Effect<void> =>
+  invitation !== undefined || isLoopback(address) ? Effect.void : Effect.logWarning(
+    "This cluster has no invitation, so anybody who can reach a runner's link port can read, take over or close its "
+      + "rooms. Start one runner with --private, and the other runners and the gateways with --join."
+  ).pipe(Effect.annotateLogs({ address }))

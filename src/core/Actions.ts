@@ -13,6 +13,7 @@ import { encodeBody } from "../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../protocol/Ids.ts"
 import { RoomOptions } from "../protocol/Match.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
+import { isFinished } from "./backend/Record.ts"
 import { check, fitsExactly } from "./ClientValues.ts"
 import * as Match from "./Match.ts"
 import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
@@ -86,12 +87,14 @@ const isInLobby = ({ onLobbyAction }: AnyRules, { match }: RoomState): boolean =
 /** The game's next state or a `Refusal`. The reasons become part of the room's state, so their text must not change. */
 const attempt = (
   rules: AnyRules,
-  state: RoomState,
+  state: Applying,
   by: Actor,
   action: unknown
 ): unknown => {
   const { game, match, moderation, seats } = state
   if (!isAction(rules, action)) return refuse("The action does not match the game's Action schema.")
+  if (isFinished(state)) return refuse("The match is over.")
+  if (state.commands?.some(({ _tag }) => _tag === "close")) return refuse("The room is closed.")
   const watching = (name: string): unknown =>
     rules.onSpectatorAction === undefined
       ? refuse("You are not playing in a match.")
@@ -170,6 +173,9 @@ export const withFailed = <Taken extends Pick<EventOf<"actions">, "actions" | "f
   failed: [...taken.failed ?? [], [index, taken.actions[index]]]
 })
 
+/** Half a surrogate pair would not survive encoding, and the nodes' states would differ. */
+export const storedReason = (reason: string): string => reason.slice(0, reasonLengthMax).replace(/\p{Surrogate}/gu, "")
+
 /** The room after a batch. Throws if the game's rules do. */
 export const apply = (
   rules: AnyRules,
@@ -184,8 +190,7 @@ export const apply = (
       ? "The game could not make this move."
       : after(rules, now, by, action)
     if (typeof next !== "string") return next
-    // Half a surrogate pair would not survive encoding, and the nodes' states would differ.
-    refusals.push([index, next.slice(0, reasonLengthMax).replace(/\p{Surrogate}/gu, "")])
+    refusals.push([index, storedReason(next)])
     return now
   }, before)
   if (batch === undefined) return state

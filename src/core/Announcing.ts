@@ -78,20 +78,23 @@ export const withoutSeat = <State extends RoomState>(state: State, seat: SeatId)
   return list === undefined ? state : { ...state, seatEvents }
 }
 
-const emptied = (list: Announced): Announced => ({
+const emptied = (list: Announced, seq: Seq | undefined): Announced => ({
   first: list.last + 1,
   last: list.last,
-  forgottenUpTo: announcementAt(list, list.last)?.seq ?? list.forgottenUpTo,
+  forgottenUpTo: seq ?? announcementAt(list, list.last)?.seq ?? list.forgottenUpTo,
   pages: {}
 })
 
-/** The lists for another version of the game, in which the old events have no meaning. Their numbering continues. */
+/** The lists without their events, for another version of the game or a new log that begins at `seq`. Their numbering continues. */
 export const forgotten = (
   { Event }: Pick<AnyRules, "Event">,
-  { events, seatEvents }: RoomState
+  { events, seatEvents }: RoomState,
+  seq?: Seq
 ): Pick<RoomState, "events" | "seatEvents"> =>
   Event === undefined ? {} : {
-    ...(events && { events: emptied(events) }),
+    ...(events && { events: emptied(events, seq) }),
     ...(seatEvents
-      && { seatEvents: Object.fromEntries(Object.entries(seatEvents).map(([seat, list]) => [seat, emptied(list)])) })
+      && {
+        seatEvents: Object.fromEntries(Object.entries(seatEvents).map(([seat, list]) => [seat, emptied(list, seq)]))
+      })
   }

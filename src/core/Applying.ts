@@ -1,5 +1,6 @@
 /** A room's state in the middle of an event, with the commands that its rules have returned so far. */
 import type { RoomSnapshot as RoomState } from "../protocol/Event.ts"
+import { isUnclaimed } from "./backend/Record.ts"
 import { type Command, commandsOf, noCommands, stateOf } from "./Commands.ts"
 import type * as Match from "./Match.ts"
 import { type AnyRules, reasonOf } from "./Rules.ts"
@@ -23,5 +24,8 @@ export const around = (rules: AnyRules, state: RoomState): Match.Around => ({
   clock: state.clock,
   tickRate: rules.tickRate,
   present: state.seats.filter((record) => record.awaySince === null).map((record) => record.seat).sort((a, b) => a - b),
-  playersMin: rules.match?.players(state.options).min ?? 1
+  // The first match waits for everybody whom the backend has given a seat.
+  playersMin: state.match?.round === 0 && state.seats.some(isUnclaimed)
+    ? Infinity
+    : rules.match?.players(state.options).min ?? 1
 })

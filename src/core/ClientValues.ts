@@ -27,6 +27,8 @@ const kinds = {
   input: { schema: "Input", bytesMax: inputBytesMax },
   action: { schema: "Action", bytesMax: actionBytesMax },
   effect: { schema: "Effect", bytesMax: effectBytesMax },
+  command: { schema: "Command", bytesMax: effectBytesMax },
+  summary: { schema: "Summary", bytesMax: 256 },
   event: { schema: "Event", bytesMax: eventBytesMax },
   answer: { schema: "Answer", bytesMax: effectBytesMax },
   "account's data": { schema: "AccountData", bytesMax: accountBytesMax },

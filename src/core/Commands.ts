@@ -7,6 +7,7 @@ export type Command<Effect = unknown, Event = unknown> =
   | { readonly _tag: "announce"; readonly event: Event; readonly to: SeatId | undefined }
   | { readonly _tag: "remove"; readonly seat: SeatId }
   | { readonly _tag: "lock"; readonly on: boolean }
+  | { readonly _tag: "close" }
   | { readonly _tag: "options"; readonly options: RoomOptions }
   | { readonly _tag: "deadline"; readonly afterMs: number | null }
 
@@ -70,6 +71,9 @@ export const removePlayer = <const Given>(state: Given, seat: SeatId): Commanded
 /** Refuses new players, or admits them again. */
 export const lockRoom = <const Given>(state: Given, isLocked = true): Commanded<Given> =>
   including(state, [{ _tag: "lock", on: isLocked }])
+
+/** Ends the room. Its clients get the last view and then the error `closed`. Waiting effects are still delivered. */
+export const closeRoom = <const Given>(state: Given): Commanded<Given> => including(state, [{ _tag: "close" }])
 
 /** Changes some of the options of the next match. Only `onLobbyAction` may return it. */
 export const setOptions = <const Given>(state: Given, options: RoomOptions): Commanded<Given> =>

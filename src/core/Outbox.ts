@@ -73,29 +73,44 @@ export const leaving = <State extends RoomState>(state: State, seat: SeatId): St
     : { ...state, outbox: { ...outbox, leavers: [...outbox.leavers, participant(record)].slice(-leaversMax) } }
 }
 
-/** Queues the result if the step from `before` has ended a match. */
-export const concluded = (rules: AnyRules, before: RoomState, state: RoomState): RoomState => {
-  const { match, options, outbox, seats } = state
-  if (outbox === undefined || match?.stage !== "over" || !Match.isOn(before.match!)) return state
-  const { standings = [], winner = null } = rules.outcome(state.game)
-  const players = [
+type Participant = Omit<MatchResult["players"][number], "score">
+
+/** These players and the match's leavers, in the order of their seats. */
+export const participants = (
+  { outbox, seats }: RoomState,
+  players: ReadonlyArray<SeatId>,
+  before: RoomState["seats"] = seats
+): ReadonlyArray<Participant> =>
+  [
     // The rules may have removed a player in the event that ended the match.
-    ...match.players.map((seat) => {
-      const [now, earlier] = [seats, before.seats].map((all) => all.find((one) => one.seat === seat))
+    ...players.map((seat) => {
+      const [now, earlier] = [seats, before].map((all) => all.find((one) => one.seat === seat))
       return { ...participant(now ?? earlier!), left: now === undefined }
     }),
-    ...outbox.leavers.map((one) => ({ ...one, left: true }))
-  ].sort((a, b) => a.seat - b.seat).map((one) => {
+    ...(outbox?.leavers ?? []).map((one) => ({ ...one, left: true }))
+  ].sort((a, b) => a.seat - b.seat)
+
+export const resultOf = (
+  all: ReadonlyArray<Participant>,
+  { options, round }: Pick<MatchResult, "options" | "round">,
+  { standings = [], winner = null }: Omit<ReturnType<AnyRules["outcome"]>, "over">
+): MatchResult => {
+  const players = all.map((one) => {
     const score = standings.find(({ seat }) => seat === one.seat)?.score
     return { ...one, score: Number.isFinite(score) ? score! + 0 : null }
   })
-  const result = {
-    round: match.round,
-    options,
-    winner: players.find(({ seat }) => seat === winner)?.seat ?? null,
-    players
-  }
-  return including(state, { ...outbox, leavers: [] }, { _tag: "result", result })
+  return { round, options, winner: players.find(({ seat }) => seat === winner)?.seat ?? null, players }
+}
+
+export const withResult = (state: RoomState, result: MatchResult): RoomState =>
+  state.outbox === undefined ? state : including(state, { ...state.outbox, leavers: [] }, { _tag: "result", result })
+
+/** Queues the result if the step from `before` has ended a match. */
+export const concluded = (rules: AnyRules, before: RoomState, state: RoomState): RoomState => {
+  const { match, options, outbox } = state
+  if (outbox === undefined || match?.stage !== "over" || !Match.isOn(before.match!)) return state
+  const players = participants(state, match.players, before.seats)
+  return withResult(state, resultOf(players, { options, round: match.round }, rules.outcome(state.game)))
 }
 
 export const without = (state: RoomState, key: string): RoomState =>

@@ -5,6 +5,7 @@ import type { Match as MatchRecord } from "../protocol/Match.ts"
 import type { Measure, MeasureOf } from "../protocol/Moderation.ts"
 import { withoutSeat } from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
+import { idsOf, isUnclaimed, withFormer } from "./backend/Record.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
@@ -88,7 +89,12 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
   const guest = state.seats.find((record) => record.seat === seat)
   if (guest === undefined) return state
   const [profile, aliases] = [{ ...guest.profile, name }, [...guest.aliases ?? [], guest.tokenHash].slice(-2)]
-  const next = withSeat(state, seat, () => ({ ...guest, account, aliases, profile, tokenHash }), undefined)
+  const next = withSeat(
+    withFormer(state, idsOf([guest])),
+    seat,
+    () => ({ ...guest, account, aliases, profile, tokenHash }),
+    undefined
+  )
   return rules.onSignIn !== undefined && hasJoined(state, seat)
     ? withResult(next, rules.onSignIn(state.game, seat, profile, account))
     : next
@@ -104,21 +110,24 @@ export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying 
 /** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
 export const returned = (
   { current: before, ...record }: SeatRecord,
-  { current, node }: EventOf<"back">
+  { arrival, current, node }: EventOf<"back">
 ): SeatRecord => {
   const token = current ?? (node === record.node ? before : undefined)
-  return { ...record, awaySince: null, node, ...(token !== undefined && { current: token }) }
+  const player = arrival && { account: arrival.account, profile: { ...record.profile, name: arrival.name } }
+  return { ...record, ...player, awaySince: null, node, ...(token !== undefined && { current: token }) }
 }
 
 /** A player who was away when the match began joins it now, if the game allows that. */
 export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">): Applying => {
   const { seat } = event
   const joins = isLate(rules, state, seat) && state.seats.some((record) => record.seat === seat)
+  // The rules have not heard of a seat that was reserved in the lobby.
+  const isUnknown = !hasJoined(state, seat) && state.seats.some((record) => record.seat === seat && isUnclaimed(record))
   const next = withSeat(
     state,
     seat,
     (record) => returned(record, event),
-    joins || event.isMove ? undefined : rules.back
+    isUnknown || joins || event.isMove ? undefined : rules.back
   )
   return joins
     ? joiningLate(rules, next, seat)
@@ -126,7 +135,7 @@ export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">):
 }
 
 export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying => {
-  const state = withoutSeat(before, seat)
+  const state = withFormer(withoutSeat(before, seat), idsOf(before.seats.filter((record) => record.seat === seat)))
   const seats = state.seats.filter((record) => record.seat !== seat)
   const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
   const next = plays
@@ -138,11 +147,17 @@ export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying 
 export const substituted = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
   withMatch(rules, state, (match, context) => Match.substituted(match, seat, context))
 
+/** A fresh game for the match that has just been agreed on, with its players. */
+export const begun = (rules: AnyRules, state: Applying): Applying => {
+  const { players, round } = state.match!
+  const fresh = { ...state, game: initialGame(rules, state, state.options, round) }
+  return players.reduce((now: Applying, one) => joining(rules, now, one), fresh)
+}
+
 export const acted = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"acted">): Applying => {
   const next = withMatch(rules, state, (match, context) => Match.acted(match, seat, act, ballot, context))
   if (next.match === null || next.match.round === state.match?.round) return next
-  const begun = { ...next, game: initialGame(rules, next, next.options, next.match.round) }
-  const players = next.match.players.reduce((now: Applying, one) => joining(rules, now, one), begun)
+  const players = begun(rules, next)
   // Whoever has taken a seat during the vote is late already.
   const late = next.seats.filter((one) => one.awaySince === null && isLate(rules, next, one.seat))
   return late.reduce((now, one) => joiningLate(rules, now, one.seat), players)

@@ -14,6 +14,8 @@ import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
 import * as Actions from "./Actions.ts"
 import * as Announcing from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
+import * as Backend from "./backend/Events.ts"
+import { idsOf, isFinished, withFormer } from "./backend/Record.ts"
 import { commandsOf, noCommands } from "./Commands.ts"
 import * as Suspended from "./faults/Suspended.ts"
 import { chainInput } from "./InputLedger.ts"
@@ -64,9 +66,7 @@ export const apply = (
   event: Event,
   reign: ReignRef
 ): RoomState | Refusal => {
-  if (state === null) {
-    return event._tag === "opened" ? Outbox.salted(opened(rules, event, reign), event.salt) : "not-open"
-  }
+  if (state === null) return event._tag === "opened" ? first(rules, event, reign) : "not-open"
   if (event.seq <= state.seq) return "old"
   if (event.seq !== state.seq + 1) return "gap"
   if (state.ended) return "ended"
@@ -75,9 +75,24 @@ export const apply = (
     : event._tag !== "reigned"
   if (isIgnored) return { ...state, seq: event.seq }
   const next = applied(rules, state, event)
-  if (next.suspended !== undefined) return next
+  if (next.suspended !== undefined || event._tag === "finished") return next
   const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, state, next, event)
-  return done.outbox === undefined || done.closing === true ? done : Outbox.concluded(rules, state, done)
+  return done.closing === true ? done : unlessClosed(Outbox.concluded(rules, state, done))
+}
+
+/** `closeRoom` takes effect last, so that the result of a match that ends with it is delivered. */
+const unlessClosed = (state: RoomState): RoomState =>
+  state.why === "closed" && !state.ended ? ending(state, "closed") : state
+
+const first = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): RoomState => {
+  const { creation, salt, snapshot } = event
+  const empty = Outbox.salted(opened(rules, event, reign), salt)
+  const filled = creation
+    ? Backend.created(rules, empty, creation)
+    : snapshot && Backend.imported(rules, empty, snapshot)
+  if (filled === undefined) return empty
+  const done = Outbox.concluded(rules, filled, completed(rules, filled))
+  return unlessClosed(done.time === undefined ? done : RoomTime.recorded(filled, done, event))
 }
 
 const afterClosing: ReadonlySet<Event["_tag"]> = new Set(["reigned", "settled", "ended", "sealed"])
@@ -130,6 +145,12 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
       return Players.acted(rules, next, event)
     case "actions":
       return Actions.apply(rules, next, event)
+    case "commanded":
+      return Backend.commanded(rules, next, event)
+    case "removed":
+      return Backend.removed(rules, next, event)
+    case "finished":
+      return Backend.finished(next, event)
     case "substituted":
       return Players.substituted(rules, next, event.seat)
     case "moderated":
@@ -181,7 +202,7 @@ export const endedByRules = (state: RoomState | null, event: Event): RoomState |
 
 /** A room with waiting effects stays without players until they have been handled, unless its counters have run out. */
 const ending = (state: RoomState, why: EndReason | undefined): RoomState => ({
-  ...state,
+  ...withFormer(state, idsOf(state.seats)),
   ...(why !== undefined && { why }),
   ...(why !== "numbers" && Outbox.pendingIn(state).length > 0 ? { closing: true, seats: [] } : { ended: true })
 })
@@ -204,6 +225,7 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
 const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): RoomState => {
   const next = commands.reduce<Applying>((state, command) => {
     if (command._tag === "options") throw new TypeError("Only onLobbyAction can return setOptions.")
+    if (command._tag === "close") return { ...state, why: "closed" }
     if (command._tag === "announce") return Announcing.announced(rules, state, command)
     if (command._tag === "deadline") return RoomTime.withDeadline(rules, state, command.afterMs)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
@@ -278,7 +300,8 @@ const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): Applyi
     seats[at] = { ...record, lastInput: number, inputHash: chainInput(record.inputHash, number, input) }
     if (state.moderation?.muted.includes(seat) !== true) inputs.push({ seat, input })
   }
-  const game = state.match === null && state.suspended === undefined ? rules.step(state.game, inputs) : state.game
+  const steps = state.match === null && state.suspended === undefined && !isFinished(state)
+  const game = steps ? rules.step(state.game, inputs) : state.game
   const next = { ...state, seq: event.seq, clock: state.clock + 1 as RoomState["clock"], seats, game }
   if (next.suspended !== undefined) return next
   if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
@@ -321,7 +344,7 @@ const played = (
  * of the game, and the fields that nodes of earlier releases lack.
  */
 export const hash = (state: RoomState): number => {
-  const { barredAliases: _b, isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state
+  const { barredAliases: _b, former: _f, isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state
   return StateHash.hash({
     ...rest,
     ...(rest.time && { time: Pauses.switched(rest.time, false) }),

@@ -7,6 +7,7 @@ import type { Event, RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import type { RoomTime } from "../protocol/RoomTime.ts"
 import { unlessOver } from "./Actions.ts"
 import { type Applying, withResult } from "./Applying.ts"
+import { isFinished } from "./backend/Record.ts"
 import { isOn } from "./Match.ts"
 import * as Pauses from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
@@ -39,7 +40,7 @@ const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
   const sleptMs = Math.round(atMs - originMs - elapsedMs)
   if (sleptMs <= 0) return state
   const next = passed(state, sleptMs, Pauses.holdsDeadline(state))
-  return rules.onWake === undefined || (state.match !== null && state.match.stage !== "playing")
+  return rules.onWake === undefined || isFinished(state) || (state.match !== null && state.match.stage !== "playing")
     ? next
     : unlessOver(rules, withResult(next, rules.onWake(state.game, sleptMs)))
 }
@@ -60,7 +61,7 @@ export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number |
       }.`
     )
   }
-  return withTime(state, { deadlineMs: afterMs === null ? null : state.time!.elapsedMs + afterMs })
+  return withTime(state, { deadlineMs: afterMs === null || isFinished(state) ? null : state.time!.elapsedMs + afterMs })
 }
 
 const hasEnded = ({ match: before }: RoomState, { match }: RoomState): boolean =>

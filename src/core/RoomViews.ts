@@ -2,6 +2,8 @@
 import type { RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
 import type { Match as MatchRecord, MatchView } from "../protocol/Match.ts"
 import { lineageShownMax, type RoomView, type SeatView } from "../protocol/View.ts"
+import { isFinished } from "./backend/Record.ts"
+import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { predicts } from "./prediction/PredictedRules.ts"
 import type { AnyRules } from "./Rules.ts"
@@ -32,7 +34,7 @@ export const viewAround = (
       ? previous.view.seats
       : seatViews(state),
     acks: previous?.state.seats === state.seats ? previous.view.acks : acksOf(state),
-    match: previous !== undefined && previous.state.match === state.match
+    match: isFinished(state) ? finished : state.match !== null && previous?.state.match === state.match
       ? previous.view.match
       : state.match && matchView(state.match),
     ended: state.ended || state.closing === true,
@@ -59,6 +61,9 @@ const sameSeats = (a: ReadonlyArray<SeatRecord>, b: ReadonlyArray<SeatRecord>): 
   }))
 
 const matchView = ({ held: _, ...rest }: MatchRecord): MatchView => rest
+
+/** Tells the clients of a game without matches that the backend has ended it. */
+const finished = /* @__PURE__ */ matchView({ ...Match.opened, stage: "over", round: 1 })
 
 const moderationView = (
   { moderation }: RoomState,

@@ -2,7 +2,7 @@
 import type { Schema } from "effect"
 import type { Account } from "../protocol/Account.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
-import type { RoomOptions } from "../protocol/Match.ts"
+import type { RoomOptions, Stage } from "../protocol/Match.ts"
 import type { SecretRandom } from "./SecretRandom.ts"
 
 /** One input from one seat. A tick may contain several from the same seat, in order. */
@@ -41,6 +41,14 @@ export type Answer<Value> = { readonly ok: true; readonly value: Value } | {
 export interface Lobby<Options = RoomOptions> {
   readonly seats: ReadonlyArray<SeatId>
   readonly options: Options
+}
+
+/** What `onCommand` knows about its room. */
+export interface CommandContext {
+  /** The seats that are taken, each with the id of its account. */
+  readonly players: ReadonlyArray<{ readonly seat: SeatId; readonly id: string | null }>
+  /** A game without matches is `playing` until the backend ends it. */
+  readonly stage: Stage
 }
 
 /** How long rooms and seats last in real time, up to a year. */
@@ -94,6 +102,15 @@ export interface Rules<State, Input, Action = any> {
   readonly onSpectatorAction?: (state: State, action: Action, name: string) => NoInfer<State> | Refusal
   /** Like `onAction`, for seated players between matches. Without it, they count as spectators then. */
   readonly onLobbyAction?: (state: State, action: Action, seat: SeatId, lobby: Lobby) => NoInfer<State> | Refusal
+  /** The schema of the commands that the backend sends. Players cannot send them. Requires `onCommand`. */
+  readonly Command?: Schema.Schema.AnyNoContext
+  /** Applies a command, once for each key. Returns the next state or `refuse(reason)`. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own commands
+  readonly onCommand?: (state: State, command: any, room: CommandContext) => NoInfer<State> | Refusal
+  /** The schema of what `summary` returns. */
+  readonly Summary?: Schema.Schema.AnyNoContext
+  /** What `listOwnRooms` tells this seat's player, such as whose turn it is. At most 256 bytes. Requires `Summary`. */
+  readonly summary?: (state: State, seat: SeatId) => unknown
   /** The maximum size of one action as MessagePack, up to 15,360. @default 1024 */
   readonly actionBytesMax?: number
   /** The schema of the effects that the rules `emit`. Such a game needs a server file with `onEffect`. */

@@ -4,6 +4,7 @@ import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol
 import type { PeerId, Profile, SeatToken, TokenHash } from "../protocol/Ids.ts"
 import type { MatchView, RoomOptions } from "../protocol/Match.ts"
 import type { CurrentToken } from "../protocol/SeatTokens.ts"
+import { isUnclaimed, placeholderName } from "./backend/Record.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
@@ -56,12 +57,14 @@ export interface Taker {
  */
 export const back = (
   state: RoomState,
-  { account, next, node, proof, replaces, tokenHash }: Taker,
+  { account, next, node, profile, proof, replaces, tokenHash }: Taker,
   needsProof = true
 ): ReadonlyArray<Omit<EventOf<"back">, "seq">> | null => {
   const record = state.seats.find((one) => one.tokenHash === tokenHash)
   if (record === undefined) return null
-  const event = { _tag: "back", seat: record.seat, node } as const
+  const name = record.profile.name === placeholderName(record.seat) ? profile.name : record.profile.name
+  const isFirst = isUnclaimed(record) && account !== undefined && account.id === record.account?.id
+  const event = { _tag: "back", seat: record.seat, node, ...(isFirst && { arrival: { account, name } }) } as const
   const isThere = record.node === node
   const isNew = !isThere || next?.hash !== record.current?.hash
   const isOwner = record.account === undefined

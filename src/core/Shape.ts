@@ -56,7 +56,7 @@ export const shapeHash = (schemas: ReadonlyArray<Schema.Schema.All>): number =>
 
 /** The hash of the schemas that all nodes of a game must share. */
 export const gameShape = (
-  { Action, Input, PrivateView, State }:
+  { Action, Command, Input, PrivateView, State }:
     & Record<"Input" | "State", Schema.Schema.All>
-    & Partial<Record<"Action" | "PrivateView", Schema.Schema.All>>
-): number => shapeHash([State, Input, Action, PrivateView].filter((schema) => schema !== undefined))
+    & Partial<Record<"Action" | "Command" | "PrivateView", Schema.Schema.All>>
+): number => shapeHash([State, Input, Action, PrivateView, Command].filter((schema) => schema !== undefined))

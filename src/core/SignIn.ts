@@ -17,9 +17,12 @@ const secretLengthMin = 24
 export const lacksData = "The server's onAuth has returned no data, but the game's AccountData schema requires it."
 
 /** Omitted data is null, or an empty record for a schema whose fields are all optional. */
-const dataOf = (data: unknown, AccountData: Schema.Schema.AnyNoContext | undefined): Checked =>
+export const dataOf = (data: unknown, AccountData: Schema.Schema.AnyNoContext | undefined): Checked =>
   data != null ? check("account's data", data, AccountData) : [null, {}]
     .map((empty) => check("account's data", empty, AccountData)).find((one) => typeof one !== "string") ?? lacksData
+
+/** Whether the id survives encoding. */
+export const isStableId = (id: string): boolean => !/^\ufeff|\p{Surrogate}/u.test(id)
 
 /** The account in normal form, or a sentence that says what is wrong with the result. */
 export const verified = (
@@ -28,7 +31,7 @@ export const verified = (
   AccountData: Schema.Schema.AnyNoContext | undefined
 ): Verified | string => {
   const { data, expiresAt, id, name, ...others }: Readonly<Record<string, unknown>> = Object(result)
-  if (typeof id !== "string" || id === "" || id.length > accountIdLengthMax || /^\ufeff|\p{Surrogate}/u.test(id)) {
+  if (typeof id !== "string" || id === "" || id.length > accountIdLengthMax || !isStableId(id)) {
     return `onAuth must return refuse(reason), or an object whose id is a text of 1 to ${accountIdLengthMax} characters.`
   }
   // A misspelt `expiresAt` must not result in access that never expires.

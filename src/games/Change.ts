@@ -3,6 +3,7 @@
  * end of the room's log, and logs the result as one entry.
  */
 import { noReceipts } from "../core/Actions.ts"
+import { accountsIn, idsOf, withFormer } from "../core/backend/Record.ts"
 import { shifted } from "../core/faults/Suspended.ts"
 import { reigned, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
@@ -74,7 +75,8 @@ const backward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
     const current = old.seats.find(({ tokenHash }) => tokenHash === record.tokenHash)?.current
     return current === undefined ? record : { ...record, current }
   })
-  return forward(game, rules, { ...point, seats, unsealedAt: old.seq + 1 as Seq })
+  const joinedSince = accountsIn(old).filter((id) => !idsOf(seats).includes(id))
+  return forward(game, rules, { ...withFormer(point, joinedSince), seats, unsealedAt: old.seq + 1 as Seq })
 }
 
 /** No time passes in a stranded room. */
@@ -85,8 +87,8 @@ const released = ({ sealed: _, stranded, ...state }: RoomState, atMs: number): R
     ...(state.time && !state.suspended && { time: shifted(state.time, Math.max(0, atMs - stranded.atMs)) })
   }
 
-const isUnused = ({ nextSeat, outbox, receipts }: RoomState): boolean =>
-  nextSeat === 1 && (receipts?.kept.length ?? 0) + (outbox?.count ?? 0) === 0
+const isUnused = ({ backend, nextSeat, outbox, receipts }: RoomState): boolean =>
+  backend === undefined && nextSeat === 1 && (receipts?.kept.length ?? 0) + (outbox?.count ?? 0) === 0
 
 export const strand = (old: RoomState, problem: string, { atMs, rules }: Omit<Options, "mayUndo">): Change => {
   const from = originOf(old)!

@@ -110,6 +110,8 @@ export interface Game<
   readonly Effect?: NonNullable<Types["Effect"]>
   readonly Answer?: NonNullable<Types["Answer"]>
   readonly AccountData?: NonNullable<Types["AccountData"]>
+  readonly Command?: NonNullable<Types["Command"]>
+  readonly Summary?: NonNullable<Types["Summary"]>
   /** 1 to 48 lower-case letters, digits and `-`. Nodes that run a different game are refused. */
   readonly name: string
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
@@ -195,13 +197,17 @@ export interface Game<
 }
 
 /** The schemas of the values that pass between a game and its server file. */
-export interface Backend<Effect = any, Value = any, Data = any> {
+export interface Backend<Effect = any, Value = any, Data = any, Command = any, Summary = any> {
   /** The effects that the rules `emit`. Such a game needs a server file with `onEffect`. */
   readonly Effect?: Schema.Schema<Effect>
   /** What `onEffect` returns. Without it, `onAnswer` gets null. */
   readonly Answer?: Schema.Schema<Value>
   /** The `data` that `onAuth` returns. */
   readonly AccountData?: Schema.Schema<Data>
+  /** The commands that the backend sends to `onCommand`. Players cannot send them. */
+  readonly Command?: Schema.Schema<Command>
+  /** What `summary` returns. */
+  readonly Summary?: Schema.Schema<Summary>
 }
 
 /** A game whose state, input and view types do not matter. */

@@ -1,6 +1,6 @@
 /** `define`, which infers the types of a game from its schemas. `Contract.ts` says what a game must keep to. */
 import type { WithCommands } from "../core/Commands.ts"
-import type { Answer, Lobby, Refusal, SeatInput } from "../core/Rules.ts"
+import type { Answer, CommandContext, Lobby, Refusal, SeatInput } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
@@ -37,7 +37,9 @@ export interface Definition<
   Data = unknown,
   Commanded = never,
   Event = any,
-  Version = number
+  Version = number,
+  Command = any,
+  Summary = any
 > extends
   Omit<
     Game<State, Input, View, Action, PrivateView, Backend, Event>,
@@ -50,7 +52,7 @@ export interface Definition<
     | Exclude<Optional, "privateView" | "predict" | "ahead">
     | keyof Backend
   >,
-  Backend<Effect, Value, Data>
+  Backend<Effect, Value, Data, Command, Summary>
 {
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
   readonly version: Version
@@ -109,6 +111,14 @@ export interface Definition<
     seat: SeatId,
     lobby: Lobby<NoInfer<Options>>
   ) => Next<State, Hint, Commanded> | Refusal
+  /** Applies a command from the backend, once for each key. Returns the next state or `refuse(reason)`. */
+  readonly onCommand?: (
+    state: NoInfer<State>,
+    command: NoInfer<Command>,
+    room: CommandContext
+  ) => Next<State, Hint, Commanded> | Refusal
+  /** What `listOwnRooms` tells this seat's player, such as whose turn it is. At most 256 bytes. Requires `Summary`. */
+  readonly summary?: (state: NoInfer<State>, seat: SeatId) => Result<Summary, Hint>
   /** Applies the end of an effect, unless another match has begun since it was emitted. */
   readonly onAnswer?: (
     state: NoInfer<State>,
@@ -138,6 +148,8 @@ type Optional =
   | "onAction"
   | "onSpectatorAction"
   | "onLobbyAction"
+  | "onCommand"
+  | "summary"
   | "onAnswer"
   | "onDeadline"
   | "onWake"
@@ -164,11 +176,14 @@ type Migrations<Version, State, Hint> =
 export type Defined<G extends AnyGame, Given> = G & { readonly [Name in Given & Optional]: NonNullable<G[Name]> }
 
 /** The backend of a game that was `Given` these members. The schemas that it lacks stay `any`, as in `AnyGame`. */
-type BackendOf<Given, Effect, Value, Data> = [Given & keyof Backend] extends [never] ? Backend : Backend<
-  [Effect] extends [never] ? any : Effect,
-  "Answer" extends Given ? Value : any,
-  "AccountData" extends Given ? Data : any
->
+type BackendOf<Given, Effect, Value, Data, Command, Summary> = [Given & keyof Backend] extends [never] ? Backend :
+  Backend<
+    [Effect] extends [never] ? any : Effect,
+    "Answer" extends Given ? Value : any,
+    "AccountData" extends Given ? Data : any,
+    Command,
+    Summary
+  >
 
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
 export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)
@@ -213,7 +228,9 @@ export const define = <
   Value = null,
   Data = unknown,
   Event = never,
-  Version extends number = number
+  Version extends number = number,
+  Command = any,
+  Summary = any
 >(
   definition:
     & Definition<
@@ -229,7 +246,9 @@ export const define = <
       Data,
       WithCommands<State, Effect, Event>,
       Event,
-      Version
+      Version,
+      Command,
+      Summary
     >
     & { readonly [Name in Given]?: unknown }
 ): Defined<
@@ -239,7 +258,7 @@ export const define = <
     View,
     Action,
     PrivateView,
-    BackendOf<Given, Effect, Value, Data>,
+    BackendOf<Given, Effect, Value, Data, Command, Summary>,
     [Event] extends [never] ? any : Event
   >,
   Given

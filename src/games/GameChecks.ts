@@ -71,6 +71,10 @@ const checkFeatures = (game: AnyGame): string | null => {
   if (game.predictAction !== undefined && game.prediction) {
     return "with prediction, clients run onAction itself, so remove predictAction"
   }
+  if (Schema.isSchema(game.Command) !== (game.onCommand !== undefined)) {
+    return "a Command schema and onCommand must be given together"
+  }
+  if (game.Summary !== undefined && game.summary === undefined) return "Summary requires summary"
   if (onAnswer !== undefined && Effect === undefined) return "onAnswer requires Effect"
   if (Answer !== undefined && onAnswer === undefined) return "Answer requires onAnswer"
   return isCountUpTo(actionBytesMax, actionBytesCeiling)

@@ -20,6 +20,7 @@ export const transitions: ReadonlyArray<string> = Object.keys(
     onAction: true,
     onSpectatorAction: true,
     onLobbyAction: true,
+    onCommand: true,
     onAnswer: true,
     onDeadline: true,
     onWake: true,
@@ -30,10 +31,12 @@ export const transitions: ReadonlyArray<string> = Object.keys(
 /** Replaces each of the game's rules that take a state. */
 export const wrapRules = (game: AnyGame, wrap: (name: string, rule: Rule) => Rule): AnyGame => ({
   ...game,
-  ...Object.fromEntries([...transitions, "view", "privateView", "outcome"].flatMap((name) => {
-    const rule: Rule | undefined = Reflect.get(game, name)
-    return rule === undefined ? [] : [[name, wrap(name, rule.bind(game))]]
-  }))
+  ...Object.fromEntries(
+    [...transitions, "view", "privateView", "outcome", ...game.Summary ? ["summary"] : []].flatMap((name) => {
+      const rule: Rule | undefined = Reflect.get(game, name)
+      return rule === undefined ? [] : [[name, wrap(name, rule.bind(game))]]
+    })
+  )
 })
 
 /** A deep copy of the plain data in a value. Anything else is shared. `finish` is applied to each array and record. */

@@ -8,9 +8,18 @@
  * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
  * ```
  */
-export { announce, emit, lockRoom, removePlayer, setDeadline, setOptions, type WithCommands } from "../core/Commands.ts"
+export {
+  announce,
+  closeRoom,
+  emit,
+  lockRoom,
+  removePlayer,
+  setDeadline,
+  setOptions,
+  type WithCommands
+} from "../core/Commands.ts"
 export * as Maths from "../core/Maths.ts"
-export { type Answer, type Lifetime, type Lobby, reasonOf } from "../core/Rules.ts"
+export { type Answer, type CommandContext, type Lifetime, type Lobby, reasonOf } from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
 export {
   type AnyGame,

@@ -44,7 +44,7 @@ export const BackendRecord = Schema.Struct({
   keys: optional(Schema.Array(KeyPage).pipe(Schema.maxItems(keyPagesMax))),
   /** The hashes of the keys of the latest calls that ended a match or repaired the state. */
   calls: optional(Schema.Array(Count).pipe(Schema.maxItems(callsMax))),
-  /** The latest match that the backend has ended. `round` is 0 in a game without matches, which then stays over. */
+  /** The latest match that the backend has ended. A game without matches then stays over. */
   finished: optional(Schema.Struct({ round: Count, winner: Schema.NullOr(SeatId) }))
 })
 export type BackendRecord = typeof BackendRecord.Type

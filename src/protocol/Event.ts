@@ -8,13 +8,15 @@ import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { Actions, actionsPerBatchMax, Actor, Receipts } from "./Action.ts"
 import { announcedFields } from "./Announced.ts"
-import { BackendRecord, FormerAccounts } from "./BackendRecord.ts"
+import { BackendId, BackendRecord, FormerAccounts, keyBytes } from "./BackendRecord.ts"
+import { bodyBytesMax } from "./Frame.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
-import { Outbox, salt, Settlement } from "./Outbox.ts"
+import { MatchResult, Outbox, salt, Settlement } from "./Outbox.ts"
+import { bytesUpTo } from "./PlainData.ts"
 import { Fillings, MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { RoomTime } from "./RoomTime.ts"
@@ -24,6 +26,9 @@ import { Cause, Suspension } from "./Suspension.ts"
 
 /** The maximum number of inputs in one tick, across all seats. */
 export const inputsPerTickMax = 512
+
+/** The maximum number of seats in a room, including those whose players are away. */
+export const seatsMax = 256
 
 const numbered = { seq: Seq }
 const current = optional(CurrentToken)
@@ -42,7 +47,7 @@ const rules = optional(RulesId)
  * - `rules`: the game's rules threw an error.
  * - `numbers`: a counter came close to its maximum, which only forged messages can cause.
  * - `elsewhere`: the room ended while this node was not following it.
- * - `closed`: the moderator closed it.
+ * - `closed`: the moderator or the rules closed it.
  * - `expired`: no player came for as long as the game's `lifetime` allows.
  * - `undone`: a change of the rules has set it aside.
  */
@@ -60,6 +65,18 @@ export const Predecessor = Schema.Struct({
 
 export { RoomSecret }
 
+/** See `Create` in `RoomChange.ts`. `digest` is the hash of that request. */
+const Creation = Schema.Struct({
+  id: BackendId,
+  digest: Count,
+  atMs: Count,
+  seats: Schema.Array(Schema.Struct({ account: Account, profile: Profile, tokenHash: TokenHash })).pipe(
+    Schema.maxItems(seatsMax)
+  ),
+  isOpen: Schema.Boolean,
+  start: Schema.Boolean
+})
+
 /** Creates the room with a seed and the game's options. Always the first event. */
 export const Opened = Schema.TaggedStruct("opened", {
   ...numbered,
@@ -71,6 +88,10 @@ export const Opened = Schema.TaggedStruct("opened", {
   /** The hash of the moderator's secret. Without it the room has no moderator. */
   moderator: optional(TokenHash),
   predecessor: optional(Predecessor),
+  /** Set if the backend has created the room. */
+  creation: optional(Creation),
+  /** Set if the backend has imported or restored the room: the encoded state from which it continues. */
+  snapshot: optional(bytesUpTo(bodyBytesMax)),
   /** Set if the room's effects are delivered. */
   salt,
   isTried,
@@ -119,7 +140,9 @@ export const Back = Schema.TaggedStruct("back", {
   node: PeerId,
   current,
   /** The player was never away, so the rules' `back` is not called. */
-  isMove: optional(Schema.Literal(true))
+  isMove: optional(Schema.Literal(true)),
+  /** The first arrival at a reserved seat brings these. */
+  arrival: optional(Schema.Struct({ account: Account, name: Profile.fields.name }))
 })
 
 /** The seat was given up or expired. */
@@ -149,7 +172,30 @@ export const ActionsTaken = Schema.TaggedStruct("actions", {
 /** The rules have failed, and no event reaches them until the room is `resumed` or `restarted`. */
 const Suspended = Schema.TaggedStruct("suspended", { ...numbered, ...Cause.fields, atMs: Count })
 
-const Resumed = Schema.TaggedStruct("resumed", { ...numbered, atMs: Count })
+/** `repair` replaces the game's state. `call` is the hash of the backend's key. */
+const Resumed = Schema.TaggedStruct("resumed", {
+  ...numbered,
+  atMs: Count,
+  repair: optional(Schema.Struct({ call: Count, game: Schema.Unknown }))
+})
+
+/** A command from the backend. `mark` stands for its key (see `core/backend/CommandKeys.ts`). */
+const Commanded = Schema.TaggedStruct("commanded", {
+  ...numbered,
+  command: Schema.Unknown,
+  mark: bytesUpTo(keyBytes - 1),
+  atMs: Count
+})
+
+/** The backend has taken away a player's seat, or their admission, or both. */
+const Removed = Schema.TaggedStruct("removed", {
+  ...numbered,
+  seat: Schema.NullOr(SeatId),
+  account: Schema.NullOr(Account.fields.id)
+})
+
+/** The backend has ended the match. */
+const Finished = Schema.TaggedStruct("finished", { ...numbered, call: Count, result: MatchResult, salt })
 
 /** A player has given up a game whose rules have failed, and a new one begins in the same room. */
 const Restarted = Schema.TaggedStruct("restarted", { ...numbered, atMs: Count })
@@ -213,7 +259,10 @@ export const Event = Schema.Union(
   Suspended,
   Resumed,
   Restarted,
-  Adopted
+  Adopted,
+  Commanded,
+  Removed,
+  Finished
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -238,9 +287,6 @@ export const SeatRecord = Schema.Struct({
   inputHash: Count
 })
 export type SeatRecord = typeof SeatRecord.Type
-
-/** The maximum number of seats in a room, including those whose players are away. */
-export const seatsMax = 256
 
 /** The maximum number of reigns in a room's lineage. */
 export const lineageMax = 32

@@ -4,7 +4,10 @@ import { Clock, Count, SeatId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { pendingMax, Settlement } from "./Outbox.ts"
 
-/** Format 2 has the events `suspended`, `resumed`, `restarted` and `adopted`, and the fields `failed`, `isMove` and `countsPauses`. */
+/**
+ * Format 2 has the events `suspended`, `resumed`, `restarted` and `adopted`, the fields `failed`, `isMove` and `countsPauses`,
+ * and the changes that a backend makes.
+ */
 export const eventFormat = 2
 
 const Text = Schema.String.pipe(Schema.maxLength(64))

@@ -2,6 +2,7 @@
 import type { Schema } from "effect"
 import { eventOf } from "../core/Announcing.ts"
 import type { Applying } from "../core/Applying.ts"
+import { summaryOf } from "../core/backend/Summaries.ts"
 import { check } from "../core/ClientValues.ts"
 import { type Command, commandsOf, stateOf } from "../core/Commands.ts"
 import { playerColors } from "../core/PlayerColors.ts"
@@ -50,6 +51,8 @@ export interface TestRoom<G extends AnyGame> {
   /** The seats that are taken. */
   readonly seats: ReadonlyArray<number>
   readonly isLocked: boolean
+  /** Whether a rule has returned `closeRoom`. */
+  readonly isClosed: boolean
   /** The time until `onDeadline` is called, or null. */
   readonly deadlineInMs: number | null
   /** Ends the oldest effect, as the server file would. */
@@ -65,6 +68,10 @@ export interface TestRoom<G extends AnyGame> {
   input(seat: number, input: G["Input"]["Type"]): void
   /** Applies an action of a seat, or of a spectator with this name. Returns the reason for a refusal, or null. */
   send(from: number | string, action: ActionOf<G>): string | null
+  /** Applies a command, as the backend would send it. Returns the reason for a refusal, or null. */
+  command(command: NonNullable<G["Command"]>["Type"]): string | null
+  /** What `listOwnRooms` would tell this seat's player. */
+  summary(seat: number): NonNullable<G["Summary"]>["Type"]
   /** Lets the game's bot play this seat during `tick`. */
   addBot(seat: number): void
   /** Advances by this many ticks, or until the match is over. */
@@ -81,6 +88,8 @@ const warn = (message: string): void => console.warn(`hostless: ${message}`)
 
 /** A room does not skip a shorter time. */
 const sleptMsMin = 1_000
+
+const closed = "The room is closed."
 
 const valid = (...given: Parameters<typeof check>): unknown => {
   const [what, , schema] = given
@@ -101,12 +110,14 @@ class Room implements TestRoom<AnyGame> {
   readonly effects: Array<unknown> = []
   events: ReadonlyArray<unknown> = []
   isLocked = false
+  isClosed = false
   private options: RoomOptions | undefined
   private now: unknown
   private lastSeat = 0
   private time = RoomTime.begun
   private readonly announced: Array<{ readonly event: unknown; readonly seats: ReadonlyArray<number> }> = []
   private readonly names = new Map<number, string>()
+  private readonly accountIds = new Map<number, string>()
   private readonly memories = new Map<number, unknown>()
   private readonly inputs: Array<SeatInput<unknown>> = []
   private readonly random: () => number
@@ -178,10 +189,12 @@ class Room implements TestRoom<AnyGame> {
   }
 
   join(name: string, account?: Parameters<TestRoom<AnyGame>["join"]>[1]): number {
+    if (this.isClosed) throw new RangeError(closed)
     if (this.isLocked) throw new RangeError("The room is locked.")
     if (this.names.size >= this.game.seats.max) throw new RangeError(`All ${this.names.size} seats are taken.`)
     const seat = ++this.lastSeat
     this.names.set(seat, name)
+    if (account !== undefined) this.accountIds.set(seat, account.id)
     const signedIn = account &&
       { id: account.id, data: valid("account's data", account.data ?? null, this.game.AccountData) }
     this.apply(
@@ -214,6 +227,7 @@ class Room implements TestRoom<AnyGame> {
 
   send(from: number | string, given: unknown): string | null {
     const action = this.action(given)
+    if (this.isClosed) return closed
     if (typeof from === "number") {
       const seat = this.taken(from)
       // After a match, its players are in the lobby, or else count as spectators.
@@ -224,6 +238,20 @@ class Room implements TestRoom<AnyGame> {
     return this.game.onSpectatorAction
       ? this.apply("onSpectatorAction", action, from)
       : "Spectators cannot act in this game."
+  }
+
+  command(given: unknown): string | null {
+    if (this.game.Command === undefined) throw new TypeError("This game defines no Command.")
+    if (this.isClosed) return closed
+    return this.apply("onCommand", valid("command", given, this.game.Command), {
+      players: this.seats.map((seat) => ({ seat, id: this.accountIds.get(seat) ?? null })),
+      stage: this.isOver ? "over" : "playing"
+    })
+  }
+
+  summary(seat: number): unknown {
+    if (this.game.Summary === undefined) throw new TypeError("This game defines no Summary.")
+    return summaryOf(this.game, this.now, this.taken(seat))
   }
 
   addBot(seat: number): void {
@@ -267,7 +295,7 @@ class Room implements TestRoom<AnyGame> {
   }
 
   private get isOver(): boolean {
-    return this.game.match !== undefined && this.outcome.over
+    return this.isClosed || (this.game.match !== undefined && this.outcome.over)
   }
 
   private resume(saved: SavedMatch, players: ReadonlyArray<string>): void {
@@ -293,6 +321,7 @@ class Room implements TestRoom<AnyGame> {
   private carryOut(rule: string, command: Command): void {
     if (command._tag === "emit") this.effects.push(valid("effect", command.effect, this.game.Effect))
     else if (command._tag === "announce") this.announce(eventOf(this.game, command), command.to)
+    else if (command._tag === "close") this.isClosed = true
     else if (command._tag === "lock") this.isLocked = command.on
     else if (command._tag === "remove") void (this.names.has(command.seat) && this.leave(command.seat))
     else if (command._tag === "deadline") {

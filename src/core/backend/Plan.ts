@@ -1,10 +1,20 @@
 /** What a host needs to decide on a backend's change, and what it gets back. */
 import type { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
 import type { ChangeAnswer, Rejection } from "../../protocol/RoomChange.ts"
 import type { Verdict } from "../faults/Trial.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import type { Seeds } from "../sequencer/Opening.ts"
+import type { OrderedRules } from "../sequencer/Requests.ts"
+
+export interface BackendRules extends OrderedRules {
+  readonly version?: number
+  readonly match?: NonNullable<OrderedRules["match"]> & { readonly defaults?: RoomOptions }
+}
+
+/** The events to order, or an answer that needs none. */
+export type Decided = ReadonlyArray<Draft> | ChangeAnswer
 
 /** A name that no room has, awake or asleep. */
 export interface Vacancy {
@@ -32,3 +42,7 @@ export const repeated: ChangeAnswer = { _tag: "applied", isRepeat: true }
 export const rejected = (reason: Rejection, detail: string, field?: string): ChangeAnswer => (
   { _tag: "rejected", reason, detail, ...(field !== undefined && { field }) }
 )
+
+export const busy: ChangeAnswer = rejected("busy", "The room's host cannot take the change yet.")
+
+export const answering = (answer: ChangeAnswer): Plan => ({ drafts: [], answer: () => answer })

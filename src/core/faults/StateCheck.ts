@@ -63,8 +63,8 @@ const growthOf = (value: unknown, before: unknown, depthLeft: number): number =>
 
 const sizeOf = (state: RoomState): number => encodeBody(state, "msgpack").length
 
-/** The lists to which the rules add with their commands. */
-const lists = ["outbox", "events", "seatEvents"] as const
+/** The lists to which the rules add with their commands, and the keys of the backend. */
+const lists = ["outbox", "events", "seatEvents", "backend"] as const
 
 const guards = new WeakMap<object, ReturnType<typeof changeGuard>>()
 

@@ -9,6 +9,7 @@ import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import type { Attempt, Cause } from "../../protocol/Suspension.ts"
+import { summariesOf } from "../backend/Summaries.ts"
 import { setBounded } from "../BoundedMap.ts"
 import { type Draft, faultOf, type RoomState } from "../Room.ts"
 import { Applier } from "./Applier.ts"
@@ -112,6 +113,7 @@ export class Supervisor {
       else if (policy.patience !== "brief") views.notPrepared(watched[at - verdicts.length]!.state!, result)
     })
     for (const verdict of verdicts) this.record(verdict)
+    if (this.game.Summary !== undefined && policy.patience !== "brief") this.checkSummaries(verdicts)
     return verdicts
   }
 
@@ -197,6 +199,15 @@ export class Supervisor {
     if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
     if (first._tag === "reigned" && first.cause === "silence") this.beWary()
     return { ...proposal, drafts: [{ ...first, isTried: true, rules: this.deps.rules }, ...proposal.drafts.slice(1)] }
+  }
+
+  /** A listing leaves out the summaries that fail, so this reports them. Ticks are too frequent to be checked. */
+  private checkSummaries(verdicts: ReadonlyArray<Verdict>): void {
+    for (const { events, state } of verdicts) {
+      if (events.every(({ _tag }) => _tag === "tick") || this.isLooping(state!, "summary")) continue
+      const result = attempt(() => summariesOf(this.game, state!))
+      if (result instanceof Failed) this.viewFailed(state!, "summary", result.thrown)
+    }
   }
 
   /** There is no room that could record a loop in `initial`. */

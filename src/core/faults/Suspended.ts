@@ -9,6 +9,7 @@ import type { Attempt, Suspension } from "../../protocol/Suspension.ts"
 import { unlessOver } from "../Actions.ts"
 import { withoutSeat } from "../Announcing.ts"
 import { type Applying, withResult } from "../Applying.ts"
+import { idsOf, withCall, withFormer } from "../backend/Record.ts"
 import * as Match from "../Match.ts"
 import * as Players from "../Players.ts"
 import type { AnyRules } from "../Rules.ts"
@@ -80,10 +81,10 @@ const lifted = ({ suspended, ...state }: RoomState, atMs: number): RoomState => 
   }
 }
 
-export const resumed = (rules: AnyRules, before: RoomState, { atMs }: EventOf<"resumed">): Applying => {
+export const resumed = (rules: AnyRules, before: RoomState, { atMs, repair }: EventOf<"resumed">): Applying => {
   if (before.suspended === undefined) return before
   const { absent, answers, leavers } = before.suspended
-  let state: Applying = lifted(before, atMs)
+  let state: Applying = lifted(repair ? withCall({ ...before, game: repair.game }, repair.call) : before, atMs)
   for (const { answer, effect } of rules.onAnswer === undefined ? [] : answers) {
     state = unlessOver(rules, withResult(state, rules.onAnswer!(state.game, effect, answer)))
   }
@@ -107,7 +108,7 @@ export const restarted = (rules: AnyRules, before: RoomState, { atMs }: EventOf<
   const { match, options, outbox, time } = room
   const restarts = (room.restarts ?? 0) + 1
   const fresh: Applying = {
-    ...room,
+    ...withFormer(room, idsOf(room.seats.filter(({ seat }) => leavers.includes(seat)))),
     restarts,
     seats: room.seats.filter(({ seat }) => !leavers.includes(seat)),
     match: match && { ...Match.opened, round: match.round, ballot: match.ballot },

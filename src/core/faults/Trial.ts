@@ -1,6 +1,7 @@
 /**
  * Tries a room's next events before they enter its log. States are immutable, so a failure leaves nothing to undo: an
- * action or a join is refused, and anything else suspends the room. The log gets only events that have succeeded.
+ * action, a join or a backend's change is refused, and anything else suspends the room. The log gets only events that have
+ * succeeded.
  */
 import type { Event, EventOf } from "../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
@@ -73,6 +74,17 @@ export class Verdict {
 /** A change of host gives every room such an event, and must not wait for as many time limits. */
 export const callsRules = (events: ReadonlyArray<Pick<Event, "_tag">>): boolean =>
   events.some(({ _tag }) => _tag !== "reigned")
+
+/** The events that are left out if the rules fail at them. Whoever has asked for one gets a refusal. */
+const refusable: ReadonlySet<Event["_tag"]> = new Set([
+  "seated",
+  "adopted",
+  "resumed",
+  "restarted",
+  "commanded",
+  "removed",
+  "finished"
+])
 
 type Rule = (...given: ReadonlyArray<unknown>) => unknown
 
@@ -192,7 +204,7 @@ export class Trial {
     const failure = { room, rule, thrown, event: verdict.numbered(draft) }
     // A loop stalls every room, so a player must not be able to repeat it.
     const isRefusable = !isLoop && !isFatal(thrown)
-    if (state === null || (isRefusable && ["seated", "adopted", "resumed", "restarted"].includes(draft._tag))) {
+    if (state === null || (isRefusable && refusable.has(draft._tag))) {
       verdict.clear()
       verdict.isSeatRefused = state === null || draft._tag === "seated" || draft._tag === "adopted"
       verdict.failures.push({ ...failure, result: draft._tag === "resumed" ? "suspended" : "refused" })
@@ -203,7 +215,7 @@ export class Trial {
     verdict.failures.push({ ...failure, result: halt._tag })
     this.add(verdict, halt, policy)
     // The event no longer reaches the rules, but its inputs, actions and answers still have to be acknowledged.
-    if (state.suspended === undefined && draft._tag !== "restarted") this.add(verdict, draft, policy)
+    if (state.suspended === undefined && !refusable.has(draft._tag)) this.add(verdict, draft, policy)
     return true
   }
 

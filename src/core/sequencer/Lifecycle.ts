@@ -9,6 +9,7 @@ import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type SeatId } from "../../protocol/Ids.ts"
 import { emptyRoomMs } from "../../protocol/Limits.ts"
 import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
+import { isManaged, isUnclaimed } from "../backend/Record.ts"
 import { isOn } from "../Match.ts"
 import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
@@ -41,6 +42,9 @@ const seatKeptForUpdateMs = 600_000
 /** To send a code from a phone, a player has to leave the browser, which closes its connections. */
 const invitationMs = 600_000
 
+/** Without a `lifetime`, a room that the backend has opened waits this long for its players. It is in memory meanwhile. */
+const reservedMs = 3_600_000
+
 /** Whether this is the first player of a room with a code, who may be away to pass that code on. */
 export const isInviter = ({ room }: RoomState, seat: SeatId): boolean => seat === 1 && codeOfRoom(room) !== null
 
@@ -48,8 +52,8 @@ export const isInviter = ({ room }: RoomState, seat: SeatId): boolean => seat ==
  * Whether no newcomer may displace an absent player. In a room of a quick match, newcomers arrive all the time, and would
  * take the seat during any reload or failover.
  */
-export const reservesSeats = ({ lifetime }: Rules, { match, room }: RoomState): boolean =>
-  lifetime !== undefined || isQuickRoom(room) || (match !== null && isOn(match))
+export const reservesSeats = ({ lifetime }: Rules, { backend, match, room }: RoomState): boolean =>
+  backend?.created !== undefined || lifetime !== undefined || isQuickRoom(room) || (match !== null && isOn(match))
 
 /** Whether no seat may expire yet, because players may still be reconnecting. A lifetime has its own limit. */
 export const keepsAllSeats = (
@@ -75,6 +79,7 @@ export const seatExpiry = (
   if (state.suspended !== undefined) return null
   const isOver = (ms: number): boolean =>
     rules.lifetime === undefined ? hasLasted(ms) : seatEndMs(rules, state, seat) <= (time?.elapsedMs ?? 0)
+  if (state.seats.some((record) => record.seat === seat && isUnclaimed(record)) && !isOver(reservedMs)) return null
   const left = isSuperseded && !isOver(seatKeptForUpdateMs) ? null : "left"
   if (match === null || !isOn(match) || !match.players.includes(seat)) {
     return isOver(Math.max(times.seatKeptMs, isInviter(state, seat) ? invitationMs : 0)) ? left : null
@@ -88,12 +93,16 @@ export const seatExpiry = (
 export { emptyRoomMs }
 
 /** How long an empty room lasts. Its spectators report only every quarter of `emptyRoomMs`, which a code makes up for. */
-export const emptyKeptMs = ({ room }: RoomState): number =>
-  codeOfRoom(room) === null ? emptyRoomMs : invitationMs + emptyRoomMs / 4
+export const emptyKeptMs = (state: RoomState): number =>
+  isManaged(state) && state.nextSeat === 1
+    ? reservedMs
+    : codeOfRoom(state.room) === null
+    ? emptyRoomMs
+    : invitationMs + emptyRoomMs / 4
 
-/** A room that has a lifetime or is suspended is empty only if it has never had a player. */
+/** A room that has a lifetime or is suspended is empty only if it has never been used. */
 export const isEmpty = ({ lifetime }: Rules, state: RoomState): boolean =>
-  state.seats.length + pendingIn(state).length === 0 &&
+  state.seats.length + pendingIn(state).length === 0 && (lifetime === undefined || state.backend === undefined) &&
   ((lifetime === undefined && state.suspended === undefined) || state.nextSeat === 1)
 
 /** Whether the room ends if it stays like this for `emptyKeptMs`. The main room never does. */

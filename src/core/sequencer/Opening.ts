@@ -2,7 +2,6 @@
 import type { EventOf, Head } from "../../protocol/Event.ts"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import type { Draft } from "../Room.ts"
 
 /** A room's public seed, its secret if the game has secrets, and its salt if its effects are delivered. */
 export type Seeds = Pick<EventOf<"opened">, "salt" | "secret" | "seed">
@@ -14,7 +13,7 @@ export const opening = (
   options: RoomOptions | undefined,
   moderator: TokenHash | null,
   before: Pick<Head, "seed" | "why"> | undefined
-): Draft => ({
+): Omit<EventOf<"opened">, "seq"> => ({
   _tag: "opened",
   room,
   seed,

@@ -8,6 +8,7 @@ import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, SeatId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import * as Actions from "../Actions.ts"
+import { admits, isFinished } from "../backend/Record.ts"
 import { weightOf } from "../codec/Weight.ts"
 import { needsRules } from "../faults/Suspended.ts"
 import * as Match from "../Match.ts"
@@ -55,6 +56,9 @@ const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, readers
   if (back !== null) {
     const isMove = state.seats.some((one) => one.tokenHash === tokenHash && one.awaySince === null)
     return isMove && isCurrent && rules.back !== undefined ? back.map((event) => ({ ...event, isMove })) : back
+  }
+  if (!admits(state.backend?.admitted, account?.id) || isFinished(state)) {
+    return Moderation.refusalOf(state, tokenHash) ?? "locked"
   }
   // A newcomer waits until the room resumes.
   if (state.suspended !== undefined) return []

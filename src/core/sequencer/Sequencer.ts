@@ -5,7 +5,10 @@
  */
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatInputs } from "../../protocol/Input.ts"
+import type { RoomChange } from "../../protocol/RoomChange.ts"
 import { guard } from "../../protocol/Validation.ts"
+import * as Changes from "../backend/Changes.ts"
+import { answering, busy, type Plan, rejected, type Vacancy } from "../backend/Plan.ts"
 import type { Supervisor } from "../faults/Supervisor.ts"
 import { InputBuffer } from "../InputBuffer.ts"
 import * as Outbox from "../Outbox.ts"
@@ -29,6 +32,9 @@ export interface SequencerSettings extends AbsenceTimes {
 }
 
 type FaultRequest = Extract<InputMessage, { readonly _tag: "halt" | "restart" }>
+
+const olderPeer = rejected("unsupported", "A backend can change rooms once all servers run hostless 0.5.0 or later.")
+const stranded = rejected("suspended", "The room's state does not fit these rules. Deploy rules that can migrate it.")
 
 const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
 
@@ -112,6 +118,31 @@ export class Sequencer {
       }
     }
     return decision
+  }
+
+  /** Decides on a backend's change to a room that is awake, or to a name that no room has. */
+  change(target: Room.RoomState | Vacancy, change: RoomChange): Plan {
+    const { game, supervisor } = this
+    if (supervisor.olderPeers.size > 0) return answering(olderPeer)
+    const state = "seeds" in target ? null : target
+    if (state?.stranded !== undefined) return answering(stranded)
+    if (state !== null && (state.sealed !== undefined || supervisor.isHeld(state))) return answering(busy)
+    if (state?.ended === false) {
+      // As with an action, the retry after a deploy and a deadline that has passed come first.
+      const first = state.suspended !== undefined && change._tag !== "resume"
+        ? supervisor.due(state)
+        : this.catchUp(state)
+      if (first.length > 0) {
+        return { drafts: first, answer: (verdict) => verdict?.events.length || verdict?.failures.length ? null : busy }
+      }
+    }
+    const decided = Changes.decide(game, target, change, supervisor.policy().atMs)
+    // The next tick ends the room, and the copy from before its expiry would lack the change.
+    const isExpiring = state !== null && !state.ended && isExpired(game, state)
+    if (isExpiring && (!("_tag" in decided) || change._tag === "resume")) return answering(busy)
+    return "_tag" in decided
+      ? answering(decided)
+      : { drafts: decided, answer: (verdict) => Changes.answerOf(decided, verdict) }
   }
 
   /** The room's next tick and the events before it. A committed game ticks only if there are inputs. */

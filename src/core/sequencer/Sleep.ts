@@ -2,6 +2,8 @@
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Listing, OwnRoom } from "../../protocol/Listing.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
+import { isFinished } from "../backend/Record.ts"
+import { listedStatus, listedSummaries } from "../backend/Summaries.ts"
 import { pendingIn } from "../Outbox.ts"
 import { holdsDeadline } from "../Pauses.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
@@ -46,24 +48,47 @@ export const isIdle = (rules: AnyRules, state: RoomState, wallMs: number): boole
     pendingIn(state).length === 0 :
     state.match?.until == null && (wakeAtMs(rules, state) ?? Infinity) > wallMs + restMs
 
-/** What to store beside the room. It changes with seats, stages and deadlines, and once a minute during play. */
+/** What to store beside the room. It changes with seats, stages, deadlines, summaries and effects, and once a minute during play. */
 export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
-  const { ended, match, seats, time } = state
+  const { backend, ended, former, match, seats, time } = state
+  const [status, summaries] = [listedStatus(rules, state), listedSummaries(rules, state)]
+  const waitingEffects = pendingIn(state).length
   const hasDeadline = !ended && time?.deadlineMs != null && time.originMs !== null && !holdsDeadline(state)
   return {
     wakeAtMs: wakeAtMs(rules, state),
     deadlineAtMs: hasDeadline ? Math.max(0, Math.ceil(time.originMs + time.deadlineMs)) : null,
-    stage: match?.stage ?? null,
+    stage: match?.stage ?? (isFinished(state) ? "over" : null),
     players: ended
       ? []
-      : seats.map(({ account, profile, seat }) => ({ seat, name: profile.name, id: account?.id ?? null }))
+      : seats.map(({ account, profile, seat }, at) => ({
+        seat,
+        name: profile.name,
+        id: account?.id ?? null,
+        ...(summaries[at] !== undefined && { summary: summaries[at] })
+      })),
+    ...(status && { status }),
+    ...(backend?.id !== undefined && { id: backend.id }),
+    ...(former && { former }),
+    ...(waitingEffects > 0 && { waitingEffects })
   }
 }
 
 /** The room as it is listed for an account, or null if the account has no seat in it. */
-export const ownRoom = (room: RoomId, { deadlineAtMs, players, stage }: Listing, accountId: string): OwnRoom | null => {
-  const own = players.find(({ id }) => id === accountId)
+export const ownRoom = (
+  room: RoomId,
+  { deadlineAtMs, id, players, stage }: Listing,
+  accountId: string
+): OwnRoom | null => {
+  const own = players.find((player) => player.id === accountId)
   return own === undefined
     ? null
-    : { room, seat: own.seat, deadlineAtMs, stage, players: players.map(({ name, seat }) => ({ seat, name })) }
+    : {
+      room,
+      seat: own.seat,
+      deadlineAtMs,
+      stage,
+      players: players.map(({ name, seat }) => ({ seat, name })),
+      ...(id !== undefined && { id }),
+      ...(own.summary !== undefined && { summary: own.summary })
+    }
 }

@@ -33,10 +33,10 @@ const send = (
   isTick: boolean
 ): Effect.Effect<void> => {
   const whole = { _tag: "events", reign, logs } as const
-  // An earlier release gets nothing of a suspended room (see `CatchingUp`).
+  // An earlier release gets nothing of a room that is suspended, or that the backend has changed (see `CatchingUp`).
   const running = olderPeers.size === 0
     ? logs
-    : logs.filter(({ room }) => store.get(room)?.state.suspended === undefined)
+    : logs.filter(({ room }) => (store.get(room)?.state.suspended ?? store.get(room)?.state.backend) === undefined)
   if (running.length < logs.length) {
     const [newer, older] = Arr.partition(followers.appliers, (peer) => olderPeers.has(peer))
     const toOlder = links.broadcast(running.length === 0 ? [] : older, "replication", { ...whole, logs: running })

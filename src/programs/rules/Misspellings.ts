@@ -12,6 +12,7 @@ const optional: ReadonlyArray<keyof AnyGame> = [
   "away",
   "back",
   "bot",
+  "Command",
   "Effect",
   "Event",
   "lifetime",
@@ -19,6 +20,7 @@ const optional: ReadonlyArray<keyof AnyGame> = [
   "migrations",
   "onAction",
   "onAnswer",
+  "onCommand",
   "onDeadline",
   "onLobbyAction",
   "onSpectatorAction",
@@ -61,6 +63,9 @@ export const misspellings = (game: AnyGame): ReadonlyArray<string> => [
   ...ignored(game, "", [...optional, ...nested]),
   ...ignored(game.match ?? {}, "match.", nested),
   ...game.predict as unknown === true ? [`"predict" must be a function. Did you mean "prediction"?`] : [],
+  ...typeof game.summary === "function" && game.Summary === undefined
+    ? [`"summary" is ignored without a "Summary" schema.`]
+    : [],
   ...game.match !== undefined && typeof game.match.absence !== "function"
     ? [`"match.absence" must be a function, such as () => "forfeit".`]
     : []

@@ -1,0 +1,161 @@
+/** Decides which events a backend's change produces. Pure, so hosts and runners decide alike. */
+import type { SeatId } from "../../protocol/Ids.ts"
+import type { ChangeAnswer, ChangeOf, PlayerRef, RoomChange } from "../../protocol/RoomChange.ts"
+import { check } from "../ClientValues.ts"
+import { attempt, Failed } from "../faults/TimeLimit.ts"
+import type { Verdict } from "../faults/Trial.ts"
+import { isOn } from "../Match.ts"
+import * as Outbox from "../Outbox.ts"
+import type { Draft, RoomState } from "../Room.ts"
+import { digest } from "../SeatTokens.ts"
+import { hash } from "../StateHash.ts"
+import { describe, loggable } from "../text/Thrown.ts"
+import { decodeState, encodeState } from "../updates/StateRecords.ts"
+import * as CommandKeys from "./CommandKeys.ts"
+import { create, importRoom, reopen, stateProblem } from "./Openings.ts"
+import { applied, type BackendRules, busy, type Decided, rejected, repeated, type Vacancy } from "./Plan.ts"
+import { accountsIn, isFinished, withCall } from "./Record.ts"
+
+const noRoom: ChangeAnswer = rejected("not-found", "There is no such room.")
+const ended: ChangeAnswer = rejected("not-found", "The room has ended.")
+const suspended: ChangeAnswer = rejected(
+  "suspended",
+  "The room is suspended because its rules have failed. Resume it first."
+)
+const congested: ChangeAnswer = rejected("busy", "The room is paused until more of its effects have been handled.")
+
+const hasEnded = (state: RoomState): boolean => state.ended || state.closing === true
+
+/** Why the rules cannot be called now, or null. */
+const obstacleOf = (state: RoomState): ChangeAnswer | null =>
+  hasEnded(state) ? ended : state.suspended !== undefined ? suspended : Outbox.isFull(state) ? congested : null
+
+/** The answer for a key that the room knows, or null. */
+const recalled = ({ backend }: RoomState, mark: Uint8Array, success: ChangeAnswer): ChangeAnswer | null => {
+  const known = CommandKeys.find(backend?.keys ?? [], mark)
+  if (known === "other") return rejected("conflict", "This key has been used for another command.", "key")
+  return known && (known.refusal === null ? success : rejected("refused", known.refusal))
+}
+
+/** The key comes before the schema, so that a repeat keeps its answer after a deploy. */
+const command = (rules: BackendRules, state: RoomState, change: ChangeOf<"command">, atMs: number): Decided => {
+  const plain = check("command", change.command, undefined)
+  if (typeof plain === "string") return rejected("invalid", plain, "command")
+  const mark = CommandKeys.markOf(change.key, plain.value)
+  const known = recalled(state, mark, repeated)
+  if (known !== null) return known
+  if (rules.onCommand === undefined) return rejected("unsupported", "This game defines no Command and onCommand.")
+  const checked = check("command", plain.value, rules.Command)
+  if (typeof checked === "string") return rejected("invalid", checked, "command")
+  const waitMs = CommandKeys.freeAtMs(state.backend?.keys ?? []) - atMs
+  if (waitMs > 0) {
+    const limit = `A room takes at most ${CommandKeys.keysMax} commands in ${CommandKeys.keptDays} days.`
+    return rejected("limit", `${limit} Try again in ${Math.ceil(waitMs / 60_000)} min.`)
+  }
+  const draft: Draft = { _tag: "commanded", command: checked.value, mark, atMs }
+  // A committed game's clock counts its moves.
+  return obstacleOf(state) ?? (rules.ordering === "committed" ? [draft, { _tag: "tick", inputs: [] }] : [draft])
+}
+
+const remove = (state: RoomState, { player }: ChangeOf<"remove">): Decided => {
+  const record = state.seats.find(({ account, seat }) => seat === player || account?.id === player)
+  const account = record?.account?.id ?? state.backend?.admitted?.find((id) => id === player) ?? null
+  if (record !== undefined || account !== null) {
+    return obstacleOf(state) ?? [{ _tag: "removed", seat: record?.seat ?? null, account }]
+  }
+  const hasLeft = typeof player === "number" ? player < state.nextSeat : accountsIn(state).includes(player)
+  return hasLeft ? repeated : rejected("not-found", "This player has never had a seat in the room.", "player")
+}
+
+const endAgain = ({ backend, match, seats }: RoomState, { winner }: ChangeOf<"end">): ChangeAnswer => {
+  const seat = seats.find(({ account }) => account?.id === winner)?.seat ?? winner
+  const isSame = backend?.finished?.round === (match?.round ?? 1) && backend.finished.winner === seat
+  return winner === undefined || isSame ? repeated : rejected("conflict", "The match has its result already.", "winner")
+}
+
+const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): Decided => {
+  const { match, options, outbox, room, seed } = state
+  if (match?.stage === "over" || isFinished(state)) return endAgain(state, change)
+  if (Outbox.isPaused(state) || state.ended) return hasEnded(state) ? ended : congested
+  const hasBegun = match === null || isOn(match)
+  const players = Outbox.participants(
+    state,
+    match !== null && hasBegun ? match.players : state.seats.map(({ seat }) => seat)
+  )
+  const seatOf = (player: PlayerRef): SeatId | undefined =>
+    players.findLast(({ id, seat }) => seat === player || id === player)?.seat
+  const { key, scores = [], winner } = change
+  const stranger = scores.findIndex(({ player }) => seatOf(player) === undefined)
+  if (stranger >= 0 || (winner != null && seatOf(winner) === undefined)) {
+    return rejected(
+      "invalid",
+      "This player is not in the match.",
+      stranger >= 0 ? `scores.${stranger}.player` : "winner"
+    )
+  }
+  const found = hasBegun && state.suspended?.rule !== "outcome" ? attempt(() => rules.outcome(state.game)) : null
+  if (found instanceof Failed && winner === undefined) return failed("outcome", found.thrown)
+  const outcome = found instanceof Failed ? null : found
+  const result = Outbox.resultOf(players, { options, round: match === null ? 1 : match.round + (hasBegun ? 0 : 1) }, {
+    winner: winner === undefined ? outcome?.winner ?? null : winner === null ? null : seatOf(winner)!,
+    standings: [...scores.map(({ player, score }) => ({ seat: seatOf(player)!, score })), ...outcome?.standings ?? []]
+  })
+  // A game without matches or effects has had no use for an outbox so far.
+  const salt = outbox === undefined && match === null && { salt: digest(`${room} ${seed} ${key}`).slice(0, 32) }
+  return [{ _tag: "finished", call: hash(key), result, ...salt }]
+}
+
+const resume = (
+  rules: BackendRules,
+  target: RoomState | Vacancy,
+  { key, state: game }: ChangeOf<"resume">,
+  atMs: number
+): Decided => {
+  const state = "seeds" in target ? target.expired : target
+  if (state === undefined) return noRoom
+  if (hasEnded(state)) return state.why === "expired" ? rejected("busy", "The room is still expiring.") : ended
+  const { suspended: suspension, ...running } = state
+  if (state === target && suspension === undefined) {
+    return game === undefined
+      ? repeated
+      : rejected("conflict", "Only a suspended or expired room takes a repaired state.", "state")
+  }
+  const problem = game === undefined ? null : stateProblem(rules, { ...running, game })
+  if (problem !== null) return rejected("invalid", problem, "state")
+  // The host must continue from the same value that the other nodes decode.
+  const repair = game !== undefined && { call: hash(key), game: decodeState(encodeState({ ...state, game }))!.game }
+  if (!("seeds" in target)) return [{ _tag: "resumed", atMs, ...(repair && { repair }) }]
+  const opened = reopen(rules, target, repair ? withCall({ ...state, game: repair.game }, repair.call) : state, atMs)
+  return "_tag" in opened || suspension === undefined ? opened : [...opened, { _tag: "resumed", atMs }]
+}
+
+const decided = (rules: BackendRules, target: RoomState | Vacancy, change: RoomChange, atMs: number): Decided => {
+  if (change._tag === "create") return create(rules, target, change, atMs)
+  if (change._tag === "import") return importRoom(rules, target, change, atMs)
+  if ("seeds" in target) return change._tag === "resume" ? resume(rules, target, change, atMs) : noRoom
+  if (change._tag === "command") return command(rules, target, change, atMs)
+  if (change._tag === "remove") return remove(target, change)
+  // A late retry must not end the rematch, or put the repaired state back.
+  if (target.backend?.calls?.includes(hash(change.key))) return repeated
+  return change._tag === "end" ? end(rules, target, change) : resume(rules, target, change, atMs)
+}
+
+const failed = (what: string, thrown: unknown): ChangeAnswer =>
+  rejected("failed", `${what} has failed: ${loggable(describe(thrown, 0))}`)
+
+/** `atMs` is the host's clock. Never throws, although the game's schemas and `match.players` may. */
+export const decide = (rules: BackendRules, target: RoomState | Vacancy, change: RoomChange, atMs: number): Decided => {
+  try {
+    return decided(rules, target, change, atMs)
+  } catch (thrown) {
+    return failed("Checking the request", thrown)
+  }
+}
+
+/** The answer once the host has tried the drafts. */
+export const answerOf = ([first]: ReadonlyArray<Draft>, verdict: Verdict | null): ChangeAnswer => {
+  if (verdict === null) return busy
+  const { events: [event], failures: [failure], state } = verdict
+  if (event?._tag !== first!._tag) return failure === undefined ? busy : failed(failure.rule, failure.thrown)
+  return event._tag === "commanded" ? recalled(state!, event.mark, applied)! : applied
+}

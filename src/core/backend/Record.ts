@@ -1,0 +1,41 @@
+/** Reads and updates what a room records for its backend. None of it needs the rules. */
+import { accountsMax, type BackendRecord, callsMax, noNode } from "../../protocol/BackendRecord.ts"
+import type { RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
+import type { SeatId } from "../../protocol/Ids.ts"
+
+export const withRecord = <State extends RoomState>(state: State, change: BackendRecord): State => (
+  { ...state, backend: { ...state.backend, ...change } }
+)
+
+export const withCall = <State extends RoomState>(state: State, call: number): State =>
+  withRecord(state, { calls: [...state.backend?.calls ?? [], call].slice(-callsMax) })
+
+/** Whether the backend has created or imported the room. */
+export const isManaged = ({ backend }: RoomState): boolean => (backend?.created ?? backend?.imported) !== undefined
+
+/** Whether the backend has ended a game without matches, which has no stage to say so. */
+export const isFinished = ({ backend, match }: RoomState): boolean => match === null && backend?.finished !== undefined
+
+export const isUnclaimed = ({ node }: SeatRecord): boolean => node === noNode
+
+/** The name of a reserved seat until its player brings one. */
+export const placeholderName = (seat: SeatId): string => `Player ${seat}`
+
+export const admits = (admitted: BackendRecord["admitted"], accountId: string | undefined): boolean =>
+  admitted === undefined || (accountId !== undefined && admitted.includes(accountId))
+
+export const idsOf = (seats: ReadonlyArray<SeatRecord>): ReadonlyArray<string> =>
+  seats.flatMap(({ account }) => account?.id ?? [])
+
+/** The accounts that have a seat in the room, or have had one. */
+export const accountsIn = ({ former, seats }: RoomState): ReadonlyArray<string> => [
+  ...new Set([...former?.ids ?? [], ...idsOf(seats)])
+]
+
+/** Remembers accounts that lose their seats, so that erasing one of them still finds the room. */
+export const withFormer = <State extends RoomState>(state: State, added: ReadonlyArray<string>): State => {
+  if (added.length === 0) return state
+  const ids = [...new Set([...state.former?.ids ?? [], ...added])]
+  const overflow = ids.length > accountsMax && { isPartial: true }
+  return { ...state, former: { ...state.former, ids: ids.slice(-accountsMax), ...overflow } }
+}

@@ -30,6 +30,8 @@ type Blocking = {
 type Deploying = {
   readonly deploy: Deploy
   readonly changes: Changes
+  /** Set in tabs, which reload without handing over, so their successors need a record of every tick. */
+  readonly stopsAbruptly: boolean
   readonly situation: () => Situation
   /** The missing nodes that keep this one from replacing these rules for now. */
   readonly awaited: (inForce: RulesId) => ReadonlyArray<PeerId>

@@ -18,7 +18,7 @@ interface Page {
 class Site {
   private readonly pages = new Map<string, Page>()
 
-  constructor(private readonly world: World, private readonly internet: Internet, public game: AnyGame) {}
+  constructor(readonly world: World, private readonly internet: Internet, public game: AnyGame) {}
 
   /** Opens or reloads the player's tab. */
   load(name: string): Page {
@@ -109,4 +109,18 @@ it("an updated tab names the player who stayed longer", () =>
     site.game = gameOf("tabs", "two", { version: 2 })
     const back = site.load("Ada")
     await site.until(() => String(back.status?.absent) === "Bo")
+  }))
+
+it.each([0, 200, 400])("the last two tabs lose no tick by reloading together (%i ms)", (delayMs) =>
+  story(gameOf("tabs", "one"), async (site, _ada, bo) => {
+    const cy = site.load("Cy")
+    await site.until(() => cy.room)
+    for (const { tab } of [bo, cy]) tab.isPublished = () => true
+    site.game = gameOf("tabs", "two", { version: 2 })
+    const pages = [site.load("Ada")]
+    await site.world.sleep(4_000 + delayMs)
+    pages.push(site.load("Bo"), site.load("Cy"))
+    await site.until(() => pages.every(({ room }) => room))
+    await site.world.sleep(3_000)
+    assert.deepEqual(pages.map(({ rollbacks }) => rollbacks), [0, 0, 0])
   }))

@@ -119,6 +119,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
   return {
     deploy,
     changes,
+    stopsAbruptly: (yield* TabPresence)() !== null,
     awaited,
     situation: () => deploy.situation(inForce(), voters()),
     status: () => {

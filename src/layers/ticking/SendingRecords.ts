@@ -21,6 +21,7 @@ export const sendRecords = (
   const [{ followers, reign }, { links, store }] = [mine, context]
   if (followers.feeds.size === 0) return Effect.void
   const [nowMs, isNeeded] = [context.nowMs(), followers.needsFeeds]
+  const isEveryTick = logs === "all" || context.deploying.stopsAbruptly
   const ordered = new Map(logs === "all" ? [] : logs.map(({ events, room }) => [room, events]))
   const sends: Array<Effect.Effect<unknown>> = []
   for (const [peer, feed] of followers.feeds) {
@@ -28,7 +29,7 @@ export const sendRecords = (
     let [records, bytes]: [Array<Records[number]>, number] = [[], Infinity]
     for (const room of rooms) {
       const state = store.get(room)?.state
-      const held = logs === "all" ? Infinity : isNeeded ? followers.heldBy(peer, room) : null
+      const held = isEveryTick ? Infinity : isNeeded ? followers.heldBy(peer, room) : null
       if (state === undefined || !feed.isDue(state, { events: ordered.get(room) ?? [], held, nowMs })) continue
       const [record, shown] = [feed.next(state, nowMs), mine.shownThere(state, context.tipOf(state), nowMs)]
       if (record === null || record.bytes.length > snapshotBytesMax) {

@@ -153,11 +153,14 @@ export const abandon = (queue: ActionQueue, whose: "all" | "player", why: string
 
 /**
  * Ends all actions, because the game has been updated. If the room is sealed, `last` is the result of the latest batch
- * that it applied, or null. Without it, the fate of a batch in flight is unknown.
+ * that it applied, or null. Without it, the fate of a batch in flight is unknown, even if it has a result: the next
+ * page would notice the loss only of what a view has shown.
  */
 export const outdated = (before: ActionQueue, last: Result | null | undefined): Changed => {
   const why = "the game was updated"
-  const [queue, known] = settle(last ? answered(before, last) : before, Infinity as Seq)
+  const [queue, known] = last === undefined
+    ? [before, []]
+    : settle(last ? answered(before, last) : before, Infinity as Seq)
   const [rest, abandoned] = abandon(queue, "all", why)
   const cancelled: ActionFailure = { reason: "cancelled", detail: `The action was not applied, because ${why}.` }
   const isCertain = last !== undefined && queue.flight?.isCarriedOver !== true

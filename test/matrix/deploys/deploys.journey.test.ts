@@ -27,3 +27,5 @@ it("a follower that doubts its host still gets a suspended room", () => run({ wa
 it("a canary leaves the rooms of a stopped version to the one in force", () => run({ way: "committed runners" }, 229))
 
 it("a page that is outdated just after a rollback reports it", () => run({ way: "servers" }, 276))
+
+it("an outdated page confirms no move that it has not shown", () => run({ way: "servers" }, 329))

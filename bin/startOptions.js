@@ -29,6 +29,8 @@ export const startOptions = [
   "--no-trace",
   "--operator-token",
   "--operator-token-file",
+  "--backend-token",
+  "--backend-token-file",
   "--origin",
   "--peer",
   "--per-address",

@@ -4,6 +4,7 @@ import { Console, Effect, Option, Struct } from "effect"
 import { games } from "../games/index.ts"
 import { warnIfKeyChanges } from "../layers/node/StartChecks.ts"
 import type { Status } from "../protocol/Status.ts"
+import * as BackendToken from "./BackendToken.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Hosting from "./Hosting.ts"
@@ -31,13 +32,14 @@ const both = {
   ),
   ...Struct.pick(NodeOptions.all, "name", "cluster", "join", "ip", "httpPort", "perAddress", "roomsMax", "logFile"),
   operatorToken: OperatorToken.ofNode,
+  backendToken: BackendToken.ofNode,
   server: ServerOption.server
 }
 
 const shared = Effect.fnUntraced(
   function*(given: Command.Command.ParseConfig<typeof both> & { readonly share: boolean }) {
     return {
-      ...Struct.pick(given, "cluster", "operatorToken", "perAddress", "share"),
+      ...Struct.pick(given, "backendToken", "cluster", "operatorToken", "perAddress", "share"),
       game: yield* gameOf(given.game),
       key: yield* ClusterOptions.key,
       name: Option.getOrUndefined(given.name),

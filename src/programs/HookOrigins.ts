@@ -2,7 +2,9 @@
 import { AsyncLocalStorage } from "node:async_hooks"
 import { setBounded } from "../core/BoundedMap.ts"
 import type { Hook } from "../layers/backend/HookErrors.ts"
-import type { ServerHooks } from "../server/ServerHooks.ts"
+import { invoke, methodsOver } from "../server/CallArguments.ts"
+import type { RoomsClient } from "../server/RoomsClient.ts"
+import type { RoomsContext, ServerHooks } from "../server/ServerHooks.ts"
 
 export interface Origin {
   readonly hook: Hook
@@ -28,12 +30,23 @@ const markMicrotasks = (): void => {
     current() === undefined || typeof task !== "function" ? queue(task) : void Promise.resolve().then(() => task())
 }
 
+const outsideRooms = (rooms: RoomsClient): RoomsClient =>
+  methodsOver(async (name, args) => await outside(() => invoke<unknown>(rooms, name, args)))
+
 /** Listeners run in the context of the code that aborts, so the hook gets a signal of its own. */
-const call = <A>(origin: Origin, signal: AbortSignal, hook: (signal: AbortSignal) => A): A => {
+const call = <A, C extends Partial<RoomsContext> & { readonly signal: AbortSignal }>(
+  origin: Origin,
+  context: C,
+  hook: (context: C) => A
+): A => {
+  const { rooms, signal } = context
   const own = new AbortController()
   signal.addEventListener("abort", () => origins.run(origin, () => own.abort(signal.reason)))
   // A query builder only begins its work in `then`.
-  return origins.run(origin, async () => await hook(own.signal)) as A
+  return origins.run(
+    origin,
+    async () => await hook({ ...context, rooms: rooms && outsideRooms(rooms), signal: own.signal })
+  ) as A
 }
 
 /** Loads a server file, and returns its hooks. Everything that they or the file's top level start has an `Origin`. */
@@ -47,19 +60,16 @@ export const track = async (load: () => Promise<ServerHooks>): Promise<ServerHoo
   const { onAuth, onEffect, onError, onMatchEnd } = await origins.run(originOf("file"), load)
   return {
     ...(onAuth && {
-      onAuth: (request) =>
-        call(originOf("onAuth", request.token), request.signal, (signal) => onAuth({ ...request, signal }))
+      onAuth: (request) => call(originOf("onAuth", request.token), request, onAuth)
     }),
     ...(onEffect && {
-      onEffect: (effect, context) =>
-        call(originOf("onEffect"), context.signal, (signal) => onEffect(effect, { ...context, signal }))
+      onEffect: (effect, context) => call(originOf("onEffect"), context, (own) => onEffect(effect, own))
     }),
     ...(onError && {
-      onError: (failure, context) => call(originOf("onError"), context.signal, (signal) => onError(failure, { signal }))
+      onError: (failure, context) => call(originOf("onError"), context, (own) => onError(failure, own))
     }),
     ...(onMatchEnd && {
-      onMatchEnd: (result, context) =>
-        call(originOf("onMatchEnd"), context.signal, (signal) => onMatchEnd(result, { ...context, signal }))
+      onMatchEnd: (result, context) => call(originOf("onMatchEnd"), context, (own) => onMatchEnd(result, own))
     })
   }
 }

@@ -1,9 +1,12 @@
 /**
  * Writes a node's log to a file as well as to standard error: level `info` and above, one JSON object per line. At
- * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on).
+ * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on). Accounts appear under pseudonyms, so that
+ * erasing one need not rewrite these files on every machine.
  */
-import { Effect, FiberRef, Layer, Logger, LogLevel, Option } from "effect"
+import { Effect, FiberRef, HashMap, Layer, Logger, LogLevel, Option } from "effect"
 import { appendFileSync, renameSync, statSync } from "node:fs"
+import { Pseudonyms } from "../core/text/Pseudonyms.ts"
+import { LoggedAccounts } from "../services/LoggedAccounts.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Logging from "./Logging.ts"
 import { StartError } from "./NodeProgram.ts"
@@ -44,13 +47,26 @@ const open = (file: string): (lines: ReadonlyArray<string>) => void => {
   }
 }
 
+/** The annotations that can quote an account, or text of the developer's own. */
+const quoting: ReadonlySet<string> = new Set(["account", "detail", "effect", "event", "reason", "result"])
+
+const jsonWith = (pseudonyms: Pseudonyms): Logger.Logger<unknown, string> =>
+  Logger.mapInputOptions(Logger.jsonLogger, (options) => ({
+    ...options,
+    annotations: HashMap.map(
+      options.annotations,
+      (value, name) => quoting.has(name) && typeof value === "string" ? pseudonyms.replaceIn(value) : value
+    )
+  }))
+
 /** Write errors are ignored, so a full disk does not stop the node. Standard error keeps its own log level. */
-const layer = (write: (lines: ReadonlyArray<string>) => void): Layer.Layer<never> =>
+const layer = (write: (lines: ReadonlyArray<string>) => void, pseudonyms: Pseudonyms): Layer.Layer<never> =>
   Layer.unwrapEffect(Effect.map(FiberRef.get(FiberRef.currentMinimumLogLevel), (before) =>
     Layer.mergeAll(
       Logger.addScoped(
-        Logger.batched(Logger.jsonLogger, writeEveryMs, (lines) => Effect.ignore(Effect.try(() => write(lines))))
+        Logger.batched(jsonWith(pseudonyms), writeEveryMs, (lines) => Effect.ignore(Effect.try(() => write(lines))))
       ),
+      Layer.succeed(LoggedAccounts, (id) => pseudonyms.add(id)),
       Logger.replace(
         Logging.toStandardError,
         Logger.make((options) => {
@@ -70,6 +86,6 @@ export const layerOf = (file: Option.Option<string>): Effect.Effect<Layer.Layer<
           try: () => open(name),
           catch: (error) => new StartError({ detail: ExitCode.unwritable(name, error, "--log-file") })
         }),
-        layer
+        (write) => layer(write, new Pseudonyms())
       )
   })

@@ -9,6 +9,7 @@ import * as Embedding from "../layers/http/Embedding.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
+import * as BackendToken from "./BackendToken.ts"
 import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as OperatorToken from "./OperatorToken.ts"
@@ -140,6 +141,7 @@ export const all = {
   origin: ProxyOptions.origin,
   ...ProxyOptions.trust,
   operatorToken: OperatorToken.ofNode,
+  backendToken: BackendToken.ofNode,
   perAddress: PerAddress.option,
   screensMax: OptionChecks.optional(
     OptionChecks.integer("max-screens", 1, 65_536),
@@ -255,6 +257,7 @@ export const layerOptions = (
   undoVersion: Option.getOrUndefined(given.undoVersion),
   share: given.share,
   operatorToken: given.operatorToken,
+  backendToken: given.backendToken,
   perAddress: given.perAddress,
   roomsMax: Option.getOrUndefined(given.roomsMax),
   preempt: !given.noPreempt,

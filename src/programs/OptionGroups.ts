@@ -8,7 +8,8 @@ const ofNodes: Readonly<Record<string, string>> = {
   "Network": "ip advertise peer transport http-port discovery-port link-port beat-port control-port client-port",
   "Over the internet (WebRTC)": "relay stun turn turn-user turn-password turn-credentials relay-only",
   "Behind a proxy": "origin trust-proxy proxy-ip proxy-hops",
-  "Access and limits": "operator-token operator-token-file per-address max-screens max-rooms",
+  "Access and limits":
+    "operator-token operator-token-file backend-token backend-token-file per-address max-screens max-rooms",
   "Choosing the host": "election quorum no-preempt textbook",
   "Logs and debugging": "quiet log-file bot-log no-trace wire"
 }

@@ -4,6 +4,7 @@ import type { AnyGame } from "../games/Game.ts"
 import type { AuthRequest, SignedIn } from "../services/Accounts.ts"
 import type { Attempt, MatchResult } from "../services/EffectHandler.ts"
 import type { RuleFailure } from "../services/RuleErrors.ts"
+import type { RoomsClient } from "./RoomsClient.ts"
 
 type Awaitable<A> = A | PromiseLike<A>
 type TypeOf<G extends AnyGame, Name extends "Effect" | "Answer" | "AccountData"> = NonNullable<G[Name]>["Type"]
@@ -13,21 +14,29 @@ export interface EffectContext extends Attempt {
   readonly signal: AbortSignal
 }
 
-/** A hook that throws, or takes too long, has failed and is tried again. One that returns `refuse(reason)` is not. */
-export interface ServerHooks<G extends AnyGame = AnyGame> {
+export interface RoomsContext<G extends AnyGame = AnyGame> {
+  /** Reaches all rooms of the cluster. It needs no backend token. */
+  readonly rooms: RoomsClient<G>
+}
+
+/**
+ * A hook that throws, or takes too long, has failed and is tried again. One that returns `refuse(reason)` is not. A node
+ * always passes `rooms`. By default the type lets a test that calls a hook leave it out.
+ */
+export interface ServerHooks<G extends AnyGame = AnyGame, Context = Partial<RoomsContext<G>>> {
   /** Admits a client or refuses it, before it gets a view or a seat. It has 10 s. */
   readonly onAuth?: (
-    request: AuthRequest & { readonly signal: AbortSignal }
+    request: AuthRequest & Context & { readonly signal: AbortSignal }
   ) => Awaitable<SignedIn<TypeOf<G, "AccountData">> | Refusal>
   /** Handles what the rules `emit`, at least once. The result goes to their `onAnswer`. It has 30 s. */
   readonly onEffect?: (
     effect: TypeOf<G, "Effect">,
-    context: EffectContext
+    context: EffectContext & Context
   ) => Awaitable<([TypeOf<G, "Answer">] extends [null] ? unknown : TypeOf<G, "Answer">) | Refusal>
   /** Handles the result of each match, at least once. It has 30 s. */
-  readonly onMatchEnd?: (result: MatchResult, context: EffectContext) => Awaitable<unknown>
+  readonly onMatchEnd?: (result: MatchResult, context: EffectContext & Context) => Awaitable<unknown>
   /** Hears of a failure of the game's rules, on the node that has met it. It has 10 s, and is not tried again. */
-  readonly onError?: (failure: RuleFailure, context: { readonly signal: AbortSignal }) => Awaitable<unknown>
+  readonly onError?: (failure: RuleFailure, context: Context & { readonly signal: AbortSignal }) => Awaitable<unknown>
 }
 
 const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", "onError"])
@@ -36,10 +45,10 @@ const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", 
  * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
  * @throws TypeError if a hook is unknown or is not a function, or if there is none.
  */
-export const defineServer = <G extends AnyGame = AnyGame>(hooks: ServerHooks<G>): ServerHooks<G> => {
+export const defineServer = <G extends AnyGame = AnyGame>(hooks: ServerHooks<G, RoomsContext<G>>): ServerHooks<G> => {
   const given = Object.entries(Object(hooks)).filter(([, hook]) => hook !== undefined)
   const [wrong] = given.find(([name, hook]) => !names.has(name) || typeof hook !== "function") ?? []
-  if (given.length > 0 && wrong === undefined) return hooks
+  if (given.length > 0 && wrong === undefined) return hooks as ServerHooks<G>
   const problem = wrong === undefined
     ? "it has no hooks"
     : `${wrong} is not a ${names.has(wrong) ? "function" : "hook"}`

@@ -11,8 +11,27 @@
  */
 export { type Refusal, refuse } from "../core/Rules.ts"
 export type { AuthRequest, SignedIn } from "../services/Accounts.ts"
+export type {
+  CreateRequest,
+  EndOptions,
+  EraseOptions,
+  Erasure,
+  ImportOptions,
+  ListRequest,
+  PlayerView,
+  ResumeOptions,
+  RoomChanged,
+  RoomDeleted,
+  RoomDetails,
+  RoomInfo,
+  RoomPage,
+  RoomStatus,
+  SendOptions
+} from "../services/BackendCalls.ts"
 export type { MatchResult } from "../services/EffectHandler.ts"
 export type { RuleFailure } from "../services/RuleErrors.ts"
+export { connectRooms, type ConnectRoomsOptions } from "./ConnectRooms.ts"
 export { jwtAuth } from "./JwtAuth.ts"
 export type { JwtClaims, JwtOptions } from "./JwtOptions.ts"
-export { defineServer, type EffectContext, type ServerHooks } from "./ServerHooks.ts"
+export { type RoomsClient, RoomsFailure } from "./RoomsClient.ts"
+export { defineServer, type EffectContext, type RoomsContext, type ServerHooks } from "./ServerHooks.ts"

@@ -47,6 +47,8 @@ export interface PageSocket {
   readonly ownKey: string
   /** If set, the status, the metrics and administrative actions require this token or `ownKey`. */
   readonly operatorToken?: string | undefined
+  /** The only secret that opens the routes under `/api/backend`. They are off without it. */
+  readonly backendToken?: string | undefined
   /** Whether remote requests may arrive through a proxy and therefore appear to be local. */
   readonly isProxied: boolean
   /**

@@ -108,6 +108,8 @@ export {
 } from "./Replica.ts"
 export { RoomOrdering, type RoomOrderingService } from "./RoomOrdering.ts"
 export { Placement, PlacementError, RoomPlacement, type RoomPlacementService } from "./RoomPlacement.ts"
+export { Rooms, type RoomsService } from "./Rooms.ts"
+export { RoomsError } from "./RoomsError.ts"
 export { type AttachedScreen, type ScreenEnd, Screens, type ScreenSocket, type ScreensService } from "./Screens.ts"
 export { SecureRandom } from "./SecureRandom.ts"
 export { ServerList, ServerListError, type Servers } from "./ServerList.ts"

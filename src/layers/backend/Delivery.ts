@@ -13,6 +13,7 @@ import { failureLengthMax, type Pending, type Settlement } from "../../protocol/
 import { idleMs, paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Attempt, EffectError, EffectHandler, type EffectHandlerService } from "../../services/EffectHandler.ts"
+import { accountsIn, LoggedAccounts } from "../../services/LoggedAccounts.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { organ, runner } from "../../services/Organs.ts"
 import * as HookErrors from "./HookErrors.ts"
@@ -87,6 +88,9 @@ const described = (room: RoomId, pending: Pending) => ({
   [pending._tag]: escapedJson(contentOf(pending))
 })
 
+const noteAccounts = (states: ReadonlyArray<RoomState>): Effect.Effect<void> =>
+  Effect.map(LoggedAccounts, (note) => states.flatMap(accountsIn).forEach(note))
+
 /** Returns a function that runs the handler until it ends the effect, or until the effect `isDue` no longer. */
 const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDue: (key: string) => boolean) {
   const attempt = attemptOf(yield* CurrentGame, handler)
@@ -95,8 +99,8 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
   const labels = yield* NodeLabels.ofMetrics
   const count = (outcome: string) =>
     Effect.sync(() => metrics.attempts.unsafeUpdate(1, [...labels, MetricLabel.make("outcome", outcome)]))
-  return (room: RoomId, pending: Pending): Effect.Effect<Settlement["answer"] | null> => {
-    const { key } = pending
+  return (state: RoomState, pending: Pending): Effect.Effect<Settlement["answer"] | null> => {
+    const [{ key }, { room }] = [pending, state]
     const hook = pending._tag === "result" ? "onMatchEnd" : "onEffect"
     let number = 0
     const once = Effect.suspend(() =>
@@ -113,7 +117,7 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
           reason: loggable(detail)
         })
     return inTurn(room, once).pipe(
-      Effect.tapError(log),
+      Effect.tapError((error) => Effect.zipRight(noteAccounts([state]), log(error))),
       Effect.retry({ schedule: backoff, while: ({ reason }) => reason === "failed" }),
       Effect.catchAll(({ detail }) =>
         Effect.succeed({ ok: false, reason: readable(detail.slice(0, failureLengthMax)) } as const)
@@ -134,9 +138,10 @@ export const start = Effect.fnUntraced(
     let hosted: ReadonlyArray<RoomState> = []
     const handle = yield* handling(handler, (key) => due.has(key))
 
-    const deliver = Effect.fnUntraced(function*({ lineage, room }: RoomState, pending: Pending) {
+    const deliver = Effect.fnUntraced(function*(state: RoomState, pending: Pending) {
+      const { lineage, room } = state
       if (pending.seq < lineage.at(-1)!.seq) yield* Effect.sleep(Duration.millis(inheritedAfterMs))
-      const answer = yield* handle(room, pending)
+      const answer = yield* handle(state, pending)
       if (answer !== null) {
         while (yield* source.settle(room, { key: pending.key, answer })) {
           yield* Effect.sleep(Duration.millis(settleAgainMs))
@@ -174,7 +179,7 @@ export const start = Effect.fnUntraced(
       Effect.forEach(
         hosted.flatMap((state) => Outbox.pendingIn(state).map((pending) => described(state.room, pending))),
         (effect) => Effect.annotateLogs(Effect.logError("stopped before an effect was handled"), effect)
-      )
+      ).pipe((lines) => Effect.zipRight(noteAccounts(hosted), lines))
     )
     yield* Effect.addFinalizer(() => Effect.whenEffect(logAbandoned, source.isOnlyHolder))
   }

@@ -1,14 +1,20 @@
 /** Provides `Accounts` and `EffectHandler` from the hooks of a server file (see `hostless/server`). */
-import { Context, Effect, Layer } from "effect"
+import { Context, Deferred, Effect, Layer, Option, Schema } from "effect"
 import { reasonOf } from "../../core/Rules.ts"
 import { describe } from "../../core/text/Thrown.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { Account } from "../../protocol/Account.ts"
+import { idOfRoom } from "../../protocol/Unlisted.ts"
+import { invoke, methodsOver } from "../../server/CallArguments.ts"
 import { groundsIn } from "../../server/Grounds.ts"
-import { defineServer, type EffectContext, type ServerHooks } from "../../server/ServerHooks.ts"
+import { type RoomsClient, RoomsFailure } from "../../server/RoomsClient.ts"
+import { defineServer, type EffectContext, type RoomsContext, type ServerHooks } from "../../server/ServerHooks.ts"
 import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
 import { type Attempt, EffectError, EffectHandler } from "../../services/EffectHandler.ts"
+import { LoggedAccounts } from "../../services/LoggedAccounts.ts"
 import { ErrorHandler } from "../../services/RuleErrors.ts"
 import type { Failure } from "./HookErrors.ts"
+import { HookRooms } from "./HookRooms.ts"
 
 const call = <E>(
   hook: (signal: AbortSignal) => unknown,
@@ -27,10 +33,27 @@ const call = <E>(
 
 const authError = (failure: Failure, result: unknown): AuthError => new AuthError({ ...failure, ...groundsIn(result) })
 
-const handlerOf = <A>(hook: ((given: A, context: EffectContext) => unknown) | undefined) =>
-  hook &&
-  ((given: A, attempt: Attempt) =>
-    call((signal) => hook(given, { ...attempt, signal }), (failure) => new EffectError(failure)))
+const startsWithinMs = 10_000
+
+/** A hook may run while its node is still starting. */
+const roomsOf = <G extends AnyGame>(client: Deferred.Deferred<RoomsClient>): RoomsClient<G> =>
+  methodsOver(async (name, args) => {
+    const found = await Effect.runPromise(
+      Effect.filterOrElse(
+        Effect.flatMap(Deferred.poll(client), Effect.transposeOption),
+        Option.isSome,
+        () => Effect.timeoutOption(client, startsWithinMs)
+      )
+    )
+    if (Option.isSome(found)) return invoke<unknown>(found.value, name, args)
+    throw new RoomsFailure({ reason: "unavailable", detail: "This node has not started its rooms service." })
+  })
+
+const noteAccount = (result: unknown): Effect.Effect<void> =>
+  Effect.map(LoggedAccounts, (note) => {
+    const { id }: { readonly id?: unknown } = Object(result)
+    if (Schema.is(Account.fields.id)(id)) note(id)
+  })
 
 /**
  * Provide it to a node, a runner or a gateway. It installs no process handlers, so an error that escapes from a hook's
@@ -43,26 +66,41 @@ const handlerOf = <A>(hook: ((given: A, context: EffectContext) => unknown) | un
  * )
  * ```
  */
-export const layer = <G extends AnyGame>(hooks: ServerHooks<G>): Layer.Layer<Accounts | EffectHandler> =>
-  Layer.syncContext(() => {
+export const layer = <G extends AnyGame>(
+  hooks: ServerHooks<G, RoomsContext<G>>
+): Layer.Layer<Accounts | EffectHandler> =>
+  Layer.effectContext(Effect.map(Deferred.make<RoomsClient>(), (client) => {
     const { onAuth, onEffect, onError, onMatchEnd } = defineServer(hooks)
+    const rooms = roomsOf<G>(client)
+    const handlerOf = <A>(hook: ((given: A, context: EffectContext & RoomsContext<G>) => unknown) | undefined) =>
+      hook &&
+      ((given: A, attempt: Attempt) =>
+        call(
+          (signal) => hook(given, { ...attempt, room: idOfRoom(attempt.room), rooms, signal }),
+          (failure) => new EffectError(failure)
+        ))
     const handler = { onEffect: handlerOf(onEffect), onMatchEnd: handlerOf(onMatchEnd) }
     return Context.make(EffectHandler, onEffect === undefined && onMatchEnd === undefined ? null : handler).pipe(
+      Context.add(HookRooms, client),
       Context.add(
         ErrorHandler,
-        onError === undefined
-          ? null
-          : (failure) => call((signal) => onError(failure, { signal }), ({ detail }) => detail)
+        onError === undefined ?
+          null :
+          (failure) =>
+            call(
+              (signal) => onError({ ...failure, room: idOfRoom(failure.room) }, { rooms, signal }),
+              ({ detail }) => detail
+            )
       ),
       Context.add(
         Accounts,
         onAuth === undefined ? null : {
-          authenticate: (request) =>
-            call((signal) => onAuth({ ...request, signal }), authError) as Effect.Effect<
-              SignedIn,
-              AuthError
-            >
+          authenticate: ({ room, ...request }) =>
+            Effect.tap(
+              call((signal) => onAuth({ ...request, room: room && idOfRoom(room), rooms, signal }), authError),
+              noteAccount
+            ) as Effect.Effect<SignedIn, AuthError>
         }
       )
     )
-  })
+  }))

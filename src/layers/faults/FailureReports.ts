@@ -3,9 +3,11 @@ import { Effect, Metric, MetricLabel, Queue, Struct } from "effect"
 import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import type { Dependencies } from "../../core/faults/Supervisor.ts"
 import type { Failure } from "../../core/faults/Trial.ts"
+import type { RoomState } from "../../core/Room.ts"
 import { describe, loggable } from "../../core/text/Thrown.ts"
 import { hasSecrets } from "../../protocol/View.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { accountsIn, LoggedAccounts } from "../../services/LoggedAccounts.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { organ } from "../../services/Organs.ts"
 import { ErrorHandler, type RuleFailure } from "../../services/RuleErrors.ts"
@@ -73,6 +75,7 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
   // An alert cannot see the increase of a series that begins at 1.
   for (const result of Object.keys(lines)) count(result, 0)
 
+  const noteAccount = yield* LoggedAccounts
   const limiters = new Map<string, LogLimiter>()
   const log = (line: string, room: string, thrown: unknown, more: () => object = () => ({})): void => {
     const reason = loggable(describe(thrown, framesMax))
@@ -82,8 +85,10 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
   }
 
   return {
-    failed: (failure) => {
+    failed: (failure: Failure, state: RoomState | null = null) => {
       const { event, result, room, rule, thrown } = failure
+      if (state !== null) accountsIn(state).forEach(noteAccount)
+      if (event !== null && "account" in event) noteAccount(event.account.id)
       count(result, 1)
       handle(failure)
       const quoted = (): string => loggable(JSON.stringify(eventOf(failure)).slice(0, eventLengthMax))

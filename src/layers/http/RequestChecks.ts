@@ -137,11 +137,17 @@ export const hasKey = (headers: Headers, ...keys: ReadonlyArray<string>): boolea
   return given !== null && keys.some((key) => isSecret(foldHex(given), foldHex(key)))
 }
 
-/** Whether a request carries the operator token, as a bearer token (RFC 6750) or in place of a key. */
+/** Whether a request carries this bearer token (RFC 6750). */
+export const hasBearerToken = (headers: Headers, token: string | undefined): boolean => {
+  const given = /^bearer +(\S+)$/i.exec(String(headers["authorization"]))?.[1]
+  return token !== undefined && given !== undefined && isSecret(given, token)
+}
+
+/** Whether a request carries the operator token, as a bearer token or in place of a key. */
 export const hasOperatorToken = (headers: Headers, token: string | undefined): boolean => {
   if (token === undefined) return false
-  const bearer = /^bearer +(\S+)$/i.exec(String(headers["authorization"]))?.[1]
-  return [bearer, headers[keyHeader]].some((given) => typeof given === "string" && isSecret(given, token))
+  const key = headers[keyHeader]
+  return hasBearerToken(headers, token) || (typeof key === "string" && isSecret(key, token))
 }
 
 /** Why a text cannot be the operator token, as the rest of a sentence, or null if it can. */

@@ -40,6 +40,7 @@ import * as PageOperations from "../page/PageOperations.ts"
 import * as PageServerHttp from "../page/PageServerHttp.ts"
 import * as WebGatewayHttp from "../page/WebGatewayHttp.ts"
 import * as ClusterStoragePostgres from "../postgres/ClusterStoragePostgres.ts"
+import * as RoomsOverPort from "../rooms/RoomsOverPort.ts"
 import * as RunnerEngine from "../runner/RunnerEngine.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
@@ -50,7 +51,7 @@ interface Options
   extends
     Pick<LanNode.Options, "address" | "cluster" | "game" | "httpPort" | "name" | "perAddress" | "roomsMax" | "share">,
     Pick<LanNode.Options, "guest" | "invitation">,
-    Pick<PageServerHttp.PageServerOptions, "key" | "operatorToken">
+    Pick<PageServerHttp.PageServerOptions, "backendToken" | "key" | "operatorToken">
 {}
 
 export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "journalSync" | "undoVersion"> {
@@ -204,6 +205,7 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
   return operations.pipe(
     Layer.provide(VoterRequests.runnerLayer),
     Layer.provide(Monitoring.readiness("runner")),
+    Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(RunnerEngine.layer({ ...options, advertised })),
     Layer.provide(Monitoring.cluster("runner")),
     Layer.provide(storageOf(options, bound, advertised)),
@@ -227,6 +229,7 @@ export const gatewayLayer = (options: GatewayOptions) =>
     Layer.provide([VoterRequests.gatewayLayer, warnIfAlone(options)]),
     Layer.provideMerge(ScreensServed.layer),
     Layer.provide(Monitoring.readiness("gateway")),
+    Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(GatewayEngine.layer),
     Layer.provide(Monitoring.cluster("gateway")),
     Layer.provideMerge(dialling(options)),

@@ -32,6 +32,7 @@ import * as JournalOver from "../journal/JournalOver.ts"
 import * as PageServerHttp from "../page/PageServerHttp.ts"
 import * as PageStoreFile from "../page/PageStoreFile.ts"
 import * as WebGatewayHttp from "../page/WebGatewayHttp.ts"
+import * as RoomsOverPort from "../rooms/RoomsOverPort.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as SleepDiskFiles from "../sleeping/SleepDiskFiles.ts"
@@ -90,6 +91,11 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
    * administrative actions require it or the owner's key, and the players' key only lets them play.
    */
   readonly operatorToken?: string | undefined
+  /**
+   * A secret of at least 16 characters that turns on the routes under `/api/backend`, which read and change every room.
+   * It must differ from all other secrets.
+   */
+  readonly backendToken?: string | undefined
   /**
    * The players' key for the page, as 32 hexadecimal digits. Set it when several servers share one address.
    * @default a random key, which `dataDir` keeps, or the player key of a private cluster
@@ -276,6 +282,7 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
     Layer.provideMerge(ScreensServed.layer),
     Layer.provideMerge(GameClientReplay.layer),
     Layer.provide(options.trace === false ? Layer.empty : Layer.fresh(TraceKept.layer)),
+    Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options, servesClients)),
     // Read before the links start, so that a removed node cannot link meanwhile.
@@ -312,6 +319,7 @@ export const layerOfConfig = (config: Config.Config.Wrap<Options>) => layerConfi
 /** A node without a page or HTTP server. Its players are bots or your own code, through `GameClient`. */
 export const headlessLayer = (options: HeadlessOptions) =>
   rehearsalOf(options).pipe(
+    Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options)),
     Layer.provide(membersOf(options)),
@@ -321,6 +329,7 @@ export const headlessLayer = (options: HeadlessOptions) =>
 export type HeadlessOptions = Omit<
   Options,
   | "httpPort"
+  | "backendToken"
   | "share"
   | "origin"
   | "originAliases"

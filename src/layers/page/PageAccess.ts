@@ -7,8 +7,16 @@ import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Redacted } from "effect"
 import { createHash } from "node:crypto"
+import { type Invitation, playerKeyOf } from "../../protocol/Invitation.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
-import { hasKey, hasOperatorToken, isAtThisMachine, isSecret, keyHeader } from "../http/RequestChecks.ts"
+import {
+  hasKey,
+  hasOperatorToken,
+  isAtThisMachine,
+  isSecret,
+  keyHeader,
+  operatorTokenProblem
+} from "../http/RequestChecks.ts"
 
 type Request = HttpServerRequest.HttpServerRequest
 
@@ -23,6 +31,25 @@ const isHere = ({ isProxied }: PageSocket, { headers, remoteAddress }: Request):
 export const keysOf = (
   { key, ownKey, playerKey }: Pick<PageSocket, "key" | "ownKey" | "playerKey">
 ): ReadonlyArray<string> => playerKey === undefined ? [key, ownKey] : [key, ownKey, Redacted.value(playerKey)]
+
+/** Why the backend token cannot be used, as the rest of a sentence, or null if it can or if there is none. */
+export const backendTokenProblem = (
+  secrets: Pick<PageSocket, "backendToken" | "operatorToken"> & { readonly invitation?: Invitation | undefined },
+  keys: ReadonlyArray<string>
+): string | null => {
+  const { backendToken, invitation, operatorToken } = secrets
+  if (backendToken === undefined) return null
+  const others = {
+    "the operator token": [operatorToken],
+    "a key of the page": keys,
+    "the invitation or its player key": invitation ? [invitation, playerKeyOf(invitation)].map(Redacted.value) : []
+  }
+  const isSame = (other: string | undefined): boolean => other?.toLowerCase() === backendToken.toLowerCase()
+  const [name] = Object.entries(others).find(([, values]) => values.some(isSame)) ?? []
+  return name === undefined
+    ? operatorTokenProblem(backendToken)
+    : `is the same as ${name}, whose holders must not get its rights. Choose a different token.`
+}
 
 export const mayPlay = (socket: PageSocket, { headers }: Request): boolean => hasKey(headers, ...keysOf(socket))
 

@@ -9,7 +9,7 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Status } from "../../protocol/Status.ts"
 import { traceKeptMs, traceNewestMs } from "../../protocol/Trace.ts"
-import { isUnlisted } from "../../protocol/Unlisted.ts"
+import { isUnlisted, roomOfUuid } from "../../protocol/Unlisted.ts"
 import { VoterChange } from "../../protocol/Voters.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { Drain } from "../../services/Drain.ts"
@@ -17,9 +17,12 @@ import { Election } from "../../services/Election.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import { Rooms, type RoomsService } from "../../services/Rooms.ts"
+import { Deployment } from "../../services/RuleErrors.ts"
 import type { Refusal, Servers } from "../../services/Servers.ts"
 import { Traces } from "../../services/Tracing.ts"
 import { VoterChanges } from "../../services/VoterChanges.ts"
+import * as BackendRoutes from "../rooms/BackendRoutes.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as Prometheus from "./Prometheus.ts"
 
@@ -112,9 +115,23 @@ const withPlainTrouble = ({ trouble, ...rest }: Status): Status => (
 
 const encodeStatus = Schema.encode(Status)
 const namedRoom = Effect.orElseFail(
-  HttpRouter.schemaPathParams(Schema.Struct({ room: RoomId })),
+  Effect.flatMap(HttpRouter.params, ({ room = "" }) => Schema.decode(RoomId)(roomOfUuid(room) ?? room)),
   () => ({ detail: "Invalid room name." })
 )
+
+/** A gateway closes the room, and a server without runners deletes it. */
+const deletion = Effect.fnUntraced(function*(socket: PageSocket, backend: RoomsService | null) {
+  const placement = Option.getOrNull(yield* Effect.serviceOption(RoomPlacement))
+  const isServer = (yield* Deployment).hasOperator && Option.isNone(yield* Effect.serviceOption(Drain))
+  return Effect.gen(function*() {
+    if (placement !== null) return yield* placement.close(yield* namedRoom)
+    if (!isServer || backend === null) {
+      return yield* Effect.fail({ detail: "Send this request to a gateway or a server." })
+    }
+    const address = BackendRoutes.callerOf(socket, yield* HttpServerRequest.HttpServerRequest)
+    return yield* Effect.annotateLogs(backend.delete(yield* namedRoom), { by: "operator", address })
+  })
+})
 
 const noVoters: Refusal = {
   detail: "Only runners and gateways with Raft storage have voters, and servers with --data-dir and a majority."
@@ -186,7 +203,8 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
       Effect.flatMap(status, (all) => all.rooms.every(isShown) ? trace(lastMs) : Effect.succeed(noTrace))
     )
   const decided = decidedHere(socket)
-  return HttpRouter.empty.pipe(
+  const backend = Option.getOrNull(yield* Effect.serviceOption(Rooms))
+  return BackendRoutes.make(socket, backend).pipe(
     HttpRouter.get("/alive", Effect.succeed(alive)),
     HttpRouter.get("/api/status", statusFor),
     HttpRouter.get(
@@ -219,9 +237,6 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
       "/api/rooms",
       decided(Effect.map(reserved, (room) => HttpServerResponse.unsafeJson({ room }, fresh)))
     ),
-    HttpRouter.del(
-      "/api/rooms/:room",
-      decided(Effect.flatMap(Effect.all([placement, namedRoom]), ([{ close }, { room }]) => close(room)))
-    )
+    HttpRouter.del("/api/rooms/:room", decided(yield* deletion(socket, backend)))
   )
 })

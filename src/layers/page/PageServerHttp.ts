@@ -14,6 +14,7 @@ import {
   type AllowLists,
   allowListsOf,
   closedWithScope,
+  hasBearerToken,
   hasOperatorToken,
   healthCheckOf,
   inside,
@@ -33,7 +34,7 @@ import { PageStore } from "../screens/PageStore.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
-import { keysOf } from "./PageAccess.ts"
+import { backendTokenProblem, keysOf } from "./PageAccess.ts"
 import * as PageShutdown from "./PageShutdown.ts"
 import * as Tickets from "./Tickets.ts"
 
@@ -99,6 +100,11 @@ export interface PageServerOptions {
    * @default none: the players' key reads the status and the metrics, and local users administer the node
    */
   readonly operatorToken?: string | undefined
+  /**
+   * A secret of at least 16 characters that turns on the routes under `/api/backend`, which read and change every room.
+   * It must differ from all other secrets.
+   */
+  readonly backendToken?: string | undefined
   /** The directory of the built browser client. By default it is found in the package. */
   readonly webRoot?: string | undefined
 }
@@ -206,7 +212,7 @@ const operatorTokenOf = (
   return problem === null ? Effect.succeed(operatorToken) : because("address", `The operator token ${problem}`)
 }
 
-interface Access extends Pick<PageServerOptions, "proxies" | "proxyHops"> {
+interface Access extends Pick<PageServerOptions, "backendToken" | "proxies" | "proxyHops"> {
   readonly keys: Parameters<typeof keysOf>[0]
   readonly operatorToken: string | undefined
   readonly outside: ReadonlyArray<URL>
@@ -216,7 +222,7 @@ interface Access extends Pick<PageServerOptions, "proxies" | "proxyHops"> {
 
 /** Checks each request and WebSocket upgrade, and passes it to the handlers once they are attached. */
 const serverOf = Effect.fnUntraced(
-  function*({ allowed, keys, operatorToken, outside, proxies, proxyHops, shutdown }: Access) {
+  function*({ allowed, backendToken, keys, operatorToken, outside, proxies, proxyHops, shutdown }: Access) {
     const metrics = yield* GatewayMetrics.make
     let handlers: PageHandlers | null = null
     let refused = 0
@@ -226,7 +232,9 @@ const serverOf = Effect.fnUntraced(
       request.url = inside(request, outside)
       // Monitoring may use any host name: health checks are public, and a page that rebinds DNS does not know the token.
       const isMonitoring = healthCheckOf(request) !== null || hasOperatorToken(request.headers, operatorToken)
-      if (!isMonitoring && !isOwnHost(request, allowed())) return LimitedServer.refuse(response, 403, notServed)
+      if (!isMonitoring && !hasBearerToken(request.headers, backendToken) && !isOwnHost(request, allowed())) {
+        return LimitedServer.refuse(response, 403, notServed)
+      }
       if (shutdown.intercepts(request, response)) return
       if (handlers === null) return LimitedServer.refuse(response, 503, "The node is starting.")
       handlers.request(request, response)
@@ -277,12 +285,15 @@ const make = (options: PageServerOptions) =>
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
     const { bindPage, keys, keys: { key, ownKey } } = yield* addressOf(options)
     const operatorToken = yield* operatorTokenOf(options, key)
+    const problem = backendTokenProblem(options, keysOf(keys))
+    if (problem !== null) return yield* because("address", `The backend token ${problem}`)
     let addresses: ReadonlyArray<string> = []
     const { allowsOther, isPublic, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], [])
     const isProxied = isPublic || (options.proxies ?? options.proxyHops) !== undefined
     const { attach, makeGate, refused, server, visitorOf } = yield* serverOf({
       keys,
+      backendToken: options.backendToken,
       operatorToken,
       outside,
       proxies: options.proxies,
@@ -327,6 +338,7 @@ const make = (options: PageServerOptions) =>
       },
       share,
       ...keys,
+      backendToken: options.backendToken,
       operatorToken,
       isProxied,
       visitor: visitorOf,

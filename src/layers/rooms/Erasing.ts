@@ -1,0 +1,79 @@
+/** Erases an account: finds the rooms in which it has had a seat, and deletes them. */
+import { Clock, Effect, identity } from "effect"
+import { pendingIn } from "../../core/Outbox.ts"
+import { accountsMax } from "../../protocol/BackendRecord.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { accountsOf, statusOf } from "../../protocol/Listing.ts"
+import { idOfRoom } from "../../protocol/Unlisted.ts"
+import type { Erasure } from "../../services/BackendCalls.ts"
+import type { PortEntry } from "../../services/RoomPort.ts"
+import { RoomsError } from "../../services/RoomsError.ts"
+import { audited } from "./Audit.ts"
+import { purge } from "./Changes.ts"
+import { type Backend, type Call, collect, current } from "./Queries.ts"
+import type { RequestOf } from "./Requests.ts"
+
+type Candidate = Omit<Erasure["rooms"][number], "id"> & { readonly room: RoomId }
+
+const concurrency = 8
+const namedMax = 10
+
+const alwaysOutOfReach: ReadonlyArray<string> = [
+  "Backups, exported rooms and exported replays.",
+  "Whatever your hooks have stored, and whatever players' devices hold.",
+  "Logs that were collected from standard error, and log files of hostless 0.4.0 or earlier.",
+  "Rooms in which the account never had a seat, even if your rules or commands have put its id there.",
+  `Rooms that the account left under hostless 0.4.0 or earlier, or that over ${accountsMax} accounts have left.`
+]
+
+/** A listing may lag, so the room's present state decides. Null if the name belongs to another match by now. */
+const examine = (backend: Backend, account: string, { room, ...listed }: PortEntry): Call<Candidate | null> =>
+  Effect.matchEffect(current(backend, room), {
+    onSuccess: ({ isAwake, listing, state }) => {
+      if (!accountsOf(listing).includes(account)) return Effect.succeed(null)
+      const status = statusOf(listing, isAwake)
+      const hasOthers = state.seats.some((one) => one.account?.id !== account && (one.account ?? !one.profile.bot))
+      const needsForce = [
+        ...status !== "over" && hasOthers ? ["other-players" as const] : [],
+        ...pendingIn(state).length > 0 ? ["waiting-effects" as const] : []
+      ]
+      return Effect.succeed({ room, status, needsForce })
+    },
+    onFailure: (error): Call<Candidate> =>
+      error.reason === "not-found"
+        ? Effect.succeed({ room, status: "ended", needsForce: [] })
+        : error.reason === "unreadable"
+        ? Effect.succeed({ room, status: statusOf(listed.listing, listed.isAwake), needsForce: ["unreadable"] })
+        : error
+  })
+
+const refusalOf = (blocked: ReadonlyArray<Candidate>): RoomsError => {
+  const named = blocked.slice(0, namedMax).map(({ needsForce, room }) => `${idOfRoom(room)} (${needsForce.join(", ")})`)
+  const more = blocked.length > namedMax ? ` and ${blocked.length - namedMax} more, which a dry run lists` : ""
+  const detail = `Nothing was erased, because these rooms need force: ${named.join(", ")}${more}.`
+  return new RoomsError({ reason: "conflict", field: "force", detail })
+}
+
+export const erase = (
+  backend: Backend,
+  { account, dryRun = false, force = false }: RequestOf<"erase">
+): Call<Erasure> =>
+  Effect.gen(function*() {
+    const { port } = backend
+    const listed = yield* collect(port, { pastAccount: account, after: null, limit: Infinity })
+    const examined = yield* Effect.forEach(listed.rooms, (entry) => examine(backend, account, entry), { concurrency })
+    const found = examined.filter((one) => one !== null)
+    if (!dryRun) {
+      const blocked = found.filter(({ needsForce }) => needsForce.length > 0)
+      if (blocked.length > 0 && !force) return yield* refusalOf(blocked)
+      yield* Effect.forEach(found, ({ room }) => purge(backend, room), { concurrency, discard: true })
+    }
+    const past = new Set(yield* port.purgeHistory(account, dryRun))
+    for (const { room } of found) past.delete(room)
+    const ended = Array.from(past, (room): Candidate => ({ room, status: "ended", needsForce: [] }))
+    return {
+      rooms: [...found, ...ended].map(({ room, ...rest }) => ({ id: idOfRoom(room), ...rest })),
+      goneAtMs: dryRun ? null : Math.ceil((yield* Clock.currentTimeMillis) + port.erasure.goneWithinMs),
+      outOfReach: [...port.erasure.outOfReach, ...alwaysOutOfReach]
+    }
+  }).pipe(dryRun ? identity : audited("erase", null, { account, force }))

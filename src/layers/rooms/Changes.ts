@@ -58,7 +58,6 @@ export const create = (backend: Backend, { id, open, options, seats, start }: Re
     }
     return yield* submit(backend, room, {
       _tag: "create",
-      id: idOfRoom(room),
       seats: reserved,
       ...(options !== undefined && { options: { ...options } }),
       ...(open === true && { isOpen: true }),
@@ -106,11 +105,7 @@ export const importRoom = (backend: Backend, { file, id }: RequestOf<"import">):
   Effect.gen(function*() {
     const snapshot = yield* RoomFile.read(backend.game, file)
     const room = id === undefined || id === snapshot.room ? yield* roomOf(snapshot.room, "file") : yield* newRoomOf(id)
-    return yield* submit(backend, room, {
-      _tag: "import",
-      snapshot,
-      ...(isBackendRoom(room) && { id: idOfRoom(room) })
-    })
+    return yield* submit(backend, room, { _tag: "import", snapshot })
   })
 
 export const purge = ({ port }: Backend, room: RoomId): Call<RoomDeleted> =>

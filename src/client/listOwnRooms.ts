@@ -1,6 +1,7 @@
 /** Lists a signed-in player's rooms without entering one. */
+import type { AnyGame } from "../games/Game.ts"
 import type { Stage } from "../protocol/Match.ts"
-import { codeOfRoom } from "../protocol/Unlisted.ts"
+import { codeOfRoom, idOfRoom } from "../protocol/Unlisted.ts"
 import { type Clock, systemClock } from "../webrtc/Clock.ts"
 import { type ConnectOptions, reach } from "./connect.ts"
 import { invalid } from "./Seating.ts"
@@ -13,7 +14,7 @@ export type ListOptions = Pick<
 >
 
 /** A room in which the player's account has a seat. */
-export interface OwnRoom {
+export interface OwnRoom<Summary = unknown> {
   /** Pass it to `connect` as `room`. */
   readonly id: string
   /** The short code of an unlisted room, or null. */
@@ -24,6 +25,8 @@ export interface OwnRoom {
   readonly stage: Stage | null
   /** When the rules' deadline is due, in milliseconds since 1970. Null if there is none. */
   readonly deadlineAtMs: number | null
+  /** What the game's `summary` returns for this seat. Missing until the seat has joined the game. */
+  readonly summary?: Summary
 }
 
 /**
@@ -38,7 +41,9 @@ export interface OwnRoom {
  * if (first) await connect({ game: Pong, token: "…", room: first.id, create: false })
  * ```
  */
-export const listOwnRooms = (options: ListOptions): Promise<ReadonlyArray<OwnRoom>> => listIn(options, systemClock)
+export const listOwnRooms = <G extends AnyGame = AnyGame>(
+  options: ListOptions & { readonly game: G }
+): Promise<ReadonlyArray<OwnRoom<NonNullable<G["Summary"]>["Type"]>>> => listIn(options, systemClock)
 
 /** Lists with this clock. */
 export const listIn = async (options: ListOptions, clock: Clock): Promise<ReadonlyArray<OwnRoom>> => {
@@ -49,6 +54,7 @@ export const listIn = async (options: ListOptions, clock: Clock): Promise<Readon
   return reach(options, null, clock, async ({ close, finder }) => {
     const rooms = await finder.find({ _tag: "own" })
     close()
-    return rooms.map(({ room, ...rest }) => ({ id: room, code: codeOfRoom(room), ...rest }))
+    return rooms.map(({ room, ...rest }) => ({ id: idOfRoom(room), code: codeOfRoom(room), ...rest }))
+      .sort((a, b) => a.id < b.id ? -1 : 1)
   }, "list")
 }

@@ -9,9 +9,6 @@ import { bytesUpTo } from "./PlainData.ts"
 /** The node of a seat whose player has not connected since the room was created or imported. */
 export const noNode = "00000000-0000-0000-0000-000000000000" as PeerId
 
-/** The id under which the backend has created a room. */
-export const BackendId = Schema.String.pipe(Schema.minLength(1), Schema.maxLength(255))
-
 export const accountsMax = 1_024
 export const AccountIds = Schema.Array(Account.fields.id).pipe(Schema.maxItems(accountsMax))
 
@@ -34,7 +31,6 @@ export type KeyPage = typeof KeyPage.Type
 export const callsMax = 16
 
 export const BackendRecord = Schema.Struct({
-  id: optional(BackendId),
   /** The hashes of the requests that created and imported the room, by which a repeat is recognised. */
   created: optional(Count),
   imported: optional(Count),

@@ -8,7 +8,7 @@ import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { Actions, actionsPerBatchMax, Actor, Receipts } from "./Action.ts"
 import { announcedFields } from "./Announced.ts"
-import { BackendId, BackendRecord, FormerAccounts, keyBytes } from "./BackendRecord.ts"
+import { BackendRecord, FormerAccounts, keyBytes } from "./BackendRecord.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
@@ -67,7 +67,6 @@ export { RoomSecret }
 
 /** See `Create` in `RoomChange.ts`. `digest` is the hash of that request. */
 const Creation = Schema.Struct({
-  id: BackendId,
   digest: Count,
   atMs: Count,
   seats: Schema.Array(Schema.Struct({ account: Account, profile: Profile, tokenHash: TokenHash })).pipe(
@@ -195,7 +194,7 @@ const Removed = Schema.TaggedStruct("removed", {
 })
 
 /** The backend has ended the match. */
-const Finished = Schema.TaggedStruct("finished", { ...numbered, call: Count, result: MatchResult, salt })
+const Finished = Schema.TaggedStruct("finished", { ...numbered, call: Count, result: MatchResult })
 
 /** A player has given up a game whose rules have failed, and a new one begins in the same room. */
 const Restarted = Schema.TaggedStruct("restarted", { ...numbered, atMs: Count })

@@ -1,7 +1,7 @@
 /** What is known about a stored room without loading it. */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
-import { BackendId, FormerAccounts } from "./BackendRecord.ts"
+import { FormerAccounts } from "./BackendRecord.ts"
 import { seatsMax } from "./Event.ts"
 import { Count, Profile, RoomId, SeatId } from "./Ids.ts"
 import { Stage } from "./Match.ts"
@@ -22,8 +22,6 @@ export const Listing = Schema.Struct({
   players: seats(Schema.Struct({ ...player, id: Schema.NullOr(Account.fields.id), summary })),
   /** Missing while the room is in play, awake or asleep. Read it with `statusOf`. */
   status: optional(Schema.Literal("suspended", "over")),
-  /** Set if the backend has created the room. */
-  id: optional(BackendId),
   former: optional(FormerAccounts),
   /** The number of effects and results that have not been handled, if there are any. */
   waitingEffects: optional(Count)
@@ -48,7 +46,7 @@ export const ownRoomsMax = 200
 export const OwnRoom = Schema.Struct({
   room: RoomId,
   seat: SeatId,
-  ...Listing.pick("deadlineAtMs", "stage", "id").fields,
+  ...Listing.pick("deadlineAtMs", "stage").fields,
   summary,
   players: seats(Schema.Struct(player))
 })

@@ -1,7 +1,6 @@
 /** What a backend asks of a room's host, and the answer. Every change is idempotent, so callers retry it across a failover. */
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
-import { BackendId } from "./BackendRecord.ts"
 import { RoomSnapshot, seatsMax } from "./Event.ts"
 import { Profile, SeatId } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
@@ -23,7 +22,6 @@ export const ReservedSeat = Schema.Struct({
 })
 
 export const Create = Schema.TaggedStruct("create", {
-  id: BackendId,
   /** Missing options get the game's defaults. */
   options: optional(RoomOptions),
   /** They get the numbers 1, 2 and so on. */
@@ -48,8 +46,8 @@ export const End = Schema.TaggedStruct("end", {
 /** `state` replaces the game's state. `key` is as in `End`. */
 export const Resume = Schema.TaggedStruct("resume", { key: ChangeKey, state: optional(Schema.Unknown) })
 
-/** The snapshot must be of the game's present version. `id` replaces the one in it. */
-export const Import = Schema.TaggedStruct("import", { id: optional(BackendId), snapshot: RoomSnapshot })
+/** The snapshot must be of the game's present version. */
+export const Import = Schema.TaggedStruct("import", { snapshot: RoomSnapshot })
 
 export const RoomChange = Schema.Union(Create, Command, Remove, End, Resume, Import)
 export type RoomChange = typeof RoomChange.Type

@@ -20,7 +20,7 @@ import { Told } from "./Told.ts"
 /**
  * A player could not get or keep a seat. `reason` is the host's `SeatRefusal` or one of these:
  * - `ended`: the room ended while it still had players.
- * - `closed`: the moderator closed the room.
+ * - `closed`: the moderator, the rules or the backend closed the room.
  * - `version`: the server uses a different protocol version.
  * - `token`: another client is now playing with this token, or has replaced it.
  * - `address`: the client's account or address has reached its quota.
@@ -87,7 +87,7 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "ended":
     "The room has ended because of an error in the game's rules. See the node's log for details, or play in a new room.",
   "refused": "You cannot join this room, because of an error in the game.",
-  "closed": "The moderator has closed this room.",
+  "closed": "This room has been closed.",
   "expired": "This room has expired, because nobody played in it for too long.",
   "outdated": "The game has been updated. Reload or restart it to continue.",
   "migration": "This room was saved by an older version of the game, and cannot be migrated.",
@@ -208,6 +208,10 @@ export interface Client {
   readonly hasSeat?: (room: RoomId, token: SeatToken) => boolean
   /** @internal Whether the player with this token has been removed from the room. */
   readonly isRemoved?: (room: RoomId, token: SeatToken) => boolean
+  /** @internal Returns a function that finds the seat which this token names in a view. */
+  readonly seatFinder?: (token: SeatToken) => (shown: ShownView) => SeatId | undefined
+  /** @internal The only accounts that may see this view, if the backend has restricted its room. */
+  readonly admitted?: (shown: ShownView) => ReadonlyArray<string> | undefined
   /** @internal Only on a gateway: what its runners have reported. */
   readonly runners?: {
     /** All rooms in their memory. */

@@ -7,7 +7,6 @@ import type { Verdict } from "../faults/Trial.ts"
 import { isOn } from "../Match.ts"
 import * as Outbox from "../Outbox.ts"
 import type { Draft, RoomState } from "../Room.ts"
-import { digest } from "../SeatTokens.ts"
 import { hash } from "../StateHash.ts"
 import { describe, loggable } from "../text/Thrown.ts"
 import { decodeState, encodeState } from "../updates/StateRecords.ts"
@@ -74,7 +73,7 @@ const endAgain = ({ backend, match, seats }: RoomState, { winner }: ChangeOf<"en
 }
 
 const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): Decided => {
-  const { match, options, outbox, room, seed } = state
+  const { match, options } = state
   if (match?.stage === "over" || isFinished(state)) return endAgain(state, change)
   if (Outbox.isPaused(state) || state.ended) return hasEnded(state) ? ended : congested
   const hasBegun = match === null || isOn(match)
@@ -100,9 +99,7 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
     winner: winner === undefined ? outcome?.winner ?? null : winner === null ? null : seatOf(winner)!,
     standings: [...scores.map(({ player, score }) => ({ seat: seatOf(player)!, score })), ...outcome?.standings ?? []]
   })
-  // A game without matches or effects has had no use for an outbox so far.
-  const salt = outbox === undefined && match === null && { salt: digest(`${room} ${seed} ${key}`).slice(0, 32) }
-  return [{ _tag: "finished", call: hash(key), result, ...salt }]
+  return [{ _tag: "finished", call: hash(key), result }]
 }
 
 const resume = (

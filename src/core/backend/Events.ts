@@ -19,13 +19,13 @@ const allAway = (rules: AnyRules, state: Applying): Applying =>
 
 /** The players join and are then away, so the rules need no third kind of seat. */
 export const created = (rules: AnyRules, empty: RoomState, creation: Creation): Applying => {
-  const { atMs, digest, id, isOpen, seats, start } = creation
+  const { atMs, digest, isOpen, seats, start } = creation
   const seated = seats.reduce<Applying>(
     (now, one) =>
       Players.seated(rules, now, { ...one, _tag: "seated", seq: now.seq, seat: now.nextSeat, node: noNode }),
     { ...empty, ...(empty.time && { time: { ...empty.time, originMs: atMs } }) }
   )
-  const state = withRecord(seated, { id, created: digest, ...(!isOpen && { admitted: idsOf(seated.seats) }) })
+  const state = withRecord(seated, { created: digest, ...(!isOpen && { admitted: idsOf(seated.seats) }) })
   if (state.match === null) return allAway(rules, state)
   if (!start) return { ...state, seats: state.seats.map((record) => ({ ...record, awaySince: state.clock })) }
   const match = { ...Match.opened, stage: "playing", round: 1, players: state.seats.map(({ seat }) => seat) } as const
@@ -100,11 +100,11 @@ export const removed = (rules: AnyRules, before: RoomState, { account, seat }: E
 }
 
 /** It calls no rule, so that the match of a suspended room can end too. */
-export const finished = (before: RoomState, { call, result, salt }: EventOf<"finished">): RoomState => {
+export const finished = (before: RoomState, { call, result }: EventOf<"finished">): RoomState => {
   const { match, time } = before
   const { round, winner } = result
   const state = {
-    ...Outbox.withResult(Outbox.salted(before, salt), result),
+    ...match === null ? before : Outbox.withResult(before, result),
     // If the match has not begun, nobody has joined its game.
     match: match && Match.over(Match.isOn(match) ? match : { ...match, round, players: [] }),
     ...(time && { time: { ...time, deadlineMs: null } })

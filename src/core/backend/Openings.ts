@@ -78,7 +78,7 @@ export const create = (
   change: ChangeOf<"create">,
   atMs: number
 ): Decided => {
-  const { id, isOpen = false, options: given = {}, start = false } = change
+  const { isOpen = false, options: given = {}, start = false } = change
   const created = hash([given, change.seats, isOpen, start])
   if (!("seeds" in target)) return target.backend?.created === created ? repeated : taken
   const options = optionsOf(rules, given)
@@ -88,7 +88,7 @@ export const create = (
   const seats = seatsOf(rules, change)
   if ("_tag" in seats) return seats
   const opened = opening(target.room, target.seeds, rules.match && options, null, target.before)
-  return [{ ...opened, creation: { id, digest: created, atMs, seats, isOpen, start } }]
+  return [{ ...opened, creation: { digest: created, atMs, seats, isOpen, start } }]
 }
 
 /** Why the rules cannot take a state that they have not produced, or null. */
@@ -147,18 +147,10 @@ export const reopen = (
 export const importRoom = (
   rules: BackendRules,
   target: RoomState | Vacancy,
-  { id, snapshot }: ChangeOf<"import">,
+  { snapshot }: ChangeOf<"import">,
   atMs: number
 ): Decided => {
   const imported = hash([snapshot.seed, snapshot.seq, hash(snapshot.game)])
   if (!("seeds" in target)) return target.backend?.imported === imported ? repeated : taken
-  const { id: earlier, ...record } = snapshot.backend ?? {}
-  const name = id ?? (snapshot.room === target.room ? earlier : undefined)
-  return reopen(
-    rules,
-    target,
-    { ...snapshot, backend: { ...record, imported, ...(name && { id: name }) } },
-    atMs,
-    "snapshot"
-  )
+  return reopen(rules, target, withRecord(snapshot, { imported }), atMs, "snapshot")
 }

@@ -50,7 +50,7 @@ export const isIdle = (rules: AnyRules, state: RoomState, wallMs: number): boole
 
 /** What to store beside the room. It changes with seats, stages, deadlines, summaries and effects, and once a minute during play. */
 export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
-  const { backend, ended, former, match, seats, time } = state
+  const { ended, former, match, seats, time } = state
   const [status, summaries] = [listedStatus(rules, state), listedSummaries(rules, state)]
   const waitingEffects = pendingIn(state).length
   const hasDeadline = !ended && time?.deadlineMs != null && time.originMs !== null && !holdsDeadline(state)
@@ -67,7 +67,6 @@ export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
         ...(summaries[at] !== undefined && { summary: summaries[at] })
       })),
     ...(status && { status }),
-    ...(backend?.id !== undefined && { id: backend.id }),
     ...(former && { former }),
     ...(waitingEffects > 0 && { waitingEffects })
   }
@@ -76,10 +75,10 @@ export const listingOf = (rules: AnyRules, state: RoomState): Listing => {
 /** The room as it is listed for an account, or null if the account has no seat in it. */
 export const ownRoom = (
   room: RoomId,
-  { deadlineAtMs, id, players, stage }: Listing,
+  { deadlineAtMs, players, stage }: Listing,
   accountId: string
 ): OwnRoom | null => {
-  const own = players.find((player) => player.id === accountId)
+  const own = players.find(({ id }) => id === accountId)
   return own === undefined
     ? null
     : {
@@ -88,7 +87,7 @@ export const ownRoom = (
       deadlineAtMs,
       stage,
       players: players.map(({ name, seat }) => ({ seat, name })),
-      ...(id !== undefined && { id }),
+
       ...(own.summary !== undefined && { summary: own.summary })
     }
 }

@@ -37,6 +37,11 @@ class LocalView implements ShownView {
   static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
 }
 
+const seatFinder: NonNullable<Client["seatFinder"]> = (token) => {
+  const hash = hashToken(token)
+  return (shown) => LocalView.stateOf(shown)?.seats.find(({ tokenHash }) => tokenHash === hash)?.seat
+}
+
 /** Shorter than the time after which a client without a view is refused. */
 const firstViewWithinMs = 1_500
 
@@ -153,6 +158,8 @@ export const make = Effect.fnUntraced(
               : server.submit((reign) => ({ _tag: "restart", reign, room, ...attemptOf(state) }))
         ),
       ...(replica.barred && { barred: replica.barred }),
+      seatFinder,
+      admitted: (shown) => LocalView.stateOf(shown)?.backend?.admitted,
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       ...(Secrets.hasSecrets(game) && { viewer }),
       spectatorAction: (room, name, action) =>

@@ -109,6 +109,7 @@ export const make = Effect.fnUntraced(function*(
     screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.knowsFaults = join.faults === true
     screen.hasSeat = () => seat !== null && client.hasSeat?.(room, seat.token) === true
+    screen.findSeat = seat === null ? undefined : client.seatFinder?.(seat.token)
     screen.isReturning = join.had !== undefined
     screen.had = join.had ?? null
     // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.

@@ -21,7 +21,8 @@ const withoutMeasures = ({ host, nodes, rooms, ...rest }: ClusterView) => ({
   rooms: rooms.map(withoutClock)
 })
 
-const unlistedRoomOf = ({ room }: Screen): string | null => room !== null && isUnlisted(room) ? room : null
+const unlistedRoomOf = ({ awaitsAdmission, room }: Screen): string | null =>
+  room !== null && isUnlisted(room) && !awaitsAdmission ? room : null
 
 /** Leaves out all unlisted rooms but `own`. */
 const seenFrom = (own: string | null, { rooms, unavailableRooms = [], ...rest }: ClusterView): ClusterView => {

@@ -3,12 +3,14 @@
  * of all rooms are sent in one pass per tick.
  */
 import { Effect, FiberMap } from "effect"
+import { admits } from "../../core/backend/Record.ts"
 import { RoomFeed } from "../../core/screen/RoomFeed.ts"
 import type { Fault } from "../../core/screen/State.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
+import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient, SeatError, type ShownView } from "../../services/GameClient.ts"
+import { type Client, GameClient, SeatError, type ShownView } from "../../services/GameClient.ts"
 import { organ, repeatedly, runner, watched } from "../../services/Organs.ts"
 import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
@@ -22,9 +24,24 @@ const suspended = new SeatError({
   explanation: "The game is paused because of an error. Please try again later."
 })
 
-/** `bar` must make the client stop watching its room. */
+const notAdmitted = new SeatError({ reason: "locked", explanation: "This room is reserved for other players." })
+
+/** Why the client must not get this view, or null. */
+const refusalOf = (client: Client, { access }: Screen, shown: ShownView): SeatError | null => {
+  if (admits(client.admitted?.(shown), access?.account.id)) return null
+  const isRemoved = access !== null && client.isRemoved?.(shown.view.room, tokenOfAccount(access.account))
+  return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
+}
+
+const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
+
+/** `bar` must make the client stop watching its room. `admitted` is called when a client no longer `awaitsAdmission`. */
 export const make = Effect.fnUntraced(
-  function*(metrics: GatewayMetrics, bar: (screen: Screen, error: SeatError) => void) {
+  function*(
+    metrics: GatewayMetrics,
+    bar: (screen: Screen, error: SeatError) => void,
+    admitted: (screen: Screen) => void
+  ) {
     const game = yield* CurrentGame
     const codec = viewCodec(game)
     const client = ServiceDefaults.ofClient(yield* GameClient)
@@ -37,6 +54,23 @@ export const make = Effect.fnUntraced(
      */
     let lastNumber = 0
 
+    /** It stops watching first, because a client that is barred gets its room's last view. */
+    const turnsAway = (screen: Screen, shown: ShownView): boolean => {
+      const error = refusalOf(client, screen, shown)
+      if (error === null) return false
+      unwatch(screen)
+      bar(screen, error)
+      return true
+    }
+
+    const show = (shown: ShownView, feed: RoomFeed): void => {
+      const isNews = feed.newest === null || client.admitted?.(shown) !== client.admitted?.(feed.newest)
+      if (!isNews) return feed.show(shown)
+      const newcomers = screensOf(feed).filter((screen) => !turnsAway(screen, shown) && screen.awaitsAdmission)
+      feed.show(shown)
+      for (const screen of newcomers) admitted(screen)
+    }
+
     /** Each room's latest unsent view. Sending is deferred so that peers receive a tick first. */
     let waiting = new Map<RoomFeed, ShownView>()
     const work = Effect.unsafeMakeLatch(false)
@@ -44,13 +78,12 @@ export const make = Effect.fnUntraced(
       const all = waiting
       waiting = new Map()
       work.unsafeClose()
-      all.forEach((shown, feed) => feed.show(shown))
+      all.forEach(show)
       metrics.flushViews()
     }
     yield* organ("view sender", repeatedly(Effect.map(work.await, showAll)))
 
     const faults = new WeakMap<RoomFeed, Fault | null>()
-    const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
 
     const sendFault = (screen: Screen, fault: Fault | null): void => {
       const own = fault !== null && !screen.hasSeat() ? { ...fault, isSeatless: true as const } : fault
@@ -88,6 +121,7 @@ export const make = Effect.fnUntraced(
     const watch = (screen: Screen, room: RoomId): boolean => {
       if (screen.room !== room) unwatch(screen)
       let feed = feeds.get(room)
+      if (feed?.newest != null && turnsAway(screen, feed.newest)) return false
       if (feed === undefined) {
         feed = new RoomFeed(codec, game.tickRate, metrics.views, lastNumber)
         feeds.set(room, feed)

@@ -13,9 +13,10 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
+import { isBackendRoom } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { heartbeatMs } from "../../protocol/ViewBits.ts"
-import type { HeldSeat } from "../../services/GameClient.ts"
+import type { HeldSeat, ShownView } from "../../services/GameClient.ts"
 import type { ScreenEnd, ScreenSocket } from "../../services/Screens.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { SeatAudit } from "./SeatAudit.ts"
@@ -82,6 +83,7 @@ export class Screen implements Watcher {
   isReturning = false
   /** Whether the room has a seat for the client's token, even if the client has not been seated here yet. */
   hasSeat: () => boolean = () => false
+  findSeat: ((shown: ShownView) => SeatId | undefined) | undefined
   readonly views: ViewSender
   seating: Seating | null = null
   /** The seat that the client says it held before, while it waits to be seated here. */
@@ -127,6 +129,11 @@ export class Screen implements Watcher {
 
   get isNearby(): boolean {
     return this.socket.isNearby === true
+  }
+
+  /** Whether it is still unknown if the client may be in its room. The room's first view settles that. */
+  get awaitsAdmission(): boolean {
+    return this.feed?.head === null && isBackendRoom(this.room!)
   }
 
   get isOpen(): boolean {
@@ -182,8 +189,17 @@ export class Screen implements Watcher {
     if (actions?.isAnswered !== false && this.busySinceMs === null) feed.eager.delete(this)
   }
 
+  /**
+   * The seat whose acknowledgement goes with a view. A client needs one to finish joining. The view that first shows its seat
+   * is sent before it is seated here, and in a slow game the next one may be a second away.
+   */
+  private get ackedSeat(): SeatId | null {
+    const shown = this.token === null ? null : this.feed?.newest
+    return this.seating?.seat ?? this.had ?? (shown && this.findSeat?.(shown)) ?? null
+  }
+
   private get isDue(): boolean {
-    return this.feed !== null && this.views.isDue(this.feed, this.seating?.seat ?? this.had)
+    return this.feed !== null && this.views.isDue(this.feed, this.ackedSeat)
   }
 
   private audit(): void {
@@ -274,7 +290,7 @@ export class Screen implements Watcher {
     }
     if (!this.isDue) return
     if (busy) return void this.metrics.views.skipped++
-    const body = this.views.take(this.feed!, this.subscription, this.seating?.seat ?? this.had)
+    const body = this.views.take(this.feed!, this.subscription, this.ackedSeat)
     if (body === null) return
     this.metrics.views.sent++
     if (this.socket.sendNewest !== null) this.socket.sendNewest(body)

@@ -35,7 +35,7 @@ export class ScreenActions implements Watcher {
     const { client, game, screen } = this
     const { room } = batch
     const spectator = batch.spectator && Boundary.playerName(screen.access?.name ?? batch.spectator)
-    if (room !== screen.room) return true
+    if (room !== screen.room || (spectator !== null && screen.awaitsAdmission)) return true
     this.batch = batch
     this.isAnswered = false
     screen.feed?.eager.add(screen)

@@ -39,12 +39,12 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const quotas = yield* AddressQuotas.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
   const seats = yield* ScreenSeats.make(quotas)
+  const cluster = yield* ClusterUpdates.make(admitted, now)
   const feeds = yield* RoomFeeds.make(metrics, (screen, error): void => {
     ScreenNotices.notifyBarred(client, screen, error)
     feeds.unwatch(screen)
     seats.release(screen)
-  })
-  const cluster = yield* ClusterUpdates.make(admitted, now)
+  }, cluster.entered)
   const admit = (screen: Screen): void => {
     if (!admitted.has(screen)) cluster.greet(screen)
     admitted.add(screen)

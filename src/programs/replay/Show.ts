@@ -18,10 +18,14 @@ interface Line {
   readonly what: string
 }
 
-function* suspensionsOf(game: AnyGame, { segments }: Replay.Replay): Generator<Line> {
+function* interventionsOf(game: AnyGame, { segments }: Replay.Replay): Generator<Line> {
   for (const { event, state: { clock: tick } } of Replay.folded(game, segments)) {
     if (event._tag === "suspended") yield { tick, what: `The room was suspended, because ${event.rule} failed` }
-    if (event._tag === "resumed") yield { tick, what: "The room resumed" }
+    if (event._tag === "resumed") {
+      yield { tick, what: `The room resumed${event.repair ? " with a repaired state" : ""}` }
+    }
+    if (event._tag === "removed") yield { tick, what: "The backend removed a player" }
+    if (event._tag === "finished") yield { tick, what: "The backend ended the match" }
     if (event._tag === "restarted") yield { tick, what: "The game was started again" }
   }
 }
@@ -37,7 +41,7 @@ const summary = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
     { tick: replay.segments[0]!.from!.clock, what: `${game.name}, version ${game.version}, in room ${end.room}` },
     ...[
       ...marks.map(({ clock, kind, who }) => ({ tick: clock, what: english.replay.marks[kind](who) })),
-      ...suspensionsOf(game, replay)
+      ...interventionsOf(game, replay)
     ].sort((a, b) => a.tick - b.tick),
     { tick: end.clock, what: `The end: ${standings.join(", ") || "no players"}` }
   ]

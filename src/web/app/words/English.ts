@@ -109,7 +109,7 @@ export const english = {
     "ended":
       "This room was closed by an error in the game's rules. See the node's log for details, or start a new room.",
     "refused": "You cannot join this room because of an error in the game.",
-    "closed": "The moderator closed this room.",
+    "closed": "This room has been closed.",
     "expired": "This room has expired, because nobody played in it for too long.",
     "migration":
       "This room was saved by an older version of the game, and cannot be converted. The server's log says why.",

@@ -106,7 +106,7 @@ export const german: Words = {
     "ended":
       "Dieser Raum wurde wegen eines Fehlers in den Spielregeln geschlossen. Sieh im Log des Knotens nach oder erstelle einen neuen Raum.",
     "refused": "Wegen eines Fehlers im Spiel kannst du diesem Raum nicht beitreten.",
-    "closed": "Die Spielleitung hat diesen Raum geschlossen.",
+    "closed": "Dieser Raum wurde geschlossen.",
     "expired": "Dieser Raum ist abgelaufen, weil zu lange niemand darin gespielt hat.",
     "migration":
       "Dieser Raum stammt aus einer älteren Version des Spiels und lässt sich nicht umwandeln. Der Grund steht im Log des Servers.",

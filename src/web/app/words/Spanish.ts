@@ -106,7 +106,7 @@ export const spanish: Words = {
     "ended":
       "Esta sala se cerró por un error en las reglas del juego. Consulta el registro del nodo o crea una sala nueva.",
     "refused": "No puedes entrar en esta sala por un error del juego.",
-    "closed": "El moderador ha cerrado esta sala.",
+    "closed": "Esta sala se ha cerrado.",
     "expired": "Esta sala ha caducado porque nadie ha jugado en ella durante demasiado tiempo.",
     "migration":
       "Esta sala se guardó con una versión anterior del juego y no se puede convertir. El registro del servidor explica el motivo.",

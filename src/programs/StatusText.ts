@@ -294,7 +294,14 @@ export const format = (status: Status, ink: Ink): string => {
     ...otherProtocols(status, ink),
     ...(status.trouble === undefined ? [] : [ink.odd(readable(status.trouble.detail))]),
     ...(status.tooSlow.length === 0 ? [] : [ink.odd(slowness(status.tooSlow))]),
-    ...(status.behind === null
+    ...(status.copying !== undefined
+      ? [
+        ink.odd(
+          `copying sleeping rooms: ${count(status.copying.copied)} copied` +
+            (status.copying.left === null ? "" : `, ${count(status.copying.left)} left`)
+        )
+      ]
+      : status.behind === null
       ? []
       : [ink.odd(`stalled: the host is reachable, but ${count(status.behind)} of its events have not arrived`)]),
     ...section("Nodes", nodes(status, ink)),

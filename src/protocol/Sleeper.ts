@@ -42,17 +42,32 @@ export const fileBytesMax = bodyBytesMax - 512
 /** Nodes compare one hash for each of this many buckets of rooms. */
 export const bucketCount = 256
 export const marksPerReplyMax = 512
+export const filesPerBatchMax = 256
+
+const flag = optional(Schema.Literal(true))
+const File = bytesUpTo(fileBytesMax)
+/** `evicts`: the peer drops its awake copy, unless that is newer. */
+const Put = Schema.Struct({ file: File, evicts: Schema.Boolean })
+export type Put = typeof Put.Type
+const batchOf = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(filesPerBatchMax))
+
+/** `isDamaged`: the node had this copy, but can no longer read it. It is listed only for a request `withDamaged`. */
+const ListedMark = Schema.Struct({ ...Mark.fields, isDamaged: flag })
+export type ListedMark = typeof ListedMark.Type
 
 /** From the host to a peer. `isStored`: the sender's sleeping rooms survive its restart. */
 export const Request = Schema.Union(
   Schema.TaggedStruct("hashes", { isStored: Schema.Boolean }),
   Schema.TaggedStruct("list", {
     bucket: Schema.Int.pipe(Schema.between(0, bucketCount - 1)),
-    after: Schema.NullOr(RoomId)
+    after: Schema.NullOr(RoomId),
+    withDamaged: flag
   }),
   Schema.TaggedStruct("get", { room: RoomId }),
-  /** `evicts`: the peer drops its awake copy, unless that is newer. */
-  Schema.TaggedStruct("put", { file: bytesUpTo(fileBytesMax), evicts: Schema.Boolean })
+  Schema.TaggedStruct("put", Put.fields),
+  // Only for a peer that `takesBatches`. `left` counts the rooms that have yet to be copied, including these.
+  Schema.TaggedStruct("get-all", { rooms: batchOf(RoomId), left: Count }),
+  Schema.TaggedStruct("put-all", { files: batchOf(Put), left: Count })
 )
 export type Request = typeof Request.Type
 
@@ -60,11 +75,15 @@ export type Request = typeof Request.Type
 export const Reply = Schema.Union(
   Schema.TaggedStruct("hashes", {
     hashes: Schema.Array(Count).pipe(Schema.itemsCount(bucketCount)),
-    isStored: Schema.Boolean
+    isStored: Schema.Boolean,
+    takesBatches: flag
   }),
-  Schema.TaggedStruct("list", { marks: Schema.Array(Mark).pipe(Schema.maxItems(marksPerReplyMax)) }),
-  Schema.TaggedStruct("get", { file: Schema.NullOr(bytesUpTo(fileBytesMax)) }),
+  Schema.TaggedStruct("list", { marks: Schema.Array(ListedMark).pipe(Schema.maxItems(marksPerReplyMax)) }),
+  Schema.TaggedStruct("get", { file: Schema.NullOr(File) }),
   Schema.TaggedStruct("put", {}),
+  /** The files of as many of the first rooms as fit. */
+  Schema.TaggedStruct("get-all", { files: batchOf(Schema.NullOr(File)).pipe(Schema.minItems(1)) }),
+  Schema.TaggedStruct("put-all", {}),
   Schema.TaggedStruct("failed", { detail: Schema.String.pipe(Schema.maxLength(1_000)) })
 )
 export type Reply = typeof Reply.Type

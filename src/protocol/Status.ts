@@ -142,6 +142,9 @@ export type ShardingStatus = typeof ShardingStatus.Type
 /** A cluster that has the same name as this node's, but was founded separately. */
 const Conflict = Schema.Struct({ cluster: GroupId, servers: Schema.Array(Name) })
 
+/** Numbers of rooms. `left` is null while it is not known. */
+const CopyStatus = Schema.Struct({ copied: Count, left: Schema.NullOr(Count) })
+
 export const Status = Schema.Struct({
   peerId: PeerId,
   name: Name,
@@ -153,6 +156,8 @@ export const Status = Schema.Struct({
   role: Schema.Literal("host", "peer", "electing", "stalled"),
   /** How many events this node is behind its host if it is stalled, otherwise null. */
   behind: Schema.NullOr(Count),
+  /** Set while this node exchanges sleeping rooms with its host. It gets no events until that is done. */
+  copying: optional(CopyStatus),
   epoch: Schema.NullOr(Epoch),
   host: Schema.NullOr(PeerId),
   election: ElectionStatus,

@@ -84,6 +84,8 @@ export interface Detector {
    * peers do not expect any events.
    */
   readonly tellHeld: (held: () => number) => Effect.Effect<void>
+  /** Registers a function that returns true while the host holds back its events, so that the network is not blamed. */
+  readonly excuseStall?: (isExpected: () => boolean) => Effect.Effect<void>
 }
 
 export class FailureDetector extends Context.Tag("hostless/FailureDetector")<FailureDetector, Detector>() {}

@@ -16,16 +16,17 @@ export class ArchiveError
   extends Data.TaggedError("ArchiveError")<{ readonly reason: "away" | "unreadable"; readonly detail: string }>
 {}
 
+export interface ArchivePage {
+  /** It can be short, or even empty, without being the last page. */
+  readonly rooms: ReadonlyArray<ListedRoom>
+  /** The next query's `after`. Null on the last page. */
+  readonly next: RoomId | null
+}
+
 export interface RoomArchive {
-  /** A page that is shorter than `limit` is the last one. */
-  readonly list: (query: ArchiveQuery) => Effect.Effect<ReadonlyArray<ListedRoom>, ArchiveError>
+  readonly list: (query: ArchiveQuery) => Effect.Effect<ArchivePage, ArchiveError>
   /** The state as it was saved, which names its rules. Null if there is no such room, or if it has ended. */
   readonly read: (room: RoomId) => Effect.Effect<RoomState | null, ArchiveError>
   /** The next `duePerPage` rooms that have to be awake by `untilMs`, in order of time and name. */
   readonly due: (query: Omit<DueQuery, "group">) => Effect.Effect<ReadonlyArray<DueRoom>, ArchiveError>
-  /**
-   * Deletes the stored states of a room that has ended, including the copies that were set aside, and every trace of its
-   * accounts in the index. The record of its end stays, so that the room cannot return.
-   */
-  readonly remove: (room: RoomId) => Effect.Effect<void, ArchiveError>
 }

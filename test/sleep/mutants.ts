@@ -89,13 +89,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "fetching a peer's newer files",
-    edits: [edit("layers/sleeping/Copying.ts", "return own === undefined || outranks(mark, own)", "return false")],
+    edits: [edit("layers/sleeping/Exchange.ts", "return own === undefined || outranks(mark, own)", "return false")],
     scenario: { name: "a server that was down revives no old state" },
     caughtBy: /^(moves|deadlines)/
   },
   {
     lacks: "sending a new server the files that it lacks",
-    edits: [edit("layers/sleeping/Copying.ts", "for (const room of lacking) exchange.owe(room)", "")],
+    edits: [edit("layers/sleeping/Exchange.ts", "for (const room of lacking) exchange.owe(room)", "")],
     scenario: { name: "servers with empty disks replace all others" },
     caughtBy: /^files/
   },
@@ -103,7 +103,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "waiting for a peer that is still copying",
     edits: [
       edit(
-        "layers/sleeping/Copying.ts",
+        "layers/sleeping/Exchange.ts",
         "if (!mine.running) mine.sync = { ...mine.sync, sinceMs: context.nowMs() }",
         ""
       )
@@ -119,7 +119,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "waiting for known servers before a deadline",
-    edits: [edit("layers/sleeping/Waking.ts", "known.areAwaited() || ", "")],
+    edits: [edit("layers/sleeping/Waking.ts", "!known.areAwaited() && ", "")],
     scenario: { name: "a server that was down and returns first waits for the others" },
     caughtBy: /^deadlines/
   },

@@ -6,6 +6,7 @@ import { SleeperIndex } from "../../src/core/sleep/SleeperIndex.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import * as SleepStore from "../../src/layers/sleeping/SleepStore.ts"
+import * as Waker from "../../src/layers/sleeping/Waker.ts"
 import { bucketCount, type Mark, type Sleeper } from "../../src/protocol/Sleeper.ts"
 import { post } from "./post.ts"
 
@@ -52,19 +53,19 @@ test.each<[string, Mark, Mark, boolean?]>([
 })
 
 test("the index finds each due room, and pages through a bucket", () => {
-  const index = new SleeperIndex()
-  const due = (atMs: number) => [...index.due(atMs)].map(({ room }) => room).sort()
-  for (const [room, atMs] of [["a", 1_000], ["b", 30_000], ["c", 500_000], ["d", null]] as const) {
+  const index = new SleeperIndex(1)
+  const due = (atMs: number) => index.due.page({ untilMs: atMs, after: null }).map(({ room }) => room).sort()
+  for (const [room, atMs] of [["a", 1_000], ["b", 30_000], ["c", 50_000_000], ["d", null]] as const) {
     index.set(sleeper(room, atMs))
   }
   assert.deepEqual([due(999), due(1_000)], [[], ["a"]])
-  index.set(sleeper("a", 400_000))
+  index.set(sleeper("a", 40_000_000))
   index.set(sleeper("e", 2_000))
-  assert.deepEqual([due(30_000), due(400_000), due(500_000)], [["b", "e"], ["a", "b", "e"], ["a", "b", "c", "e"]])
+  assert.deepEqual([due(30_000), due(40_000_000), due(50_000_000)], [["b", "e"], ["a", "b", "e"], ["a", "b", "c", "e"]])
 
   const bucket = index.hashes.findIndex((hash) => hash !== 0)
-  const [first, ...rest] = index.list(bucket, null)
-  assert.deepEqual(index.list(bucket, first!.room), rest)
+  const [first, ...rest] = index.marks(bucket, null, false)
+  assert.deepEqual(index.marks(bucket, first!.room, false), rest)
   for (const { room } of Array.from(index.all())) index.delete(room)
   assert.deepEqual([index.live, index.hashes], [0, Array.from({ length: bucketCount }, () => 0)])
 })
@@ -78,12 +79,17 @@ test("no part of a file is mistaken for a whole one", () => {
   }
 })
 
-test("suspended rooms wake after those with a deadline", () => {
-  const index = new SleeperIndex()
-  for (const room of "abcdefgh") index.set({ ...sleeper(room, 10), savedAtMs: 20 })
-  index.set(sleeper("due", 30))
-  const rooms = [...index.due(40)].map(({ room }) => room)
-  assert.deepEqual([rooms[0], rooms.length], ["due", 9])
+test.each([8, 3_000])("a room with a deadline wakes before %i suspended ones, and each gets its turn", (count) => {
+  const [index, woken] = [new SleeperIndex(1), new Set<string>()]
+  for (let at = 0; at < count; at++) index.set(sleeper(`suspended-${at}`, 10))
+  index.set(sleeper("due", 30_000))
+  const look = Waker.make(
+    { due: (query) => Effect.succeed(index.due.page(query)) },
+    { nowMs: () => 0, wallMs: () => 31_000, supervisor: { retries: { asleepUntilMs: () => 0 } } },
+    { aheadMs: 0, wake: (rooms) => Effect.succeed(rooms.every((room) => woken.add(room))) }
+  )
+  Effect.runSync(Effect.zipRight(look, look))
+  assert.deepEqual([[...woken][0], woken.size], ["due", count + 1])
 })
 
 test("the copy of an expired room is deleted once two successive checks find it a week old", () =>

@@ -33,9 +33,11 @@ export const latestMs = ({ time }: RoomState, wallMs: number): number =>
 
 /** Null if the state is not worth keeping. */
 export const copyOf = (rules: Rules, version: number, state: RoomState, wallMs: number): ExpiredCopy | null => {
-  const { closing, ended, nextSeat, suspended, time } = state
+  const { backend, closing, ended, nextSeat, suspended, time } = state
   const sinceMs = suspended?.atMs ?? (time?.originMs == null ? null : time.originMs + time.usedMs)
-  if (sinceMs === null || nextSeat === 1 || ended || closing === true || isExpiring(rules, state)) return null
+  if (sinceMs === null || (nextSeat === 1 && !backend) || ended || closing === true || isExpiring(rules, state)) {
+    return null
+  }
   if (isSearch(state)) return null
   const usedAtMs = Math.max(0, Math.round(sinceMs))
   const dueAtMs = Math.ceil(suspended ? suspensionEndMs(rules, usedAtMs) : usedAtMs + (rules.lifetime?.roomMs ?? 0))
@@ -49,8 +51,9 @@ export const wasEarly = ({ dueAtMs, usedAtMs }: Times, wallMs: number): boolean 
 export const isOld = ({ expiredAtMs }: Times, wallMs: number): boolean => wallMs > expiredAtMs + keptMs
 
 /** A player who has left may have moved before. */
-const hasMoves = ({ nextSeat, receipts, seats }: RoomState): boolean =>
-  nextSeat > seats.length + 1 || seats.some(({ lastInput }) => lastInput > 0) || (receipts?.kept.length ?? 0) > 0
+const hasMoves = ({ backend, nextSeat, receipts, seats }: RoomState): boolean =>
+  backend !== undefined || nextSeat > seats.length + 1 || seats.some(({ lastInput }) => lastInput > 0) ||
+  (receipts?.kept.length ?? 0) > 0
 
 /**
  * What has become of an expired room's name:

@@ -6,8 +6,9 @@ import { headOf } from "../RoomStore.ts"
 import { justBegunSeq, leadMin } from "../sync/ColdStart.ts"
 import { originOf } from "../updates/RulesId.ts"
 
-export const showsMoves = ({ outbox, receipts, seats }: RoomState): boolean =>
-  seats.some(({ lastInput }) => lastInput > 0) || (receipts?.kept.length ?? 0) + (outbox?.pending.length ?? 0) > 0
+export const showsMoves = ({ backend, outbox, receipts, seats }: RoomState): boolean =>
+  backend !== undefined || seats.some(({ lastInput }) => lastInput > 0) ||
+  (receipts?.kept.length ?? 0) + (outbox?.pending.length ?? 0) > 0
 
 /** `version` stands for that of a room which names no rules. */
 export const markOf = (version: number, state: RoomState): Mark => ({
@@ -21,7 +22,8 @@ export const markOf = (version: number, state: RoomState): Mark => ({
 })
 
 /** Only these rooms are ever stored as sleeping or ended. */
-export const wasPlayed = ({ nextSeat, room }: RoomState): boolean => room !== mainRoom && nextSeat > 1
+export const wasPlayed = ({ backend, nextSeat, room }: RoomState): boolean =>
+  room !== mainRoom && (nextSeat > 1 || backend !== undefined)
 
 export type Outranks = (a: Mark, b: Mark) => boolean
 

@@ -2,109 +2,135 @@
  * What a node keeps in memory of its sleeping rooms. An entry stays while its room is awake, and a room that ends leaves
  * one behind, so that a node that missed the end cannot revive it.
  */
+import type { ArchiveQuery } from "../../protocol/ArchiveQuery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { bucketCount, Mark, marksPerReplyMax, type Sleeper } from "../../protocol/Sleeper.ts"
+import type { ListedRoom } from "../../protocol/Registry.ts"
+import { bucketCount, type ListedMark, Mark, marksPerReplyMax, type Sleeper } from "../../protocol/Sleeper.ts"
 import { hash } from "../StateHash.ts"
+import { DueRooms } from "./DueRooms.ts"
+import { entryOf, type IndexEntry, sleeperOf, termOf } from "./IndexEntry.ts"
+import { byName, matches, type Named } from "./Listings.ts"
+import { SortedList } from "./SortedList.ts"
 
 /** The most sleeping rooms, and the most ended ones that are remembered. */
 export const sleepersMax = 100_000
 const endKeptMs = 90 * 24 * 60 * 60 * 1_000
-/** One pass over the index finds all rooms that wake within this time. */
-const soonMs = 60_000
 
-const bucketOf = (room: RoomId): number => hash(room) % bucketCount
-const hashOf = ({ ended, reign, room, seed, seq, version }: Mark): number =>
-  hash([room, reign.epoch, reign.host, seq, seed, version, ended === true])
-const wakeAtMs = ({ listing }: Sleeper): number => listing?.wakeAtMs ?? Infinity
+export const bucketOf = (room: RoomId): number => hash(room) % bucketCount
 const markIn = (sleeper: Sleeper): Mark =>
   Object.fromEntries(Object.entries(sleeper).filter(([name]) => name in Mark.fields)) as Mark
 
 export class SleeperIndex {
   /** One hash of each bucket's entries, whatever their order. */
   readonly hashes: Array<number> = Array.from({ length: bucketCount }, () => 0)
-  /** The entries of rooms that have not ended. */
+  /** The number of entries whose rooms have not ended. */
   live = 0
-  /** Those entries, by the version that saved them. */
-  readonly byVersion = new Map<number, Set<Sleeper>>()
-  private readonly buckets = Array.from({ length: bucketCount }, () => new Map<RoomId, Sleeper>())
-  private readonly soon = new Set<Sleeper>()
-  /** Entries that wake before this time go into `soon`. */
-  private nearMs = 0
-  /** No entry outside `soon` wakes before this time. */
-  private laterMs = Infinity
+  /** Those of them that a later version of the game has saved, by that version. */
+  readonly newer = new Map<number, Set<RoomId>>()
+  /** The rooms whose files cannot be read. They are still listed, but `get` does not return them. */
+  readonly damaged = new Set<RoomId>()
+  readonly due = new DueRooms(() => this.entries())
+  private readonly buckets = Array.from({ length: bucketCount }, () => new SortedList<Named, IndexEntry>(byName))
+  private readonly byTerm = new Map<number, Array<IndexEntry>>()
+  private readonly ends = new Set<IndexEntry>()
+
+  /** `version` is that of the running game. */
+  constructor(private readonly version: number) {}
+
+  entry(room: RoomId): IndexEntry | undefined {
+    return this.buckets[bucketOf(room)]!.get({ room })
+  }
 
   get(room: RoomId): Sleeper | undefined {
-    return this.buckets[bucketOf(room)]!.get(room)
+    const entry = this.entry(room)
+    return entry === undefined || this.damaged.has(room) ? undefined : sleeperOf(entry)
+  }
+
+  entriesIn(bucket: number): ReadonlyArray<IndexEntry> {
+    return this.buckets[bucket]!.items
   }
 
   *all(): Generator<Sleeper> {
-    for (const bucket of this.buckets) yield* bucket.values()
+    for (const { items } of this.buckets) for (const entry of items) yield sleeperOf(entry)
   }
 
-  set(sleeper: Sleeper): void {
+  set(sleeper: Sleeper, file: string | null = null): void {
     this.delete(sleeper.room)
-    this.buckets[bucketOf(sleeper.room)]!.set(sleeper.room, sleeper)
-    this.count(sleeper, 1)
-    this.schedule(sleeper)
+    this.add(bucketOf(sleeper.room), entryOf(sleeper, file))
+  }
+
+  /** For a room of this bucket that has no entry. */
+  add(bucket: number, entry: IndexEntry): void {
+    const { endedAtMs, room, terms, version } = entry
+    this.buckets[bucket]!.add(entry)
+    this.hashes[bucket]! += entry.hash
+    if (endedAtMs !== null) return void this.ends.add(entry)
+    this.live++
+    this.due.add(entry)
+    if (version > this.version) this.newer.set(version, (this.newer.get(version) ?? new Set<RoomId>()).add(room))
+    for (const term of terms) {
+      const alike = this.byTerm.get(term)
+      if (alike === undefined) this.byTerm.set(term, [entry])
+      else alike.push(entry)
+    }
   }
 
   delete(room: RoomId): void {
-    const sleeper = this.get(room)
-    if (sleeper === undefined) return
-    this.buckets[bucketOf(room)]!.delete(room)
-    this.count(sleeper, -1)
-    this.soon.delete(sleeper)
+    const [bucket, entry] = [bucketOf(room), this.entry(room)]
+    if (entry === undefined) return
+    this.buckets[bucket]!.delete(entry)
+    this.hashes[bucket]! -= entry.hash + Number(this.damaged.delete(room))
+    if (this.ends.delete(entry)) return
+    this.live--
+    this.due.delete(entry)
+    this.newer.get(entry.version)?.delete(room)
+    for (const term of entry.terms) {
+      const alike = this.byTerm.get(term)!
+      alike.splice(alike.lastIndexOf(entry), 1)
+      if (alike.length === 0) this.byTerm.delete(term)
+    }
+  }
+
+  /** It changes the bucket's hash, so that the next comparison with a peer finds the room. */
+  markDamaged(room: RoomId): void {
+    if (this.get(room) === undefined) return
+    this.damaged.add(room)
+    this.hashes[bucketOf(room)]! += 1
   }
 
   /** The next page of a bucket, ordered by name. */
-  list(bucket: number, after: RoomId | null): ReadonlyArray<Mark> {
-    const rooms = [...this.buckets[bucket]!.keys()].filter((room) => after === null || room > after).sort()
-    return rooms.slice(0, marksPerReplyMax).map((room) => markIn(this.get(room)!))
+  marks(bucket: number, after: RoomId | null, withDamaged: boolean): ReadonlyArray<ListedMark> {
+    return [...this.buckets[bucket]!.after(after === null ? null : { room: after })]
+      .filter(({ room }) => withDamaged || !this.damaged.has(room)).slice(0, marksPerReplyMax)
+      .map((entry) => ({ ...markIn(sleeperOf(entry)), ...(this.damaged.has(entry.room) && { isDamaged: true }) }))
   }
 
-  roomsIn(bucket: number): ReadonlyArray<RoomId> {
-    return [...this.buckets[bucket]!.keys()]
-  }
-
-  /** The entries whose time to wake has come. Suspended rooms, which were due when they were saved, come last. */
-  *due(wallMs: number): Generator<Sleeper> {
-    const isSetBack = wallMs < this.nearMs - 2 * soonMs
-    if (wallMs >= this.laterMs || isSetBack) {
-      this.soon.clear()
-      ;[this.nearMs, this.laterMs] = [wallMs + soonMs, Infinity]
-      for (const sleeper of this.all()) this.schedule(sleeper)
+  list({ after, limit, ...filter }: ArchiveQuery): ReadonlyArray<ListedRoom> {
+    const page = new SortedList<Named, ListedRoom>(byName)
+    /** Returns false if the entry comes after a full page. */
+    const offer = (entry: IndexEntry): boolean => {
+      if (page.items.length === limit && entry.room > page.items.at(-1)!.room) return false
+      const listing = entry.endedAtMs === null ? sleeperOf(entry).listing : null
+      if (listing !== null && matches(listing, filter)) page.add({ room: entry.room, listing })
+      if (page.items.length > limit) page.items.pop()
+      return true
     }
-    for (const wasDue of [false, true]) {
-      for (const sleeper of this.soon) {
-        if (wakeAtMs(sleeper) <= wallMs && (wakeAtMs(sleeper) <= sleeper.savedAtMs) === wasDue) yield sleeper
-      }
-    }
-  }
-
-  /** Leaves an entry out of `due` until the next pass, which is at `untilMs` at the latest. */
-  postpone(sleeper: Sleeper, untilMs = Infinity): void {
-    this.laterMs = Math.min(this.laterMs, untilMs)
-    this.soon.delete(sleeper)
+    const wanted = filter.account ?? filter.pastAccount ?? (filter.status === "asleep" ? undefined : filter.status)
+    const start = { room: after ?? "" }
+    if (wanted === undefined) {
+      for (const bucket of this.buckets) for (const entry of bucket.after(start)) if (!offer(entry)) break
+    } else for (const entry of this.byTerm.get(termOf(wanted)) ?? []) if (entry.room > start.room) offer(entry)
+    return page.items
   }
 
   /** The ended rooms that need not be remembered any longer. */
   forgotten(wallMs: number): ReadonlyArray<Sleeper> {
-    const ends = [...this.all()].filter(({ ended }) => ended).sort((a, b) => b.savedAtMs - a.savedAtMs)
-    return ends.filter(({ savedAtMs }, at) => at >= sleepersMax || wallMs - savedAtMs > endKeptMs)
+    const ends = [...this.ends]
+    if (ends.length > sleepersMax) ends.sort((a, b) => b.endedAtMs! - a.endedAtMs!)
+    return ends.filter(({ endedAtMs }, at) => at >= sleepersMax || wallMs - endedAtMs! > endKeptMs).map(sleeperOf)
   }
 
-  private schedule(sleeper: Sleeper): void {
-    if (wakeAtMs(sleeper) < this.nearMs) this.soon.add(sleeper)
-    else this.laterMs = Math.min(this.laterMs, wakeAtMs(sleeper))
-  }
-
-  private count(sleeper: Sleeper, change: 1 | -1): void {
-    const bucket = bucketOf(sleeper.room)
-    this.hashes[bucket] = this.hashes[bucket]! + change * hashOf(sleeper)
-    if (sleeper.ended === true) return
-    this.live += change
-    const alike = this.byVersion.get(sleeper.version) ?? new Set()
-    if (change > 0) this.byVersion.set(sleeper.version, alike.add(sleeper))
-    else if (alike.delete(sleeper) && alike.size === 0) this.byVersion.delete(sleeper.version)
+  private entries(): ReadonlyArray<IndexEntry> {
+    return this.buckets.flatMap(({ items }) => items)
   }
 }

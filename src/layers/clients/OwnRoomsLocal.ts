@@ -1,8 +1,7 @@
 /** `OwnRooms` on a node, which holds every room of its cluster. */
 import { Effect, Layer } from "effect"
 import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
-import { type Listing, ownRoomsMax } from "../../protocol/Listing.ts"
+import { ownRoomsMax } from "../../protocol/Listing.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
@@ -24,20 +23,20 @@ export const layer = Layer.effect(
       }
     })
     return {
-      of: (accountId) =>
-        Effect.map(held, (awake) => {
-          const listings = new Map<RoomId, Listing>()
-          for (const { listing, room } of sleeping?.all() ?? []) {
-            if (listing?.players.some(({ id }) => id === accountId)) listings.set(room, listing)
-          }
-          for (const state of awake) {
-            const isOwn = state.seats.some(({ account }) => account?.id === accountId)
-            if (isOwn) listings.set(state.room, listingOf(game, state))
-            else listings.delete(state.room)
-          }
-          const rooms = [...listings.keys()].sort()
-          return rooms.flatMap((room) => ownRoom(room, listings.get(room)!, accountId) ?? []).slice(0, ownRoomsMax)
-        })
+      of: Effect.fnUntraced(function*(accountId) {
+        const awake = yield* held
+        // The account may have left any room that is awake.
+        const query = { account: accountId, after: null, limit: ownRoomsMax + awake.length }
+        const stored = sleeping === null ? [] : (yield* Effect.orDie(sleeping.archive.list(query))).rooms
+        const listings = new Map(stored.map(({ listing, room }) => [room, listing]))
+        for (const state of awake) {
+          const isOwn = state.seats.some(({ account }) => account?.id === accountId)
+          if (isOwn) listings.set(state.room, listingOf(game, state))
+          else listings.delete(state.room)
+        }
+        const rooms = [...listings.keys()].sort()
+        return rooms.flatMap((room) => ownRoom(room, listings.get(room)!, accountId) ?? []).slice(0, ownRoomsMax)
+      })
     }
   })
 )

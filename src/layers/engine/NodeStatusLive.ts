@@ -25,6 +25,7 @@ import { ProgramTimes } from "../../services/ProgramTimes.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
 import type { Servers } from "../../services/Servers.ts"
+import { Sleeping } from "../../services/Sleeping.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
 import * as Supervision from "../faults/Supervision.ts"
@@ -141,6 +142,7 @@ export const layer = Layer.scoped(
     const rejections = yield* Rejections
     const times = yield* ProgramTimes
     const clientPort = yield* ClientPort
+    const sleeping = yield* Sleeping
     const noHost = yield* NoHostReason.make
     const nodeStates = yield* NodeStates.make
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -160,7 +162,7 @@ export const layer = Layer.scoped(
 
     const status = Effect.gen(function*() {
       const { reign } = yield* election.standing
-      const states = yield* nodeStates
+      const [states, copying] = [yield* nodeStates, sleeping?.copying()]
       const health = yield* detector.health
       const reason = yield* noHost.now
       const rooms = yield* replica.rooms
@@ -183,6 +185,7 @@ export const layer = Layer.scoped(
         shape: clientPort === null ? "mesh" : "cluster",
         role: states.role,
         behind: states.behind,
+        ...(copying && { copying }),
         epoch: reign?.epoch ?? null,
         host: states.role === "electing" ? null : reign?.host ?? null,
         ...membershipOf(yield* election.status, election.servers),

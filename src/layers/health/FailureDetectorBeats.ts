@@ -121,6 +121,7 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const tooSlow = new TooSlow(config.beatEveryMs)
     let held = () => 0
+    let isStallExpected = () => false
     let idle: Beat["idle"]
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
@@ -151,7 +152,9 @@ export const layer = Layer.scoped(
         case "suspected":
           return Effect.logDebug(suspicion(state.peers.get(output.peerId)?.peer.name ?? output.peerId, output))
         case "stalled":
-          return output.peerId === null && output.behind !== null ? Effect.logWarning(noEvents) : Effect.void
+          return output.peerId === null && output.behind !== null && !isStallExpected()
+            ? Effect.logWarning(noEvents)
+            : Effect.void
         case "here":
           return links.send(output.peerId, "handshake", { _tag: "here" })
         case "renew":
@@ -217,14 +220,9 @@ export const layer = Layer.scoped(
       changes: changes.stream(present),
       watch: (observer) => changes.watch(present, observer),
       behind: Effect.sync(() => state.eventsBehind),
-      tellHeld: (next) =>
-        Effect.sync(() => {
-          held = next
-        }),
-      tellReign: (reign) =>
-        Effect.sync(() => {
-          state.reign = reign
-        }),
+      tellHeld: (next) => Effect.sync(() => void (held = next)),
+      excuseStall: (isExpected) => Effect.sync(() => void (isStallExpected = isExpected)),
+      tellReign: (reign) => Effect.sync(() => void (state.reign = reign)),
       tellLeaving: Effect.sync(() => {
         state.leaving = true
       })

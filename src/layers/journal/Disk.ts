@@ -17,6 +17,9 @@ export interface Disk {
   /** The location to show in messages. */
   readonly place: string
   readonly list: Effect.Effect<ReadonlyArray<FileInfo>, JournalError>
+  /** The two halves of `list`, for a large directory. `describe` leaves out the names that are not files. */
+  readonly names?: Effect.Effect<ReadonlyArray<string>, JournalError>
+  readonly describe?: (names: Iterable<string>) => Effect.Effect<ReadonlyArray<FileInfo>, JournalError>
   /** Returns no bytes if the file does not exist. */
   readonly read: (name: string) => Effect.Effect<Uint8Array, JournalError>
   /** Creates the file if needed. The bytes then survive the process. Only one append per file may run at a time. */

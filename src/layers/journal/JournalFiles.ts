@@ -103,6 +103,8 @@ export const diskAt = Effect.fnUntraced(function*(place: string) {
     list: attempt(async () =>
       (await Promise.all((await Fs.readdir(place).catch(unlessMissing([]))).map(infoOf))).flat()
     ),
+    names: attempt(() => Fs.readdir(place).catch(unlessMissing([]))),
+    describe: (names) => attempt(async () => (await Promise.all(Array.from(names, infoOf))).flat()),
     read: (name) => attempt(() => readBounded(join(place, name)).catch(unlessMissing(new Uint8Array(0)))),
     append,
     sync: (name) =>

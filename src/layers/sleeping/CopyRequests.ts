@@ -1,48 +1,68 @@
 /** A peer's side of `Copying`. */
 import { Effect } from "effect"
-import type { PeerId } from "../../protocol/Ids.ts"
+import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
-import type { Reply, Request } from "../../protocol/Sleeper.ts"
+import type { Put, Reply, Request } from "../../protocol/Sleeper.ts"
 import type { ElectionService } from "../../services/Election.ts"
+import * as Batches from "./Batches.ts"
 import type { Failed } from "./Calls.ts"
+import type { CopyProgress } from "./CopyProgress.ts"
 import { dropAwakeCopy, type Parts, received } from "./Parts.ts"
 
 /** A host has at most two requests open, but repeats them if this node's disk hangs. */
 const openMax = 16
 
 /** Returns a function that starts to answer a request. */
-export const make = (parts: Parts, election: ElectionService) => {
-  const { alone, calls, isStored, known, run, stored } = parts
+export const make = (parts: Parts, election: ElectionService, progress: CopyProgress) => {
+  const { alone, calls, context, isStored, known, run, stored } = parts
   const isCurrent = (reign: ReignRef): boolean => equals(election.now().reign, reign)
-  let open = 0
+
+  const put = Effect.fnUntraced(function*(reign: ReignRef, { evicts, file: bytes }: Put) {
+    const file = yield* received(bytes)
+    yield* stored.keep(file)
+    // A newer host may have been told that the room is awake here, and be about to fetch it.
+    if (evicts) yield* alone(Effect.sync(() => isCurrent(reign) && dropAwakeCopy(parts, file, reign)))
+  })
 
   const answer = Effect.fnUntraced(function*(reign: ReignRef, request: Request): Effect.fn.Return<Reply, Failed> {
+    const copied = (rooms: number): Effect.Effect<void> =>
+      progress.advance(rooms, "left" in request ? Math.max(0, request.left - rooms) : null)
+    yield* copied(0)
     switch (request._tag) {
       case "hashes":
+        progress.begin(reign.host, context.store.get(mainRoom)?.state.seq)
         if (request.isStored) yield* known.remember(reign.host)
-        return { _tag: "hashes", hashes: stored.index.hashes, isStored }
-      case "list":
-        return { _tag: "list", marks: stored.index.list(request.bucket, request.after) }
+        return { _tag: "hashes", hashes: stored.index.hashes, isStored, takesBatches: true }
+      case "list": {
+        const { after, bucket, withDamaged = false } = request
+        return { _tag: "list", marks: stored.index.marks(bucket, after, withDamaged && stored.isWhole) }
+      }
       case "get":
+        yield* copied(1)
         return { _tag: "get", file: (yield* stored.read(request.room))?.bytes ?? null }
-      case "put": {
-        const file = yield* received(request.file)
-        yield* stored.keep(file)
-        // A newer host may have been told that the room is awake here, and be about to fetch it.
-        if (request.evicts) yield* alone(Effect.sync(() => isCurrent(reign) && dropAwakeCopy(parts, file, reign)))
-        return { _tag: "put" }
+      case "get-all": {
+        const files = yield* Batches.read(stored, request.rooms)
+        yield* copied(files.length)
+        return { _tag: "get-all", files }
+      }
+      case "put":
+      case "put-all": {
+        const files = request._tag === "put" ? [request] : request.files
+        yield* Effect.forEach(files, (one) => put(reign, one), Batches.writesAtOnce)
+        yield* copied(files.length)
+        return { _tag: request._tag }
       }
     }
   })
 
   return (from: PeerId, reign: ReignRef, id: number, request: Request): void => {
-    if (from !== reign.host || !isCurrent(reign) || open >= openMax) return
-    open++
+    if (from !== reign.host || !isCurrent(reign) || progress.open >= openMax) return
+    progress.open++
     run(
       answer(reign, request).pipe(
         Effect.catchAll(({ detail }) => Effect.succeed<Reply>({ _tag: "failed", detail: detail.slice(0, 1_000) })),
         Effect.flatMap((reply) => calls.send(from, reign, { _tag: "reply", id, reply })),
-        Effect.ensuring(Effect.sync(() => open--))
+        Effect.ensuring(Effect.sync(() => progress.open--))
       )
     )
   }

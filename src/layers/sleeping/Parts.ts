@@ -6,6 +6,7 @@ import { load } from "../../games/Load.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Mark } from "../../protocol/Sleeper.ts"
+import type { RoomArchive } from "../../services/RoomArchive.ts"
 import type { Host } from "../ticking/SleepHooks.ts"
 import type { Calls, Failed } from "./Calls.ts"
 import type { KnownPeers } from "./KnownPeers.ts"
@@ -15,6 +16,7 @@ import type { SleepStore } from "./SleepStore.ts"
 
 export interface Parts extends Host, Omit<Options, "disk"> {
   readonly stored: SleepStore
+  readonly archive: RoomArchive
   readonly known: KnownPeers
   readonly calls: Calls
   /** Starts a task that ends with the node. */

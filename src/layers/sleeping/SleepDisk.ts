@@ -26,10 +26,8 @@ export class SleepDisk extends Context.Reference<SleepDisk>()("hostless/SleepDis
 /** Fails if the disk cannot be read, or holds a file in a newer format. */
 export const open = Effect.fnUntraced(function*(options: Options) {
   const [game, { quorum }, { found }] = yield* Effect.all([CurrentGame, ClusterConfig, Journal])
-  return {
-    ...options,
-    stored: yield* SleepStore.open(options.disk, game, outranksIn(game.tickRate, quorum), found, options.keep)
-  }
+  const stored = yield* SleepStore.open(options.disk, game, outranksIn(game.tickRate, quorum), found, options.keep)
+  return { ...options, disk: stored.rest, stored }
 })
 
 export const layer = (options: Options) => Layer.effect(SleepDisk, open(options))

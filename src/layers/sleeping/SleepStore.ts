@@ -1,32 +1,32 @@
 /**
- * A node's sleeping rooms: one file each, and an index in memory. A room's entry is only ever replaced by one that
+ * A node's sleeping rooms: one file each, and an index. A room's entry is only ever replaced by one that
  * outranks it, so copies may arrive from any node, in any order and any number of times.
  */
 import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import * as Expiry from "../../core/sleep/Expiry.ts"
+import type { IndexEntry } from "../../core/sleep/IndexEntry.ts"
 import type { Outranks } from "../../core/sleep/Marks.ts"
-import { SleeperIndex } from "../../core/sleep/SleeperIndex.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { Mark, Sleeper } from "../../protocol/Sleeper.ts"
+import type { Mark } from "../../protocol/Sleeper.ts"
 import type { JournalError, JournalService } from "../../services/Journal.ts"
 import type { Keep } from "../journal/Archive.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
 import { usualKeep } from "../journal/JournalOver.ts"
+import { narrowed } from "./Directory.ts"
 import * as ExpiredFiles from "./ExpiredFiles.ts"
+import * as Loading from "./Loading.ts"
 import type { Barred } from "./Reopening.ts"
 import * as RetiredFiles from "./RetiredFiles.ts"
-import * as Scanning from "./Scanning.ts"
+import * as RoomFiles from "./RoomFiles.ts"
+import type * as Scanning from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 
 type File = SleeperFile.SleeperFile
 
 export type SleepStore = Effect.Effect.Success<ReturnType<typeof open>>
-
-/** One room's files change one at a time. Rooms share this many locks. */
-const lockCount = 16
 
 /** The copy to keep before an expired room's end replaces its file: the one that came with the end, or else that file. */
 const copyFor = Effect.fnUntraced(function*(disk: Disk, game: AnyGame, end: File, before?: Scanning.Files) {
@@ -45,74 +45,56 @@ export const open = Effect.fnUntraced(
   function*(disk: Disk, game: AnyGame, outranks: Outranks, journal: JournalService["found"], keep: Keep = usualKeep) {
     const clock = yield* Effect.clock
     const journaled = [...journal.rooms, ...journal.ends].map(({ room }) => room)
-    const { files, names, ...found } = yield* Scanning.scan(
-      disk,
-      game,
-      outranks,
-      new Set(journaled.map(SleeperFile.keyOf))
-    )
-    const index = new SleeperIndex()
-    for (const { sleeper } of files.values()) if (sleeper !== null) index.set(sleeper)
-    const locks = Array.from({ length: lockCount }, () => Effect.unsafeMakeSemaphore(1))
-    const expired = yield* ExpiredFiles.open(disk, game, names)
+    const found = yield* Loading.load(disk, game, outranks, journaled)
+    const { files, index, segments, strays } = found
+    const rest = narrowed(disk, strays)
+    const expired = yield* ExpiredFiles.open(rest, game, strays)
+    const { filesOf, read, remove, withFiles } = RoomFiles.make(disk, found, expired)
     let number = found.lastNumber
 
-    const withFiles = <A>(room: RoomId, use: (key: string) => Effect.Effect<A, JournalError>) => {
-      const key = SleeperFile.keyOf(room)
-      return locks[parseInt(key.slice(0, 4), 16) % lockCount]!.withPermits(1)(Effect.suspend(() => use(key)))
-    }
+    /** Nothing is stored of a room for which `isDeleted` holds. Replace the function to use it. */
+    const deletions = { isDeleted: (_: Pick<Mark, "room" | "seed">): boolean => false }
+
     const wins = (mark: Mark, other: Mark | null | undefined): boolean => other == null || outranks(mark, other)
 
     const write = Effect.fnUntraced(function*(key: string, file: File) {
       const { sleeper } = file
-      const before = files.get(key)
+      if (deletions.isDeleted(sleeper)) return
+      const before = filesOf(sleeper.room, key)
       const isExpiry = sleeper.ended && sleeper.why === "expired" && !outranks(before?.sleeper ?? sleeper, sleeper)
       const copy = isExpiry ? yield* copyFor(disk, game, file, before) : null
       if (copy !== null) yield* expired.keep(copy)
       if (!wins(sleeper, before?.sleeper)) return
-      if (before !== undefined) yield* RetiredFiles.keep(disk, game, before, file)
+      if (before !== undefined) yield* RetiredFiles.keep(rest, game, before, file)
       const { bytes } = isExpiry ? SleeperFile.ofEnd(sleeper) : file
       const { name } = SleeperFile.named(key, sleeper.version, ++number)
       yield* Effect.tapError(appendSynced(disk, name, bytes), () => Effect.ignore(disk.remove(name)))
       const others = before?.others ?? []
       files.set(key, { sleeper, name, others })
-      if (wins(sleeper, index.get(sleeper.room))) index.set(sleeper)
+      const latest = index.get(sleeper.room)
+      if (latest === undefined || !outranks(latest, sleeper)) index.set(sleeper, name)
+      segments.changed(sleeper.room, before !== undefined && (sleeper.ended ?? before.sleeper?.seed !== sleeper.seed))
       if (before !== undefined) yield* disk.remove(before.name)
       const kept = expired.find(sleeper)
       if (kept !== undefined && supersedes(game, file, kept)) yield* expired.remove(kept)
     })
 
-    const read = Effect.fnUntraced(function*(room: RoomId, key: string) {
-      const [sleeper, stored] = [index.get(room), files.get(key)]
-      if (sleeper?.ended === true) {
-        const kept = expired.find(sleeper)
-        return SleeperFile.ofEnd(sleeper, kept && (yield* expired.read(kept.name)))
-      }
-      if (sleeper === undefined || stored === undefined) return null
-      const file = SleeperFile.decode(yield* disk.read(stored.name))
-      if (typeof file !== "string") return { ...file, sleeper }
-      files.set(key, { ...stored, sleeper: null })
-      if (index.get(room) === sleeper) index.delete(room)
-      return yield* Effect.as(Effect.logError(Scanning.damaged(disk, stored.name)), null)
-    })
-
-    const forget = Effect.fnUntraced(function*(sleeper: Sleeper, key: string) {
-      const stored = files.get(key)
-      if (stored?.sleeper !== sleeper) return
-      for (const name of [...stored.others, stored.name]) yield* disk.remove(name)
-      files.delete(key)
-      if (index.get(sleeper.room) === sleeper) index.delete(sleeper.room)
-    })
-
-    return {
+    return Object.assign(deletions, {
       index,
       outranks,
       expired,
       /** The latest state of each awake room that is not expiring. */
       unexpired: new Map<RoomId, RoomState>(),
-      keepExpired: (copy: ExpiredCopy) => withFiles(copy.state.room, () => expired.keep(copy)),
+      keepExpired: (copy: ExpiredCopy) =>
+        withFiles(copy.state.room, () => deletions.isDeleted(copy.state) ? Effect.void : expired.keep(copy)),
       /** The names of the directory's other files at start-up. */
-      strays: names.filter((name) => SleeperFile.parseName(name) === null),
+      strays,
+      /** The directory without the index and the files of these rooms, so that it is cheap to list. */
+      rest,
+      remove,
+      saveIndex: segments.save,
+      /** Whether this process has used the entry's file. */
+      isVerified: ({ file }: IndexEntry): boolean => file === null || files.has(SleeperFile.keyIn(file)),
       isWhole: [...files.values()].every(({ sleeper }) => sleeper !== null),
       /** Set if this node knows of a later state of the room than it can open. The room must then stay closed. */
       gapIn: (room: RoomId): Barred | null =>
@@ -126,7 +108,8 @@ export const open = Effect.fnUntraced(
       /** Enters a room's end into the index at once. The caller must `keep` the result, which is null if it is no news. */
       end: (mark: Mark): File | null => {
         const sleeper = SleeperFile.endOf(game, mark, clock.unsafeCurrentTimeMillis())
-        if (!wins(sleeper, index.get(mark.room))) return null
+        if (deletions.isDeleted(mark) || !wins(sleeper, index.get(mark.room))) return null
+        filesOf(mark.room, SleeperFile.keyOf(mark.room))
         index.set(sleeper)
         return SleeperFile.ofEnd(sleeper)
       },
@@ -134,9 +117,9 @@ export const open = Effect.fnUntraced(
       tidy: Effect.gen(function*() {
         const wallMs = clock.unsafeCurrentTimeMillis()
         for (const copy of expired.outdated(wallMs)) yield* withFiles(copy.room, () => expired.remove(copy))
-        for (const sleeper of index.forgotten(wallMs)) yield* withFiles(sleeper.room, (key) => forget(sleeper, key))
-        yield* RetiredFiles.trim(disk, keep)
+        for (const sleeper of index.forgotten(wallMs)) yield* remove(sleeper.room, (one) => one === sleeper)
+        yield* RetiredFiles.trim(rest, keep)
       })
-    }
+    })
   }
 )

@@ -39,6 +39,12 @@ export const decode = (bytes: Uint8Array): SleeperFile | "torn" | "damaged" => {
   return state?.room === sleeper.room && compareHeads(state, sleeper) === 0 ? { sleeper, state, bytes } : "damaged"
 }
 
+/** The first record, which may have survived damage to the rest. */
+export const sleeperIn = (bytes: Uint8Array): Sleeper | null => {
+  const [first] = readFrames(bytes).frames
+  return first === undefined ? null : readSleeper(first.body)
+}
+
 export const formatOf = (bytes: Uint8Array): number => {
   const [first] = readFrames(bytes).frames
   return first === undefined ? sleeperFormat : formatOfBody(first.body)
@@ -105,6 +111,10 @@ export interface Named {
 export const named = (key: string, version: number, number: number): Named => (
   { name: `${key}.v${version}.${number}.room`, key, version, number }
 )
+
+/** These two are quicker than `parseName`, for a name that is known to be valid. */
+export const keyIn = (name: string): string => name.slice(0, 32)
+export const numberIn = (name: string): number => Number(name.slice(name.indexOf(".", 33) + 1, -".room".length))
 
 /** Null for any other file. */
 export const parseName = (name: string): Named | null => {

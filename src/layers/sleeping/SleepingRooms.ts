@@ -2,8 +2,7 @@
  * Adds sleeping rooms to the layers of a ticking game. Every node stores every sleeping room, as it holds every room that
  * is awake. A room's log is then the newer of its file and its copy in memory.
  */
-import { Array as Arr, Context, Effect, Layer, Schedule } from "effect"
-import { checkEveryMs } from "../../core/sleep/Expiry.ts"
+import { Array as Arr, Context, Effect, Layer } from "effect"
 import { markOf } from "../../core/sleep/Marks.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
@@ -12,20 +11,24 @@ import { equals, ref } from "../../protocol/Reign.ts"
 import { SleepMessage } from "../../protocol/Sleeper.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election, type ElectionService } from "../../services/Election.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Journal } from "../../services/Journal.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import type { Hooks } from "../ticking/HostContext.ts"
 import { SleepHooks } from "../ticking/SleepHooks.ts"
+import * as ArchiveFiles from "./ArchiveFiles.ts"
 import { Calls } from "./Calls.ts"
 import * as Copying from "./Copying.ts"
+import { CopyProgress } from "./CopyProgress.ts"
 import * as CopyRequests from "./CopyRequests.ts"
 import * as Journaling from "./Journaling.ts"
 import * as KnownPeers from "./KnownPeers.ts"
 import type { Parts } from "./Parts.ts"
 import * as Resting from "./Resting.ts"
 import { SleepDisk } from "./SleepDisk.ts"
+import * as Upkeep from "./Upkeep.ts"
 import * as Waking from "./Waking.ts"
 import { Watchers } from "./Watchers.ts"
 
@@ -33,11 +36,17 @@ const announceEveryMs = 1_000
 const decode = bodyReader(SleepMessage)
 
 const hooksOf = Effect.fnUntraced(
-  function*(parts: Parts, copying: Copying.Copying, watchers: Watchers, election: ElectionService) {
+  function*(
+    parts: Parts,
+    copying: Copying.Copying,
+    watchers: Watchers,
+    election: ElectionService,
+    progress: CopyProgress
+  ) {
     const { calls, context, known, run, stored } = parts
     const resting = Resting.make(parts, copying)
     const waking = Waking.make(parts, copying, resting)
-    const answer = CopyRequests.make(parts, election)
+    const answer = CopyRequests.make(parts, election, progress)
 
     const watched = (rooms: ReadonlyArray<RoomId>): void => {
       const mine = context.hosting
@@ -53,7 +62,15 @@ const hooksOf = Effect.fnUntraced(
     }
     watchers.rules = context
     watchers.added = (room) => void run(Effect.suspend(() => announce([room])))
-    yield* organ("watched rooms", every(announceEveryMs, Effect.suspend(() => announce(watchers.rooms))))
+    yield* organ(
+      "watched rooms",
+      every(
+        announceEveryMs,
+        Effect.suspend(() =>
+          Effect.zipRight(progress.look(context.store.get(mainRoom)?.state.seq ?? 0), announce(watchers.rooms))
+        )
+      )
+    )
 
     return {
       admits: (mine, peer, answer) => {
@@ -101,18 +118,26 @@ const make = Effect.gen(function*() {
   let copying: Copying.Copying | null = null
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
   const { ended, journal } = yield* Journaling.make(stored, mayBeStale, (room) => copying?.changed(room))
-  yield* organ("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(checkEveryMs)))
+  yield* Upkeep.start(stored, rest.isStored, () => copying?.compareAgain())
+  const [clock, detector] = yield* Effect.all([Effect.clock, FailureDetector])
+  const [archive, progress] = [
+    ArchiveFiles.make(stored),
+    new CopyProgress(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+  ]
+  yield* detector.excuseStall?.(() => progress.isMoving) ?? Effect.void
 
   return Context.make(Decorated, { journal, replica: (replica) => watchers.replica(replica) }).pipe(
     Context.add(Sleeping, {
+      archive,
+      copying: () => progress.status,
       has: (room) => stored.index.get(room)?.listing != null || stored.gapIn(room) !== null,
       all: () => stored.index.all()
     }),
     Context.add(SleepHooks, (host) =>
       Effect.flatMap(runner("sleeping rooms"), (fork) => {
         const run: Parts["run"] = (task) => fork(task, { immediate: false })
-        const parts: Parts = { ...host, ...rest, stored, known, run, calls: new Calls(host.context.links) }
-        return hooksOf(parts, copying = Copying.make(parts, ended), watchers, election)
+        const parts: Parts = { ...host, ...rest, archive, stored, known, run, calls: new Calls(host.context.links) }
+        return hooksOf(parts, copying = Copying.make(parts, ended), watchers, election, progress)
       }))
   )
 })

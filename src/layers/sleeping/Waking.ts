@@ -13,11 +13,12 @@ import { headOf, type Parts } from "./Parts.ts"
 import { reopened } from "./Reopening.ts"
 import type { Resting } from "./Resting.ts"
 import * as Restoring from "./Restoring.ts"
+import * as Waker from "./Waker.ts"
 
 const readsAtOnce = 64
 /** Deadlines leave the other reads to clients. */
 const dueAtOnce = 32
-const sweepEveryMs = 100
+const lookEveryMs = 50
 const retryAfterMs = 2_000
 
 /** Returns a function that continues a room's log after its sleep. Call it with the lock held. */
@@ -43,9 +44,40 @@ const resuming = ({ context, ordering: { order }, syncing }: Parts) =>
     }
   })
 
+/** Returns the function to call at each tick. */
+const alarms = (
+  { archive, context, known, run, stored: { index } }: Parts,
+  copying: Copying,
+  restore: (mine: Hosting) => void,
+  wakeAll: (mine: Hosting, rooms: Iterable<RoomId>) => boolean
+) => {
+  const { nowMs, wallMs } = context
+  /** An undo covers the rooms that sleep, or a later deploy would continue their undone play. */
+  const wakeUndone = (mine: Hosting): void => {
+    for (const [version, undone] of index.newer) if (context.mayContinue(version)) wakeAll(mine, undone)
+  }
+
+  const mayWake = (mine: Hosting): boolean => !known.areAwaited() && !copying.isBehind(mine)
+  const look = Waker.make(archive, context, {
+    aheadMs: 0,
+    wake: (due) =>
+      Effect.sync(() => context.hosting !== null && mayWake(context.hosting) && wakeAll(context.hosting, due))
+  })
+  let nextLookMs = -Infinity
+
+  return (mine: Hosting): void => {
+    if (nowMs() < nextLookMs || !mayWake(mine)) return
+    restore(mine)
+    wakeUndone(mine)
+    const [isDue, nextMs] = [index.due.mayHave(wallMs()), nowMs() + lookEveryMs]
+    nextLookMs = isDue ? Infinity : nextMs
+    if (isDue) run(Effect.map(look, () => nextLookMs = nextMs))
+  }
+}
+
 export const make = (parts: Parts, copying: Copying, resting: Resting) => {
-  const { alone, context, isSure, known, ordering, run, stored } = parts
-  const { game, nowMs, rooms, sequencer, store, wallMs } = context
+  const { alone, context, isSure, ordering, run, stored } = parts
+  const { rooms, sequencer, store } = context
   const { index } = stored
   const resume = resuming(parts)
   const restoring = Restoring.make(parts, copying, resume)
@@ -66,9 +98,9 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     )
   }
 
-  const load = Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
+  const load = Effect.fnUntraced(function*(room: RoomId) {
     const file = yield* stored.read(room)
-    if (file === null) copying.compareAgain(mine)
+    if (file === null) copying.compareAgain()
     if (file?.state == null) return null
     const { sleeper } = file
     if (!context.mayContinue(sleeper.version)) return null
@@ -84,7 +116,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     if (compare(sleeper.reign, mine.reign) > 0) return
     reading.add(room)
     const task = Effect.gen(function*() {
-      const loaded = yield* load(mine, room)
+      const loaded = yield* load(room)
       if (loaded === null) return
       yield* alone(Effect.gen(function*() {
         if (context.hosting !== mine || !mine.running || !(yield* isSure(mine))) return
@@ -100,17 +132,14 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     run(Effect.map(Effect.catchAll(task, retry), () => reading.delete(room)))
   }
 
-  let sweptAtMs = -Infinity
-  /** An undo covers the rooms that sleep, or a later deploy would continue their undone play. */
-  const wakeUndone = (mine: Hosting): void => {
-    if (nowMs() - sweptAtMs < sweepEveryMs) return
-    sweptAtMs = nowMs()
-    for (const [version, sleepers] of index.byVersion) {
-      for (const sleeper of version > game.version && context.mayContinue(version) ? sleepers : []) {
-        if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return
-        if (store.get(sleeper.room) === undefined) wake(mine, sleeper, false)
-      }
+  /** Starts to wake the rooms without a client. Returns false if some have to wait for a slot. */
+  const wakeAll = (mine: Hosting, due: Iterable<RoomId>): boolean => {
+    for (const room of due) {
+      if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return false
+      const sleeper = store.get(room) === undefined ? index.get(room) : undefined
+      if (sleeper !== undefined) wake(mine, sleeper, false)
     }
+    return true
   }
 
   const hasSlot = (): boolean => context.hasSlot()
@@ -128,18 +157,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   return {
     want,
 
-    wakeDue: (mine: Hosting): void => {
-      if (known.areAwaited() || copying.isBehind(mine)) return
-      restoring.look(mine)
-      wakeUndone(mine)
-      for (const sleeper of index.due(wallMs())) {
-        if (reading.size >= dueAtOnce || !context.hasSlot("due", reading.size)) return
-        const untilMs = context.supervisor.retries.asleepUntilMs(sleeper.room, sleeper.listing!.wakeAtMs!)
-        if (isClosed(sleeper)) index.postpone(sleeper)
-        else if (untilMs > wallMs()) index.postpone(sleeper, untilMs)
-        else if (store.get(sleeper.room) === undefined) wake(mine, sleeper, false)
-      }
-    },
+    wakeDue: alarms(parts, copying, restoring.look, wakeAll),
 
     prepare: (mine: Hosting, { _tag, room }: InputMessage): Effect.Effect<boolean> => {
       if (_tag === "settle" || _tag === "quit-seat") return Effect.succeed(true)

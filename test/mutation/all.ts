@@ -2,6 +2,7 @@
 import { mutants as admission } from "../backend/admissionMutants.ts"
 import { mutants as effects } from "../backend/mutants.ts"
 import { mutants as verdicts } from "../committed/mutants.ts"
+import { mutants as changes } from "../core/backend/mutants.ts"
 import { mutants as faults } from "../core/faults/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
@@ -45,6 +46,7 @@ const suites = {
   lab,
   raft,
   faults,
+  changes,
   verdicts,
   effects,
   durability,

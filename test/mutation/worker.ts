@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs"
 import { play as admission } from "../backend/admission.ts"
 import { play as verdicts } from "../committed/verdicts.ts"
+import { play as changes } from "../core/backend/scenarios.ts"
 import { play as faults } from "../core/faults/scenarios.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as evenings } from "../evenings/stories.ts"
@@ -55,6 +56,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   lab,
   raft,
   faults,
+  changes,
   verdicts,
   effects: cluster,
   durability,

@@ -35,7 +35,7 @@ export interface Dependencies {
   /** Monotonic milliseconds, and milliseconds since 1970. */
   readonly nowMs: () => number
   readonly wallMs: () => number
-  readonly failed: (failure: Failure) => void
+  readonly failed: (failure: Failure, state: RoomState | null) => void
   readonly failedAlone: (room: RoomId, thrown: unknown) => void
   readonly requestHalt: (loop: Halt) => void
   readonly held?: (room: RoomId) => void
@@ -232,7 +232,7 @@ export class Supervisor {
 
   private report(state: RoomState | null, failure: Failure): void {
     const { room, rule, thrown } = failure
-    this.deps.failed(failure)
+    this.deps.failed(failure, state)
     if (!(thrown instanceof RuleTimeout)) return
     const loop = {
       room,

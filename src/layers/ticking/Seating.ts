@@ -6,6 +6,7 @@ import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
+import { isBackendRoom } from "../../protocol/Unlisted.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting, IsSure } from "./Hosting.ts"
@@ -64,7 +65,8 @@ export const make = (
     const wantsSeat = message._tag === "take-seat" && message.node === from
     const opened = wantsSeat ? yield* open(mine, room, message.options ?? game.match?.defaults) : null
     const state = store.get(room)?.state
-    const decision = state === undefined ? "too-many-rooms" : sequencer.request(state, from, message)
+    const absent = isBackendRoom(room) ? "no-room" : "too-many-rooms"
+    const decision = state === undefined ? absent : sequencer.request(state, from, message)
     const verdict = typeof decision === "string" ? opened : yield* ordering.order(mine, room, decision)
     const why = verdict?.isSeatRefused ? faultRefusal : typeof decision === "string" && { reason: decision } as const
     if (!wantsSeat || !why || verdict?.isUndecided) return
@@ -76,7 +78,8 @@ export const make = (
   /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
     if (store.get(room) !== undefined) return void ordering.keepOpen(room)
-    if (!context.hasSlot()) return
+    // A player who has missed the end of a created room must not open a public one under its name.
+    if (isBackendRoom(room) || !context.hasSlot()) return
     const options = Boundary.options(game, given)
     if (options === null) counters.inputsInvalid++
     else return yield* ordering.open(mine, room, game.match === undefined ? undefined : options)

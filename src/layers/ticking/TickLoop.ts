@@ -12,6 +12,8 @@ import { Pace } from "./Pace.ts"
 export const ticksBehindMax = 8
 /** A host that has worked for a whole period without sleeping pauses for this long, to receive inputs. */
 const restMs = 1
+/** After a stall, requests are dropped until this loop has seen it. In a slow game that must not take until the next tick. */
+const sleepMaxMs = 100
 
 /** Never ends. `running` is open while there may be rooms to tick. */
 export const make = (
@@ -40,9 +42,9 @@ export const make = (
       }
       const wait = Math.max(mine.nextTickAt - nowMs(), nowMs() - restedAtMs > periodMs ? restMs : 0)
       if (wait > 0.5) {
-        yield* clock.sleep(Duration.millis(wait))
+        yield* clock.sleep(Duration.millis(Math.min(wait, sleepMaxMs)))
         restedAtMs = nowMs()
-        continue
+        if (wait <= sleepMaxMs || (yield* stalls.lastEnd) <= mine.knownStall) continue
       }
       // Do not order events while the transport is down.
       if (medium.away() !== null) yield* medium.there
@@ -53,7 +55,7 @@ export const make = (
         yield* Effect.yieldNow()
         // An election that cannot say when it has looked gets a moment to do so.
         if (election.hasNoticed === undefined) yield* Effect.sleep(Duration.millis(1))
-        mine.nextTickAt = nowMs()
+        mine.nextTickAt = Math.max(mine.nextTickAt, nowMs())
         continue
       }
       if (context.hosting !== mine || !mine.isSure(election, stallEnd)) {

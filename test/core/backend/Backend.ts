@@ -1,0 +1,137 @@
+/** One room at a host, with a backend that changes it. */
+import { Schema } from "effect"
+import { strict as assert } from "node:assert"
+import type { Supervisor } from "../../../src/core/faults/Supervisor.ts"
+import * as Room from "../../../src/core/Room.ts"
+import { hashToken, tokenOfAccount } from "../../../src/core/SeatTokens.ts"
+import { Sequencer } from "../../../src/core/sequencer/Sequencer.ts"
+import { listingOf } from "../../../src/core/sequencer/Sleep.ts"
+import { type AnyGame, closeRoom, emit, refuse, setDeadline } from "../../../src/games/index.ts"
+import { Event, RoomSnapshot } from "../../../src/protocol/Event.ts"
+import { encodeBody } from "../../../src/protocol/Frame.ts"
+import { bodyReader } from "../../../src/protocol/Reading.ts"
+import type { RoomChange } from "../../../src/protocol/RoomChange.ts"
+import { exactGuard } from "../../../src/protocol/Validation.ts"
+import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { fail, gameWith, note, type Notes, supervisorOf } from "../faults/supervised.ts"
+import { reignOf, room } from "../logs.ts"
+
+export const dayMs = 86_400_000
+const reign = reignOf(1)
+const [readEvent, isSnapshot] = [bodyReader(Event), exactGuard(RoomSnapshot)]
+
+export const match = {
+  Options: Schema.Struct({ size: Schema.Int }),
+  defaults: { size: 8 },
+  players: () => ({ min: 1, max: 2 }),
+  absence: () => "forfeit",
+  pauseWhenAway: false
+}
+
+const onCommand = (notes: Notes, command: string) => {
+  if (command === "throw") return fail()
+  if (command === "spend" && !notes.includes("earn")) return refuse("No coins.")
+  const next = [...notes, command]
+  if (command === "time") return setDeadline(next, dayMs)
+  return command === "pay" ? emit(next, command) : command === "close" ? closeRoom(next) : next
+}
+
+const rules = {
+  lifetime: { roomMs: 30 * dayMs },
+  Command: Schema.String,
+  onCommand,
+  onDeadline: note("deadline"),
+  step: (notes: Notes) => notes.includes("poison") ? fail() : notes,
+  outcome: (notes: Notes) => ({ standings: [{ seat: 1, score: 3 }], winner: null, over: notes.includes("close") })
+}
+
+export class Backend {
+  readonly game: AnyGame
+  readonly supervisor: Supervisor
+  readonly failures: Array<string> = []
+  private readonly sequencer: Sequencer
+  state: Room.RoomState = null as never
+  expired: Room.RoomState | undefined
+  ms = 1_000_000
+
+  constructor(changes: object = {}, private readonly seed = 1) {
+    const now = () => this.ms
+    this.game = gameWith({ ...rules, ...changes })
+    this.supervisor = supervisorOf(this.game, {
+      rules: { version: 1, oldest: 1 },
+      nowMs: now,
+      wallMs: now,
+      failed: ({ result, rule }) => this.failures.push(`${rule} ${result}`)
+    })
+    this.sequencer = new Sequencer(this.game, ClusterConfig.defaults, now, this.supervisor)
+  }
+
+  get notes() {
+    return this.state.game as Notes
+  }
+
+  get listing() {
+    return listingOf(this.game, this.state)
+  }
+
+  get pending() {
+    return this.state.outbox!.pending
+  }
+
+  /** Also checks that a follower gets the same, valid state from the encoded events. */
+  order(drafts: ReadonlyArray<Room.Draft>) {
+    if (drafts.length === 0) return null
+    const verdict = this.supervisor.judge([{ room, state: this.state, drafts, reign }])[0]!
+    const followed = verdict.events.reduce(
+      (state, event) => Room.apply(this.game, state, readEvent(encodeBody(event, "msgpack"))!, reign) as never,
+      this.state
+    )
+    this.state = verdict.state!
+    if (this.state !== null) assert.ok(isSnapshot(this.state) && Room.hash(followed) === Room.hash(this.state))
+    return verdict
+  }
+
+  /** Returns "applied", "repeat", or the reason and field of a rejection. */
+  change(change: RoomChange): string {
+    const { expired, seed, state } = this
+    const plan = this.sequencer.change(state ?? { room, seeds: { seed, salt: `${seed}`.repeat(32) }, expired }, change)
+    const answer = plan.answer(this.order(plan.drafts))
+    if (answer === null) return this.change(change)
+    if (answer._tag === "applied") return answer.isRepeat ? "repeat" : "applied"
+    return `${answer.reason} ${answer.field ?? ""}`.trim()
+  }
+
+  create(more: object = {}) {
+    return this.change({ _tag: "create", seats: [{ account: "ada" }, { account: "bo", name: "Bo" }], ...more })
+  }
+
+  send(command: unknown, key = String(command)) {
+    return this.change({ _tag: "command", key, command })
+  }
+
+  /** Returns the reason for refusing a seat, or null. */
+  request(request: object) {
+    const decision = this.sequencer.request(this.state, reign.host, request as never)
+    if (typeof decision === "string") return decision
+    this.order(decision)
+    return null
+  }
+
+  enter(id: string) {
+    const [account, profile] = [{ id, data: null }, { name: id.toUpperCase(), color: "#123456" }]
+    const tokenHash = hashToken(tokenOfAccount(account))
+    return this.request({ _tag: "take-seat", tokenHash, profile, account, node: reign.host, next: { hash: tokenHash } })
+  }
+
+  /** Lets this time pass, and then three ticks. */
+  pass(ms = 0): void {
+    this.ms += ms
+    for (let left = 3; left > 0; left--) this.order(this.sequencer.tick(this.state, this.ms += 100))
+  }
+}
+
+export const created = (changes?: object, more?: object): Backend => {
+  const backend = new Backend(changes)
+  assert.equal(backend.create(more), "applied")
+  return backend
+}

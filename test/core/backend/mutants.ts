@@ -1,0 +1,62 @@
+/** Mutants of the decisions on a backend's changes. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { Scenario } from "./scenarios.ts"
+
+const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: string, from: string, to: string]> = [
+  [
+    "comparing creations",
+    "a room is created once, in one event",
+    "backend/Openings",
+    "target.backend?.created === created",
+    "true"
+  ],
+  [
+    "the list of admitted accounts",
+    "only its accounts get seats",
+    "backend/Record",
+    "admitted.includes(accountId)",
+    "true"
+  ],
+  [
+    "looking up a key",
+    "a key is applied once, even after a migration",
+    "backend/Changes",
+    "if (known !== null) return known",
+    ""
+  ],
+  ["keeping keys for their time", "no key is forgotten early", "backend/Changes", "waitMs > 0", "false"],
+  [
+    "recognising a late retry",
+    "a match ends once",
+    "backend/Changes",
+    "target.backend?.calls?.includes(hash(change.key))",
+    "false"
+  ],
+  ["a single result", "a match ends once", "Room", ` || event._tag === "finished"`, ""],
+  [
+    "remembering former accounts",
+    "a removed player stays out, and can still be erased",
+    "backend/Record",
+    "added.length === 0",
+    "true"
+  ],
+  [
+    "a new salt after an import",
+    "an import repeats no effect or command",
+    "backend/Events",
+    "empty.outbox?.salt",
+    "undefined"
+  ],
+  ["renewing a lifetime", "an expired room gets a new lifetime", "backend/Openings", "renewed(stored, atMs)", "stored"],
+  [
+    "waiting for earlier releases",
+    "an earlier release gets no change",
+    "sequencer/Sequencer",
+    "supervisor.olderPeers.size > 0",
+    "false"
+  ]
+]
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = table.map(([lacks, scenario, file, from, to]) => (
+  { lacks, scenario, edits: [edit(`core/${file}.ts`, from, to)], caughtBy: /^AssertionError/ }
+))

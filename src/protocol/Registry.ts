@@ -168,6 +168,46 @@ export type NamesQuery = typeof NamesQuery.Type
 export const ListedRoom = Schema.Struct({ room: RoomId, listing: Listing })
 export type ListedRoom = typeof ListedRoom.Type
 
+/** Examines the next `limit` names that the groups have rows for, in the storage's own order of names. */
+export const Search = Schema.Struct({
+  groups: Schema.Array(ShardGroup),
+  after: Schema.NullOr(RoomId),
+  before: optional(RoomId),
+  limit: Count,
+  /** Examines only the rooms whose listing has a seat of this account. */
+  account: optional(Account.fields.id),
+  /** Of the rooms examined, returns only those with these bytes in a row. */
+  containing: optional(bytesUpTo(bodyBytesMax))
+})
+export type Search = typeof Search.Type
+
+/** A name appears once for each group. `next` is the last name examined, or null if there are no more. */
+export const SearchPage = Schema.Struct({
+  found: Schema.Array(Schema.Struct({ group: ShardGroup, room: RoomId, listing: optional(Listing) })),
+  next: Schema.NullOr(RoomId)
+})
+export type SearchPage = typeof SearchPage.Type
+
+/** One group's rows of a name. `last` and `isSealed` are conditions, as in a `Transfer`. */
+export const PurgeTarget = Schema.Struct({
+  group: ShardGroup,
+  room: RoomId,
+  ...Transfer.pick("last", "isSealed").fields,
+  /** Leaves the mark of a moved room, which fences off that group's runners. */
+  leavesMark: Schema.Boolean
+})
+export type PurgeTarget = typeof PurgeTarget.Type
+
+/** Deletes the targets with their listings, and then appends `rows` to `group`. It fails unless `shard` has `epoch`. */
+export const Purge = Schema.Struct({
+  group: ShardGroup,
+  shard: Shard,
+  epoch: Epoch,
+  targets: Schema.Array(PurgeTarget).pipe(Schema.minItems(1)),
+  rows: JournalRows
+})
+export type Purge = typeof Purge.Type
+
 /** A request to the Raft-backed storage. */
 export const StorageRequest = Schema.Union(
   Schema.TaggedStruct("commit", { command: Command }),
@@ -179,6 +219,8 @@ export const StorageRequest = Schema.Union(
   Schema.TaggedStruct("due", { query: DueQuery }),
   Schema.TaggedStruct("names", { query: NamesQuery }),
   Schema.TaggedStruct("listed", { accountId: Account.fields.id }),
-  Schema.TaggedStruct("full", {})
+  Schema.TaggedStruct("full", {}),
+  Schema.TaggedStruct("search", { search: Search }),
+  Schema.TaggedStruct("purge", { purge: Purge })
 )
 export type StorageRequest = typeof StorageRequest.Type

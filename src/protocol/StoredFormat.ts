@@ -13,8 +13,11 @@ export const formats = {
   committed: 5,
   /** The registry of a cluster of runners. */
   registry: 1,
-  /** The Raft entries and snapshots that hold it, and the rooms. Format 2 is written only for listings and transfers. */
-  storageLog: 2,
+  /**
+   * The Raft entries and snapshots that hold it, and the rooms. Format 2 is written only for listings and transfers, and
+   * format 3 only for the deletion of a room.
+   */
+  storageLog: 3,
   /** A voter's identity, and the list of voters in the Raft log. */
   voters: 1,
   /** The tables in PostgreSQL. */

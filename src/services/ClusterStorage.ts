@@ -8,7 +8,10 @@ import type {
   JournalRow,
   ListedRoom,
   NamesQuery,
+  Purge,
   Registry,
+  Search,
+  SearchPage,
   Transfer
 } from "../protocol/Registry.ts"
 import { Told } from "./Told.ts"
@@ -38,6 +41,10 @@ export interface StoredRooms {
   readonly listed: (accountId: string) => Effect.Effect<ReadonlyArray<ListedRoom>, ClusterStorageError>
   /** Whether it has no space for another listed room. */
   readonly isFull: Effect.Effect<boolean, ClusterStorageError>
+  /** A backend needs it to list and delete rooms. */
+  readonly search?: ((search: Search) => Effect.Effect<SearchPage, ClusterStorageError>) | undefined
+  /** Does all of it or nothing, and returns which. A backend needs it to delete rooms. */
+  readonly purge?: ((purge: Purge) => Effect.Effect<boolean, ClusterStorageError>) | undefined
 }
 
 /** All operations are linearizable. */

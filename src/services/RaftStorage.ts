@@ -20,7 +20,10 @@ export class RaftStorageError extends Told<RaftStorageError>()("RaftStorageError
  * The part of a write that is persisted. `tip` describes the state at the end of the log and replaces the previous one.
  * Only the logs of 0.4.0 have one, and a storage may ignore it.
  */
-export type StoredWrite = Pick<Write, "hardState" | "snapshot" | "keepTo" | "entries"> & Pick<Stored, "tip">
+export type StoredWrite = Pick<Write, "hardState" | "snapshot" | "keepTo" | "entries"> & Pick<Stored, "tip"> & {
+  /** The data that the snapshot replaces must also leave the files' unused space. @internal */
+  readonly scrubs?: boolean
+}
 
 export interface RaftStorageService {
   /** The state saved by the previous run, or null if there is none. Read once, before the first write. */

@@ -16,8 +16,10 @@ export interface StateMachineService {
   readonly snapshot: () => Uint8Array
   /** Replaces the state with a snapshot from another node or an earlier run. */
   readonly restore: (snapshot: Uint8Array) => void
-  /** Whether the log should be compacted now, however short it is. @internal */
+  /** Whether the log should be compacted now, however short it is, leaving no bytes of it on the disk. @internal */
   readonly wantsSnapshot?: () => boolean
+  /** Whether the next snapshot must leave no bytes of the log on the disk, even if it was not asked for. @internal */
+  readonly hasDeleted?: () => boolean
 }
 
 export class StateMachine extends Context.Tag("hostless/StateMachine")<StateMachine, StateMachineService>() {

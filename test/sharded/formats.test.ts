@@ -36,7 +36,7 @@ test("each version of a committed game has its own rooms, which wait for it to r
     assert.strictEqual(again[0]!.node, first!.node)
   })))
 
-const newer = encodeBody({ format: 3 }, "msgpack")
+const newer = encodeBody({ format: 4 }, "msgpack")
 
 test("a runner refuses a Raft log from a newer release and writes nothing to it", () =>
   VirtualTime.runSync(Effect.gen(function*() {
@@ -52,11 +52,11 @@ test("a runner refuses a Raft log from a newer release and writes nothing to it"
     const { runner } = yield* fleet(() =>
       Layer.provide(ClusterStorageRaft.voterLayer(voters), RaftStorageMemory.layerOf(disk))
     )
-    assert.match(String(yield* Effect.flip(runner())), /The cluster registry .* has format 3.* Upgrade hostless/)
+    assert.match(String(yield* Effect.flip(runner())), /The cluster registry .* has format 4.* Upgrade hostless/)
     assert.deepStrictEqual(disk.stored, before)
   })))
 
 test("a newer entry or snapshot from another runner is not skipped", () => {
-  assert.throws(() => new StorageMachine().apply(newer), /An entry of the cluster storage has format 3/)
-  assert.throws(() => new StorageMachine().restore(frameOf(newer)), /A snapshot of the cluster storage has format 3/)
+  assert.throws(() => new StorageMachine().apply(newer), /An entry of the cluster storage has format 4/)
+  assert.throws(() => new StorageMachine().restore(frameOf(newer)), /A snapshot of the cluster storage has format 4/)
 })

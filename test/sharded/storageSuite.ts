@@ -140,6 +140,36 @@ export const storageSuite = (
   )
 
   test(
+    "searches in pages, and purges only the rows that were read, for good",
+    Effect.fnUntraced(function*({ before: [{ epoch }], c: { storage } }) {
+      const [search, purge] = [storage.rooms!.search!, storage.rooms!.purge!]
+      const rows = ["a", "b", "c"].map((room, at) => ({ ...row(0, epoch, 5, true, 3 + at), room: RoomId.make(room) }))
+      yield* storage.append(group, rows)
+      const [a, b, c] = rows.map(({ room }) => ({ group, room }))
+      const query = { groups: [group, "v9-9"], after: null, limit: 2, containing: Uint8Array.of(2, 3) }
+      assert.deepEqual(yield* search(query), { found: [b], next: b.room })
+      assert.deepEqual(yield* search({ ...query, after: b.room }), { found: [c], next: null })
+      assert.deepEqual(yield* search({ ...query, before: b.room }), { found: [], next: null })
+
+      const last = { shard: 0, epoch, seq: Seq.make(5) }
+      const targets = [a, b, c].map((one) => ({ ...one, last, isSealed: true, leavesMark: one === b }))
+      const request = { group, shard: 0, epoch, targets, rows: [{ ...row(0, epoch, 6, true, 1), room: a.room }] }
+      const sizes = Effect.forEach(
+        rows,
+        ({ room }) => Effect.map(storage.journal(group, room), (all) => all.map(({ bytes }) => bytes.length))
+      )
+      assert.isFalse(yield* purge({ ...request, epoch: epoch + 1 as Epoch }))
+      for (const wrong of [{ isSealed: false }, { last: { ...last, seq: Seq.make(4) } }]) {
+        assert.isFalse(yield* purge({ ...request, targets: [targets[0], { ...targets[1], ...wrong }] }))
+      }
+      assert.deepEqual(yield* sizes, [[3], [4], [5]])
+      assert.isTrue(yield* purge(request))
+      yield* storage.append(group, rows.slice(0, 2))
+      assert.deepEqual(yield* sizes, [[1], [0], []])
+    })
+  )
+
+  test(
     "does not remove a runner that only one other runner suspects",
     Effect.fnUntraced(function*({ a, b, before, c, lan, locks }) {
       yield* lan.cut(a.peerId, b.peerId)

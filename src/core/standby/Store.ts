@@ -10,8 +10,13 @@ import {
   type ListedRoom,
   movedEpoch,
   type NamesQuery,
+  type Purge,
+  type PurgeTarget,
+  type Search,
+  type SearchPage,
   type Transfer
 } from "../../protocol/Registry.ts"
+import { byName, byTime, ListingIndex } from "../sleep/Listings.ts"
 import { apply, empty, locksOf } from "./Registry.ts"
 
 /**
@@ -29,9 +34,16 @@ const bytesOf = (rows: ReadonlyArray<JournalRow>): number =>
 const groupIn = (key: string): string => key.slice(0, key.indexOf("/"))
 const roomIn = (key: string): RoomId => key.slice(key.indexOf("/") + 1) as RoomId
 
-const byName = (a: { readonly room: string }, b: { readonly room: string }): number =>
-  a.room < b.room ? -1 : Number(a.room > b.room)
-const byTime = (a: DueRoom, b: DueRoom): number => a.wakeAtMs - b.wakeAtMs || byName(a, b)
+export const containsBytes = (bytes: Uint8Array, part: Uint8Array): boolean => {
+  for (let at = bytes.indexOf(part[0]!); at >= 0; at = bytes.indexOf(part[0]!, at + 1)) {
+    if (part.every((byte, offset) => bytes[at + offset] === byte)) return true
+  }
+  return false
+}
+
+const markOf = (room: RoomId, shard: number): JournalRow => (
+  { room, shard, epoch: movedEpoch, seq: 0 as Seq, isSnapshot: false, bytes: new Uint8Array() }
+)
 
 /** A room's key, its rows, and its listing if it has one. */
 export type StoredRoom = readonly [key: string, rows: ReadonlyArray<JournalRow>, listing?: Listing]
@@ -39,7 +51,7 @@ export type StoredRoom = readonly [key: string, rows: ReadonlyArray<JournalRow>,
 export class Store {
   /** Keyed by group and room, least recently written first. */
   readonly journals = new Map<string, Array<JournalRow>>()
-  readonly listings = new Map<string, Listing>()
+  readonly listings = new ListingIndex()
   private bytes = 0
 
   constructor(public registry = empty, rooms: ReadonlyArray<StoredRoom> = []) {
@@ -73,15 +85,37 @@ export class Store {
   /** See `StoredRooms`. */
   transfer({ from, isSealed, last, row, to }: Transfer): boolean {
     const [key, { room }] = [`${from}/${row.room}`, row]
-    const found = this.journals.get(key)?.at(-1)
-    if (found?.epoch !== last.epoch || found.seq !== last.seq) return false
-    if (!isSealed && locksOf(this.registry, from)[last.shard] !== null) return false
+    if (!this.mayTake({ group: from, room, last, isSealed })) return false
     if (locksOf(this.registry, to)[row.shard]?.epoch !== row.epoch) return false
-    const { shard } = last
-    this.keep(key, { room, shard, epoch: movedEpoch, seq: 0 as Seq, isSnapshot: false, bytes: new Uint8Array() })
+    this.keep(key, markOf(room, last.shard))
     this.listings.delete(key)
     this.remove(`${to}/${room}`)
     return this.append(to, [row])
+  }
+
+  purge({ epoch, group, rows, shard, targets }: Purge): boolean {
+    if (locksOf(this.registry, group)[shard]?.epoch !== epoch) return false
+    if (!targets.every((target) => this.mayTake(target))) return false
+    for (const { group: from, last, leavesMark, room } of targets) {
+      this.remove(`${from}/${room}`)
+      if (leavesMark) this.keep(`${from}/${room}`, markOf(room, last.shard))
+    }
+    return this.append(group, rows)
+  }
+
+  search({ account, after, before, containing, groups, limit }: Search): SearchPage {
+    const keys = (account === undefined ? [...this.journals.keys()] : this.keysOf(account))
+      .filter((key) => groups.includes(groupIn(key)))
+    const names = [...new Set(keys.map(roomIn))]
+      .filter((room) => room > (after ?? "") && (before === undefined || room < before)).sort().slice(0, limit)
+    const found = names.flatMap((room) =>
+      groups.flatMap((group) => {
+        const [rows, listing] = [this.journals.get(`${group}/${room}`), this.listings.get(`${group}/${room}`)]
+        const isFound = rows?.some(({ bytes }) => containing === undefined || containsBytes(bytes, containing))
+        return isFound ? { group, room, ...(listing && { listing }) } : []
+      })
+    )
+    return { found, next: names[limit - 1] ?? null }
   }
 
   groups(): ReadonlyArray<string> {
@@ -90,10 +124,12 @@ export class Store {
 
   due({ after, group, untilMs }: DueQuery): ReadonlyArray<DueRoom> {
     const found: Array<DueRoom> = []
-    for (const [key, { wakeAtMs }] of this.listings) {
-      if (wakeAtMs! <= untilMs && groupIn(key) === group) found.push({ wakeAtMs: wakeAtMs!, room: roomIn(key) })
+    for (const [key, { wakeAtMs }] of this.listings.dueBy(untilMs)) {
+      const one = { wakeAtMs: wakeAtMs!, room: roomIn(key) }
+      if (groupIn(key) === group && (after === null || byTime(one, after) > 0)) found.push(one)
+      if (found.length === duePerPage) break
     }
-    return found.filter((one) => after === null || byTime(one, after) > 0).sort(byTime).slice(0, duePerPage)
+    return found
   }
 
   names({ after, group, isUnfinished }: NamesQuery): ReadonlyArray<RoomId> {
@@ -106,13 +142,25 @@ export class Store {
   }
 
   listed(accountId: string): ReadonlyArray<ListedRoom> {
-    return [...this.listings].filter(([, { players }]) => players.some(({ id }) => id === accountId))
-      .map(([key, listing]) => ({ room: roomIn(key), listing })).sort(byName).slice(0, ownRoomsMax)
+    return this.keysOf(accountId)
+      .map((key) => ({ room: roomIn(key), listing: this.listings.get(key)! })).sort(byName).slice(0, ownRoomsMax)
   }
 
   isFull(): boolean {
     return this.bytes > listedBytesMax &&
       [...this.listings.keys()].reduce((sum, key) => sum + bytesOf(this.journals.get(key)!), 0) > listedBytesMax
+  }
+
+  private keysOf(accountId: string): ReadonlyArray<string> {
+    return this.listings.ofAccount(accountId).flatMap(([key, { players }]) =>
+      players.some(({ id }) => id === accountId) ? key : []
+    )
+  }
+
+  private mayTake({ group: from, isSealed, last, room }: Omit<PurgeTarget, "leavesMark">): boolean {
+    const found = this.journals.get(`${from}/${room}`)?.at(-1)
+    if (found?.epoch !== last.epoch || found.seq !== last.seq) return false
+    return isSealed || locksOf(this.registry, from)[last.shard] === null
   }
 
   private remove(key: string): void {

@@ -8,7 +8,15 @@ import { fitnessOf } from "../../core/voters/Overview.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { type PeerId, RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { DueRoom, JournalRows, ListedRoom, Registry, ShardGroup, type StorageRequest } from "../../protocol/Registry.ts"
+import {
+  DueRoom,
+  JournalRows,
+  ListedRoom,
+  Registry,
+  SearchPage,
+  ShardGroup,
+  type StorageRequest
+} from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { RaftStorage } from "../../services/RaftStorage.ts"
@@ -38,6 +46,7 @@ const [readGroups, readDue, readNames, readListed] = [
   bodyReader(Schema.Array(RoomId)),
   bodyReader(Schema.Array(ListedRoom))
 ]
+const readPage = bodyReader(SearchPage)
 
 /** Every runner has this service. It is looked up, because the layers' released requirements cannot grow. */
 const knownVoters = Effect.orDie(Effect.serviceOptional(KnownVoters))
@@ -57,6 +66,8 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
       due: (query) => ask({ _tag: "due", query }, readDue),
       names: (query) => ask({ _tag: "names", query }, readNames),
       listed: (accountId) => ask({ _tag: "listed", accountId }, readListed),
+      search: (search) => ask({ _tag: "search", search }, readPage),
+      purge: (purge) => ask({ _tag: "purge", purge }, readBoolean),
       isFull: ask({ _tag: "full" }, readBoolean)
     }
   }
@@ -77,6 +88,8 @@ const readingOf = (request: StorageRequest): ((store: Store) => unknown) | null 
       return (store) => store.names(request.query)
     case "listed":
       return (store) => store.listed(request.accountId)
+    case "search":
+      return (store) => store.search(request.search)
     case "full":
       return (store) => store.isFull()
     default:

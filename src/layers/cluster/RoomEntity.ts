@@ -62,6 +62,9 @@ export const failedOpening = new PlacementError({
   detail: "The game's rules failed to open this room."
 })
 
+/** Recognised like `failedOpening`. */
+export const deleted = new PlacementError({ reason: "no-room", detail: "The room has been deleted." })
+
 /** Players see this, so the cause goes only to the log. Every released client knows the reason `migration`. */
 export const unloadable = new PlacementError({
   reason: "migration",

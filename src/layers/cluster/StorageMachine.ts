@@ -9,7 +9,7 @@ import { Listing } from "../../protocol/Listing.ts"
 import { bytesUpTo } from "../../protocol/PlainData.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { JournalRows, movedEpoch, Registry, StorageRequest } from "../../protocol/Registry.ts"
+import { JournalRows, movedEpoch, type Purge, Registry, StorageRequest } from "../../protocol/Registry.ts"
 import { formatOfBody, formats, formatUpTo, refusingNewer, tooNew } from "../../protocol/StoredFormat.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { payloadsOf } from "../raft/StoredPayloads.ts"
@@ -17,6 +17,9 @@ import { payloadsOf } from "../raft/StoredPayloads.ts"
 const pieceBytes = commandBytesMax - 256
 /** Pieces of abandoned requests are evicted once this many pieces are waiting. */
 const piecesMax = 2 * Math.ceil(bodyBytesMax / pieceBytes)
+
+/** The log keeps a deleted room until the next snapshot. All deletions within this time share one. */
+const snapshotAfterPurgeMs = 3_000
 
 const format = formats.storageLog
 const Piece = Schema.Struct({
@@ -65,7 +68,7 @@ export const piecesOf = (from: PeerId, id: number, request: StorageRequest): Rea
   const bytes = encodeBody(request, "msgpack")
   const of = Math.ceil(bytes.length / pieceBytes)
   const isNew = request._tag === "transfer" || (request._tag === "append" && request.rows.some((row) => row.listing))
-  const format = isNew ? 2 : 1
+  const format = request._tag === "purge" ? 3 : isNew ? 2 : 1
   return Array.from(
     { length: of },
     (_, at) =>
@@ -76,6 +79,14 @@ export const piecesOf = (from: PeerId, id: number, request: StorageRequest): Rea
 export class StorageMachine implements StateMachineService {
   store = new Store()
   private waiting: ReadonlyArray<typeof Piece.Type> = []
+  /** When the first room since the last snapshot was deleted. It is not part of the replicated state. */
+  private purgedAtMs = Infinity
+
+  constructor(private readonly nowMs: () => number = () => 0) {}
+
+  readonly hasDeleted = (): boolean => this.purgedAtMs !== Infinity
+
+  readonly wantsSnapshot = (): boolean => this.hasDeleted() && this.nowMs() - this.purgedAtMs >= snapshotAfterPurgeMs
 
   /** Returns one byte: 1 if this piece completed a request and none of it was fenced. */
   readonly apply = (command: Uint8Array): Uint8Array => {
@@ -83,6 +94,7 @@ export class StorageMachine implements StateMachineService {
     const request = piece && this.complete(piece)
     if (request?._tag === "commit") this.store.commit(request.command)
     if (request?._tag === "transfer") return Uint8Array.of(Number(this.store.transfer(request.transfer)))
+    if (request?._tag === "purge") return Uint8Array.of(Number(this.purge(request.purge)))
     return Uint8Array.of(
       Number(request?._tag === "append" ? this.store.append(request.group, request.rows) : request !== null)
     )
@@ -90,6 +102,7 @@ export class StorageMachine implements StateMachineService {
 
   readonly snapshot = (): Uint8Array => {
     const { store: { journals, listings, registry }, waiting } = this
+    this.purgedAtMs = Infinity
     const rooms = Array.from(journals, (room) => listings.has(room[0]) ? [...room, listings.get(room[0])] : room)
     const isNew = listings.size > 0 || waiting.some((piece) => piece.format === 2) ||
       [...journals.values()].some((rows) => rows.at(-1)!.epoch === movedEpoch)
@@ -99,9 +112,18 @@ export class StorageMachine implements StateMachineService {
   readonly restore = (snapshot: Uint8Array): void => {
     const [first, ...frames] = framesOf(snapshot)
     if (first === undefined) return
+    this.purgedAtMs = Infinity
     const { pieces, registry } = readHead(first)!
     this.waiting = frames.slice(0, pieces).map((frame) => readPiece(frame)!)
     this.store = new Store(registry, frames.slice(pieces).map((frame) => readJournal(frame)!))
+  }
+
+  /** The pieces of an abandoned write may hold the room too. A write that was still under way fails, and is repeated. */
+  private purge(purge: Purge): boolean {
+    if (!this.store.purge(purge)) return false
+    this.waiting = []
+    this.purgedAtMs = Math.min(this.purgedAtMs, this.nowMs())
+    return true
   }
 
   private complete(piece: typeof Piece.Type): StorageRequest | null {

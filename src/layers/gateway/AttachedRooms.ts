@@ -15,7 +15,7 @@ import { rulesOf } from "../../core/updates/RulesId.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"
-import { type Epoch, mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import { type Epoch, mainRoom, type PeerId, type RoomId, type Seq } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Registry } from "../../protocol/Registry.ts"
 import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
@@ -133,6 +133,15 @@ export class AttachedRooms {
       const [standby, state] = [memberOf(registry, this.lockOf(attached)?.standby ?? 0), this.stateOf(room)]
       if (standby !== undefined) this.subscribe(standby.peerId, room, epoch, state)
     }
+  }
+
+  /** Ends a room that was deleted while this gateway could not follow it. */
+  close(held: Room.RoomState): void {
+    if (this.stateOf(held.room) !== held) return
+    this.records.forget(held.room)
+    const end = { ...held, seq: held.seq + 1 as Seq, ended: true, why: "closed" } as const
+    this.folding.adopt(end, end.reign)
+    this.folding.show(end.room, end.seq)
   }
 
   /** The rooms that have not advanced for `forMs`, including those that have not opened yet. */

@@ -5,6 +5,7 @@
 import { Effect, Either, PubSub, Stream } from "effect"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { SeatError } from "../../services/GameClient.ts"
 import { refusalsMax } from "../../services/GameServer.ts"
@@ -12,12 +13,12 @@ import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import type { RoomPlacementService } from "../../services/RoomPlacement.ts"
+import type { PlacementError, RoomPlacementService } from "../../services/RoomPlacement.ts"
 import type { RequestTarget, Rooms } from "../clients/SeatsHeld.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
-import { failedOpening, unloadable } from "../cluster/RoomEntity.ts"
+import { deleted, failedOpening, unloadable } from "../cluster/RoomEntity.ts"
 import * as UndoneRooms from "../cluster/UndoneRooms.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { handleEach } from "../queues/HandleEach.ts"
@@ -69,6 +70,23 @@ const requestsFor = Effect.fnUntraced(function*(
   })
   return requests
 })
+
+/** A gateway that still holds a room may have missed its deletion, and must not open it again then. */
+const place = (
+  placement: RoomPlacementService,
+  rooms: AttachedRooms,
+  room: RoomId,
+  options: RoomOptions | null | undefined
+): Effect.Effect<unknown, PlacementError> => {
+  const held = rooms.stateOf(room)
+  if (options === undefined) return placement.attach(room)
+  if (held === null) return placement.open(room, options)
+  return Effect.catchIf(
+    placement.attach(room),
+    ({ reason }) => reason === "no-room",
+    ({ detail }) => detail === deleted.detail ? Effect.sync(() => rooms.close(held)) : placement.open(room, options)
+  )
+}
 
 export const make = Effect.fnUntraced(
   function*(group: string, post: Post, placement: RoomPlacementService, measure: Measure) {
@@ -124,7 +142,7 @@ export const make = Effect.fnUntraced(
       waking.add(room)
       const options = rooms.optionsOf(room)
       run(
-        Effect.either(inTurn(options === undefined ? placement.attach(room) : placement.open(room, options))).pipe(
+        Effect.either(inTurn(place(placement, rooms, room, options))).pipe(
           Effect.map((result) => {
             waking.delete(room)
             refused.delete(attached)

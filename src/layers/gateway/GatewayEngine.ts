@@ -14,6 +14,7 @@ import { OwnRooms } from "../../services/OwnRooms.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomFinder } from "../../services/RoomFinder.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import { RoomPort } from "../../services/RoomPort.ts"
 import { summaryOf } from "../clients/ClusterPicture.ts"
 import * as OverReplica from "../clients/OverReplica.ts"
 import * as ClusterMetrics from "../cluster/ClusterMetrics.ts"
@@ -22,6 +23,7 @@ import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Post from "../cluster/Post.ts"
 import * as Ring from "../cluster/Ring.ts"
 import * as RoomEntity from "../cluster/RoomEntity.ts"
+import * as RoomPortCalls from "../cluster/RoomPortCalls.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { hidePrivate } from "../engine/PrivateServices.ts"
 import { handleInline } from "../queues/Inline.ts"
@@ -141,6 +143,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   }))
   return Context.make(NodeStatus, yield* OwnRunner.including(status)).pipe(
     Context.add(RoomPlacement, placement),
+    Context.add(RoomPort, yield* RoomPortCalls.make(group, post)),
     Context.add(RoomFinder, yield* GatewayFinder.make(replica, requests, placement)),
     Context.add(OwnRooms, yield* GatewayOwnRooms.make(group, post, view.awaitsHandover)),
     Context.add(GameClient, {

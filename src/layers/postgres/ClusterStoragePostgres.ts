@@ -9,7 +9,7 @@ import { apply, empty } from "../../core/standby/Registry.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Listing } from "../../protocol/Listing.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { DueRoom, JournalRows, ListedRoom, Registry, ShardGroup } from "../../protocol/Registry.ts"
+import { DueRoom, JournalRows, ListedRoom, Registry, SearchPage, ShardGroup } from "../../protocol/Registry.ts"
 import { formats, tooNew, Versioned } from "../../protocol/StoredFormat.ts"
 import { decoder, guard } from "../../protocol/Validation.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -19,6 +19,7 @@ import { organ } from "../../services/Organs.ts"
 import { nonce } from "../links/LinkPlace.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
 import { lackOf, refused } from "./PostgresErrors.ts"
+import type { Rows } from "./PostgresPool.ts"
 import { keptDays, roomsPerCleanup, statementsOf } from "./PostgresStatements.ts"
 
 export interface Options {
@@ -52,6 +53,17 @@ const [asGroups, asDue, asNames, asListed] = [
   checked(Schema.Array(ListedRoom))
 ]
 const readListing = bodyReader(Listing)
+const asPage = checked(SearchPage)
+
+/** A damaged listing counts as missing, so that the room itself is read. */
+const pageOf = (rows: Rows, limit: number): Either.Either<SearchPage, ClusterStorageError> =>
+  asPage({
+    found: rows.flatMap(({ group, listing: bytes, room }) => {
+      const listing = bytes === null ? null : readListing(bytes as Uint8Array)
+      return group === null ? [] : { group, room, ...(listing && { listing }) }
+    }),
+    next: [...new Set(rows.map(({ room }) => room))][limit - 1] ?? null
+  })
 
 const asRegistry = (value: unknown): Either.Either<Registry, ClusterStorageError> => {
   const detail = tooNew("The cluster registry in PostgreSQL", isVersioned(value) ? value.format : 1, formats.registry)
@@ -149,6 +161,8 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
               (rows) =>
                 asListed(rows.map(({ listing, room }) => ({ room, listing: readListing(listing as Uint8Array) })))
             ),
+          search: (search) => Effect.flatMap(run.listings(sql.search(search)), (rows) => pageOf(rows, search.limit)),
+          purge: (purge) => Effect.map(run.append(sql.purge(purge)), ([row]) => row!["isDone"] === true),
           isFull: Effect.succeed(false)
         }
       } satisfies ClusterStorageService

@@ -25,11 +25,11 @@ export const missingListingPrivileges = `
 export const bytea = (bytes: Uint8Array): string => `decode('${Buffer.from(bytes).toString("base64")}', 'base64')`
 
 /** PostgreSQL's text cannot hold every character of an account's id. */
-const keyOf = (accountId: string): string => `'${Buffer.from(accountId).toString("base64")}'`
+export const keyOf = (accountId: string): string => `'${Buffer.from(accountId).toString("base64")}'`
 
 /** `cluster` is a string literal. */
 export const listingStatementsOf = (quote: (text: string) => string, cluster: string) => ({
-  /** Further queries for a `WITH` whose `fresh` has the rows that passed the fence. Empty if no row has a listing. */
+  /** Further queries for a `WITH` whose `timely` has the rows to be stored. Empty if no row has a listing. */
   written: (group: string, rows: ReadonlyArray<JournalRow>): string => {
     const values = rows.flatMap(({ epoch, listing, room, seq }) => {
       if (listing === undefined) return []
@@ -42,7 +42,7 @@ export const listingStatementsOf = (quote: (text: string) => string, cluster: st
     return values.length === 0 ? "" : `,
       listed AS (
         SELECT given.* FROM (VALUES ${values}) AS given (room, epoch, seq, wake_at, accounts, listing)
-        WHERE (room, epoch, seq) IN (SELECT room, epoch, seq FROM fresh)
+        WHERE (room, epoch, seq) IN (SELECT room, epoch, seq FROM timely)
       ),
       relisted AS (
         INSERT INTO hostless_rooms AS kept SELECT ${cluster}, ${quote(group)}, * FROM listed WHERE wake_at IS NOT NULL

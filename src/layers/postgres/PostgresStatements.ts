@@ -11,15 +11,9 @@
  * behind their row. Only the first is stuck, and the rest time out.
  */
 import { copiesListedFromMs } from "../../protocol/ExpiredCopy.ts"
-import {
-  duePerPage,
-  type JournalRow,
-  movedEpoch,
-  type NamesQuery,
-  type Registry,
-  type Transfer
-} from "../../protocol/Registry.ts"
+import { type JournalRow, movedEpoch, type Purge, type Registry, type Transfer } from "../../protocol/Registry.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
+import { archiveStatementsOf, isAllowed } from "./PostgresArchive.ts"
 import { bytea, listingStatementsOf } from "./PostgresListings.ts"
 
 export const roomsPerCleanup = 200
@@ -48,7 +42,10 @@ export const missingPrivileges = `
     unnest(ARRAY['SELECT', 'INSERT', own]) AS privilege
   WHERE NOT has_table_privilege(name, privilege)`
 
-/** Returns the query that stores those rows which pass the fence and meet `condition`. */
+/**
+ * Returns the query that stores those rows which pass the fence and meet `condition`. It drops an abandoned write that
+ * arrives after a later snapshot or mark, which could otherwise bring back the bytes of a deleted room.
+ */
 const appendingOf = (
   quote: (text: string) => string,
   cluster: string,
@@ -84,9 +81,17 @@ const appendingOf = (
         SELECT given.* FROM held, unnest(${columns.join()}) AS given (room, epoch, seq, is_snapshot, shard, bytes, written)
         WHERE (locks -> shard ->> 'epoch')::bigint = epoch AND ${condition}
       ),
-      added AS (INSERT INTO hostless_journal SELECT ${cluster}, ${quote(group)}, * FROM fresh ON CONFLICT DO NOTHING),
+      timely AS (
+        SELECT * FROM fresh WHERE (
+          SELECT true FROM hostless_journal AS kept
+          WHERE (cluster, shard_group, kept.room) = (${cluster}, ${quote(group)}, fresh.room)
+            AND (kept.epoch, kept.seq) > (fresh.epoch, fresh.seq) AND (kept.is_snapshot OR kept.epoch = ${movedEpoch})
+          LIMIT 1
+        ) IS NULL
+      ),
+      added AS (INSERT INTO hostless_journal SELECT ${cluster}, ${quote(group)}, * FROM timely ON CONFLICT DO NOTHING),
       replaced AS (
-        DELETE FROM hostless_journal AS kept USING fresh
+        DELETE FROM hostless_journal AS kept USING timely AS fresh
         WHERE (cluster, shard_group) = (${cluster}, ${quote(group)})
           AND kept.room = ANY (ARRAY(SELECT room FROM fresh WHERE is_snapshot))
           AND kept.room = fresh.room AND fresh.is_snapshot AND (kept.epoch, kept.seq) < (fresh.epoch, fresh.seq)
@@ -133,6 +138,9 @@ export const statementsOf = (
     LOCK hostless_journal IN ROW EXCLUSIVE MODE;
     LOCK hostless_registry IN SHARE MODE;`
   const listings = listingStatementsOf(quote, cluster)
+  const archive = archiveStatementsOf(quote, cluster, hasListings)
+  const lockRoom = (room: string): string =>
+    `SELECT pg_advisory_xact_lock(hashtextextended(${cluster} || ${quote(room)}, 1));`
   const appending = appendingOf(quote, cluster, lifetimeMs, hasListings ? listings.written : () => "")
 
   return {
@@ -159,8 +167,7 @@ export const statementsOf = (
     transfer: ({ from, isSealed, last, row, to }: Transfer): string => {
       const own = (group: string): string =>
         `(cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(row.room)})`
-      const isAllowed = "current_setting('hostless.allowed') = 'true'"
-      return `SELECT pg_advisory_xact_lock(hashtextextended(${cluster} || ${quote(row.room)}, 1));${beforeWrite}
+      return `${lockRoom(row.room)}${beforeWrite}
         SELECT set_config('hostless.allowed', coalesce((
           SELECT (registry #>> ARRAY['locks', ${quote(to)}, '${row.shard}', 'epoch'])::bigint = ${row.epoch}
             AND (${isSealed} OR registry #>> ARRAY['locks', ${quote(from)}, '${last.shard}', 'epoch'] IS NULL)
@@ -179,26 +186,16 @@ export const statementsOf = (
         ${appending(to, [row], isAllowed)}`
     },
 
-    /** Steps from group to group in the primary key, instead of reading every room. */
-    groups: `
-      WITH RECURSIVE found (name) AS (
-        SELECT ''::text
-        UNION ALL
-        SELECT (SELECT min(shard_group) FROM hostless_journal WHERE cluster = ${cluster} AND shard_group > name)
-        FROM found WHERE name IS NOT NULL
-      )
-      SELECT name FROM found WHERE name <> ''`,
+    /** Returns whether it `isDone`. It takes the same locks as a transfer, so only one of them gets the room. */
+    purge: (purge: Purge): string => `
+      ${purge.targets.map(({ room }) => room).sort().map(lockRoom).join("")}${beforeWrite}
+      ${archive.deleteTargets(purge)}
+      ${appending(purge.group, purge.rows, isAllowed)};
+      SELECT ${isAllowed} AS "isDone"`,
 
-    names: ({ after, group, isUnfinished }: NamesQuery): string => `
-      SELECT DISTINCT room FROM hostless_journal AS own
-      WHERE (cluster, shard_group) = (${cluster}, ${quote(group)}) AND room > ${quote(after ?? "")}
-        AND NOT (${isUnfinished} AND is_snapshot)
-        AND NOT EXISTS (
-          SELECT FROM hostless_journal WHERE (cluster, shard_group, room) = (own.cluster, own.shard_group, own.room)
-            AND (epoch = ${movedEpoch} OR (${isUnfinished} AND is_snapshot AND (epoch, seq) >= (own.epoch, own.seq)))
-        )
-      ORDER BY room LIMIT ${duePerPage}`,
-
+    groups: archive.groups,
+    names: archive.names,
+    search: archive.search,
     due: listings.due,
     listed: listings.listed,
 

@@ -63,6 +63,8 @@ export class RaftNode {
   private declined: Array<number> = []
   private leadership: Leadership
   private lastSnapshot: number
+  /** Whether the next snapshot to be written may replace data that was deleted for good. */
+  private scrubs = false
 
   constructor(
     self: PeerId,
@@ -173,7 +175,7 @@ export class RaftNode {
     this.propose()
     reads.ask((id) => raft.read(id)._tag === "accepted")
     const output = raft.take()
-    if (output.write !== null) this.writes.push(output.write)
+    if (output.write !== null) this.store(output.write)
     for (const envelope of output.messages) if (!this.notices.holds(envelope)) this.post(envelope)
     if (output.restore !== null) {
       applied.restore(output.restore)
@@ -220,6 +222,13 @@ export class RaftNode {
     const noted = this.raft.propose(Command.note(body))._tag === "accepted"
     if (noted) this.owner.wake()
     return noted
+  }
+
+  /** A leader's snapshot may hide a deletion that this node has missed. */
+  private store(write: Write): void {
+    const scrubs = write.snapshot !== null && (this.scrubs || write.snapshot.index > this.lastSnapshot)
+    this.writes.push({ ...write, ...(scrubs && { scrubs }) })
+    if (scrubs) this.scrubs = false
   }
 
   private followLeadership(): void {
@@ -284,7 +293,9 @@ export class RaftNode {
     const entries = index - this.lastSnapshot
     const isLong = entries >= options.snapshotEvery || bytes >= options.snapshotEveryBytes
     const isDue = isLong && (bytes >= raft.snapshotBytes || entries >= options.core.logEntriesMax / 4)
-    if (!isDue && this.machine.wantsSnapshot?.() !== true) return
+    const isWanted = this.machine.wantsSnapshot?.() === true
+    if (!isDue && !isWanted) return
+    this.scrubs ||= isWanted || this.machine.hasDeleted?.() === true
     raft.compact(index, applied.snapshot())
     this.lastSnapshot = index
     this.owner.wake()

@@ -19,6 +19,9 @@ const updateState = `update state set ${columns.map((name) => `${name} = ?`).joi
 const replaceSnapshot = "insert or replace into snapshot values (1, ?, ?, ?, ?, ?)"
 /** Created by the first commit. Releases before 0.4.0 ignore the table. */
 const createTip = "create table if not exists tip (id integer primary key, data blob, sum integer)"
+/** The table exists from the commit that asks for a scrub until that is done, so a crash cannot skip it. */
+const requestScrub = "create table if not exists scrub (id integer primary key)"
+const findScrub = "select 1 from sqlite_master where name = 'scrub'"
 
 /** A bug in the caller: a write that is inconsistent with earlier ones. */
 export class Misuse extends Error {}
@@ -49,6 +52,7 @@ export class StorageDatabase {
       this.mark = StorageMark.open(this.files.mark)
       // A commit that a crash left unsynced has been read too, and opening for writing has now synced it.
       this.setMark()
+      if (this.db.all(findScrub).length > 0) this.scrub()
       this.insertEntry = this.db.prepare(insertEntry)
       this.updateState = this.db.prepare(updateState)
     } catch (cause) {
@@ -76,8 +80,11 @@ export class StorageDatabase {
       this.addTipTable()
       this.state = { ...this.state, writes: this.state.writes + 1 }
       this.updateState.run(valuesOf(this.state))
+      const scrubs = writes.some((write) => write.scrubs)
+      if (scrubs) this.db.exec(requestScrub)
       this.db.exec("commit")
       this.setMark()
+      if (scrubs) this.scrub()
     } catch (cause) {
       throw cause instanceof Misuse || cause instanceof Refusal ? cause : refused(this.files.database, cause)
     }
@@ -88,6 +95,12 @@ export class StorageDatabase {
     this.updateState.finalize()
     this.db.close()
     this.mark.close()
+  }
+
+  /** Deleted rows stay in free pages and in the write-ahead log. This rebuilds the database and empties that log. */
+  private scrub(): void {
+    this.db.exec("pragma temp_store = memory; vacuum; drop table scrub")
+    this.db.all("pragma wal_checkpoint(truncate)")
   }
 
   private setMark(): void {

@@ -25,9 +25,16 @@ const packr = new Packr()
  */
 export const packed = (writes: ReadonlyArray<StoredWrite>): Uint8Array<ArrayBuffer> => {
   const tip = writes.findLast((write) => write.tip !== undefined)?.tip
-  const plain: Array<StoredWrite> = writes.map(({ entries, hardState, keepTo, snapshot }, at) => (
+  const plain: Array<StoredWrite> = writes.map(({ entries, hardState, keepTo, scrubs, snapshot }, at) => (
     // The batch is one commit, so only its last tip matters.
-    { entries, hardState, keepTo, snapshot, ...(tip !== undefined && at === writes.length - 1 && { tip }) }
+    {
+      entries,
+      hardState,
+      keepTo,
+      snapshot,
+      ...(scrubs && { scrubs }),
+      ...(tip !== undefined && at === writes.length - 1 && { tip })
+    }
   ))
   return new Uint8Array(packr.pack(plain))
 }

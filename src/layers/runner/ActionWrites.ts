@@ -1,4 +1,4 @@
-/** Writes the rooms whose actions wait for the journal. Those that arrive during one write share the next. */
+/** Writes the rooms whose actions or backend calls wait for the journal. Those that arrive during one write share the next. */
 import { Effect } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { repeatedly } from "../../services/Organs.ts"
@@ -34,9 +34,7 @@ export class ActionWrites {
     write: (rooms: ReadonlyArray<HostedRoom>) => Effect.Effect<boolean>
   ): Effect.Effect<never> {
     return repeatedly(this.work.whenOpen(Effect.suspend(() => {
-      const rooms = [...this.waiting].filter((room) =>
-        hosted.get(room.state.room) === room && room.awaitsJournal(room.state)
-      )
+      const rooms = [...this.waiting].filter((room) => hosted.get(room.state.room) === room && room.isWriteUrgent)
       this.waiting.clear()
       const all = this.includesAll ? [...new Set([...rooms, ...longestWaitingFirst(hosted)])] : rooms
       const isIdle = rooms.length === 0 && !this.includesAll

@@ -78,10 +78,7 @@ export const make = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, versions: Versions, transfers: Transfers) {
     const { game, group } = context
     const [call, failures] = [yield* RoomCalling.make, failuresOf(context)]
-
-    /** The runner of another group that may be hosting the room. */
-    const holderOf = (one: Namesake) =>
-      one.group === group || isReleased(one) ? undefined : versions.ownerOf(one.group, one.last.room)
+    const { holderOf } = versions
 
     /** Whether the room stays with newer rules. */
     const isAhead = ({ group: from, state }: Namesake): boolean => {

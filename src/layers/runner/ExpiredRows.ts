@@ -28,8 +28,8 @@ import type { Storing } from "./Storing.ts"
 import { answered, type Transfers } from "./Transfers.ts"
 
 const roomsAtOnce = 3
-const readCopy = bodyReader(ExpiredCopy)
-const nameOf = (room: RoomId): RoomId => reservedName(`ld-${digest(room).slice(0, 28)}`)
+export const readCopy = bodyReader(ExpiredCopy)
+export const nameOf = (room: RoomId): RoomId => reservedName(`ld-${digest(room).slice(0, 28)}`)
 
 /** The row that follows `last`. Without a copy, it deletes the one before. */
 export const rowOf = (shard: OwnedShard, room: RoomId, copy: ExpiredCopy | null, last?: JournalRow): JournalRow => ({
@@ -88,6 +88,20 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, t
     read,
     write,
     isDismissed: (name: RoomId): boolean => dismissed.has(name),
+
+    /** The copy in the first of these groups that has one. `state` is a string if these rules cannot take it. */
+    find: Effect.fnUntraced(function*(room: RoomId, groups: ReadonlyArray<string>) {
+      for (const from of groups) {
+        const { copy, last } = yield* read(nameOf(room), from)
+        if (copy !== null) return { seed: copy.state.seed, state: reopened(context, copy) }
+        if (last !== undefined) return last.bytes.length > 0 ? { seed: null, state: Expiry.messages.damaged } : null
+      }
+      return null
+    }),
+
+    /** Deletes the copy of a room that has been restored. */
+    discard: (shard: OwnedShard, room: RoomId): Effect.Effect<unknown, PlacementError> =>
+      Effect.flatMap(read(nameOf(room)), ({ last }) => write(rowOf(shard, room, null, last))),
 
     /** Copies the rooms that have begun to expire. */
     keepAll: Effect.suspend(() =>

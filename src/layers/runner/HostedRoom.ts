@@ -1,4 +1,5 @@
 /** A room on its owner, for one epoch. Drives the sequencer and appends its events to the shard. Synchronous. */
+import type { Plan } from "../../core/backend/Plan.ts"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { pendingIn } from "../../core/Outbox.ts"
@@ -18,6 +19,7 @@ import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefusal } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import type { RoomChange } from "../../protocol/RoomChange.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import { RoomJournal } from "./RoomJournal.ts"
 
@@ -60,6 +62,8 @@ export class HostedRoom {
   isOmitted = false
   /** The actions up to this event were stored before this runner began to host the room. */
   storedUpTo = 0
+  /** The last event that a backend has waited for. */
+  private urgentUpTo = 0
   /** Since when every write of this room has failed. */
   private failingSinceMs = Infinity
   /** Set while the storage works but rejects this room's rows. Unlike an outage, that may never end, so actions wait. */
@@ -94,6 +98,21 @@ export class HostedRoom {
     const lastAction = receipts?.kept.at(-1)?.seq ?? 0
     return lastAction > Math.max(this.journal.kept, this.storedUpTo) &&
       (this.isRejected || this.context.actionWrites?.isNeeded(this.shard) === true)
+  }
+
+  get isWriteUrgent(): boolean {
+    return this.journal.kept < this.urgentUpTo || this.awaitsJournal(this.state)
+  }
+
+  /** Has the present state written without waiting for the periodic write. Unlike an action, it holds up no client. */
+  storeNow(): void {
+    this.urgentUpTo = this.state.seq
+    this.context.actionWrites?.add(this)
+  }
+
+  /** Decides on a backend's change. The caller orders the events. */
+  plan(change: RoomChange): Plan {
+    return this.sequencer.change(this.state, change)
   }
 
   /** Call after each write. `probedAtMs` is when the storage last passed its probe before that write. */

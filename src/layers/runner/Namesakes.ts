@@ -57,14 +57,19 @@ export const isLive = ({ isMoved, state }: Namesake): boolean => !isMoved && sta
 /** Whether its group continues it only after a `transfer`, so that any group may compete for it. */
 export const isReleased = ({ state }: Namesake): boolean => (state?.sealed ?? state?.stranded) !== undefined
 
-export const isUnused = ({ nextSeat, receipts }: RoomState): boolean => nextSeat === 1 && !receipts?.kept.length
+export const isUnused = ({ backend, nextSeat, receipts }: RoomState): boolean =>
+  nextSeat === 1 && !receipts?.kept.length && backend === undefined
+
+const isJustCreated = ({ backend, lineage, seq }: RoomState): boolean =>
+  backend !== undefined && seq === lineage[0]!.seq
 
 /** A room is stored before it is first hosted. Until something happens in it, it may be a mere claim to its name. */
 export const isClaim = ({ problem, state }: Namesake): boolean =>
-  problem === null && state!.clock === 0 && isUnused(state!)
+  problem === null && ((state!.clock === 0 && isUnused(state!)) || isJustCreated(state!))
 
-const hasMoves = ({ nextSeat, receipts, seats }: RoomState): boolean =>
-  nextSeat > seats.length + 1 || seats.some(({ lastInput }) => lastInput > 0) || (receipts?.kept.length ?? 0) > 0
+const hasMoves = ({ backend, nextSeat, receipts, seats }: RoomState): boolean =>
+  backend !== undefined || nextSeat > seats.length + 1 || seats.some(({ lastInput }) => lastInput > 0) ||
+  (receipts?.kept.length ?? 0) > 0
 
 /**
  * The rooms that have not ended, with the one that keeps the name first. The claim of the group `own` yields to all others.

@@ -84,6 +84,11 @@ export class OutboxIndex {
     })
   }
 
+  /** Lets the next `look` strike off a deleted room that could not be loaded. */
+  unblock(shard: OwnedShard, room: RoomId): void {
+    this.lists.get(shard)?.blocked.delete(room)
+  }
+
   /** The rooms on all lists of another group. Null if the storage does not answer. */
   roomsOf(group: string): Effect.Effect<Set<RoomId> | null> {
     const shards = Array.from({ length: shardCount }, (_, shard) => shard)

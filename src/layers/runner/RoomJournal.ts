@@ -78,6 +78,11 @@ export const listingAt = (wakeAtMs: number | null): Listing => ({
   players: []
 })
 
+const timeless = (game: AnyGame, state: RoomState): Listing =>
+  state.ended || state.suspended === undefined
+    ? listingAt(null)
+    : { ...listingOf(game, state), wakeAtMs: state.suspended.atMs }
+
 /**
  * The listing to store with a state. A sealed room keeps its last one until it moves. A room that keeps no time is listed
  * only while it is suspended, so that the Raft storage does not evict it. A stranded room is always due, so that
@@ -87,8 +92,8 @@ const listed = (game: AnyGame, state: RoomState): Pick<JournalRow, "listing"> =>
   state.sealed !== undefined
     ? {}
     : state.stranded !== undefined && !state.ended
-    ? { listing: { ...listingOf(game, state), wakeAtMs: state.stranded.atMs, deadlineAtMs: null } }
-    : { listing: state.time ? listingOf(game, state) : listingAt(state.ended ? null : state.suspended?.atMs ?? null) }
+    ? { listing: { ...listingOf(game, state), wakeAtMs: state.stranded.atMs, deadlineAtMs: null, status: "suspended" } }
+    : { listing: state.time ? listingOf(game, state) : timeless(game, state) }
 
 export const snapshotRow = (game: AnyGame, shard: number, epoch: Epoch, state: RoomState): JournalRow => ({
   room: state.room,

@@ -19,12 +19,15 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { apart, organ, Organs } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
+import { RoomPort } from "../../services/RoomPort.ts"
 import * as ClusterMetrics from "../cluster/ClusterMetrics.ts"
 import * as ClusterStatus from "../cluster/ClusterStatus.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Post from "../cluster/Post.ts"
 import { groupOf } from "../cluster/Ring.ts"
+import * as RoomPortCalls from "../cluster/RoomPortCalls.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
+import { hidePrivate } from "../engine/PrivateServices.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { nonce } from "../links/LinkPlace.ts"
 import { handleInline } from "../queues/Inline.ts"
@@ -317,6 +320,7 @@ export const layer = (options: Options = {}) =>
     )
     return Context.make(NodeStatus, status).pipe(
       Context.add(Drain, { begin: Effect.sync(() => drain(context)) }),
+      Context.add(RoomPort, yield* RoomPortCalls.make(group, context.post, stored.answer)),
       Context.add(RunnerStorage, placing.storage)
     )
-  }))
+  })).pipe(hidePrivate)

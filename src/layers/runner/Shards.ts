@@ -8,7 +8,7 @@
  */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
-import type { Proposal } from "../../core/faults/Trial.ts"
+import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
 import { Copies } from "../../core/standby/Copies.ts"
 import { oversized } from "../../core/standby/CopySize.ts"
@@ -64,6 +64,8 @@ export class Shards {
   readonly unstored = new Map<RoomId, { readonly shard: OwnedShard; readonly state: RoomState }>()
   readonly moveTiming: MoveTiming
   readonly roomLocks = new RoomLocks()
+  /** Called after each flush, when a room may have been shown, stored or lost. */
+  readonly observers = new Set<() => void>()
   /** Once set, no more events are ordered. */
   isStopped = false
   /** Called with each state that clients have seen but the journal lacks, when the others have removed this runner. */
@@ -157,9 +159,9 @@ export class Shards {
     return lock == null ? null : this.reignOf({ lock })
   }
 
-  order(room: HostedRoom, drafts: ReadonlyArray<Draft>): void {
-    room.order(drafts)
+  order(room: HostedRoom, drafts: ReadonlyArray<Draft>): Verdict {
     this.changed.add(room.shard)
+    return room.order(drafts)
   }
 
   reignOf({ lock }: Pick<OwnedShard, "lock">): ReignRef {
@@ -222,6 +224,8 @@ export class Shards {
       return this.context.post.send(from, { _tag: "absent", room })
     }
     if (hosted.reign.epoch !== epoch) return
+    // A gateway of 0.4.0 would show the room to accounts that it does not admit.
+    if (hosted.state.backend !== undefined && this.context.supervisor.olderPeers.has(from)) return
     this.noteRules(from, message.fingerprint)
     if (head === null) hosted.records.forget(from)
     hosted.audience.watchers.set(from, head)
@@ -318,6 +322,7 @@ export class Shards {
     }
     shown.clear()
     toGateways.flush()
+    for (const observer of this.observers) observer()
   }
 
   /** Returns whether the peer has just turned out to have other rules, and so has ignored the events that it was sent. */

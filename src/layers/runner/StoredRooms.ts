@@ -5,7 +5,7 @@ import { listingOf, ownRoom } from "../../core/sequencer/Sleep.ts"
 import { isRetiring } from "../../core/standby/Registry.ts"
 import { withRules } from "../../core/updates/RulesId.ts"
 import { ownRoomsMax } from "../../protocol/Listing.ts"
-import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
+import type { PortCall, RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
@@ -14,10 +14,12 @@ import { later } from "../cluster/RoomCalling.ts"
 import type { Answering } from "../cluster/RoomList.ts"
 import * as UndoneRooms from "../cluster/UndoneRooms.ts"
 import * as Alarms from "./Alarms.ts"
+import * as ArchiveRows from "./ArchiveRows.ts"
 import * as Arrivals from "./Arrivals.ts"
 import * as Departures from "./Departures.ts"
 import * as ExpiredRows from "./ExpiredRows.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
+import * as PortAnswers from "./PortAnswers.ts"
 import * as Retention from "./Retention.ts"
 import * as RulesChange from "./RulesChange.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
@@ -44,7 +46,8 @@ const answering = (
   storing: Storing,
   wake: Waking.Wake,
   departures: Departures.Departures,
-  keepUndone: UndoneRooms.Keep
+  keepUndone: UndoneRooms.Keep,
+  port: (call: PortCall) => Effect.Effect<RoomAnswer>
 ): Answering => {
   const { game, rules } = context
   const take = ({ room }: RoomCallOf<"take">): Effect.Effect<RoomAnswer> =>
@@ -69,7 +72,7 @@ const answering = (
   })
 
   return (call, from) =>
-    call._tag === "own"
+    call._tag === "port" ? port(call.call) : call._tag === "own"
       ? own(call)
       : call._tag === "undone"
       ? keepUndone(call)
@@ -105,8 +108,17 @@ export const start = Effect.fnUntraced(
     const sweeping = yield* Sweeping.make(context, shards, storing, { fetch, transfers, versions })
     yield* organ("room sweep", paced(Sweeping.everyMs, Sweeping.everyMs, sweeping.look))
     const departures = yield* Departures.make(context, shards, storing, { index, versions, wake })
-    const keepUndone = UndoneRows.make(context, shards, storing)
+    const keepUndone = UndoneRows.make(context, shards, storing, versions)
     shards.onDeposed = yield* UndoneRooms.sender(group, keepUndone)
+    const archive = yield* ArchiveRows.make(context, storing, { transfers, versions })
+    const port = yield* PortAnswers.make(context, shards, storing, {
+      archive,
+      expired,
+      index,
+      transfers,
+      versions,
+      wake
+    })
 
     if (index !== null) {
       yield* organ(
@@ -136,7 +148,7 @@ export const start = Effect.fnUntraced(
       wake,
       isDone: (): boolean => departures.isDone() && sweeping.isDone() && shards.unstored.size === 0,
       isUndoing: sweeping.isUndoing,
-      answer: answering(context, shards, storing, wake, departures, keepUndone)
+      answer: answering(context, shards, storing, wake, departures, keepUndone, port)
     }
   }
 )

@@ -25,7 +25,7 @@ const standbyWithinMs = 1_000
 export const answered = <A>(request: Effect.Effect<A | null>): Effect.Effect<A, PlacementError> =>
   Effect.filterOrFail(request, (found): found is A => found !== null, () => away)
 
-const succeeded = (request: Effect.Effect<boolean | null>): Effect.Effect<unknown, PlacementError> =>
+export const succeeded = (request: Effect.Effect<boolean | null>): Effect.Effect<unknown, PlacementError> =>
   Effect.filterOrFail(request, (isDone) => isDone === true, () => away)
 
 const positionsOf = (all: ReadonlyArray<Namesake>): string =>
@@ -65,6 +65,7 @@ export const make = (
 
   return {
     read,
+    awaitStandby,
 
     /** This group is read last, because a transfer that has timed out may still bring the room here. */
     search: Effect.fnUntraced(function*(room: RoomId) {

@@ -19,17 +19,25 @@ import * as Namesakes from "./Namesakes.ts"
 import { reservedName } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import * as Tombstones from "./Tombstones.ts"
+import type { Versions } from "./Versions.ts"
 
 const done: RoomAnswer = { _tag: "done" }
 
+/** The names of a room's copies begin with `after`, and sort before `before` in every collation. */
+export const rangeOf = (room: RoomId): { readonly after: RoomId; readonly before: RoomId } => {
+  const stem = `un-${digest(room).slice(0, 19)}`
+  return { after: reservedName(`${stem}k`), before: reservedName(`${stem}m`) }
+}
+
 const nameOf = ({ reign, room, seed }: RoomState): RoomId =>
-  reservedName(`un-${digest(`${room} ${seed} ${reign.epoch}`).slice(0, 28)}`)
+  rangeOf(room).after + digest(`${seed} ${reign.epoch}`).slice(0, 8) as RoomId
 
 export const undoneRow = ({ lock: { epoch }, shard }: OwnedShard, state: RoomState): JournalRow => (
   { room: nameOf(state), shard, epoch, seq: state.seq, isSnapshot: true, bytes: encodeBody(state, "msgpack") }
 )
 
-export const make = (context: RunnerContext, shards: Shards, storing: Storing): Keep => {
+export const make = (context: RunnerContext, shards: Shards, storing: Storing, versions: Versions): Keep => {
   const { group } = context
   const keep = Effect.fnUntraced(function*(state: RoomState) {
     const [{ room, seq }, name] = [state, nameOf(state)]
@@ -38,8 +46,15 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing): 
     if (rows === null || copies === null || owned === undefined) return later
     const present = shards.rooms.get(room)?.state ?? Namesakes.read(context, group, rows)?.state ?? undefined
     if (Losses.outlives(present, state) || copies.some((copy) => copy.seq >= seq)) return done
+    const others = yield* versions.others
+    if (others === null) return later
+    for (const from of [group, ...others]) {
+      const deletions = yield* storing.journal(from, Tombstones.recordNameOf(room))
+      if (deletions === null) return later
+      if (Tombstones.covers(deletions, state)) return done
+    }
     if ((yield* storing.append(group, [undoneRow(owned, state)])) !== true) return later
     return yield* Effect.as(Effect.annotateLogs(Effect.logWarning(undoneMessage), { room, row: name }), done)
   })
-  return ({ state }) => shards.roomLocks.hold(nameOf(state), keep(state))
+  return ({ state }) => shards.roomLocks.hold(state.room, keep(state))
 }

@@ -5,6 +5,7 @@ import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Registry } from "../../protocol/Registry.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { membersOf, shardOf, versionOf } from "../cluster/Ring.ts"
+import { isLive, isReleased, type Namesake } from "./Namesakes.ts"
 import type { RunnerContext } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
@@ -48,6 +49,9 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
       .filter((group) => group !== own && versionOf(group) >= rules.oldest).sort()
   })
 
+  const ownerOf = (group: string, room: RoomId): PeerId | undefined =>
+    memberOf(known.now, locksOf(known.now, group)[shardOf(group, room)]?.owner ?? 0)?.peerId
+
   return {
     /** The groups that may hold rooms of related rules. Null if the storage does not answer. */
     others,
@@ -72,7 +76,9 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
       known.now.members.flatMap(({ group, isDraining }) => isDraining ? [] : group)
         .sort((a, b) => compare(known.now, b, a))
         .find((group) => isNewer(group) && !isWithdrawn(versionOf(group))),
-    ownerOf: (group: string, room: RoomId): PeerId | undefined =>
-      memberOf(known.now, locksOf(known.now, group)[shardOf(group, room)]?.owner ?? 0)?.peerId
+    ownerOf,
+    /** The runner of another group that may be hosting the room. */
+    holderOf: (one: Namesake): PeerId | undefined =>
+      one.group === own || !isLive(one) || isReleased(one) ? undefined : ownerOf(one.group, one.last.room)
   }
 })

@@ -16,7 +16,7 @@ import { Capacity } from "../../services/Capacity.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { shardOf } from "../cluster/Ring.ts"
-import { away, failedOpening } from "../cluster/RoomEntity.ts"
+import { away, deleted, failedOpening } from "../cluster/RoomEntity.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import { type Fetch, outdated } from "./Arrivals.ts"
 import type { ExpiredRows } from "./ExpiredRows.ts"
@@ -24,6 +24,7 @@ import type { HostedRoom } from "./HostedRoom.ts"
 import type { Namesake } from "./Namesakes.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import { isTombstone } from "./Tombstones.ts"
 import { answered, type Transfers } from "./Transfers.ts"
 
 const refusals = {
@@ -37,13 +38,23 @@ const storageFull = new PlacementError({
   detail: "The Raft storage is full of sleeping rooms. Close some, or use PostgreSQL."
 })
 
+export interface Place {
+  readonly room: RoomId
+  readonly reign: ReignRef
+  /** The end of the previous room of that name. */
+  readonly end: End | null
+}
+
+/** Makes the first state of a room that a backend opens. */
+export type Opener = (place: Place, seeds: Seeds) => Effect.Effect<RoomState, PlacementError>
+
 /**
  * Opens a new room if there is none, unless `options` is undefined. Null means the game's defaults. To `close` a room
  * that cannot be loaded, it opens an empty one in its place.
  */
 export type Wake = (
   room: RoomId,
-  options?: RoomOptions | null,
+  options?: RoomOptions | Opener | null,
   purpose?: Demand | "close"
 ) => Effect.Effect<HostedRoom, PlacementError>
 
@@ -57,10 +68,11 @@ type End = Pick<Head, "seed" | "seq" | "why">
 
 const opened = (
   { game, supervisor }: RunnerContext,
-  { end, reign, room }: { readonly end: End | null; readonly reign: ReignRef; readonly room: RoomId },
+  { end, reign, room }: Place,
   seeds: Seeds,
-  given: RoomOptions | null
+  given: RoomOptions | Opener | null
 ): Effect.Effect<RoomState, PlacementError> => {
+  if (typeof given === "function") return given({ end, reign, room }, seeds)
   const options = game.match && Boundary.options(game, given ?? game.match.defaults)
   if (options === null) return refuse("no-room")
   const drafts = [opening(room, seeds, options, null, end ?? undefined)]
@@ -85,7 +97,7 @@ export const make = Effect.fnUntraced(
     }
 
     const load = Effect.fnUntraced(
-      function*(room: RoomId, options?: RoomOptions | null, purpose: Demand | "close" = "client") {
+      function*(room: RoomId, options?: RoomOptions | Opener | null, purpose: Demand | "close" = "client") {
         const [shard, hosted] = [shards.owned.get(shardOf(group, room)), shards.rooms.get(room)]
         // An ended room is unloaded as soon as its last event is in the journal.
         if (hosted?.state.sealed !== undefined) return yield* outdated
@@ -124,7 +136,7 @@ export const make = Effect.fnUntraced(
         const mayHaveExpired = keepsTime(game) || (end?.why ?? end?.predecessor?.why) === "expired"
         const recovered = mayHaveExpired ? yield* expired.recover(shard, room, end, own) : null
         if (recovered !== null) return yield* resume(recovered)
-        if (options === undefined) return yield* refuse("no-room")
+        if (options === undefined) return yield* isTombstone(end) ? deleted : refuse("no-room")
         const isFull = keepsTime(game) && (yield* answered(storing.rooms("journal", (all) => all.isFull)))
         return yield* isFull ? storageFull : open(own, end && headOf(end))
       }

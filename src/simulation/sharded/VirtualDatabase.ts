@@ -50,6 +50,8 @@ export class VirtualDatabase {
           due: (query) => ask(() => store.due(query)),
           names: (query) => ask(() => store.names(query)),
           listed: (accountId) => ask(() => store.listed(accountId)),
+          search: (search) => ask(() => store.search(search)),
+          purge: (purge) => ask(() => store.purge(purge)),
           isFull: ask(() => store.isFull())
         }
       } satisfies ClusterStorageService

@@ -1,6 +1,7 @@
 /** Runs a scenario in the simulated runner cluster. */
 import * as ShardedSimulation from "../../../src/simulation/sharded/ShardedSimulation.ts"
 import type { Play } from "../../mutation/Mutant.ts"
+import { backendStories } from "../backend.ts"
 import { histories } from "../histories.ts"
 import type { Scenario } from "./versions.ts"
 
@@ -17,7 +18,7 @@ const findingOf = (story: () => void): string | null => {
 }
 
 export const play: Play<Scenario> = (script, variation, trace) => {
-  if (typeof script === "string") return findingOf(histories[script])
+  if (typeof script === "string") return findingOf({ ...histories, ...backendStories }[script])
   const faults = script.faults.map((fault) => ({ ...fault, atMs: fault.atMs + variation * shiftMs }))
   return ShardedSimulation.runScript(variation + 1, { ...script, faults }, trace).finding
 }

@@ -1,6 +1,7 @@
 /** The mutants of upgrades and sleeping rooms on runners. */
 import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { backendStories } from "../backend.ts"
 import type { histories } from "../histories.ts"
 
 const deploy = (machine: number, atMs: number, forMs = 0): ScriptedFault => ({
@@ -25,9 +26,10 @@ const script = (runners: number, faults: ReadonlyArray<ScriptedFault>, more: Par
 const pulled = (...faults: ReadonlyArray<ScriptedFault>): Script =>
   script(2, [deploy(1, 500), deploy(3, 4_000), ...faults, deploy(0, 12_000), deploy(2, 12_000)], { gateways: 2 })
 
-export type Scenario = Script | keyof typeof histories
+type Title = keyof typeof histories | keyof typeof backendStories
+export type Scenario = Script | Title
 
-const inStory = (lacks: string, scenario: keyof typeof histories, ...edits: Mutant["edits"]): Mutant<Scenario> => (
+const inStory = (lacks: string, scenario: Title, ...edits: Mutant["edits"]): Mutant<Scenario> => (
   { lacks, edits, scenario, caughtBy: /^one history:/ }
 )
 
@@ -80,6 +82,41 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "an earlier release's events wait for their rules, and its migration can be undone",
     ofRunner("Namesakes", "const problem = isLegacy &&", "const problem = false &&")
   ),
+  inStory(
+    "storing a backend's change before its answer",
+    "a command is not acknowledged before the storage has it",
+    ofRunner("Confirming", "room.journal.kept >= seq", "true")
+  ),
+  inStory(
+    "checking the owner before a backend's read",
+    "a deposed owner answers no read",
+    ofRunner("PortAnswers", "yield* Confirming.stillOwned(shards, storing, hosted)", "void 0")
+  ),
+  inStory(
+    "waiting for the standby before a backend's deletion",
+    "a deleted room does not return from its standby",
+    ofRunner("Purging", "yield* transfers.awaitStandby(shard)", "void 0")
+  ),
+  inStory(
+    "telling a gateway of a backend's deletion",
+    "a gateway that has missed a deletion does not reopen the room",
+    ofRunner("Waking", "isTombstone(end)", "false")
+  ),
+  inStory(
+    "the record of a backend's deletion",
+    "undone play is deleted with its room, and is not kept if it arrives later",
+    ofRunner("UndoneRows", "Tombstones.covers(deletions, state)", "false")
+  ),
+  inStory(
+    "sparing other matches in a backend's erasure",
+    "an expired room is restored, or erased without the match that has its name",
+    ofRunner("Purging", "account === undefined ?", "true ?")
+  ),
+  inStory(
+    "treating a backend's new room as a claim",
+    "two versions that create a room at once open one",
+    ofRunner("Namesakes", "|| isJustCreated(state!)", "")
+  ),
   {
     lacks: "waiting for the standby before a seal is stored",
     edits: [edit("layers/runner/HostedRoom.ts", "shard.isReplicated(state.room)", "true")],
@@ -97,7 +134,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the mark of a room that has moved",
     edits: [
       edit("layers/runner/RoomJournal.ts", "rows.at(-1)?.epoch === movedEpoch", "false"),
-      edit("core/standby/Store.ts", "    this.keep(key, { room,", "    void ({ room,")
+      edit("core/standby/Store.ts", "this.keep(key, markOf(", "void (markOf(")
     ],
     // The rows that a room leaves behind then count as a second room of its name.
     scenario: pulled(deploy(1, 7_000, 4_000)),

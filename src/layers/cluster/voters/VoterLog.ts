@@ -76,7 +76,9 @@ export const run = Effect.fnUntraced(function*(
   changed: () => void
 ) {
   const registry = yield* KnownRegistry
-  const [machine, notes] = [new StorageMachine(), new RosterNotes(origin.founders.map(entryOf))]
+  const clock = yield* Effect.clock
+  const machine = new StorageMachine(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+  const notes = new RosterNotes(origin.founders.map(entryOf))
   const group = options.group ?? (origin.id.endsWith(olderGroup) ? olderGroup : origin.id)
   let turned = (): void => {}
   const { log, node } = yield* RaftLogLinks.run({ snapshotEvery: 2_048, committedMax: 1, ...options, group }, {

@@ -1,0 +1,101 @@
+/** `RoomPort` on a gateway or a runner. It sends each call to the runner that can answer it (`runner/PortAnswers`). */
+import { Effect, Random, Schedule } from "effect"
+import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCalls.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import type { RoomPortService } from "../../services/RoomPort.ts"
+import { RoomsError } from "../../services/RoomsError.ts"
+import { KnownRegistry } from "./KnownRegistry.ts"
+import type { Post } from "./Post.ts"
+import { membersOf, shardOf, versionOf } from "./Ring.ts"
+import * as RoomCalling from "./RoomCalling.ts"
+import type { Answering } from "./RoomList.ts"
+
+const answerWithinMs = 2_000
+const redirectsMax = 3
+/** Well below the number of calls that a runner serves at once, which it also needs for its storage. */
+const callsAtOnce = 128
+const purgesAtOnce = 4
+/** One step of a long search is retried by itself, so that the search need not start again. */
+const stepRetries = {
+  schedule: Schedule.upTo(Schedule.spaced(100), 5_000),
+  while: ({ reason }: RoomsError): boolean => reason === "unavailable"
+}
+
+export const upgradeFirst = "A node of this cluster runs a release of hostless before 0.5.0. Upgrade all nodes first."
+
+const erasure: RoomPortService["erasure"] = {
+  goneWithinMs: 10_000,
+  outOfReach: [
+    "PostgreSQL keeps deleted rows in its files until it reuses their space, and in its write-ahead log.",
+    "With Raft storage, a voter that is down deletes its copy when it rejoins. A voter that was removed never does.",
+    "A running version of the game that no migration connects to this one keeps its own rooms."
+  ]
+}
+
+const unavailable = (detail: string): RoomsError => new RoomsError({ reason: "unavailable", detail })
+
+const errorOf = (answer: RoomAnswer): RoomsError =>
+  answer._tag === "failed"
+    ? new RoomsError({ reason: answer.reason, detail: answer.detail })
+    : answer._tag === "refused"
+    ? new RoomsError({ reason: "unsupported", detail: upgradeFirst })
+    : unavailable(
+      answer._tag === "elsewhere" ? "The room is moving to another version." : "The runner has not answered."
+    )
+
+/** A runner passes `answerHere`, because it has no link to itself. */
+export const make = Effect.fnUntraced(function*(group: string, post: Post, answerHere?: Answering) {
+  const [known, callOther, { peerId: self }] = yield* Effect.all([KnownRegistry, RoomCalling.make, NodeIdentity])
+  const inTurn = Effect.unsafeMakeSemaphore(callsAtOnce).withPermits(1)
+
+  const runnerFor = (call: PortCall, to: string): Effect.Effect<PeerId | undefined> => {
+    if ("room" in call) {
+      return Effect.succeed(memberOf(known.now, locksOf(known.now, to)[shardOf(to, call.room)]?.owner ?? 0)?.peerId)
+    }
+    const reached = membersOf(known.now, to).filter(({ peerId }) => peerId === self || post.health.get(peerId) === "up")
+    return Effect.map(Random.shuffle(reached), ([first]) => first?.peerId)
+  }
+
+  const send = (to: PeerId, call: PortCall): Effect.Effect<RoomAnswer> =>
+    to === self && answerHere !== undefined
+      ? Effect.orElseSucceed(Effect.timeout(answerHere({ _tag: "port", call }, self), answerWithinMs), () =>
+        RoomCalling.later)
+      : callOther(to, { _tag: "port", call })
+
+  const ask = <C extends PortCall>(call: C): Effect.Effect<RoomAnswerOf<C["_tag"]>, RoomsError> =>
+    inTurn(Effect.gen(function*() {
+      for (let to = group, redirects = 0;; redirects++) {
+        const runner = yield* runnerFor(call, to)
+        if (runner === undefined) return yield* unavailable(`No runner of version ${versionOf(to)} is ready.`)
+        const answer = yield* send(runner, call)
+        if (answer._tag === call._tag) return answer as RoomAnswerOf<C["_tag"]>
+        if (answer._tag !== "elsewhere" || redirects === redirectsMax) return yield* errorOf(answer)
+        to = answer.group
+      }
+    }))
+
+  const purgeHistory: RoomPortService["purgeHistory"] = Effect.fnUntraced(function*(account, isDryRun) {
+    const names = new Set<RoomId>()
+    let after: RoomId | null = null
+    do {
+      const page: RoomAnswerOf<"mentions"> = yield* Effect.retry(ask({ _tag: "mentions", account, after }), stepRetries)
+      for (const room of page.rooms) names.add(room)
+      after = page.next
+    } while (after !== null)
+    const purge = (room: RoomId): Effect.Effect<boolean, RoomsError> =>
+      Effect.map(Effect.retry(ask({ _tag: "purge", room, account, isDryRun }), stepRetries), ({ existed }) => existed)
+    return yield* Effect.filter([...names].sort(), purge, { concurrency: purgesAtOnce })
+  })
+
+  const port: RoomPortService = {
+    change: (room, change) => Effect.map(ask({ _tag: "change", room, change }), ({ answer }) => answer),
+    read: (room) => Effect.map(ask({ _tag: "read", room }), ({ found }) => found),
+    list: (query) => Effect.map(ask({ _tag: "list", query }), ({ next, rooms }) => ({ rooms, next })),
+    purge: (room) => Effect.map(ask({ _tag: "purge", room, isDryRun: false }), ({ existed }) => ({ existed })),
+    purgeHistory,
+    erasure
+  }
+  return port
+})

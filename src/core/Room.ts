@@ -80,6 +80,8 @@ export const apply = (
   return done.closing === true ? done : unlessClosed(Outbox.concluded(rules, state, done))
 }
 
+const toBeClosed = (state: Applying): Applying => ({ ...state, why: "closed" })
+
 /** `closeRoom` takes effect last, so that the result of a match that ends with it is delivered. */
 const unlessClosed = (state: RoomState): RoomState =>
   state.why === "closed" && !state.ended ? ending(state, "closed") : state
@@ -225,7 +227,7 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
 const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): RoomState => {
   const next = commands.reduce<Applying>((state, command) => {
     if (command._tag === "options") throw new TypeError("Only onLobbyAction can return setOptions.")
-    if (command._tag === "close") return { ...state, why: "closed" }
+    if (command._tag === "close") return toBeClosed(state)
     if (command._tag === "announce") return Announcing.announced(rules, state, command)
     if (command._tag === "deadline") return RoomTime.withDeadline(rules, state, command.afterMs)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)

@@ -76,7 +76,7 @@ const backward = (game: AnyGame, rules: RulesId, old: RoomState): RoomState | st
     return current === undefined ? record : { ...record, current }
   })
   const joinedSince = accountsIn(old).filter((id) => !idsOf(seats).includes(id))
-  return forward(game, rules, { ...withFormer(point, joinedSince), seats, unsealedAt: old.seq + 1 as Seq })
+  return forward(game, rules, withFormer({ ...point, seats, unsealedAt: old.seq + 1 as Seq }, joinedSince))
 }
 
 /** No time passes in a stranded room. */

@@ -54,6 +54,12 @@ export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Clea
     return choices.find((choice) => choice.toLowerCase() === value.toLowerCase()) ?? value
   }
 
+  /** A value that looks like an option or a subcommand must stay attached to its name. */
+  const pair = (name: string, value: string): ReadonlyArray<string> =>
+    value.startsWith("--") || Help.subcommandsOf(command).some(([one]) => one === value)
+      ? [`${name}=${value}`]
+      : [name, value]
+
   for (let at = 0; at < typed.length; at++) {
     const word = typed[at]!.trim()
     if (word === "--") return { args: [...args, ...typed.slice(at)], errors, warnings }
@@ -72,11 +78,9 @@ export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Clea
       errors.push("An invitation needs --join before it.")
     } else if (option === undefined) args.push(word === "" ? word : pathOf(typed[at]!, JSON.stringify(word)))
     else if (option.placeholder === "") args.push(word.toLowerCase().replace(/^[–—]/, "--"))
-    else if (rest.length > 0) {
-      const value = valueOf(rest.join("="), name, option)
-      args.push(...value.startsWith("--") ? [`${name}=${value}`] : [name, value])
-    } else if (typed[at + 1]?.startsWith("--") ?? true) args.push(name)
-    else args.push(name, valueOf(typed[++at]!, name, option))
+    else if (rest.length > 0) args.push(...pair(name, valueOf(rest.join("="), name, option)))
+    else if (typed[at + 1]?.startsWith("--") ?? true) args.push(name)
+    else args.push(...pair(name, valueOf(typed[++at]!, name, option)))
   }
   return { args, errors, warnings }
 }

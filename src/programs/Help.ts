@@ -103,6 +103,10 @@ export const subcommandsOf = (command: Descriptor): ReadonlyArray<readonly [name
 const describe = (command: Descriptor): string =>
   sectionsOf(CommandDescriptor.getHelp(command, config)).get("DESCRIPTION")?.paragraphs.join(" ") ?? ""
 
+/** Whether a command with subcommands also runs without one. */
+const runsAlone = (command: Descriptor): boolean =>
+  sectionsOf(CommandDescriptor.getHelp(command, config)).has("OPTIONS")
+
 /** Splits the arguments into the command that they name and the rest. */
 const find = (root: Descriptor, program: string, args: ReadonlyArray<string>) => {
   const path: Array<string> = []
@@ -173,7 +177,7 @@ export const asked = (
   groups: Groups = {}
 ): string | null => {
   const { command, name, rest } = find(root, program, args)
-  const unfinished = rest.length === 0 && subcommandsOf(command).length > 0
+  const unfinished = rest.length === 0 && subcommandsOf(command).length > 0 && !runsAlone(command)
   const end = rest.indexOf("--")
   const options = end === -1 ? rest : rest.slice(0, end)
   if (!unfinished && !options.includes("--help") && !options.includes("-h")) return null
@@ -190,7 +194,7 @@ export const asked = (
   const others = [...below.keys()].filter((sub) => !grouped.some(([, names]) => names.includes(sub)))
   const usage = [
     name,
-    ...(below.size > 0 ? ["<command>"] : []),
+    ...(below.size > 0 ? [runsAlone(command) ? "[command]" : "<command>"] : []),
     ...positional.map((entry) => entry.name),
     ...(named.length > 0 ? ["[options]"] : [])
   ].join(" ")
@@ -233,7 +237,12 @@ export const usageError = (root: Descriptor, program: string, args: ReadonlyArra
   const names = subcommandsOf(command).map(([sub]) => sub)
   if (names.length === 0) return optionError(command, rest)
   const [word = "-"] = rest
-  if (word.startsWith("-")) return null
+  if (word.startsWith("-")) {
+    if (!runsAlone(command)) return null
+    // The subcommand would silently ignore them.
+    const late = rest.find((arg) => names.includes(arg))
+    return late === undefined ? optionError(command, rest) : `Put the options after "${name} ${late}".`
+  }
   return `Unknown command "${name} ${word.slice(0, 60)}".${didYouMean(word, names)} The commands are ${
     names.join(", ")
   }.`

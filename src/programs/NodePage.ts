@@ -124,12 +124,12 @@ export const status = (given: string | undefined): Effect.Effect<Status, NodePag
         () => wrongAnswer(url, "the response is not a node status")
       ))
 
-/** The rooms of all runners, from a runner or gateway. */
+/** The open rooms of the cluster. */
 export const rooms = (given: string): Effect.Effect<RoomList, NodePageError> =>
   ask(given, "api/rooms", (client, url) => client.get(url), (response, url) =>
     Effect.mapError(
       HttpClientResponse.schemaBodyJson(RoomList)(response),
-      () => wrongAnswer(url, "it is not a runner or gateway that lists rooms")
+      () => wrongAnswer(url, "it does not list rooms")
     ))
 
 /** The node's own reason for refusing an administrative request. */

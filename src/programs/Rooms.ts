@@ -1,10 +1,12 @@
 /** `hostless rooms`: the rooms of a cluster of servers or runners. */
 import { Command, Options } from "@effect/cli"
-import { Console, Duration, Effect, Option, Stream } from "effect"
+import { Console, Duration, Effect, Option } from "effect"
+import { games } from "../games/index.ts"
+import * as ServerRooms from "../layers/clients/ServerRooms.ts"
 import type { RoomList } from "../protocol/RoomList.ts"
 import type { RoomSummary } from "../protocol/Session.ts"
-import { CurrentGame } from "../services/CurrentGame.ts"
-import { GameClient } from "../services/GameClient.ts"
+import type { Status } from "../protocol/Status.ts"
+import * as RoomCommands from "./backend/RoomCommands.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Ink from "./Ink.ts"
 import * as List from "./List.ts"
@@ -25,7 +27,7 @@ const options = {
   url: OptionChecks.optional(
     Options.text("url"),
     "URL",
-    "the address that a runner or gateway printed (default: one of yours on this machine, unless --peer is given)"
+    "the address that a server, runner or gateway printed (default: one of yours on this machine, unless --peer is given)"
   ),
   ...OperatorToken.options,
   json: Options.boolean("json").pipe(Options.withDescription("prints a JSON array"))
@@ -35,13 +37,10 @@ type Given = Command.Command.ParseConfig<typeof options>
 
 /** The game and its rooms, from the first server that knows a host. */
 const find = (given: Given) =>
-  Effect.gen(function*() {
-    const { cluster } = yield* GameClient
-    const { name } = yield* CurrentGame
-    const known = yield* Stream.runHead(Stream.filter(cluster, ({ host }) => host !== null))
-    return { game: name, rooms: Option.match(known, { onNone: () => [], onSome: ({ rooms }) => rooms }) }
-  }).pipe(
-    Effect.provide(ThinClientOptions.client(given)),
+  NodeProgram.ownAddress(given).pipe(
+    Effect.flatMap((address) =>
+      Effect.provide(ServerRooms.ask(address, given.playerKey), ThinClientOptions.serverList(given, address))
+    ),
     Effect.timeoutFail({
       duration: Duration.millis(answerWithinMs),
       onTimeout: () =>
@@ -71,6 +70,10 @@ const describe = (
   rooms: ReadonlyArray<RoomSummary>,
   ink: Ink.Ink
 ): string => {
+  // `hostless join` has only the built-in games.
+  if (!Object.hasOwn(games, game)) {
+    return rooms.length === 0 ? `No ${game} room is open.` : Table.format(columnsOf(ink), rooms, ink).join("\n")
+  }
   const join = `hostless join${cluster === "lan" ? "" : ` --cluster ${List.quoted(cluster)}`}`
     + (playerKey === undefined ? "" : " --player-key PLAYER_KEY")
   if (rooms.length === 0) return `No ${game} room is open. Open one with "${join}".`
@@ -84,14 +87,7 @@ const describe = (
   ).join("\n")
 }
 
-const atServers = (given: Given) =>
-  Effect.flatMap(
-    find(given),
-    ({ game, rooms }) =>
-      Console.log(given.json ? JSON.stringify(rooms, null, 2) : describe(game, given, rooms, Ink.ofOutput()))
-  )
-
-const atRunners = Effect.fnUntraced(function*(page: string, json: boolean) {
+const atPage = Effect.fnUntraced(function*(page: string, json: boolean) {
   const [{ rooms, unanswered }, ink] = [yield* NodePage.rooms(page), Ink.ofOutput()]
   const table = Table.format<RoomList["rooms"][number]>(
     [...columnsOf(ink), { title: "runner", cell: ({ runner }) => runner }],
@@ -107,23 +103,43 @@ const atRunners = Effect.fnUntraced(function*(page: string, json: boolean) {
   }
 })
 
-/** One of this user's runners or gateways of the cluster on this machine. They do not answer broadcasts. */
-const nearby = ({ cluster, peer }: Given): Effect.Effect<Option.Option<string>> =>
+/** One of this user's nodes of the cluster on this machine. */
+const nearby = (
+  { cluster, peer }: Given,
+  isWanted: (status: Status) => boolean
+): Effect.Effect<Option.Option<string>> =>
   Effect.flatMap(
     RunningNodes.all,
     (pages) =>
       Effect.findFirst(peer.length > 0 ? [] : pages, (page) =>
         Effect.match(NodePage.status(page), {
-          onSuccess: (status) => status.sharding !== undefined && status.cluster === cluster,
+          onSuccess: (status) => status.cluster === cluster && isWanted(status),
           onFailure: () => false
         }))
   )
 
-export const command = Command.make("rooms", options, (given) =>
-  Effect.gen(function*() {
-    const page = Option.isSome(given.url) ? given.url : yield* nearby(given)
-    if (Option.isSome(page)) yield* atRunners(page.value, given.json)
-    else yield* atServers(given)
-  }).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Lists the rooms of a cluster of servers or runners.")
-  )
+const list = Effect.fnUntraced(function*(given: Given) {
+  // Runners and gateways do not answer broadcasts.
+  const page = Option.isSome(given.url) ? given.url : yield* nearby(given, ({ sharding }) => sharding !== undefined)
+  if (Option.isSome(page)) return yield* atPage(page.value, given.json)
+  const { game, rooms } = yield* find(given)
+  if (rooms !== null) {
+    return yield* Console.log(
+      given.json ? JSON.stringify(rooms, null, 2) : describe(game, given, rooms, Ink.ofOutput())
+    )
+  }
+  const own = yield* nearby(given, (status) => status.game === game)
+  if (Option.isSome(own)) return yield* atPage(own.value, given.json)
+  return yield* new NodePage.NodePageError({
+    detail: `Players sign in to ${game}, so its rooms are not public. Give --url the address that a server printed.`
+  })
+})
+
+export const command = Command.make(
+  "rooms",
+  options,
+  (given) => list(given).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))
+).pipe(
+  Command.withDescription("Lists the open rooms of a cluster. Its commands manage all rooms, with the backend token."),
+  Command.withSubcommands(RoomCommands.all)
+)

@@ -34,18 +34,15 @@ export const options = {
 
 export type Given = Command.Command.ParseConfig<typeof options>
 
+export const serverList = ({ cluster, discoveryPort, peer, playerKey }: Given, address: string) =>
+  ServerListUdp.layer({ address, cluster, playerKey, port: discoveryPort, servers: peer })
+
 /** The client and the game that the servers run. The layer finishes building once a server has answered. */
 export const client = (given: Given) =>
   Layer.unwrapEffect(
     Effect.map(NodeProgram.ownAddress(given), (address) =>
       GameClientRemote.layer({ address, games, playerKey: given.playerKey }).pipe(
-        Layer.provide(ServerListUdp.layer({
-          address,
-          cluster: given.cluster,
-          playerKey: given.playerKey,
-          port: given.discoveryPort,
-          servers: given.peer
-        }))
+        Layer.provide(serverList(given, address))
       ))
   )
 

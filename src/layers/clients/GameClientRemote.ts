@@ -2,28 +2,21 @@
  * `GameClient` for a thin client, which is not a node itself. It connects to one server of the cluster and, if that one
  * fails, to another with the same seat token. It learns from the servers which game they run.
  */
-import { Context, Deferred, Effect, Layer, Random, type Scope } from "effect"
+import { Context, Deferred, Effect, Layer, type Scope } from "effect"
 import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import type { Place } from "../../services/Discovery.ts"
 import { type Client, GameClient } from "../../services/GameClient.ts"
 import { organ, runner } from "../../services/Organs.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import { ServerList, ServerListError } from "../../services/ServerList.ts"
-import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
-import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
+import type * as UdpEndpoint from "../udp/UdpEndpoint.ts"
 import { clientOf } from "./OverSession.ts"
-import * as ServerSession from "./ServerSession.ts"
+import * as ServerConnection from "./ServerConnection.ts"
 import { SessionDriver } from "./SessionDriver.ts"
 import { randomToken } from "./Tokens.ts"
-
-/** How long a failed server is avoided while there are others, in milliseconds. */
-const avoidMs = 2_000
-/** How often to check the server list while no server is available, in milliseconds. */
-const lookAgainMs = 50
 
 export interface Options {
   /** The local IPv4 address to connect from, or `0.0.0.0` to let the system choose. */
@@ -42,38 +35,6 @@ export interface Options {
    */
   readonly playerKey?: PlayerKey | undefined
 }
-
-/** Connects to a server, and to another whenever the connection ends. */
-const serve = Effect.fnUntraced(function*(
-  endpoint: UdpEndpoint.UdpEndpoint,
-  driver: SessionDriver
-): Effect.fn.Return<never, never, ServerList> {
-  const servers = yield* ServerList
-  const failedAtMs = new Map<string, number>()
-  const nameOf = ({ address, port }: Place): string => `${address}:${port}`
-  const isAvoided = (place: Place): boolean => (failedAtMs.get(nameOf(place)) ?? -Infinity) > endpoint.nowMs() - avoidMs
-  while (driver.outdated === null) {
-    const all = yield* servers.places
-    const good = all.filter((place) => !isAvoided(place))
-    const from = good.length > 0 ? good : all
-    const place = from[yield* Random.nextIntBetween(0, Math.max(1, from.length))]
-    if (place === undefined) {
-      yield* Effect.sleep(lookAgainMs)
-      continue
-    }
-    const wasAvoided = isAvoided(place)
-    const why = yield* ServerSession.run(endpoint, place, {
-      opened: (server) => driver.opened(server, place),
-      holds: () => driver.session.views.base?.number ?? null,
-      message: (message) => driver.put({ _tag: "received", message })
-    })
-    driver.server = null
-    failedAtMs.set(nameOf(place), endpoint.nowMs())
-    yield* Effect.logDebug("server gone", { ...place, detail: why })
-    if (wasAvoided) yield* Effect.sleep(lookAgainMs)
-  }
-  return yield* Effect.never
-})
 
 const make = Effect.fnUntraced(function*(
   endpoint: UdpEndpoint.UdpEndpoint,
@@ -111,7 +72,7 @@ const make = Effect.fnUntraced(function*(
     learn: (places) => void run(servers.learn(places))
   }, { foresees, sender })
   yield* Effect.addFinalizer(() => Effect.sync(() => driver.put({ _tag: "close" })))
-  yield* organ("server connection", serve(endpoint, driver))
+  yield* organ("server connection", ServerConnection.maintain(endpoint, driver))
   const game = yield* Deferred.await(playing)
   driver.put({ _tag: "reads", codec: viewCodec(game) })
   return { client: clientOf(driver, game), game }
@@ -139,14 +100,4 @@ export const layerOn = (
  * )
  * ```
  */
-export const layer = ({ address, ...options }: Options) =>
-  layerOn(
-    Effect.flatMap(DatagramsDgram.make, (datagrams) =>
-      UdpEndpoint.make(datagrams, { address, port: 0, connected: false }))
-      .pipe(
-        Effect.mapError((error) =>
-          new ServerListError({ detail: `Cannot bind a UDP port on ${address}: ${error.message}.` })
-        )
-      ),
-    options
-  )
+export const layer = ({ address, ...options }: Options) => layerOn(ServerConnection.endpointAt(address), options)

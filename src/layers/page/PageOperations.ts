@@ -2,11 +2,12 @@
 import * as HttpRouter from "@effect/platform/HttpRouter"
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
-import { Effect, Metric, Option, Schema } from "effect"
+import { Effect, Metric, Option, Schema, Stream } from "effect"
 import { setTimeout } from "node:timers/promises"
 import type { Trouble } from "../../protocol/Condition.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
+import type { RoomList } from "../../protocol/RoomList.ts"
 import { Status } from "../../protocol/Status.ts"
 import { traceKeptMs, traceNewestMs } from "../../protocol/Trace.ts"
 import { isUnlisted, roomOfUuid } from "../../protocol/Unlisted.ts"
@@ -14,6 +15,7 @@ import { VoterChange } from "../../protocol/Voters.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { Drain } from "../../services/Drain.ts"
 import { Election } from "../../services/Election.ts"
+import { GameClient } from "../../services/GameClient.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
@@ -85,16 +87,18 @@ export const decidedHere =
  * The health checks: `ready` for alerts and rolling restarts, and `serving` for load balancers. They need no key, because
  * they reveal only whether the node is healthy, and why not.
  */
-const health = (check: "ready" | "serving") => ({ role, sharding }: Status): HttpServerResponse.HttpServerResponse => {
-  const isReady = sharding?.isReady ?? (role === "host" || role === "peer")
-  if (check === "ready" && isReady) return HttpServerResponse.empty({ ...fresh, status: 204 })
-  // Several platforms accept no status but 200.
-  if (check === "serving" && (sharding?.isServing ?? isReady)) return HttpServerResponse.text("Serving.\n", fresh)
-  const reason = sharding?.notReady ?? (role === "stalled" ? "the host's events do not arrive" : "there is no host")
-  return HttpServerResponse.text(`Not ${check}: ${reason}.\n`, { ...fresh, status: 503 })
-}
+const health =
+  (check: "ready" | "serving") => ({ copying, role, sharding }: Status): HttpServerResponse.HttpServerResponse => {
+    const isReady = sharding?.isReady ?? (role === "host" || role === "peer")
+    if (check === "ready" && isReady) return HttpServerResponse.empty({ ...fresh, status: 204 })
+    // Several platforms accept no status but 200.
+    if (check === "serving" && (sharding?.isServing ?? isReady)) return HttpServerResponse.text("Serving.\n", fresh)
+    const ofHost = role === "stalled" ? "the host's events do not arrive" : "there is no host"
+    const reason = sharding?.notReady ?? (copying === undefined ? ofHost : "this server is copying sleeping rooms")
+    return HttpServerResponse.text(`Not ${check}: ${reason}.\n`, { ...fresh, status: 503 })
+  }
 
-const noRoomList = HttpServerResponse.text("Only runners and gateways list rooms here.\n", { status: 404 })
+const noRoomList = HttpServerResponse.text("Only servers, runners and gateways list rooms here.\n", { status: 404 })
 
 const noTrace = HttpServerResponse.text("The trace names unlisted rooms, so only the node's owner can read it.\n", {
   status: 403
@@ -117,6 +121,19 @@ const encodeStatus = Schema.encode(Status)
 const namedRoom = Effect.orElseFail(
   Effect.flatMap(HttpRouter.params, ({ room = "" }) => Schema.decode(RoomId)(roomOfUuid(room) ?? room)),
   () => ({ detail: "Invalid room name." })
+)
+
+/** Without runners, one server hosts all rooms. */
+const roomsOfServer: Effect.Effect<Effect.Effect<RoomList> | undefined> = Effect.zipWith(
+  Deployment,
+  Effect.serviceOption(GameClient),
+  ({ hasOperator }, client) =>
+    !hasOperator || Option.isNone(client) ? undefined : Effect.map(Stream.runHead(client.value.cluster), (view) => {
+      const { host, rooms } = Option.getOrThrow(view)
+      return host === null
+        ? { rooms: [], unanswered: ["the host"] }
+        : { rooms: rooms.map((room) => ({ ...room, runner: host.name })), unanswered: [] }
+    })
 )
 
 /** A gateway closes the room, and a server without runners deletes it. */
@@ -157,7 +174,7 @@ const voterCommands = Effect.zipWith(
 )
 
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
-  const { rooms, status } = yield* NodeStatus
+  const { rooms = yield* roomsOfServer, status } = yield* NodeStatus
   const drain = Effect.orElseFail(
     yield* Effect.serviceOption(Drain),
     () => ({ detail: "Only a runner can be drained, and this node is not a runner." })

@@ -1,0 +1,42 @@
+/** Asks a cluster's servers for their listed rooms. It needs no copy of their game, because it enters no room. */
+import { Deferred, Effect } from "effect"
+import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
+import type { PlayerKey } from "../../protocol/Invitation.ts"
+import type { RoomSummary, Welcome } from "../../protocol/Session.ts"
+import { organ } from "../../services/Organs.ts"
+import { SecureRandom } from "../../services/SecureRandom.ts"
+import type { ServerList, ServerListError } from "../../services/ServerList.ts"
+import * as ServerConnection from "./ServerConnection.ts"
+import { SessionDriver } from "./SessionDriver.ts"
+
+export interface ServerRooms {
+  readonly game: string
+  /** Null if the servers show their rooms only to players who have signed in. */
+  readonly rooms: ReadonlyArray<RoomSummary> | null
+}
+
+const lookEveryMs = 20
+const ignore = (): void => {}
+
+/** Waits, without a timeout, for a server that knows a host. */
+export const ask = (address: string, playerKey?: PlayerKey): Effect.Effect<ServerRooms, ServerListError, ServerList> =>
+  Effect.scoped(Effect.gen(function*() {
+    const [endpoint, clock] = [yield* ServerConnection.endpointAt(address), yield* Effect.clock]
+    if (playerKey !== undefined) endpoint.seal(PlayerKeys.ofPlayer(playerKey, yield* SecureRandom))
+    const welcome = yield* Deferred.make<typeof Welcome.Type>()
+    const driver = new SessionDriver({
+      endpoint,
+      dateMs: () => clock.unsafeCurrentTimeMillis(),
+      games: {},
+      welcomed: (message) => Deferred.unsafeDone(welcome, Effect.succeed(message)),
+      behind: ignore,
+      outdated: ignore,
+      inputRefused: ignore,
+      learn: ignore
+    }, {})
+    yield* organ("server connection", ServerConnection.maintain(endpoint, driver))
+    const { accounts, game } = yield* welcome
+    if (accounts === true) return { game, rooms: null }
+    while (driver.cluster.host === null) yield* Effect.sleep(lookEveryMs)
+    return { game, rooms: driver.cluster.rooms }
+  }))

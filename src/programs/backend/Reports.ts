@@ -1,0 +1,41 @@
+/** The results of a backend's calls, as text for a terminal. */
+import { readable } from "../../protocol/Ids.ts"
+import type { Erasure, RoomChanged, RoomInfo, RoomPage } from "../../services/BackendCalls.ts"
+import * as Ink from "../Ink.ts"
+import * as Table from "../Table.ts"
+
+const dateOf = (atMs: number | null): string => atMs === null ? "" : new Date(atMs).toISOString()
+
+export const changed = (what: string) => ({ id, isRepeat }: RoomChanged): string =>
+  isRepeat ? `Room ${id} already has this change.` : `${what} room ${id}.`
+
+const roomColumns: ReadonlyArray<Table.Column<RoomInfo>> = [
+  { title: "id", cell: ({ id }) => id },
+  { title: "status", cell: ({ status }) => status },
+  { title: "deadline", cell: ({ deadlineAtMs }) => dateOf(deadlineAtMs) },
+  { title: "players", cell: ({ players }) => players.map(({ account, name }) => account ?? name).join(", ") }
+]
+
+export const page = ({ next, rooms }: RoomPage): string =>
+  [
+    ...rooms.length === 0 ? ["No rooms found."] : Table.format(roomColumns, rooms, Ink.ofOutput()),
+    ...next === null ? [] : [`For the next page, add --after ${next}`]
+  ].join("\n")
+
+const erasedColumns: ReadonlyArray<Table.Column<Erasure["rooms"][number]>> = [
+  { title: "id", cell: ({ id }) => id },
+  { title: "status", cell: ({ status }) => status },
+  { title: "needs --force", cell: ({ needsForce }) => needsForce.join(", ").replaceAll("-", " ") }
+]
+
+export const erasure = ({ goneAtMs, outOfReach, rooms }: Erasure): string => {
+  const count = `${rooms.length} ${rooms.length === 1 ? "room" : "rooms"}`
+  return [
+    ...Table.format(erasedColumns, rooms, Ink.ofOutput()),
+    goneAtMs === null
+      ? `Dry run: ${count} would be deleted.`
+      : `Deleted ${count}. The data will be gone from all running servers by ${dateOf(goneAtMs)}.`,
+    "Out of reach:",
+    ...outOfReach.map((place) => `- ${readable(place)}`)
+  ].join("\n")
+}

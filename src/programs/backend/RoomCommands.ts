@@ -1,0 +1,165 @@
+/** The subcommands of `hostless rooms`, one for each call of the backend API. The server checks their JSON values. */
+import { Args, Command, Options } from "@effect/cli"
+import { Effect } from "effect"
+import { writeFile } from "node:fs/promises"
+import { seatIdMax } from "../../protocol/Ids.ts"
+import { RoomStatus } from "../../protocol/Listing.ts"
+import type { Player } from "../../services/BackendCalls.ts"
+import * as ExitCode from "../ExitCode.ts"
+import * as OptionChecks from "../OptionChecks.ts"
+import * as OutputFile from "../OutputFile.ts"
+import { flag, jsonOption, oneOf, optional, printed, run, target, textOf } from "./Calling.ts"
+import * as Reports from "./Reports.ts"
+
+const argument = (name: string, description: string) => Args.withDescription(Args.text({ name }), description)
+const text = (name: string, placeholder: string, description: string) =>
+  optional(Options.text(name), placeholder, description)
+const seat = (name: string, description: string) => optional(OptionChecks.integer(name, 1, seatIdMax), "N", description)
+
+const roomId = argument("id", "the room's UUID or name")
+const key = text("key", "KEY", "makes it safe to repeat this command")
+const player = (what: string) =>
+  oneOf<Player>({ account: text("account", "ID", `${what} this account`), seat: seat("seat", `${what} this seat`) })
+
+const missing = (options: string): never => {
+  throw new Error(`This command needs ${options}.`)
+}
+
+const create = Command.make(
+  "create",
+  {
+    id: text("id", "ID", "a UUID, or a name such as id--4711 (default: a random UUID)"),
+    seats: oneOf({
+      account: Options.text("account").pipe(
+        Options.withPseudoName("ID"),
+        Options.withDescription("reserves the next seat for this account; repeatable"),
+        Options.repeated,
+        Options.map((accounts) => accounts.length === 0 ? undefined : accounts.map((account) => ({ account })))
+      ),
+      seats: jsonOption("seats", "the seats with names and data, such as [{\"account\":\"7\",\"name\":\"Ada\"}]")
+    }),
+    options: jsonOption("options", "the game's options"),
+    open: flag("open", "also admits other players who know the id"),
+    start: flag("start", "begins the match at once"),
+    target
+  },
+  ({ seats = [], target, ...rest }) =>
+    run(target, (rooms) => rooms.create({ ...rest, seats } as never), Reports.changed("Created"))
+).pipe(
+  Command.withDescription("Creates an unlisted room with seats for accounts.")
+)
+
+const list = Command.make("list", {
+  account: text("account", "ID", "only rooms in which this account has a seat"),
+  status: optional(Options.choice("status", RoomStatus.literals), "STATUS", "playing, asleep, suspended or over"),
+  limit: optional(OptionChecks.integer("limit", 1, 1_000), "N", "the number of rooms on a page (default: 100)"),
+  after: text("after", "NAME", "continues after the previous page"),
+  target
+}, ({ target, ...request }) => run(target, (rooms) => rooms.list(request), Reports.page)).pipe(
+  Command.withDescription("Lists all rooms in pages, including unlisted and sleeping ones.")
+)
+
+const read = Command.make(
+  "read",
+  { id: roomId, player: player("prints only the view of"), target },
+  ({ id, player, target }) =>
+    run<unknown>(target, (rooms) => player === undefined ? rooms.read(id) : rooms.read(id, { player }), printed)
+).pipe(Command.withDescription("Prints a room's state or one player's view, without waking the room."))
+
+const send = Command.make("send", {
+  id: roomId,
+  command: jsonOption("command", "a value of the game's Command schema"),
+  key: text("key", "KEY", "names the command; a room applies one command for each key"),
+  target
+}, ({ command, id, key, target }) =>
+  run(
+    target,
+    (rooms) => rooms.send(id, command === undefined ? missing("--command") : command, { key: key ?? missing("--key") }),
+    Reports.changed("Applied the command to")
+  )).pipe(Command.withDescription("Sends a trusted command to a room's rules."))
+
+const remove = Command.make(
+  "remove",
+  { id: roomId, player: player("removes"), target },
+  ({ id, player, target }) =>
+    run(
+      target,
+      (rooms) => rooms.remove(id, player ?? missing("--account or --seat")),
+      Reports.changed("Removed the player from")
+    )
+).pipe(Command.withDescription("Removes a player from a room."))
+
+const end = Command.make(
+  "end",
+  {
+    id: roomId,
+    winner: oneOf<Player | null>({
+      "winner": text("winner", "ID", "the winner's account (default: the game's outcome decides)"),
+      "winner-seat": seat("winner-seat", "the winner's seat"),
+      "draw": Options.map(flag("draw", "ends it without a winner"), (isDraw) => isDraw ? null : undefined)
+    }),
+    scores: jsonOption("scores", "the scores, such as [{\"player\":1,\"score\":3}]"),
+    key,
+    target
+  },
+  ({ id, target, ...options }) =>
+    run(target, (rooms) => rooms.end(id, options as never), Reports.changed("Ended the match in"))
+).pipe(
+  Command.withDescription("Ends a room's match with a result.")
+)
+
+const deleteRoom = Command.make("delete", { id: roomId, target }, (given) =>
+  run(
+    given.target,
+    (rooms) => rooms.delete(given.id),
+    (result) => result.existed ? `Deleted room ${result.id}.` : `There is no room ${result.id}.`
+  )).pipe(Command.withDescription("Deletes a room for good, with its logs, replays and copies."))
+
+const resume = Command.make(
+  "resume",
+  { id: roomId, state: jsonOption("state", "a repaired state of the game"), key, target },
+  ({ id, target, ...options }) => run(target, (rooms) => rooms.resume(id, options), Reports.changed("Resumed"))
+).pipe(Command.withDescription("Retries a suspended room, or restores an expired one."))
+
+const roomFile: OutputFile.Kind = {
+  kind: "an exported room",
+  option: "--out",
+  startsLike: (start) => /^\{\s*"hostlessRoom"/.test(start.toString())
+}
+
+const exportRoom = Command.make(
+  "export",
+  { id: roomId, out: text("out", "FILE", "the file to write (default: standard output)"), target },
+  ({ id, out, target }) =>
+    out === undefined ?
+      run(target, (rooms) => rooms.export(id).then(JSON.parse), printed) :
+      run(target, async (rooms) => {
+        await Effect.runPromise(OutputFile.check(out, roomFile))
+        await writeFile(out, await rooms.export(id), { mode: 0o600 }).catch((error) => {
+          throw new Error(ExitCode.unwritable(out, error, "--out"))
+        })
+        return { id, out }
+      }, () => `Wrote ${out}. It contains hidden information and account ids.`)
+).pipe(Command.withDescription("Saves a room as a file."))
+
+const importRoom = Command.make(
+  "import",
+  { file: argument("file", "an exported room"), id: text("id", "ID", "a new id (default: the file's)"), target },
+  ({ file, id, target }) =>
+    run(
+      target,
+      async (rooms) => rooms.import(await Effect.runPromise(textOf(file)), { id }),
+      Reports.changed("Imported")
+    )
+).pipe(Command.withDescription("Creates a room from an exported file."))
+
+const erase = Command.make("erase", {
+  account: argument("account", "the account's id"),
+  dryRun: flag("dry-run", "lists the rooms, and deletes nothing"),
+  force: flag("force", "also deletes unfinished rooms with other players, and rooms with waiting effects"),
+  target
+}, ({ account, target, ...options }) => run(target, (rooms) => rooms.erase(account, options), Reports.erasure)).pipe(
+  Command.withDescription("Deletes all rooms in which an account has had a seat.")
+)
+
+export const all = [create, list, read, send, remove, end, deleteRoom, resume, exportRoom, importRoom, erase] as const

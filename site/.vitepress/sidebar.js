@@ -29,6 +29,7 @@ const sidebars = {
       "finding-rooms",
       "play-in-tabs",
       "server-file",
+      "backend",
       "ship-a-game",
       "updates"
     ),

@@ -1,5 +1,6 @@
 /** The mutants of all suites. This imports none of the code under test. */
 import { mutants as admission } from "../backend/admissionMutants.ts"
+import { mutants as api } from "../backend/api/mutants.ts"
 import { mutants as effects } from "../backend/mutants.ts"
 import { mutants as verdicts } from "../committed/mutants.ts"
 import { mutants as changes } from "../core/backend/mutants.ts"
@@ -54,6 +55,7 @@ const suites = {
   savedMatches,
   clocks,
   admission,
+  api,
   isolated,
   searches,
   seats,

@@ -1,6 +1,7 @@
 /** The entry point of the bundle that contains all mutants. It judges one mutant for each message from `main.ts`. */
 import { writeFileSync } from "node:fs"
 import { play as admission } from "../backend/admission.ts"
+import { play as api } from "../backend/api/stories.ts"
 import { play as verdicts } from "../committed/verdicts.ts"
 import { play as changes } from "../core/backend/scenarios.ts"
 import { play as faults } from "../core/faults/scenarios.ts"
@@ -64,6 +65,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   savedMatches,
   clocks,
   admission,
+  api,
   isolated,
   searches,
   seats,

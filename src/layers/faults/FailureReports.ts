@@ -44,9 +44,16 @@ const eventOf = ({ event }: Failure): RuleFailure["event"] =>
       "moderator",
       "salt",
       "secret",
+      "snapshot",
       "tokenHash"
     )
   ) as RuleFailure["event"]
+
+/** The players that the event would have added to the room. */
+const arrivalsIn = ({ event }: Failure): ReadonlyArray<{ readonly account?: { readonly id: string } }> => {
+  if (event?._tag === "opened") return event.creation?.seats ?? []
+  return event?._tag === "seated" || event?._tag === "adopted" ? [event] : []
+}
 
 /** Returns a function that queues a call of `onError`. */
 const startHandler = Effect.gen(function*() {
@@ -88,7 +95,7 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
     failed: (failure: Failure, state: RoomState | null = null) => {
       const { event, result, room, rule, thrown } = failure
       if (state !== null) accountsIn(state).forEach(noteAccount)
-      if (event !== null && "account" in event) noteAccount(event.account.id)
+      for (const { account } of arrivalsIn(failure)) if (account !== undefined) noteAccount(account.id)
       count(result, 1)
       handle(failure)
       const quoted = (): string => loggable(JSON.stringify(eventOf(failure)).slice(0, eventLengthMax))

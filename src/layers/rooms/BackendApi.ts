@@ -3,6 +3,7 @@ import * as HttpApi from "@effect/platform/HttpApi"
 import * as HttpApiEndpoint from "@effect/platform/HttpApiEndpoint"
 import * as HttpApiGroup from "@effect/platform/HttpApiGroup"
 import * as HttpApiMiddleware from "@effect/platform/HttpApiMiddleware"
+import * as HttpApiSchema from "@effect/platform/HttpApiSchema"
 import * as HttpApiSecurity from "@effect/platform/HttpApiSecurity"
 import * as OpenApi from "@effect/platform/OpenApi"
 import { Schema } from "effect"
@@ -13,9 +14,9 @@ import type { CallName } from "../../server/CallArguments.ts"
 import type * as Calls from "../../services/BackendCalls.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
 import { httpStatuses } from "./HttpStatuses.ts"
-import { requests } from "./Requests.ts"
+import { GameValue, requests } from "./Requests.ts"
 
-const { Int, NullOr, Struct, Unknown } = Schema
+const { Int, NullOr, Struct } = Schema
 const [Text, List] = [Schema.String, Schema.Array]
 
 const named = <A, I>(identifier: string, schema: Schema.Schema<A, I>): Schema.Schema<A, I> =>
@@ -27,7 +28,7 @@ const info = {
   status: RoomStatus,
   stage: NullOr(Stage),
   deadlineAtMs: NullOr(Int),
-  players: List(Struct({ seat: Int, name: Text, account: NullOr(Text), summary: optional(Unknown) }))
+  players: List(Struct({ seat: Int, name: Text, account: NullOr(Text), summary: optional(GameValue) }))
 }
 
 const Changed: Schema.Schema<Calls.RoomChanged> = named("RoomChanged", Struct({ id: Text, isRepeat: Schema.Boolean }))
@@ -40,15 +41,16 @@ const Details: Schema.Schema<Calls.RoomDetails> = named(
     ...info,
     seq: Int,
     options: NullOr(RoomOptions),
-    state: Unknown,
-    effects: List(Struct({ key: Text, effect: optional(Unknown), result: optional(Unknown) })),
+    state: GameValue,
+    winner: NullOr(Int),
+    effects: List(Struct({ key: Text, effect: optional(GameValue), result: optional(GameValue) })),
     suspended: NullOr(Struct({ rule: Text, atMs: Int }))
   })
 )
 
 const View: Schema.Schema<Calls.PlayerView> = named(
   "PlayerView",
-  Struct({ id: Text, seq: Int, seat: Int, view: Unknown, privateView: Unknown })
+  Struct({ id: Text, seq: Int, seat: Int, view: GameValue, privateView: GameValue })
 )
 
 const Erasure: Schema.Schema<Calls.Erasure> = named(
@@ -64,7 +66,8 @@ const Erasure: Schema.Schema<Calls.Erasure> = named(
   })
 )
 
-const Failure = named("RoomsError", Struct(RoomsError.fields))
+const failure = (status: number) =>
+  Struct(RoomsError.fields).annotations(HttpApiSchema.annotations({ identifier: "RoomsError", status }))
 
 class BackendToken extends HttpApiMiddleware.Tag<BackendToken>()("hostless/BackendToken", {
   security: { backendToken: HttpApiSecurity.bearer }
@@ -95,8 +98,8 @@ const withoutErrors = HttpApi.make("hostless").add(calls).annotateContext(
 )
 
 export const api = [...new Set(Object.values(httpStatuses))].reduce(
-  (sum, status) => sum.addError(Failure, { status }),
-  withoutErrors.addError(Failure, { status: 413 })
+  (sum, status) => sum.addError(failure(status)),
+  withoutErrors.addError(failure(413))
 )
 
 export const openApi = (): OpenApi.OpenAPISpec => OpenApi.fromApi(api)

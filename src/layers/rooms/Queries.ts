@@ -92,6 +92,13 @@ const viewOf = (game: AnyGame, state: RoomState, player: Player): Call<PlayerVie
     : Effect.succeed({ id, seq: state.seq, seat, ...views })
 }
 
+const winnerOf = (game: AnyGame, { backend, game: state, match }: RoomState): number | null => {
+  const finished = backend?.finished
+  if (finished !== undefined && (match === null || match.round === finished.round)) return finished.winner
+  const winner = attempt(() => game.outcome(state).winner)
+  return winner instanceof Failed ? null : winner
+}
+
 export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<RoomDetails | PlayerView> =>
   Effect.gen(function*() {
     const { state, ...entry } = yield* current(backend, yield* roomOf(id))
@@ -101,6 +108,7 @@ export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<
       seq: state.seq,
       options: state.options,
       state: state.game,
+      winner: statusOf(entry.listing, entry.isAwake) === "over" ? winnerOf(backend.game, state) : null,
       effects: pendingIn(state).map(({ _tag, round: _round, seq: _seq, ...pending }) => pending),
       suspended: state.suspended === undefined ? null : Struct.pick(state.suspended, "rule", "atMs")
     })

@@ -21,11 +21,21 @@ const stable = (text: Schema.Schema<string>): Schema.Schema<string> =>
 const [id, account, key] = [Schema.String, stable(Account.fields.id), stable(ChangeKey)]
 const flag = optional(Schema.Boolean)
 
+/** The pattern of `Profile` stays out of the OpenAPI document, because other languages cannot parse it. */
+const playerName = Schema.String.pipe(
+  Schema.filter(Schema.is(Profile.fields.name), { description: "1 to 24 printable characters" })
+)
+
+export const GameValue = Schema.Unknown.annotations({
+  identifier: "GameValue",
+  description: "A value of the game's own"
+})
+
 export const requests = {
   create: Schema.Struct({
     id: optional(id),
     options: optional(RoomOptions),
-    seats: perSeat(Schema.Struct({ account, name: optional(Profile.fields.name), data: optional(Schema.Unknown) })),
+    seats: perSeat(Schema.Struct({ account, name: optional(playerName), data: optional(GameValue) })),
     open: flag,
     start: flag
   }),
@@ -36,7 +46,7 @@ export const requests = {
     after: optional(id)
   }),
   read: Schema.Struct({ id, player: optional(PlayerRef) }),
-  send: Schema.Struct({ id, command: Schema.Unknown, key }),
+  send: Schema.Struct({ id, command: GameValue, key }),
   remove: Schema.Struct({ id, player: PlayerRef }),
   end: Schema.Struct({
     id,
@@ -45,7 +55,7 @@ export const requests = {
     key: optional(key)
   }),
   delete: Schema.Struct({ id }),
-  resume: Schema.Struct({ id, state: optional(Schema.Unknown), key: optional(key) }),
+  resume: Schema.Struct({ id, state: optional(GameValue), key: optional(key) }),
   export: Schema.Struct({ id }),
   import: Schema.Struct({ file: Schema.String, id: optional(id) }),
   erase: Schema.Struct({ account, dryRun: flag, force: flag })

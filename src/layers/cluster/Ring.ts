@@ -9,8 +9,11 @@ import { locksOf } from "../../core/standby/Registry.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
 
-export const groupOf = (game: AnyGame): string => `v${game.version}-${gameShape(game)}`
+export const groupOfRules = ({ shape, version }: Pick<RulesId, "shape" | "version">): string => `v${version}-${shape}`
+
+export const groupOf = (game: AnyGame): string => groupOfRules({ version: game.version, shape: gameShape(game) })
 
 export const versionOf = (group: string): number => parseInt(group.slice(1))
 

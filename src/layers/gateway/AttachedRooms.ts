@@ -135,7 +135,7 @@ export class AttachedRooms {
     }
   }
 
-  /** Ends a room that was deleted while this gateway could not follow it. */
+  /** Ends a room that has ended for good while this gateway could not follow it. */
   close(held: Room.RoomState): void {
     if (this.stateOf(held.room) !== held) return
     this.records.forget(held.room)

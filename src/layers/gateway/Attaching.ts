@@ -6,6 +6,7 @@ import { Effect, Either, PubSub, Stream } from "effect"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
+import { isBackendRoom } from "../../protocol/Unlisted.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { SeatError } from "../../services/GameClient.ts"
 import { refusalsMax } from "../../services/GameServer.ts"
@@ -71,7 +72,7 @@ const requestsFor = Effect.fnUntraced(function*(
   return requests
 })
 
-/** A gateway that still holds a room may have missed its deletion, and must not open it again then. */
+/** A gateway that still holds a room may have missed its end. It must not reopen one that was deleted, or is a backend's. */
 const place = (
   placement: RoomPlacementService,
   rooms: AttachedRooms,
@@ -84,7 +85,10 @@ const place = (
   return Effect.catchIf(
     placement.attach(room),
     ({ reason }) => reason === "no-room",
-    ({ detail }) => detail === deleted.detail ? Effect.sync(() => rooms.close(held)) : placement.open(room, options)
+    ({ detail }) =>
+      detail === deleted.detail || isBackendRoom(room)
+        ? Effect.sync(() => rooms.close(held))
+        : placement.open(room, options)
   )
 }
 

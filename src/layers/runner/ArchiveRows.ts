@@ -31,11 +31,14 @@ interface Page<A> {
   readonly next: RoomId | null
 }
 
+const unanswered = (storing: Storing): ArchiveError =>
+  new ArchiveError({ reason: "away", detail: storing.trouble() ?? "the storage did not respond" })
+
 export const dueIn = (storing: Storing, group: string): RoomArchive["due"] => (query) =>
   Effect.filterOrFail(
     storing.rooms("journal", (all) => all.due({ ...query, group })),
     (due) => due !== null,
-    () => new ArchiveError({ reason: "away", detail: storing.trouble() ?? "the storage did not respond" })
+    () => unanswered(storing)
   )
 
 export type ArchiveRows = Effect.Effect.Success<ReturnType<typeof make>>
@@ -94,7 +97,7 @@ export const make = Effect.fnUntraced(function*(
     } satisfies Listing as Listing
   })
 
-  const list = Effect.fnUntraced(function*(query: ArchiveQuery, skips: (room: RoomId) => boolean) {
+  const list = Effect.fnUntraced(function*(query: ArchiveQuery, skips?: (room: RoomId) => boolean) {
     const { account, after, limit, pastAccount, status } = query
     const [groups, named] = [[group, ...yield* answered(versions.others)], account ?? pastAccount]
     const filter = account !== undefined && game.lifetime !== undefined
@@ -102,7 +105,7 @@ export const make = Effect.fnUntraced(function*(
       : named !== undefined && { containing: Mentions.bytesOf(named) }
     const names = (named ?? status) === undefined ? Math.min(2 * limit + 16, namesPerSearch) : namesPerSearch
     const visit = Effect.fnUntraced(function*(room: RoomId, rows: Rows) {
-      if (isReserved(room) || skips(room)) return []
+      if (isReserved(room) || skips?.(room)) return []
       const [first, second] = rows.filter(({ listing }) => listing !== undefined)
       // A newer version may be unrelated, and a voter of 0.4.0 has dropped the past accounts from its listings.
       const isKnown = first !== undefined && second === undefined && versionOf(first.group) <= game.version &&
@@ -111,6 +114,16 @@ export const make = Effect.fnUntraced(function*(
       return listing !== null && matches(listing, query) ? [{ room, listing } satisfies ListedRoom] : []
     })
     return yield* walk({ groups, after, limit: names, ...filter }, limit, visit)
+  }, Effect.mapError((error) => error instanceof ArchiveError ? error : unanswered(storing)))
+
+  /** It returns a state even if these rules cannot load it, so that a backend can export and repair it. */
+  const read: RoomArchive["read"] = Effect.fnUntraced(function*(room) {
+    const one = yield* Effect.orElseFail(find(room), () => unanswered(storing))
+    if (one === undefined) return null
+    const { isLegacy, last, problem, state } = one
+    return state === null || (problem !== null && isLegacy && !last.isSnapshot)
+      ? yield* new ArchiveError({ reason: "unreadable", detail: `The room cannot be read: ${problem}.` })
+      : state
   })
 
   /** Unrelated versions too. */
@@ -128,5 +141,6 @@ export const make = Effect.fnUntraced(function*(
   })
 
   const isSupported = storage?.search !== undefined && storage.purge !== undefined
-  return { isSupported, allGroups, search, find, describe, list, mentions }
+  const archive = { list, read, due: dueIn(storing, group) } satisfies RoomArchive
+  return { ...archive, isSupported, allGroups, search, find, describe, mentions }
 })

@@ -5,7 +5,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCalls.ts"
 import type { ArchiveError } from "../../services/RoomArchive.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
-import { shardOf } from "../cluster/Ring.ts"
+import { groupOfRules, shardOf } from "../cluster/Ring.ts"
 import { away } from "../cluster/RoomEntity.ts"
 import { upgradeFirst } from "../cluster/RoomPortCalls.ts"
 import * as Changing from "./Changing.ts"
@@ -32,7 +32,6 @@ export const make = Effect.fnUntraced(
     const purge = yield* Purging.make(context, shards, storing, parts)
     const pages = yield* RoomPages.make(context, shards, archive)
 
-    /** A stored state is returned even if these rules cannot load it, so that the backend can export and repair it. */
     const read = Effect.fnUntraced(function*(room: RoomId): Answered {
       const hosted = shards.rooms.get(room)
       if (hosted !== undefined && hosted.state.sealed === undefined) {
@@ -42,12 +41,11 @@ export const make = Effect.fnUntraced(
         return { _tag: "read", found: state.ended ? null : { state, version: game.version, isAwake: true } }
       }
       if (!shards.owned.has(shardOf(group, room)) || shards.unstored.has(room)) return yield* away
-      const one = yield* archive.find(room)
-      if (one === undefined) return { _tag: "read", found: null }
-      if (versions.holderOf(one) !== undefined) return { _tag: "elsewhere", group: one.group }
-      const { isLegacy, last, problem, state } = one
-      return state === null || (problem !== null && isLegacy && !last.isSnapshot)
-        ? failed("unreadable", `The room cannot be read: ${problem}.`)
+      const state = yield* archive.read(room)
+      if (state === null) return { _tag: "read", found: null }
+      const home = (state.sealed ?? state.stranded) === undefined ? groupOfRules(state.rules!) : group
+      return home !== group && versions.ownerOf(home, room) !== undefined
+        ? { _tag: "elsewhere", group: home }
         : { _tag: "read", found: { state, version: originOf(state)!.version, isAwake: false } }
     })
 

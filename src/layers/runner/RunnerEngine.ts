@@ -266,7 +266,7 @@ export const layer = (options: Options = {}) =>
     const stored = yield* StoredRooms.start(context, shards, storing, index)
     const isRelieved = () => placing.isRelieved() && stored.isDone()
     const writeEveryMs = waitsForJournal
-      ? 250 / game.tickRate
+      ? Math.min(25, 250 / game.tickRate)
       : typeof journalSync === "number"
       ? journalSync
       : usualWriteMs

@@ -12,6 +12,7 @@ import type { Head } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import { isBackendRoom } from "../../protocol/Unlisted.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
@@ -136,7 +137,8 @@ export const make = Effect.fnUntraced(
         const mayHaveExpired = keepsTime(game) || (end?.why ?? end?.predecessor?.why) === "expired"
         const recovered = mayHaveExpired ? yield* expired.recover(shard, room, end, own) : null
         if (recovered !== null) return yield* resume(recovered)
-        if (options === undefined) return yield* isTombstone(end) ? deleted : refuse("no-room")
+        const mayOpen = typeof options === "function" || (options !== undefined && !isBackendRoom(room))
+        if (!mayOpen) return yield* isTombstone(end) ? deleted : refuse("no-room")
         const isFull = keepsTime(game) && (yield* answered(storing.rooms("journal", (all) => all.isFull)))
         return yield* isFull ? storageFull : open(own, end && headOf(end))
       }

@@ -113,6 +113,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     ofRunner("Purging", "account === undefined ?", "true ?")
   ),
   inStory(
+    "scrubbing after a snapshot that hides a backend's deletion",
+    "every voter scrubs its disk, even one that learns of the deletion from a snapshot",
+    edit("layers/raft/RaftNode.ts", "|| write.snapshot.index > this.lastSnapshot", "")
+  ),
+  inStory(
     "treating a backend's new room as a claim",
     "two versions that create a room at once open one",
     ofRunner("Namesakes", "|| isJustCreated(state!)", "")

@@ -151,6 +151,6 @@ export const make = Effect.fnUntraced(
       run(FiberMap.remove(feedFibers, room))
     }
 
-    return { watch, unwatch, restart, codec }
+    return { watch, unwatch, restart, showAll, codec }
   }
 )

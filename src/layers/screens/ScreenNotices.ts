@@ -40,16 +40,20 @@ export const notifyBarred = (client: Client, screen: Screen, error: SeatError): 
 }
 
 /** Forwards the node's notices. Returns the losses that still wait for their clients. */
-export const forward = Effect.fnUntraced(function*(client: Client, admitted: ReadonlySet<Screen>, now: () => number) {
-  const storedLosses = new StoredLosses<Screen>()
-  yield* errand(
-    "notice sender",
-    Stream.runForEach(client.notices, (notice) =>
-      Effect.sync(() =>
-        "wasStored" in notice
-          ? storedLosses.hold(notice.room, now(), (screen) => notify(new Set([screen]), notice))
-          : notify(admitted, notice)
-      ))
-  )
-  return storedLosses
-})
+export const forward = Effect.fnUntraced(
+  function*(client: Client, admitted: ReadonlySet<Screen>, now: () => number, flushViews: () => void) {
+    const storedLosses = new StoredLosses<Screen>()
+    yield* errand(
+      "notice sender",
+      Stream.runForEach(client.notices, (notice) =>
+        Effect.sync(() => {
+          // A client ignores the views that follow its room's end.
+          if ("ended" in notice) flushViews()
+          if ("wasStored" in notice) {
+            storedLosses.hold(notice.room, now(), (screen) => notify(new Set([screen]), notice))
+          } else notify(admitted, notice)
+        }))
+    )
+    return storedLosses
+  }
+)

@@ -120,7 +120,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       })
     })
   )
-  const storedLosses = yield* ScreenNotices.forward(client, admitted, now)
+  const storedLosses = yield* ScreenNotices.forward(client, admitted, now, feeds.showAll)
   yield* ScreenPresence.monitor(screens, now, run, (nowMs) => storedLosses.deliver(screens, nowMs))
   yield* Effect.addFinalizer(() => Effect.sync(() => screens.forEach((screen) => screen.end("leaving"))))
 

@@ -50,3 +50,22 @@ it.scoped("after a stall, an election without `hasNoticed` gets a moment before 
     yield* TestClock.adjust(1)
     assert.equal(ticks, 1)
   }))
+
+it.scoped("a slow game notices a stall before its next tick, and keeps its pace", () =>
+  Effect.gen(function*() {
+    const clock = yield* Effect.clock
+    const hosting = { running: true, nextTickAt: 1_000, knownStall: -1, isSure: () => true }
+    const context = { hosting, nowMs: () => clock.unsafeCurrentTimeMillis(), periodMs: 1_000 } as unknown as HostContext
+    const ticks: Array<number> = []
+    yield* Effect.forkScoped(TickLoop.make(context, {
+      election: {} as never,
+      medium: { away: () => null } as never,
+      running: yield* Effect.makeLatch(true),
+      stalls: { lastEnd: Effect.succeed(0) } as never,
+      tick: () => Effect.sync(() => void ticks.push(context.nowMs()))
+    }))
+    yield* TestClock.adjust(100)
+    assert.equal(hosting.knownStall, 0)
+    yield* TestClock.adjust(900)
+    assert.deepEqual(ticks, [1_000])
+  }))

@@ -21,6 +21,7 @@ export interface DevClusterOptions {
   readonly args: ReadonlyArray<string>
   /** The number of bots on the first node. */
   readonly bots: number
+  readonly backendToken: string | undefined
   readonly log: (line: string) => void
   /** Receives each line that a node writes to standard error. */
   readonly warn: (line: string) => void
@@ -72,14 +73,14 @@ export class DevCluster {
   async start(): Promise<DevNode> {
     const port = await freePort()
     if (this.isClosed) throw new Error("The dev server has stopped.")
-    const { args, bots, launcher, log, warn } = this.options
+    const { args, backendToken, bots, launcher, log, warn } = this.options
     const name = `node-${++this.started}`
     const own = ["--name", name, "--cluster", this.name, "--http-port", "0", "--link-port", `${port}`]
     const others = this.running.length === 0
       ? ["--bots", `${bots}`]
       : ["--no-preempt", ...this.running.flatMap(({ link }) => ["--peer", link])]
     const child = spawn(process.execPath, ["--enable-source-maps", launcher, ...args, ...own, ...others], {
-      env: environment(),
+      env: { ...environment(), GAME_BACKEND_TOKEN: backendToken },
       windowsHide: true
     })
     const exited = new Promise<void>((resolve) => child.once("close", () => resolve()).once("error", () => resolve()))

@@ -13,6 +13,7 @@ const isMistake = /Cannot reload|\brules\b|\bschema\b/
 interface DevSessionOptions {
   readonly nodes: number
   readonly bots: number
+  readonly backendToken: string | undefined
   readonly origins: ReadonlyArray<string>
   /** The server file, if there is one. */
   readonly hooks: string | null
@@ -54,7 +55,8 @@ export class DevSession {
     const origins = options.origins.flatMap((origin) => ["--allow-origin", origin])
     const args = ["play", this.rules, "--headless", "--quiet", "--ip", "127.0.0.1", ...origins]
     if (options.hooks !== null) args.push("--server", this.hooks)
-    this.cluster = new DevCluster({ launcher, args, bots: options.bots, log: this.log, warn: this.warn })
+    const { backendToken, bots } = options
+    this.cluster = new DevCluster({ launcher, args, bots, backendToken, log: this.log, warn: this.warn })
     server.ws.on("connection", () => this.showMistake())
   }
 

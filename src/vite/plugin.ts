@@ -1,9 +1,11 @@
 /** Connects a `DevSession` to Vite's hooks. */
 import { existsSync } from "node:fs"
+import type { IncomingMessage } from "node:http"
 import type { AddressInfo } from "node:net"
 import { resolve } from "node:path"
-import { build, normalizePath, type Plugin, type ResolvedConfig } from "vite"
+import { build, loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
 import { isAtThisMachine } from "../layers/http/RequestChecks.ts"
+import * as BackendProxy from "./BackendProxy.ts"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
@@ -15,6 +17,11 @@ export interface HostlessOptions {
   readonly game: string
   /** The server file, relative to Vite's root (see `hostless/server`). The nodes restart when it changes. */
   readonly server?: string | undefined
+  /**
+   * Turns on the backend's routes, which the dev server then serves under `/api/backend`.
+   * @default GAME_BACKEND_TOKEN, from the environment or a `.env` file
+   */
+  readonly backendToken?: string | undefined
   /**
    * The number of nodes to start, up to 16. The environment variable `HOSTLESS_NODES` overrides it.
    * @default 1
@@ -46,6 +53,7 @@ export interface HostlessApi {
 }
 
 const listPath = "/@hostless/nodes"
+const tokenVariable = "GAME_BACKEND_TOKEN"
 
 const countOf = (name: string, value: number, least: number): number => {
   if (Number.isInteger(value) && value >= least && value <= 16) return value
@@ -112,8 +120,10 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         1
       )
       const bots = countOf("bots", options.bots ?? 0, 0)
+      const backendToken = options.backendToken ??
+        (loadEnv(config.mode, config.envDir, tokenVariable)[tokenVariable] || undefined)
       const begin = (origins: ReadonlyArray<string>): void => {
-        const own = session = new DevSession(server, game, { nodes, bots, origins, hooks })
+        const own = session = new DevSession(server, game, { nodes, bots, origins, hooks, backendToken })
         const { close } = server
         server.close = async () => void await Promise.all([own.close(), close()])
         server.httpServer?.once("close", () => void own.close())
@@ -127,12 +137,16 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         "listening",
         () => begin(originsAt(Boolean(config.server.https), server.httpServer?.address()))
       )
+      const nodesFor = (request: IncomingMessage): Promise<ReadonlyArray<DevNode>> => {
+        // In middleware mode, the first request reveals the server's port.
+        if (session === null) begin(originsAt("encrypted" in request.socket, request.socket.address()))
+        return running().nodes()
+      }
+      if (backendToken !== undefined) server.middlewares.use(BackendProxy.path, BackendProxy.make(nodesFor))
       server.middlewares.use(listPath, (request, response) => {
         // The list contains keys, and only this machine can reach the nodes.
         const isLocal = isAtThisMachine(request.socket.remoteAddress ?? "", request.headers)
-        // In middleware mode, the first request reveals the server's port.
-        if (isLocal && session === null) begin(originsAt("encrypted" in request.socket, request.socket.address()))
-        void Promise.resolve(isLocal ? session?.nodes() : []).then((all = []) => {
+        void Promise.resolve(isLocal ? nodesFor(request) : []).then((all) => {
           response.writeHead(200, { "content-type": "application/json", "cache-control": "no-store" })
           response.end(JSON.stringify(all.map(({ url }) => url)))
         })

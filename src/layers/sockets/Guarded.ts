@@ -7,6 +7,7 @@
 import * as Dgram from "node:dgram"
 import type { EventEmitter } from "node:events"
 import * as Http from "node:http"
+import * as Https from "node:https"
 import * as Net from "node:net"
 import * as Tls from "node:tls"
 import { report } from "./HandlerErrors.ts"
@@ -37,6 +38,9 @@ const guarded = <Emitter extends EventEmitter>(emitter: Emitter): Emitter => {
 
 export const server = (options: Net.ServerOpts): Net.Server =>
   guarded(Net.createServer(options)).prependListener("connection", guarded)
+
+/** Guards a connection that another server has accepted and given up. */
+export const adopt = (socket: Net.Socket): void => void guarded(socket)
 
 export const connect = (options: Net.NetConnectOpts): Net.Socket => guarded(Net.connect(options))
 
@@ -103,5 +107,12 @@ export const httpServer = (answer: Http.RequestListener): Http.Server => {
   server.prependListener("request", callBackOnClose)
   return server.prependListener("connection", guarded).on("clientError", (_error, socket) => socket.destroy())
 }
+
+export const httpRequest = (url: string, options: Http.RequestOptions): Http.ClientRequest =>
+  guarded(Http.request(url, options))
+
+/** The scheme of somebody else's server, or null if it is not a server of `node:http` or `node:https`. */
+export const schemeOf = (server: unknown): "http" | "https" | null =>
+  server instanceof Https.Server ? "https" : server instanceof Http.Server ? "http" : null
 
 export const datagramSocket = (options: Dgram.SocketOptions): Dgram.Socket => guarded(Dgram.createSocket(options))

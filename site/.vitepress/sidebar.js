@@ -30,6 +30,7 @@ const sidebars = {
       "play-in-tabs",
       "server-file",
       "backend",
+      "attach",
       "ship-a-game",
       "updates"
     ),

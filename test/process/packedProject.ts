@@ -27,7 +27,10 @@ export const makeProject = async (directory: string, tarball: string): Promise<s
   mkdirSync(project)
   await install(project, "from-scratch.md")
   await complete(project, "npm", "pkg", "set", "type=module")
-  for (const name of readdirSync(examples)) copyFileSync(join(examples, name), join(project, name))
+  // A directory is a project of its own.
+  for (const { name } of readdirSync(examples, { withFileTypes: true }).filter((one) => one.isFile())) {
+    copyFileSync(join(examples, name), join(project, name))
+  }
   copyFileSync(fileURLToPath(new URL("inferred.ts", import.meta.url)), join(project, "inferred.ts"))
   return project
 }

@@ -20,6 +20,10 @@ export interface Options extends Proxies.Options {
   readonly requests?: AddressRates
   /** Maps sources that share their limits to one. */
   readonly widen?: (source: Source) => Source
+  /** Frees a request from the rate limit. */
+  readonly isTrusted?: (request: IncomingMessage) => boolean
+  /** The connections belong to another server, which passes some of their requests on. They are never evicted. */
+  readonly isMounted?: boolean
   readonly admitted?: (socket: Socket) => void
   /** The warning when a connection is closed to make room. */
   readonly tooMany?: string
@@ -63,7 +67,8 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
     widen(proxies?.visitorOf(remote, headers) ?? sourceOf(remote))
   const senderOf = ({ headers, socket }: IncomingMessage): Source => visitorOf(socket.remoteAddress ?? "", headers)
   const asked = new AddressRateLimiter(requests, randomBytes(4).readUInt32BE(), performance.now())
-  const isAllowed = (request: IncomingMessage): boolean => asked.passes(senderOf(request).name, performance.now())
+  const isAllowed = (request: IncomingMessage): boolean =>
+    options.isTrusted?.(request) === true || asked.passes(senderOf(request).name, performance.now())
   const server = Guarded.httpServer((request, response) => {
     // `ConnectionLimits` closed this connection for pipelining requests.
     if (request.socket.destroyed) return
@@ -76,9 +81,11 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
     ...widen(sourceOf(remote)),
     ...(proxies?.has(remote) === true && { isHere: true })
   })
-  ConnectionLimits.bound(server, idle, callerOf, senderOf, (source) => warn(tooMany, { address: source.name }))
-  // Node only enforces request timeouts after "listening".
-  server.emit("listening")
+  if (options.isMounted !== true) {
+    ConnectionLimits.bound(server, idle, callerOf, senderOf, (source) => warn(tooMany, { address: source.name }))
+    // Node only enforces request timeouts after "listening".
+    server.emit("listening")
+  }
   const makeGate = (): Listener =>
     Gate.server(
       asHttp,

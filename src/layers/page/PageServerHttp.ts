@@ -1,7 +1,7 @@
 /** The HTTP server for the page. It listens on loopback, or on the network if the page is shared. */
 import { Effect, Layer, Scope } from "effect"
 import { randomBytes } from "node:crypto"
-import type { Server as Listener } from "node:net"
+import type { Server as Listener, Socket } from "node:net"
 import { originOf } from "../../core/eventrelay/Origins.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
@@ -10,6 +10,7 @@ import { SharedPage } from "../../services/SharedPage.ts"
 import * as PageFiles from "../assets/PageFiles.ts"
 import * as Embedding from "../http/Embedding.ts"
 import * as LimitedServer from "../http/LimitedServer.ts"
+import { allowListsAt, Mount, type MountPoint } from "../http/Mount.ts"
 import {
   type AllowLists,
   allowListsOf,
@@ -212,6 +213,13 @@ const operatorTokenOf = (
   return problem === null ? Effect.succeed(operatorToken) : because("address", `The operator token ${problem}`)
 }
 
+const tokensOf = Effect.fnUntraced(function*(options: PageServerOptions, keys: Access["keys"]) {
+  const operatorToken = yield* operatorTokenOf(options, keys.key)
+  const problem = backendTokenProblem(options, keysOf(keys))
+  if (problem !== null) return yield* because("address", `The backend token ${problem}`)
+  return { backendToken: options.backendToken, operatorToken }
+})
+
 interface Access extends Pick<PageServerOptions, "backendToken" | "proxies" | "proxyHops"> {
   readonly keys: Parameters<typeof keysOf>[0]
   readonly operatorToken: string | undefined
@@ -226,9 +234,10 @@ const serverOf = Effect.fnUntraced(
     const metrics = yield* GatewayMetrics.make
     let handlers: PageHandlers | null = null
     let refused = 0
+    const isMounted = (yield* Mount) !== null
 
     const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
-    const { makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
+    const { isAllowed, makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
       request.url = inside(request, outside)
       // Monitoring may use any host name: health checks are public, and a page that rebinds DNS does not know the token.
       const isMonitoring = healthCheckOf(request) !== null || hasOperatorToken(request.headers, operatorToken)
@@ -243,19 +252,25 @@ const serverOf = Effect.fnUntraced(
       idle,
       proxies,
       proxyHops,
+      isMounted,
+      isTrusted: ({ headers }) => hasBearerToken(headers, backendToken),
       admitted: Turns.keep,
       tooMany,
       warn
     })
     server.on("upgrade", (request, socket, head) => {
       request.url = inside(request, outside)
-      const refusal = refusalOf(request, allowed(), ...keysOf(keys))
+      // The connections of a mount have not passed the gate.
+      const refusal = isMounted && !isAllowed(request)
+        ? [429, LimitedServer.tooManyRequests] as const
+        : refusalOf(request, allowed(), ...keysOf(keys))
       if (refusal !== null || handlers === null) {
         refused++
         metrics.refused(1)
         const [status, reason] = refusal ?? [503, "the node is starting"]
         return refuseUpgrade(socket, `${status} Refused`, reason)
       }
+      if (isMounted) Turns.keep(socket as Socket)
       handlers.upgrade(request, socket, head)
     })
     return {
@@ -284,17 +299,14 @@ const make = (options: PageServerOptions) =>
     // A shared page listens on all addresses, so that the local player can still use loopback.
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
     const { bindPage, keys, keys: { key, ownKey } } = yield* addressOf(options)
-    const operatorToken = yield* operatorTokenOf(options, key)
-    const problem = backendTokenProblem(options, keysOf(keys))
-    if (problem !== null) return yield* because("address", `The backend token ${problem}`)
+    const tokens = yield* tokensOf(options, keys)
     let addresses: ReadonlyArray<string> = []
     const { allowsOther, isPublic, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], [])
     const isProxied = isPublic || (options.proxies ?? options.proxyHops) !== undefined
     const { attach, makeGate, refused, server, visitorOf } = yield* serverOf({
       keys,
-      backendToken: options.backendToken,
-      operatorToken,
+      ...tokens,
       outside,
       proxies: options.proxies,
       proxyHops: options.proxyHops,
@@ -338,8 +350,7 @@ const make = (options: PageServerOptions) =>
       },
       share,
       ...keys,
-      backendToken: options.backendToken,
-      operatorToken,
+      ...tokens,
       isProxied,
       visitor: visitorOf,
       ...Tickets.make(),
@@ -353,6 +364,42 @@ const make = (options: PageServerOptions) =>
     })
   })
 
+/** The app may be behind a proxy that it has not named, so local requests have no special rights. */
+const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: MountPoint) {
+  const { keys } = yield* addressOf(options)
+  const tokens = yield* tokensOf(options, keys)
+  const { allowsOther, outside } = yield* originsOf(options)
+  const allowed = (): AllowLists => ({ ...allowListsAt(mount, outside), allowsOther })
+  const shutdown = PageShutdown.make(true, options.stopDelayMs)
+  // The mount has removed the path already.
+  const { attach, refused, server, visitorOf } = yield* serverOf({
+    ...options,
+    ...tokens,
+    keys,
+    outside: [],
+    shutdown,
+    allowed
+  })
+  yield* Effect.acquireRelease(Effect.sync(() => mount.target = server), () => Effect.sync(() => mount.target = null))
+  const sharedPages = outside.slice(0, 1).map(({ href }) => `${href}#key=${keys.key}`)
+  return PageServer.of({
+    ...keys,
+    ...tokens,
+    ...Tickets.make(),
+    page: `${mount.scheme}://localhost${mount.path}/#key=${keys.ownKey}`,
+    sharedPages,
+    sharedPage: sharedPages[0] ?? null,
+    share: because("address", "This game runs inside an app, which decides where it listens."),
+    isProxied: true,
+    visitor: visitorOf,
+    scene: null,
+    allowsOrigin: (origin) => isAllowedOrigin(origin, allowed()),
+    webRoot: PageFiles.built("index.html"),
+    attach,
+    refused
+  })
+})
+
 /**
  * Binds the page's port and provides `PageServer`, along with the `SharedPage` URL that is sent to peers. Fails with
  * `GatewayError` if the port cannot be bound or an option is invalid.
@@ -364,5 +411,10 @@ const make = (options: PageServerOptions) =>
  */
 export const layer = (options: PageServerOptions): Layer.Layer<PageServer | SharedPage, GatewayError> =>
   Layer.effect(SharedPage, Effect.map(PageServer, ({ sharedPages }) => sharedPages[0] ?? null)).pipe(
-    Layer.provideMerge(Layer.scoped(PageServer, make(options)))
+    Layer.provideMerge(
+      Layer.scoped(
+        PageServer,
+        Effect.flatMap(Mount, (mount) => mount === null ? make(options) : mounted(options, mount))
+      )
+    )
   )

@@ -118,7 +118,17 @@ export const keep = (socket: Socket): void => {
   }
   // Node delivers incoming data through `push`, and the stream requests more through `_read`.
   socket.push = (chunk: Buffer | null): boolean => {
-    if (chunk === null) return push(null)
+    if (chunk === null) {
+      const unread = rest
+      rest = null
+      if (unread !== null) push(unread)
+      return push(null)
+    }
+    // A TLS socket delivers all that it has decrypted, even after it is asked to pause.
+    if (rest !== null) {
+      rest = Buffer.concat([rest, chunk])
+      return false
+    }
     if (chunk.length <= portionBytes && !isOver() && allowance.take(chunk.length, performance.now())) {
       let takesMore = true
       spend(() => takesMore = push(chunk))

@@ -8,6 +8,18 @@ test.skipIf(!hasPostgres)(
   () => eraseInPostgres(false)
 )
 
+test("an erased account is in no byte of a single server's storage", async () => {
+  const { erase, lan, play, start } = project(true)
+  const [address, directory] = [lan.nextAddress(), temporaryDirectory()]
+  const node = await start(address, "serve", "--storage", `raft:${address}`, "--data-dir", directory)
+  await ready(node)
+  await play(node)
+  assert.isNotEmpty(filesWith(erased, directory))
+  await sleepUntil(await erase(node))
+  assert.deepEqual(filesWith(erased, directory), [])
+  assert.isNotEmpty(filesWith(kept, directory))
+})
+
 test("an erased account is in no byte of the voters' files, including those of a voter that was down", async () => {
   const { erase, lan, play, start } = project(true)
   const addresses = [1, 2, 3].map(() => lan.nextAddress())

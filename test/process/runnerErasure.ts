@@ -42,12 +42,12 @@ export const ready = (...nodes: ReadonlyArray<RealNode>) =>
     { timeoutMs: 120_000 }
   )
 
-export const call = async ({ page }: RealNode, name: string, request: object) => {
-  const response = await fetch(new URL(`/api/backend/${name}`, page), {
+export const call = async (node: RealNode, name: string, request: object) => {
+  const response = await fetch(new URL(`/api/backend/${name}`, node.page), {
     method: "POST",
-    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+    headers: { authorization: `Bearer ${token}`, "content-type": "application/json", connection: "close" },
     body: JSON.stringify(request)
-  })
+  }).catch(({ cause }) => assert.fail(`${name}: ${cause}\n${node.stderr}`))
   const text = await response.text()
   assert.isTrue(response.ok, text)
   return JSON.parse(text)

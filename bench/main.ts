@@ -2,6 +2,7 @@
 import { Command } from "@effect/cli"
 import * as CommandLine from "../src/programs/CommandLine.ts"
 import * as Actions from "./Actions.ts"
+import * as Archive from "./Archive.ts"
 import * as Arena from "./Arena.ts"
 import * as Blackout from "./Blackout.ts"
 import * as Broker from "./Broker.ts"
@@ -32,6 +33,7 @@ const studies = Command.make("bench").pipe(
   ),
   Command.withSubcommands([
     Actions.command,
+    Archive.command,
     Arena.command,
     Blackout.command,
     Broker.command,

@@ -92,7 +92,7 @@ export type Reply = typeof Reply.Type
 export const SleepMessage = Schema.Union(
   Schema.TaggedStruct("request", { id: Count, request: Request }),
   Schema.TaggedStruct("reply", { id: Count, reply: Reply }),
-  /** To the host, every second: the sender's clients watch these rooms. */
-  Schema.TaggedStruct("watched", { rooms: Schema.Array(RoomId).pipe(Schema.maxItems(roomsMax)) })
+  /** To the host, every second: the sender's clients watch these rooms. `hasDamage` asks for another comparison. */
+  Schema.TaggedStruct("watched", { rooms: Schema.Array(RoomId).pipe(Schema.maxItems(roomsMax)), hasDamage: flag })
 )
 export type SleepMessage = typeof SleepMessage.Type

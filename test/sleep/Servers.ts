@@ -1,5 +1,5 @@
 /** Servers with disks in virtual time, behind the public client. */
-import { Context, Effect, Exit, Layer, Scope } from "effect"
+import { Clock, Context, Effect, Exit, Layer, Scope } from "effect"
 import { connectIn, type ConnectOptions } from "../../src/client/connect.ts"
 import type { Endpoint } from "../../src/client/index.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
@@ -99,6 +99,10 @@ export class Servers {
     return new Promise((onSuccess, onFailure) =>
       this.world.fork(Effect.match(effect, { onSuccess, onFailure }), name, thread)
     )
+  }
+
+  wallMs(): Promise<number> {
+    return this.run(Effect.map(Clock.currentTimeMillis, Math.round))
   }
 
   /** Starts the servers, and gives them time to find each other. */

@@ -7,5 +7,5 @@ export const each = (stories: object, mode: Mode) =>
   test.each(Object.keys(stories) as Array<Scenario["name"]>)("%s", async (name) => {
     const lines: Array<string> = []
     const finding = await play({ name, mode }, 0, (line) => lines.push(line))
-    assert.isNull(finding, lines.slice(-30).join("\n"))
+    assert.isNull(finding, [finding, ...lines.slice(-30)].join("\n"))
   })

@@ -1,8 +1,10 @@
 /** Mutants of the sleeping rooms of servers. */
 import { edit, type Mutant } from "../mutation/Mutant.ts"
+import { archiveMutants } from "./archiveMutants.ts"
 import type { Scenario } from "./stories.ts"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  ...archiveMutants,
   {
     lacks: "storing a room before it leaves the memory",
     edits: [

@@ -1,13 +1,15 @@
 /** Sleeping rooms with a real server, a real disk and the public client. */
-import { existsSync, readdirSync, readFileSync } from "node:fs"
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, test } from "vitest"
 import { WebSocket } from "ws"
+import { sleepers } from "../../bench/archive/Sleepers.ts"
 import { connect } from "../../src/client/index.ts"
 import { statusOf } from "../backend/project.ts"
+import { previousCommand, whyNoPrevious } from "../compat/previous.ts"
 import { projectWith } from "../process/gameFile.ts"
-import { eventually, Lan, now, RealNode, sleep, temporaryDirectory } from "../process/nodes.ts"
+import { eventually, Lan, type Launcher, now, RealNode, sleep, temporaryDirectory } from "../process/nodes.ts"
 
 const game = (version: number) =>
   `import { Schema } from "effect"
@@ -38,9 +40,28 @@ const deploy = () => {
   const [lan, data] = [new Lan(), temporaryDirectory()]
   const address = lan.nextAddress()
   const turns = join(data, "turns")
-  const files = () => readdirSync(join(data, "server", "sleeping", "post")).filter((name) => name.endsWith(".room"))
+  const placeOf = (name: string) => join(data, name, "sleeping", "post")
+  const files = (node = "server", ending = ".room") =>
+    readdirSync(placeOf(node)).filter((name) => name.endsWith(ending))
+  const gameOf = async (version: number) => (await import(pathToFileURL(join(project, `${version}.mjs`)).href)).default
   return {
     files,
+    gameOf,
+    placeOf,
+    /** Another server of version 1, with the data directory `name`. */
+    add: (name: string, launcher?: Launcher) => {
+      const ip = lan.nextAddress()
+      const options = {
+        "--game": join(project, "1.mjs"),
+        "--server": join(project, "server.mjs"),
+        "--ip": ip,
+        "--http-port": "0",
+        "--discovery-port": `${lan.discoveryPort}`,
+        "--cluster": lan.cluster,
+        "--data-dir": join(data, name)
+      }
+      return new RealNode(name, ip, ["serve", ...Object.entries(options).flat()], { TURNS: turns }, launcher).up()
+    },
     start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "") =>
       new RealNode("server", address, [
         "serve",
@@ -59,7 +80,7 @@ const deploy = () => {
         ...more
       ], { TURNS: turns }).up(),
     join: async ({ page }: RealNode, version: number, token: string, room: string) => {
-      const game = (await import(pathToFileURL(join(project, `${version}.mjs`)).href)).default
+      const game = await gameOf(version)
       return connect({ game, url: page, token, room, WebSocket: WebSocket as never, timeoutMs: 60_000 })
     },
     /** The room of each notification. One that was repeated with its key counts once. */
@@ -121,3 +142,34 @@ test("a server warns of matches that it cannot keep, and sets another cluster's 
   await start(1)
   assert.lengthOf(files(), 1)
 })
+
+test.skipIf(whyNoPrevious("0.4.0") !== null)(
+  "rooms are copied to and from release 0.4.0, which ignores the index",
+  async () => {
+    const { add, files, gameOf, join: enter, placeOf } = deploy()
+    const [old, all] = [await previousCommand("0.4.0"), [...sleepers(await gameOf(1), 300, Date.now())]]
+    ;["a", "b", "c"].forEach((node, at) => {
+      mkdirSync(placeOf(node), { recursive: true })
+      for (const { bytes, name } of all.slice(100 * at, 100 * at + 100)) writeFileSync(join(placeOf(node), name), bytes)
+    })
+    const patiently = { timeoutMs: 90_000 }
+    const hosting = async (node: RealNode) => {
+      ;(await enter(node, 1, "bo", "main")).close()
+      return node
+    }
+    const copied = (nodes: ReadonlyArray<string>, count: number) =>
+      eventually("the copies", async () => nodes.every((node) => files(node).length === count) || null, patiently)
+
+    const first = [await hosting(await add("a")), await add("b", old)]
+    await copied(["a", "b"], 200)
+    assert.isNotEmpty(files("a", ".index"))
+    for (const node of first) await node.kill()
+    const second = [await hosting(await add("a", old)), await add("c")]
+    await copied(["a", "c"], 300)
+    await hosting(second[1]!)
+    for (const node of second) await node.kill()
+    const room = await enter(await add("a"), 1, "black-29", "room-299")
+    assert.equal(room.seat, 2)
+    room.close()
+  }
+)

@@ -1,5 +1,4 @@
 /** What players and operators are promised about sleeping rooms. A story fails with `<promise>: <detail>`. */
-import { isDeepStrictEqual } from "node:util"
 import type { ClientError } from "../../src/client/index.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { Election } from "../../src/services/Election.ts"
@@ -7,13 +6,10 @@ import { GameServer } from "../../src/services/GameServer.ts"
 import { OwnRooms } from "../../src/services/OwnRooms.ts"
 import { Replica } from "../../src/services/Replica.ts"
 import type { Play } from "../mutation/Mutant.ts"
+import { indexed, indexedWithQuorum } from "./archiveStories.ts"
+import { check } from "./check.ts"
 import { dayMs, lasting, post, second } from "./post.ts"
 import { type Mode, type Options, type Servers, type Story, story } from "./Servers.ts"
-
-export const check = (promise: string, actual: unknown, expected: unknown): void => {
-  if (isDeepStrictEqual(actual, expected)) return
-  throw new Error(`${promise}: expected ${JSON.stringify(expected)}, but got ${JSON.stringify(actual)}`)
-}
 
 const logged = ({ logs }: Servers, pattern: RegExp): void =>
   check(`log ${pattern}`, logs.some((line) => pattern.test(line)), true)
@@ -513,7 +509,7 @@ export const withoutQuorum = {
   })
 }
 
-const all = { ...alone, ...together, ...withQuorum, ...withoutQuorum }
+const all = { ...alone, ...together, ...withQuorum, ...withoutQuorum, ...indexed, ...indexedWithQuorum }
 
 export interface Scenario {
   readonly name: keyof typeof all

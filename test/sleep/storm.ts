@@ -1,7 +1,7 @@
 /** Random moves and deadlines in rooms that keep falling asleep, while servers die, lag, are cut off and are replaced. */
 import { Election } from "../../src/services/Election.ts"
+import { check } from "./check.ts"
 import { type Mode, type Servers, story } from "./Servers.ts"
-import { check } from "./stories.ts"
 
 const rooms = ["a", "b", "c", "d", "e", "f", "g", "h"]
 

@@ -60,6 +60,12 @@ const hooksOf = Effect.fnUntraced(
       const send = (rooms: ReadonlyArray<RoomId>) => calls.send(reign.host, ref(reign), { _tag: "watched", rooms })
       return Effect.forEach(Arr.chunksOf(rooms, roomsMax), send)
     }
+    const repair = Effect.suspend(() => {
+      const { reign, role } = election.now()
+      if (role !== "peer" || reign === null) return Effect.sync(copying.compareAgain)
+      return Effect.asVoid(calls.send(reign.host, ref(reign), { _tag: "watched", rooms: [], hasDamage: true }))
+    })
+    yield* Upkeep.start(stored, parts.isStored, repair)
     watchers.rules = context
     watchers.added = (room) => void run(Effect.suspend(() => announce([room])))
     yield* organ(
@@ -95,6 +101,7 @@ const hooksOf = Effect.fnUntraced(
         if (message === null) return context.links.reject(from, "invalid message about sleeping rooms")
         if (message._tag === "request") answer(from, reign, message.id, message.request)
         else if (message._tag === "reply") calls.replied(from, message.id, message.reply)
+        else if (message.hasDamage === true) copying.compareAgain()
         else watched(message.rooms)
         return Effect.void
       }
@@ -118,7 +125,6 @@ const make = Effect.gen(function*() {
   let copying: Copying.Copying | null = null
   const mayBeStale = known.areAwaited() && game.lifetime !== undefined && rest.staysAwake !== true
   const { ended, journal } = yield* Journaling.make(stored, mayBeStale, (room) => copying?.changed(room))
-  yield* Upkeep.start(stored, rest.isStored, () => copying?.compareAgain())
   const [clock, detector] = yield* Effect.all([Effect.clock, FailureDetector])
   const [archive, progress] = [
     ArchiveFiles.make(stored),

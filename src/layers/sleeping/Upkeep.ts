@@ -18,21 +18,21 @@ const saveIndex = Effect.fnUntraced(function*({ saveIndex }: SleepStore) {
 })
 
 /** Slowly reads the files that start-up has skipped, so that damage is found while other copies still exist. */
-const verify = Effect.fnUntraced(function*({ index, isVerified, read }: SleepStore, onDamage: () => void) {
+const verify = Effect.fnUntraced(function*({ index, isVerified, read }: SleepStore, repair: Effect.Effect<void>) {
   for (let bucket = 0; bucket < bucketCount; bucket++) {
     for (const { room } of index.entriesIn(bucket).filter((entry) => !isVerified(entry))) {
       yield* Effect.catchAll(
         Effect.delay(read(room), verifyEveryMs),
         ({ detail }) => Effect.annotateLogs(Effect.logWarning("cannot read a sleeping room"), { room, reason: detail })
       )
-      if (index.damaged.has(room)) onDamage()
+      if (index.damaged.has(room)) yield* repair
     }
   }
 })
 
-export const start = Effect.fnUntraced(function*(stored: SleepStore, isStored: boolean, onDamage: () => void) {
+export const start = Effect.fnUntraced(function*(stored: SleepStore, isStored: boolean, repair: Effect.Effect<void>) {
   yield* organ("removal of ended rooms", Effect.repeat(Effect.ignore(stored.tidy), Schedule.spaced(checkEveryMs)))
   if (!isStored) return
   yield* organ("index of sleeping rooms", saveIndex(stored))
-  yield* errand("check of sleeping rooms", Effect.delay(verify(stored, onDamage), verifyAfterMs))
+  yield* errand("check of sleeping rooms", Effect.delay(verify(stored, repair), verifyAfterMs))
 })

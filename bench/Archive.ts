@@ -47,6 +47,7 @@ const makeProject = Effect.gen(function*() {
   const files = yield* FileSystem.FileSystem
   const directory = yield* Effect.orDie(files.makeTempDirectoryScoped({ prefix: "hostless-archive-" }))
   mkdirSync(join(directory, "node_modules"))
+  symlinkSync(resolve(program, "../.."), join(directory, "node_modules/hostless"))
   symlinkSync(resolve(program, "../../node_modules/effect"), join(directory, "node_modules/effect"))
   for (const [name, text] of Object.entries(sources)) writeFileSync(join(directory, name), text)
   const game: AnyGame = (yield* Effect.promise(() => import(pathToFileURL(join(directory, "game.mjs")).href))).default

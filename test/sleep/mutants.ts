@@ -68,8 +68,8 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "layers/sleeping/SleepingRooms.ts",
-        "Effect.suspend(() => announce(watchers.rooms))",
-        "Effect.suspend(() => announce([]))"
+        "announce(watchers.rooms)",
+        "announce([])"
       )
     ],
     scenario: { name: "a spectator at a follower wakes a room and keeps it awake" },

@@ -39,6 +39,8 @@ export const SyncAnswer = Schema.TaggedStruct("sync-answer", {
   codec: optional(Count),
   /** Set if the node stores sleeping rooms, which `heads` does not list. */
   sleeps: optional(Schema.Literal(true)),
+  /** A hash of the node's records of deleted matches. Set if it takes `backend` messages. */
+  deletions: optional(Count),
   /** The rooms that the node knows of, but cannot open. */
   blocked: optional(Heads),
   heads: Heads
@@ -77,6 +79,9 @@ export const Differs = Schema.TaggedStruct("differs", {
 /** An encoded `SleepMessage`, between a host and a peer that both store sleeping rooms. */
 const Sleep = Schema.TaggedStruct("sleep", { reign: ReignRef, body: bytesUpTo(bodyBytesMax) })
 
+/** An encoded `PortMessage`. */
+const Backend = Schema.TaggedStruct("backend", { reign: ReignRef, body: bytesUpTo(bodyBytesMax) })
+
 /** These logs exist, but their states cannot be had. It also stands in for a `snapshot` or `sync-state` that is unreadable. */
 const Blocked = Schema.TaggedStruct("blocked", { reign: ReignRef, heads: Heads })
 
@@ -92,7 +97,8 @@ export const ProgressMessage = Schema.Union(
   Differs,
   Sleep,
   Blocked,
-  Declined
+  Declined,
+  Backend
 )
 export type ProgressMessage = typeof ProgressMessage.Type
 

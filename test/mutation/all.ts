@@ -13,6 +13,7 @@ import { mutants as records } from "../layers/journal/mutants.ts"
 import { mutants as proxies } from "../layers/page/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
+import { mutants as deletions } from "../matrix/backendMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
@@ -54,6 +55,7 @@ const suites = {
   records,
   savedMatches,
   clocks,
+  deletions,
   admission,
   api,
   isolated,

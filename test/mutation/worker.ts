@@ -13,6 +13,7 @@ import { play as records } from "../layers/journal/recordRules.ts"
 import { play as proxies } from "../layers/page/forwarding.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as absences } from "../matrix/absences.ts"
+import { play as deletions } from "../matrix/backendDeletions.ts"
 import { play as clocks } from "../matrix/clocks.ts"
 import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
@@ -64,6 +65,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   records,
   savedMatches,
   clocks,
+  deletions,
   admission,
   api,
   isolated,

@@ -12,7 +12,7 @@ export interface Outline {
 }
 
 export const outlineOf = (state: RoomSnapshot): Outline => (
-  { head: headOf(state), hasMatch: state.nextSeat > 1 && !state.ended }
+  { head: headOf(state), hasMatch: (state.nextSeat > 1 || state.backend !== undefined) && !state.ended }
 )
 
 /** Only the room's name was stored, so any copy of it is good enough. */

@@ -79,6 +79,8 @@ export class Folding {
   readonly rooms: HeldRooms
   /** Rooms whose next shown state is from another lineage. The loss was reported, so their clock may go back. */
   private readonly parted = new Set<RoomId>()
+  /** Their clients hear of the end after the last view, which confirms the move that has closed the room. */
+  private readonly closedByRules = new Set<RoomId>()
 
   constructor(
     private readonly game: Room.AnyRules & Losses.Scored,
@@ -187,11 +189,15 @@ export class Folding {
     const told = this.parted.delete(room)
     if (before !== null && state.clock < before.clock && !told) this.counters.regressions++
     this.observer.shown(state)
+    if (state.why === "closed" && this.closedByRules.delete(room)) {
+      this.observer.ended({ room, why: "closed", fault: null }, state)
+    }
     if (state.ended) this.store.remove(room)
   }
 
   private fold(room: RoomId, event: Event, reign: ReignRef, known?: Room.RoomState): ReturnType<RoomStore["append"]> {
     const threw = (thrown: unknown): void => this.observer.ended({ room, why: "rules", fault: { event, thrown } })
+    const wasOpen = this.store.get(room)?.state.why === undefined
     const result = this.store.append(
       room,
       event,
@@ -203,6 +209,7 @@ export class Folding {
       const fault = event.why === "rules" && result.isTried !== true ? Room.faultOf(this.game, result) : null
       this.observer.ended({ room, why: event.why, fault: fault && { event, ...fault } }, result)
     }
+    if (wasOpen && result.why === "closed" && event._tag !== "ended") this.closedByRules.add(room)
     if (event._tag === "tick") this.counters.inputsApplied += event.inputs.length
     this.observer.folded(result, reign, event)
     return result

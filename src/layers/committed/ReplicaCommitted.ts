@@ -78,6 +78,9 @@ export const layer = Layer.scoped(
       }
       shown.set(state.room, state)
       screens.publish(state)
+      if (state.why === "closed" && before !== undefined && before.why === undefined) {
+        reportEnd({ room: state.room, why: "closed", fault: null })
+      }
       if (state.ended) shown.delete(state.room)
     }
 

@@ -10,6 +10,7 @@ import * as GameClientLocal from "../clients/GameClientLocal.ts"
 import * as ElectionBully from "../election/ElectionBully.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
+import * as RoomPortHosted from "../port/RoomPortHosted.ts"
 import * as SleepingRooms from "../sleeping/SleepingRooms.ts"
 import * as Blocking from "../ticking/Blocking.ts"
 import * as GameServerSequencing from "../ticking/GameServerSequencing.ts"
@@ -30,6 +31,7 @@ const game = backend.pipe(
   Layer.provideMerge(GameServerSequencing.layer),
   Layer.provideMerge(Layer.provide(ReplicaFolding.layer, SleepingRooms.journal)),
   Layer.provideMerge(SleepingRooms.layer),
+  Layer.provideMerge(RoomPortHosted.layer),
   hidePrivate
 )
 

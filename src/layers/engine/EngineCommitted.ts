@@ -4,9 +4,11 @@
  */
 import { Layer } from "effect"
 import { labelled } from "../../services/NodeLabels.ts"
+import * as RoomPortCommitted from "../port/RoomPortCommitted.ts"
 import { backend } from "./EngineBackend.ts"
 import { aroundPlaced } from "./EngineParts.ts"
 import * as EngineRaftLog from "./EngineRaftLog.ts"
+import { hidePrivate } from "./PrivateServices.ts"
 
 export { forPlayers, type Options } from "./EngineRaftLog.ts"
 
@@ -16,4 +18,7 @@ export const layer = (options: EngineRaftLog.Options = {}) =>
 
 /** The same engine without the handover on release, so that it stops like a crashed process. */
 export const abrupt = (options: EngineRaftLog.Options = {}) =>
-  Layer.provideMerge(backend, EngineRaftLog.abrupt(options))
+  backend.pipe(
+    Layer.provideMerge(hidePrivate(RoomPortCommitted.layer)),
+    Layer.provideMerge(EngineRaftLog.abrupt(options))
+  )

@@ -5,12 +5,23 @@
 import type { Layer } from "effect"
 import type { OwnRooms } from "../../services/OwnRooms.ts"
 import type { RoomFinder } from "../../services/RoomFinder.ts"
+import type { RoomPort } from "../../services/RoomPort.ts"
 import type { Deployment } from "../../services/RuleErrors.ts"
 import type { Sleeping } from "../../services/Sleeping.ts"
 import type { SleepDisk } from "../sleeping/SleepDisk.ts"
 import type { Decorated } from "../sleeping/SleepingRooms.ts"
+import type { BackendHooks } from "../ticking/BackendHooks.ts"
 import type { SleepHooks } from "../ticking/SleepHooks.ts"
 
-type Private = Decorated | Deployment | OwnRooms | RoomFinder | SleepDisk | SleepHooks | Sleeping
+type Private =
+  | BackendHooks
+  | Decorated
+  | Deployment
+  | OwnRooms
+  | RoomFinder
+  | RoomPort
+  | SleepDisk
+  | SleepHooks
+  | Sleeping
 
 export const hidePrivate = <A, E, R>(layer: Layer.Layer<A, E, R>): Layer.Layer<Exclude<A, Private>, E, R> => layer

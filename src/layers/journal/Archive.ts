@@ -107,5 +107,7 @@ export const make = (
     yield* trim
   })
 
-  return { store, track }
+  const remove = (name: string) => Effect.map(disk.remove(name), () => void files.delete(name))
+
+  return { remove, store, track }
 }

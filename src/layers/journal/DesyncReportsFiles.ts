@@ -22,5 +22,11 @@ export const layer = (directory: string): Layer.Layer<DesyncReports> =>
         const all = (yield* disk.list).map((file) => file.name).filter(isReport).sort()
         yield* Effect.forEach(all.slice(0, -filesMax), disk.remove)
         return join(directory, name)
-      }).pipe(Effect.scoped, Effect.orElseSucceed(() => null))
+      }).pipe(Effect.scoped, Effect.orElseSucceed(() => null)),
+    retain: Effect.fnUntraced(function*(test: (replay: Uint8Array) => boolean) {
+      const disk = yield* diskAt(expandHome(directory))
+      for (const { name } of yield* disk.list) {
+        if (isReport(name) && !test(yield* disk.read(name))) yield* disk.remove(name)
+      }
+    }, Effect.scoped)
   })

@@ -20,6 +20,8 @@ export interface Disk {
   /** The two halves of `list`, for a large directory. `describe` leaves out the names that are not files. */
   readonly names?: Effect.Effect<ReadonlyArray<string>, JournalError>
   readonly describe?: (names: Iterable<string>) => Effect.Effect<ReadonlyArray<FileInfo>, JournalError>
+  /** Replaces a closed file atomically and durably. */
+  readonly replace?: (name: string, bytes: Uint8Array) => Effect.Effect<void, JournalError>
   /** Returns no bytes if the file does not exist. */
   readonly read: (name: string) => Effect.Effect<Uint8Array, JournalError>
   /** Creates the file if needed. The bytes then survive the process. Only one append per file may run at a time. */
@@ -35,6 +37,10 @@ export interface Disk {
 /** Appends to a file that will not be needed again soon, and makes the bytes durable. */
 export const appendSynced = (disk: Disk, name: string, bytes: Uint8Array): Effect.Effect<void, JournalError> =>
   Effect.ensuring(Effect.zipRight(disk.append(name, bytes), disk.sync(name)), Effect.ignore(disk.close(name)))
+
+/** Atomic if the disk has a `replace` of its own. */
+export const replace = (disk: Disk, name: string, bytes: Uint8Array): Effect.Effect<void, JournalError> =>
+  disk.replace?.(name, bytes) ?? Effect.zipRight(disk.remove(name), appendSynced(disk, name, bytes))
 
 /**
  * An empty marker file. While it exists, the write-ahead log holds everything that the node has acknowledged. A journal

@@ -6,7 +6,7 @@ import { join } from "node:path"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, JournalError } from "../../services/Journal.ts"
 import { expandHome } from "../identity/UserPath.ts"
-import { syncDirectory } from "../identity/WholeFile.ts"
+import { replace, sweep, syncDirectory } from "../identity/WholeFile.ts"
 import type { Disk } from "./Disk.ts"
 import * as JournalOver from "./JournalOver.ts"
 
@@ -106,6 +106,7 @@ export const diskAt = Effect.fnUntraced(function*(place: string) {
     names: attempt(() => Fs.readdir(place).catch(unlessMissing([]))),
     describe: (names) => attempt(async () => (await Promise.all(Array.from(names, infoOf))).flat()),
     read: (name) => attempt(() => readBounded(join(place, name)).catch(unlessMissing(new Uint8Array(0)))),
+    replace: (name, bytes) => attempt(() => sweep(place, name).then(() => replace(place, name, bytes))),
     append,
     sync: (name) =>
       attempt(async () => {

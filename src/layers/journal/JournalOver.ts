@@ -21,6 +21,7 @@ import * as LogFiles from "./LogFiles.ts"
 import { tagOf } from "./Owner.ts"
 import * as Reading from "./Reading.ts"
 import * as Recovery from "./Recovery.ts"
+import { storageIn, type WithStorage } from "./Storage.ts"
 
 export interface Options {
   /**
@@ -153,8 +154,8 @@ export const make = Effect.fnUntraced(function*(
   const watchers: Array<Effect.Effect<unknown>> = []
   /** Effects waiting for the write in flight, and for the next write. */
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
-  let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [stored.found.isWhole, false, false, nowMs() + checkpointEveryMs]
-  let hasApplied = false
+  let [isWhole, checkpointAtMs] = [stored.found.isWhole, nowMs() + checkpointEveryMs]
+  let [hasApplied, isUrgent, wasSlow] = [false, false, false]
   let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
 
   const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
@@ -172,14 +173,13 @@ export const make = Effect.fnUntraced(function*(
 
   const write = Effect.fnUntraced(function*() {
     work.unsafeClose()
-    if (!log.hasWaiting && nowMs() < log.recordDueAtMs) return
+    if (!log.hasWaiting && !isUrgent && nowMs() < log.recordDueAtMs) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
     const [hasEvent, isSyncDue] = [hasApplied, isStrict && log.isSyncDue]
-    // An undone history is archived at once, since only the archive records that it was undone.
-    const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || hasUndone)
+    const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || isUrgent)
     const written = files.write(isLast ? log.take() : log.take(writingSinceMs))
     const checkpoint = isLast ? files.checkpoint(log) : null
-    hasUndone &&= !isLast
+    isUrgent &&= !isLast
     unrecorded.unsafeOpen()
     yield* written
     if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
@@ -225,13 +225,13 @@ export const make = Effect.fnUntraced(function*(
   yield* orStop(restart)
   yield* Effect.addFinalizer(() => {
     log.take()
-    const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
-    return lastWrite(last, disk.place)
+    return lastWrite(stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart, disk.place)
   })
   yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
 
   return {
     ...stored,
+    storage: storageIn(disk, files, Effect.zipRight(Effect.sync(() => isUrgent = true), work.open)),
     append: (state, event) => {
       hasApplied ||= event !== null
       log.append(state, event)
@@ -244,7 +244,8 @@ export const make = Effect.fnUntraced(function*(
     },
     release: (room) => log.release(room),
     keepUndone: (room, seed) => {
-      hasUndone ||= log.newestOf(room) !== undefined
+      // An undone history is archived at once, since only the archive records that it was undone.
+      isUrgent ||= log.newestOf(room) !== undefined
       return markUndone(log, room, seed)
     },
     keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
@@ -257,7 +258,7 @@ export const make = Effect.fnUntraced(function*(
       }),
     watch: (effect) => void watchers.push(effect),
     trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null)
-  } satisfies JournalService as JournalService
+  } satisfies WithStorage as JournalService
 })
 
 /** Fails if the disk cannot be read or holds a journal in another format. Later failures only stop the journal. */

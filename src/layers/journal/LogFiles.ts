@@ -33,6 +33,8 @@ export const make = (
   /** If the node stops before these are archived, its last checkpoint archives them. */
   let unarchived: ReadonlyArray<EventBatch> = []
   let writer: LogWriter | undefined
+  /** The number of the latest checkpoint, and of the latest one that has replaced all earlier files. */
+  const checkpoints = { begun: 0, completed: 0 }
 
   /** Carries out what is left of the plan. */
   const prepare = Effect.gen(function*() {
@@ -48,6 +50,7 @@ export const make = (
   /** Call it right after `take`. It encodes the states at once, because the rules may change them in place. */
   const begin = (log: WriteAhead) => {
     const { records, stretches } = log.checkpoint()
+    const own = ++checkpoints.begun
     if (unarchived.length < unarchivedMax) unarchived = [...unarchived, ...stretches]
     const { start } = writer = new LogWriter(game, [header, ...records], writer)
     return Effect.gen(function*() {
@@ -57,12 +60,16 @@ export const make = (
       names.push(name)
       return {
         store: Effect.zipRight(disk.sync(name), Effect.map(archive.store(unarchived), () => unarchived = [])),
-        tidy: Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift()))
+        tidy: Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift())).pipe(
+          Effect.map(() => checkpoints.completed = own)
+        )
       }
     })
   }
 
   return {
+    checkpoints,
+    remove: archive.remove,
     write: (records: ReadonlyArray<Record>) => disk.append(names.at(-1)!, writer!.write(records)),
     sync: Effect.suspend(() => disk.sync(names.at(-1)!)),
     /** Starts the next file. Returns the slow remainder of the work, which writes need not wait for. */

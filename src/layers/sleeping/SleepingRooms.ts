@@ -85,6 +85,7 @@ const hooksOf = Effect.fnUntraced(
         return copying.admits(mine, peer, answer)
       },
       owes: copying.owes,
+      isBehind: copying.isBehind,
       gone: copying.gone,
       prepare: waking.prepare,
       rests: resting.rests,

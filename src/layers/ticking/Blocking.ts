@@ -8,6 +8,7 @@ import { Journal } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
+import { BackendHooks } from "./BackendHooks.ts"
 
 type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
 
@@ -17,6 +18,7 @@ const refuseAfterMs = 3_000
 export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boolean) {
   const [journal, run, rooms] = [yield* Journal, yield* runner("blocked rooms"), new BlockedRooms(hasQuorum)]
   for (const head of journal.found.blocked ?? []) if (staysClosed(head.room, hasQuorum)) rooms.add(head)
+  const backend = yield* BackendHooks
   const added = Effect.unsafeMakeLatch(false)
   const keep = (room: RoomId): Effect.Effect<void> =>
     (staysClosed(room, hasQuorum) ? journal.keepBlocked?.(room, () => rooms.get(room)) : null) ?? Effect.void
@@ -26,7 +28,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boo
     block: Effect.fnUntraced(function*(head, reason) {
       const { room } = head
       const isFirst = rooms.get(room) === undefined
-      if (!rooms.add(head)) return
+      if (backend?.deleted.has(head) || !rooms.add(head)) return
       const own = folding.rooms.get(room)?.state
       if (own !== undefined && rooms.outranks(own)) folding.evict(room)
       if (isFirst) {

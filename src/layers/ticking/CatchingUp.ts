@@ -29,18 +29,21 @@ const isNewer = (event: Event): boolean =>
   ["suspended", "resumed", "restarted", "adopted"].includes(event._tag) ||
   ["failed", "isMove", "countsPauses"].some((field) => field in event)
 
-/** Release 0.4.0 would run the rules of a suspended room and end it, and an invalid state would cost its link. */
+/**
+ * Release 0.4.0 would run the rules of a suspended room and end it. A backend's events, or an invalid state, would cost
+ * its link.
+ */
 const isWithheld = ({ game, rules, supervisor }: HostContext, peer: PeerId, state: RoomSnapshot): boolean =>
   supervisor.olderPeers.has(peer) &&
-  (state.suspended !== undefined || !mayRun(rules, state) || contentCheck(game)(state.game) !== null)
+  ((state.suspended ?? state.backend) !== undefined || !mayRun(rules, state) || contentCheck(game)(state.game) !== null)
 
 /** The events that the peer lacks after this head, or null if it needs a snapshot. */
 const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head: Pick<Head, "reign" | "seq">) => {
   if (context.deploying.deploy.hasOtherRules(peer)) return null
   const events = sendable(stored.recent.after(head))
   const isOlder = context.supervisor.olderPeers.has(peer)
-  const { suspended, time } = stored.state
-  return isOlder && ((suspended ?? time?.pauses) !== undefined || events?.some(isNewer)) ? null : events
+  const { backend, suspended, time } = stored.state
+  return isOlder && ((suspended ?? backend ?? time?.pauses) !== undefined || events?.some(isNewer)) ? null : events
 }
 
 export const make = (context: HostContext, { compared }: Ordering) => {
@@ -109,7 +112,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
   const settle = (mine: Hosting, peer: PeerId, head: Head): Effect.Effect<unknown> => {
     const { reign, room, seq } = head
     const end = store.head(room)
-    if (!isEndOf(end, head)) {
+    if (!isEndOf(end, head) && context.port?.isDeleted(head) !== true) {
       return links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room })
     }
     const ended: Event = { _tag: "ended", seq: seq + 1 as Seq, why: end?.why ?? "elsewhere" }

@@ -44,9 +44,11 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
 
   /** Logs the change as the room's first entry in this epoch. */
   const enter = Effect.fnUntraced(function*(mine: Hosting, change: Change.Change) {
-    const { _tag, old: { nextSeat, room, seed }, state } = change
+    const { _tag, old: { backend, nextSeat, room, seed }, state } = change
     const entry = Change.entryOf(change, yield* firstEvent(mine, state))
-    const replay = (_tag === "undone" || _tag === "aside") && nextSeat > 1 ? journal.keepUndone?.(room, seed) : null
+    const replay = (_tag === "undone" || _tag === "aside") && (nextSeat > 1 || backend)
+      ? journal.keepUndone?.(room, seed)
+      : null
     if (!rooms.adopt(entry, mine.reign)) return
     buffers.delete(room)
     mine.followers.began(room, entry.seq)

@@ -95,6 +95,8 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
       folding.prepare(logs)
       for (const log of logs) {
         const { digest, room, shown } = log
+        // A deletion has its own queue, and may overtake the room's first event.
+        if (log.events[0]?._tag === "opened" && deps.stored.deleted?.has(log.events[0])) continue
         const followed = folding.follow(reign, log)
         if (followed === "missing") yield* reportMissing(from, reign, room)
         else if (followed === "failed") yield* reportMissing(from, reign, room, true)

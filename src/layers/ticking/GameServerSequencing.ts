@@ -17,6 +17,7 @@ import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
+import { BackendHooks } from "./BackendHooks.ts"
 import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
 import { Hosting, type IsSure } from "./Hosting.ts"
@@ -133,8 +134,15 @@ export const layer = Layer.scoped(
     const giveWay = HandingOver.givingWay(context, election, (to): Effect.Effect<boolean> => handOverTo(to))
     const syncing = Syncing.make(context, ordering, running, isSure, giveWay)
     const seating = Seating.make(context, ordering, election, isSure, refusals)
-    const sleep = yield* SleepHooks
-    context.sleep = sleep && (yield* sleep({ context, ordering, syncing, alone, isSure }))
+    const [sleep, backend, host] = [yield* SleepHooks, yield* BackendHooks, {
+      context,
+      ordering,
+      syncing,
+      alone,
+      isSure
+    }]
+    context.sleep = sleep && (yield* sleep(host))
+    context.port = backend && (yield* backend.start(host))
     const onStanding = follow(context, syncing, stalls.lastEnd)
     const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 

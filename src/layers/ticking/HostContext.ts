@@ -10,6 +10,7 @@ import { mayUndo } from "../../core/updates/Rollout.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
 import type * as Change from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import type { MatchRef } from "../../protocol/Deletion.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
@@ -43,10 +44,23 @@ export interface Hooks {
   readonly outranks: (state: RoomState) => boolean
   /** Whether the peer may lack a sleeping room. */
   readonly owes: (mine: Hosting, peer: PeerId) => boolean
+  /** Whether a peer may have a sleeping room that the host lacks. */
+  readonly isBehind: (mine: Hosting) => boolean
   readonly gone: (peer: PeerId) => void
   readonly received: (
     from: PeerId,
     message: Extract<ProgressMessage, { readonly _tag: "sleep" }>
+  ) => Effect.Effect<unknown>
+}
+
+/** The host's steps that involve a backend's calls and the matches that it has deleted. */
+export interface PortHooks extends Pick<Hooks, "gone"> {
+  readonly isDeleted: (match: MatchRef) => boolean
+  /** Whether a peer's answer counts. If not, the peer is asked again once both know of the same deletions. */
+  readonly admits: Hooks["admits"]
+  readonly received: (
+    from: PeerId,
+    message: Extract<ProgressMessage, { readonly _tag: "backend" }>
   ) => Effect.Effect<unknown>
 }
 
@@ -60,6 +74,8 @@ export class HostContext {
   synced: ReignRef | null = null
   /** Null where rooms cannot sleep. */
   sleep: Hooks | null = null
+  /** Null in a tab. */
+  port: PortHooks | null = null
   readonly sequencer: Sequencer
 
   constructor(

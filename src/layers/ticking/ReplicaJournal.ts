@@ -19,6 +19,7 @@ import { Election } from "../../services/Election.ts"
 import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import { BackendHooks } from "./BackendHooks.ts"
 import * as Blocking from "./Blocking.ts"
 import type { UndonePlay } from "./UndonePlay.ts"
 
@@ -45,6 +46,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const journal = yield* Journal
   const election = yield* Election
   const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
+  const deleted = (yield* BackendHooks)?.deleted
   const { tickRate } = yield* CurrentGame
   const { acceptedBefore, peerId } = yield* NodeIdentity
   const { ends, isWhole, rooms: found } = journal.found
@@ -93,6 +95,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
 
   return {
     blocking,
+    deleted,
     followed,
     restart,
     show,
@@ -125,6 +128,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
       blocking.lift(state.room)
     },
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {
+      if (deleted?.has(snapshot)) return false
       if (reign.host === peerId && blocking.rooms.outranks(snapshot)) return false
       const before = folding.rooms.get(snapshot.room)?.state
       if (!folding.adopt(snapshot, reign)) return false

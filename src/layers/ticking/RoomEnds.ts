@@ -20,7 +20,7 @@ export const make = Effect.fnUntraced(
         rules: `the rules of ${name}, version ${version}, failed`,
         numbers: "its counters were about to overflow",
         elsewhere: "it ended while this node was disconnected",
-        closed: "the moderator closed it",
+        closed: "the moderator, the rules or the backend closed it",
         expired: "no player came within the game's lifetime",
         undone: "a change of the rules has set it aside"
       }[why]

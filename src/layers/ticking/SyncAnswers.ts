@@ -35,6 +35,7 @@ export const make = ({ codec, election, fenced, stored, links, olderPeers, rooms
       forgot: stored.forgot() || (blocked.length > 0 && olderPeers.has(from)),
       ...(blocked.length > 0 && { blocked }),
       heads: stored.heads(),
+      ...(stored.deleted && { deletions: stored.deleted.digest }),
       ...(sleeps && { sleeps }),
       ...(links.isReadable !== true && { codec })
     }))

@@ -38,6 +38,7 @@ const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: Is
     mine.followers.remove(peer)
     mine.late.delete(peer)
     context.sleep?.gone(peer)
+    context.port?.gone(peer)
     // During a stall the peer may have left to play on without this node. If it has not, the next tick shows the rest.
     if (yield* isSure(mine)) { for (const room of store.ids()) showWhatIsHeld(mine, room) }
   })
@@ -45,7 +46,7 @@ const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: Is
 /** Returns null if a peer's snapshot may be adopted, and otherwise the effect that reports why not. */
 const refusing = (context: HostContext) => (from: PeerId, snapshot: Room.RoomState): Effect.Effect<unknown> | null => {
   if (wear(snapshot) > wornMax) return context.links.reject(from, "invalid room state")
-  return context.sleep?.outranks(snapshot) ? Effect.void : null
+  return context.port?.isDeleted(snapshot) || context.sleep?.outranks(snapshot) ? Effect.void : null
 }
 
 /** Records that the sync is complete, and schedules the first tick. */
@@ -193,12 +194,13 @@ export const make = (
     onKept: whileHosting(kept),
 
     onProgress: (from: PeerId, message: ProgressMessage) =>
-      message._tag === "sleep" ?
+      message._tag === "backend" ? context.port?.received(from, message) ?? Effect.void : message._tag === "sleep" ?
         context.sleep?.received(from, message) ?? Effect.void :
         whileHosting((mine) => {
           if (message._tag !== "holds" && !equals(mine.reign, message.reign)) return Effect.void
           switch (message._tag) {
             case "sync-answer":
+              if (context.port?.admits(mine, from, message) === false) return Effect.void
               if (context.sleep?.admits(mine, from, message) === false) return Effect.void
               mine.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
               return Effect.zipRight(

@@ -27,12 +27,12 @@ export const make = Effect.fnUntraced(
 
     const log = (
       given: Effect.Effect<void>,
-      { nextSeat, room }: RoomState,
+      { backend, nextSeat, room }: RoomState,
       { ticks }: Lost,
       seed: number | null
     ): void => {
       // Nobody has played in a room without seats so far, such as the main room of nodes that have only just met.
-      const line = nextSeat === 1 ? Effect.logInfo(droppedMessage) : given
+      const line = nextSeat === 1 && backend === undefined ? Effect.logInfo(droppedMessage) : given
       const replay = seed === null ? null : journal.keepUndone?.(room, seed) ?? null
       run(Effect.annotateLogs(line, { room, ticks, ...(replay !== null && { replay }) }))
     }

@@ -49,7 +49,8 @@ export const make = (context: HostContext) => {
     skip,
 
     isUnusable: (mine: Hosting, peer: PeerId, head: Head): boolean =>
-      mine.skipped.has(`${peer} ${head.room}`) || blocking?.rooms.outranks(head) === true,
+      mine.skipped.has(`${peer} ${head.room}`) || blocking?.rooms.outranks(head) === true ||
+      context.port?.isDeleted(head) === true,
 
     /** Call it before the sync gets the answer. */
     answered: Effect.fnUntraced(

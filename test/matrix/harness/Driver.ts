@@ -3,7 +3,9 @@ import type { Context } from "effect"
 import type { ConnectOptions } from "../../../src/client/connect.ts"
 import type { HostOptions, Room } from "../../../src/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
+import type { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
+import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
 import type { Timeouts } from "../../../src/services/ClusterConfig.ts"
 
 /** What an operator deploys. */
@@ -41,6 +43,10 @@ export interface Driver {
   /** Whether the running nodes form one cluster, in which all of them are ready. */
   readonly isSettled: () => Promise<boolean>
   readonly join: (player: string, options: JoinOptions & { readonly game: AnyGame }) => Promise<Room>
+  /** Tabs have none. */
+  readonly backend?: (node: string) => RoomsClient
+  /** The journal and the sleeping rooms of a server without runners. */
+  readonly disks?: (node: string) => ReadonlyArray<MemoryDisk>
   readonly service: <I, S>(node: string, tag: Context.Tag<I, S>) => S
 }
 

@@ -3,13 +3,17 @@ import { Context, Effect, Exit, Layer, Scope } from "effect"
 import { connectIn } from "../../../src/client/connect.ts"
 import type { Endpoint } from "../../../src/client/index.ts"
 import * as ServerFile from "../../../src/layers/backend/ServerFile.ts"
+import * as RoomsOverPort from "../../../src/layers/rooms/RoomsOverPort.ts"
 import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
 import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
+import { type RoomsClient, RoomsFailure } from "../../../src/server/RoomsClient.ts"
 import { Capacity, ofPlayer } from "../../../src/services/Capacity.ts"
 import { NodeStatus } from "../../../src/services/NodeStatus.ts"
 import { Rejections } from "../../../src/services/Rejections.ts"
+import { Rooms } from "../../../src/services/Rooms.ts"
+import type { RoomsError } from "../../../src/services/RoomsError.ts"
 import { Screens } from "../../../src/services/Screens.ts"
 import { promise } from "../../client/clients.ts"
 import { WebStorage } from "../../evenings/Browser.ts"
@@ -64,6 +68,17 @@ export class Processes {
     return connectIn(given, null, new Thread(this.world).clock)
   }
 
+  readonly backend = (node: string): RoomsClient => {
+    const call = (name: keyof RoomsClient) => async (...args: ReadonlyArray<unknown>) => {
+      const method = this.running.get(node)?.services && this.service(node, Rooms)[name]
+      const effect: Effect.Effect<unknown, RoomsError> | undefined = method && Reflect.apply(method, null, args)
+      const result = effect && await this.run(node, Effect.either(effect))
+      if (result?._tag === "Right") return result.right
+      throw new RoomsFailure(result?.left ?? { reason: "unavailable", detail: `${node} is down.` })
+    }
+    return new Proxy({} as RoomsClient, { get: (_, name) => call(name as keyof RoomsClient) })
+  }
+
   async start(node: string, program: Program): Promise<void> {
     const { hooks, layerOf, peerId, roomsMax = ofPlayer.rooms, servesClients } = program
     const [thread, scope] = [new Thread(this.world), Effect.runSync(Scope.make())]
@@ -73,7 +88,7 @@ export class Processes {
     this.names.set(peerId, node)
     if (servesClients) this.servers.add(node)
     this.applyCuts()
-    const engine = layerOf(thread)
+    const engine = Layer.provideMerge(RoomsOverPort.layer, layerOf(thread))
     const whole = servesClients
       ? Layer.provideMerge(ScreensServed.layer, Layer.provideMerge(engine, Rejections.layer))
       : engine

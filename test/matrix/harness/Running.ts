@@ -2,6 +2,8 @@
 import type { Context } from "effect"
 import type { ClientError, Room } from "../../../src/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
+import type { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
 import type { World } from "../../evenings/World.ts"
 import type { Operation } from "../ledger/History.ts"
 import type { Cuts } from "./Cuts.ts"
@@ -208,6 +210,15 @@ export class Running {
   /** Whether any node holds the room in memory. */
   async isAwake(room = roomName): Promise<boolean> {
     return (await this.driver.holders(room)).length > 0
+  }
+
+  /** The backend's calls through a node, by default the last one. They fail as `unavailable` if it is down or dies. */
+  backend(node = this.nodes.at(-1)!): RoomsClient {
+    return this.driver.backend!(node)
+  }
+
+  disks(node: string): ReadonlyArray<MemoryDisk> {
+    return this.driver.disks?.(node) ?? []
   }
 
   service<I, S>(node: string, tag: Context.Tag<I, S>): S {

@@ -78,6 +78,8 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
+    backend: processes.backend,
+    disks: (node) => [directories.get(node)!.disk["files"], directories.get(node)!.sleeping],
     start: (node, release) => {
       const { hooks, roomsMax } = release
       if (mode.storage === "none" || !directories.has(node)) directories.set(node, emptyDirectory())

@@ -43,6 +43,7 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
+    backend: processes.backend,
     start: (node, release) => {
       const [{ game, hooks, roomsMax, undoVersion }, settings] = [release, settingsOf(release)]
       const machine = machineOf(node)

@@ -1,0 +1,88 @@
+/** The host's side of a deletion: it asks every node what it has of a room or an account, and deletes those matches. */
+import { Effect } from "effect"
+import { distinct } from "../../core/journal/Mentions.ts"
+import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
+import type { RoomId, Seq } from "../../protocol/Ids.ts"
+import { failed, type Search } from "../../protocol/PortMessage.ts"
+import type { Hosting } from "../ticking/Hosting.ts"
+import { type Deleting, knownAs } from "./Deleting.ts"
+import { hostChanged, isReady, type Parts } from "./Parts.ts"
+import type { Spreading } from "./Spreading.ts"
+
+const withOlderPeers = failed(
+  "unsupported",
+  "Rooms cannot be deleted until every server has been upgraded from hostless 0.4.0."
+)
+
+export type Purging = ReturnType<typeof make>
+
+export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => {
+  const { alone, calls, context: { links, store, supervisor }, deletions: { set } } = parts
+
+  /** A host that has lost its majority fails here, so it records no deletion that would take effect much later. */
+  const find = Effect.fnUntraced(function*(mine: Hosting, search: Search) {
+    const theirs = spreading.peers(mine).map((peer) => calls.call(peer, mine.reign, { _tag: "search", search }))
+    const found = yield* Effect.all([deleting.find(search), ...theirs], { concurrency: "unbounded" })
+    yield* spreading.confirm(mine)
+    return distinct(found.flat())
+  })
+
+  /** Whether the match is in play, asleep or blocked. */
+  const isLive = ({ room, seed }: MatchRef): boolean =>
+    knownAs(parts, room).some((one) => one.ended !== true && (one.seed ?? seed) === (seed ?? one.seed))
+
+  /** Tabs keep no deletions, so they get an ordinary end. */
+  const endInTabs = (mine: Hosting, room: RoomId): Effect.Effect<void> => {
+    const [state, others] = [store.get(room)?.state, spreading.peers(mine)]
+    const tabs = [...mine.followers.peers].filter((peer) => !others.includes(peer))
+    if (state === undefined || tabs.length === 0) return Effect.void
+    const seq = state.seq + 1 as Seq
+    const log = {
+      room,
+      after: state.reign,
+      events: [{ _tag: "ended", seq, why: "closed" } as const],
+      shown: seq,
+      digest: null
+    }
+    return links.broadcast(tabs, "replication", { _tag: "events", reign: mine.reign, logs: [log] })
+  }
+
+  /** `choose` runs with the lock held. Even without a new deletion, those of an earlier attempt have to be stored. */
+  const record = Effect.fnUntraced(
+    function*(mine: Hosting, choose: Effect.Effect<ReadonlyArray<Omit<Deletion, "number">>>) {
+      if (supervisor.olderPeers.size > 0) return yield* Effect.fail(withOlderPeers)
+      const published = yield* alone(Effect.gen(function*() {
+        if (!(yield* isReady(parts, mine))) return null
+        const all = (yield* choose).filter((one) => !set.has(one)).map((one) => ({ ...one, number: set.nextNumber }))
+        return { all, round: spreading.publish(mine, all) }
+      }))
+      if (published === null) return yield* Effect.fail(hostChanged)
+      yield* spreading.untilStored(mine, published.round)
+      return published.all
+    }
+  )
+
+  return {
+    /** The existing rooms whose history shows the account. The state of a blocked room, or one from 0.4.0, may not. */
+    roomsOf: (mine: Hosting, account: string) =>
+      Effect.map(find(mine, { account }), (found) => new Set(found.filter(isLive).map(({ room }) => room))),
+
+    purge: Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
+      const found = yield* find(mine, { room })
+      const choose = Effect.suspend(() => {
+        const known = knownAs(parts, room)
+        const end = { reign: mine.reign, seq: Math.max(0, ...known.map(({ seq }) => seq)) + 1 as Seq }
+        const matches = distinct([...found, ...known.filter(({ ended }) => ended !== true)])
+        return Effect.as(endInTabs(mine, room), matches.map((match) => ({ ...match, end })))
+      })
+      return { existed: (yield* record(mine, choose)).length > 0 }
+    }),
+
+    purgeHistory: Effect.fnUntraced(function*(mine: Hosting, account: string, dryRun: boolean) {
+      const found = yield* find(mine, { account })
+      const choose = Effect.sync(() => found.filter((match) => !isLive(match)))
+      const past: ReadonlyArray<MatchRef> = dryRun ? yield* choose : yield* record(mine, choose)
+      return [...new Set(past.map(({ room }) => room))].sort()
+    })
+  }
+}

@@ -1,0 +1,66 @@
+/** The host's answers to a backend's reads. They wake no room. */
+import { Effect } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import { listingOf } from "../../core/sequencer/Sleep.ts"
+import { originOf } from "../../core/updates/RulesId.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { failed } from "../../protocol/PortMessage.ts"
+import type { ArchiveError } from "../../services/RoomArchive.ts"
+import type { FoundRoom, PortEntry, PortQuery } from "../../services/RoomPort.ts"
+import * as ArchiveFiles from "../sleeping/ArchiveFiles.ts"
+import type { Hosting } from "../ticking/Hosting.ts"
+import { blockedEntry, pageOf } from "./Pages.ts"
+import { type Parts, unreadable, untilSafe } from "./Parts.ts"
+import type { Purging } from "./Purging.ts"
+import type { Spreading } from "./Spreading.ts"
+
+export const foundRoom = (game: AnyGame, state: RoomState | null | undefined, isAwake: boolean): FoundRoom | null =>
+  state?.ended === false ? { state, version: (originOf(state) ?? game).version, isAwake } : null
+
+export const awakeEntries = (game: AnyGame, states: ReadonlyArray<RoomState>): ReadonlyArray<PortEntry> =>
+  states.flatMap((state) => state.ended ? [] : { room: state.room, listing: listingOf(game, state), isAwake: true })
+
+const fromArchive = Effect.mapError(({ detail, reason }: ArchiveError) =>
+  failed(reason === "away" ? "unavailable" : reason, detail)
+)
+
+export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
+  const { context, deletions, stored } = parts
+  const [{ game, rooms, store }, archive] = [context, stored && ArchiveFiles.make(stored)]
+
+  return {
+    read: Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
+      yield* spreading.confirm(mine)
+      const [awake, problem] = [store.get(room)?.state, unreadable(parts, room)]
+      if (problem !== null) return yield* Effect.fail(problem)
+      if (awake !== undefined && !context.isOpaque(room)) yield* untilSafe(parts, mine, awake)
+      const state = awake ?? (archive && (yield* fromArchive(archive.read(room))))
+      return state !== null && deletions.set.has(state) ? null : foundRoom(game, state, awake !== undefined)
+    }),
+
+    list: Effect.fnUntraced(function*(mine: Hosting, query: PortQuery) {
+      const { status, ...rest } = query
+      const visited = query.pastAccount === undefined
+        ? yield* Effect.as(spreading.confirm(mine), new Set<RoomId>())
+        : yield* purging.roomsOf(mine, query.pastAccount)
+      // The awake rooms come first, because one that leaves the memory meanwhile is in the archive by then.
+      const held = [
+        ...[...visited].flatMap((room) => {
+          const listing = stored?.index.get(room)?.listing
+          return listing == null ? [] : { room, listing, isAwake: false }
+        }),
+        ...(rooms.blocking?.rooms.heads ?? []).map(({ room }) => blockedEntry(room)),
+        ...awakeEntries(game, store.ids().map((room) => store.get(room)!.state))
+      ]
+      const listed = archive === null || status === "playing" ?
+        { rooms: [], next: null }
+        : yield* fromArchive(archive.list({ ...rest, ...(status && { status }) }))
+      return pageOf(query, {
+        held,
+        visited,
+        asleep: { ...listed, rooms: listed.rooms.map(({ listing, room }) => ({ room, listing, isAwake: false })) }
+      })
+    })
+  }
+}

@@ -1,0 +1,203 @@
+/** `RoomPort` for a game that ticks, on nodes without runners. Every node passes its calls on to the host. */
+import { Cause, Context, Effect, Fiber, Layer } from "effect"
+import type { PeerId } from "../../protocol/Ids.ts"
+import {
+  type Failed,
+  failed,
+  PortMessage,
+  type Reply,
+  type Request,
+  type RequestOf,
+  type ResultOf
+} from "../../protocol/PortMessage.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { equals, ref, type ReignRef } from "../../protocol/Reign.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { DesyncReports } from "../../services/DesyncReports.ts"
+import { Election, type ElectionService } from "../../services/Election.ts"
+import { Journal } from "../../services/Journal.ts"
+import { runner } from "../../services/Organs.ts"
+import { RoomPort, type RoomPortService } from "../../services/RoomPort.ts"
+import { RoomsError } from "../../services/RoomsError.ts"
+import { storageOf } from "../journal/Storage.ts"
+import { SleepDisk } from "../sleeping/SleepDisk.ts"
+import { type Backend, BackendHooks } from "../ticking/BackendHooks.ts"
+import type { PortHooks } from "../ticking/HostContext.ts"
+import type { Hosting } from "../ticking/Hosting.ts"
+import { Calls } from "./Calls.ts"
+import * as Changing from "./Changing.ts"
+import * as Deleting from "./Deleting.ts"
+import * as DeletionFile from "./DeletionFile.ts"
+import { hostChanged, isReady, type Parts, until } from "./Parts.ts"
+import * as Purging from "./Purging.ts"
+import * as Reading from "./Reading.ts"
+import * as Remains from "./Remains.ts"
+import { Spreading } from "./Spreading.ts"
+
+type Call = <R extends Request>(request: R) => Effect.Effect<ResultOf<R["_tag"]>, Failed>
+type Handlers = {
+  readonly [T in Request["_tag"]]: (
+    request: RequestOf<T>,
+    reign: ReignRef,
+    from: PeerId
+  ) => Effect.Effect<ResultOf<T>, Failed>
+}
+
+/** How many calls a node has on their way to the host. Those with a whole state must not overflow the link. */
+const forwardedMax = { small: 256, large: 2 }
+const answeringMax = 4_096
+
+const noHost = failed("unavailable", "The servers have no host at the moment.")
+const stopping = failed("unavailable", "This server is stopping.")
+const decode = bodyReader(PortMessage)
+
+/** A call is repeated at the next host, so one that stopped this node would stop them all. */
+const report = (defect: unknown): Effect.Effect<never, Failed> =>
+  Effect.zipRight(
+    Effect.logError("a backend's call has failed", Cause.die(defect)),
+    Effect.fail(failed("unavailable", "The call has failed on a server. Its log has the cause."))
+  )
+
+const erasure: RoomPortService["erasure"] = {
+  goneWithinMs: 60_000,
+  outOfReach: [
+    "A server that is down deletes its copies when it rejoins. Repeat the erase then, for replays that only it has.",
+    "Files that are too damaged to show their players, and the directories sleeping/*.aside, are not searched."
+  ]
+}
+
+const handlersOf = (
+  parts: Parts,
+  election: ElectionService,
+  deleting: Deleting.Deleting,
+  spreading: Spreading
+): Handlers => {
+  const { alone, context, deletions: { set } } = parts
+  const [change, purging] = [Changing.make(parts, spreading), Purging.make(parts, deleting, spreading)]
+  const { list, read } = Reading.make(parts, spreading, purging)
+
+  const asHost = <R, A>(handle: (mine: Hosting, request: R) => Effect.Effect<A, Failed>) => (request: R) =>
+    Effect.suspend(() => {
+      const [mine, late] = [context.hosting, failed("unavailable", "The host is still catching up with its peers.")]
+      return mine === null
+        ? Effect.fail(noHost)
+        : Effect.flatMap(until(parts, mine, isReady(parts, mine), late), () => handle(mine, request))
+    })
+  const fence = (reign: ReignRef, from: PeerId): Effect.Effect<null, Failed> =>
+    Effect.suspend(() =>
+      from === reign.host && equals(election.now().reign, reign) ? Effect.succeed(null) : Effect.fail(hostChanged)
+    )
+
+  return {
+    "change": asHost((mine, request) => change(mine, request.room, request.change)),
+    "read": asHost((mine, { room }) => read(mine, room)),
+    "list": asHost((mine, { query }) => list(mine, query)),
+    "purge": asHost((mine, { room }) => purging.purge(mine, room)),
+    "purge-history": asHost((mine, { account, dryRun }) => purging.purgeHistory(mine, account, dryRun)),
+    "confirm": (_, reign, from) => fence(reign, from),
+    "search": ({ search }, reign, from) => Effect.zipRight(fence(reign, from), deleting.find(search)),
+    "deletions": Effect.fnUntraced(function*({ bucket, deletions }, reign, from) {
+      // A newer host has compared this node's deletions with its own already, and would not learn of these.
+      yield* Effect.flatten(alone(Effect.either(Effect.map(fence(reign, from), () => deleting.apply(deletions)))))
+      const isStored = yield* Effect.isSuccess(deleting.save)
+      return { isStored, hashes: set.hashes, deletions: bucket === undefined ? [] : set.buckets[bucket]! }
+    })
+  }
+}
+
+const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<Remains.Remains>) => {
+  const { calls, context: { links, self, supervisor }, deletions, run } = parts
+  const deleting = Deleting.make(parts, places)
+  const spreading = new Spreading(parts, deleting)
+  const handlers = handlersOf(parts, election, deleting, spreading)
+  const handle = <R extends Request>(request: R, reign: ReignRef, from: PeerId) =>
+    Effect.catchAllDefect(
+      handlers[request._tag](request as never, reign, from) as Effect.Effect<ResultOf<R["_tag"]>, Failed>,
+      report
+    )
+  const [small, large] = [
+    Effect.unsafeMakeSemaphore(forwardedMax.small),
+    Effect.unsafeMakeSemaphore(forwardedMax.large)
+  ]
+  let answering = 0
+
+  const call: Call = (request) => {
+    const { reign, role } = election.now()
+    if (reign === null || role === "electing") return Effect.fail(noHost)
+    if (role === "host") return handle(request, reign, self)
+    if (supervisor.olderPeers.has(reign.host)) {
+      return Effect.fail(failed("unsupported", "The host runs hostless 0.4.0, which has no calls for a backend."))
+    }
+    const isLarge = request._tag === "read" || request._tag === "list" ||
+      (request._tag === "change" && ["import", "resume"].includes(request.change._tag))
+    return (isLarge ? large : small).withPermits(1)(
+      Effect.suspend(() =>
+        equals(election.now().reign, reign) ? calls.call(reign.host, ref(reign), request) : Effect.fail(hostChanged)
+      )
+    )
+  }
+
+  const hooks: PortHooks = {
+    isDeleted: deletions.set.has,
+    admits: (mine, peer, answer) => spreading.admits(mine, peer, answer),
+    gone: (peer) => {
+      spreading.gone(peer)
+      calls.abandon(({ to }) => to === peer, failed("unavailable", `Node ${peer} has gone during the call.`))
+    },
+    received: (from, { body, reign }) => {
+      const message = decode(body)
+      if (message === null) return links.reject(from, "invalid message for a backend")
+      if (message._tag === "reply") return Effect.sync(() => calls.replied(from, message.id, message.reply))
+      const { id, request } = message
+      const reply = answering++ < answeringMax
+        ? Effect.map(handle(request, reign, from), (result) => ({ _tag: request._tag, result }) as Reply)
+        : Effect.fail(failed("unavailable", "The host has too many calls in progress."))
+      return Effect.sync(() => run(Effect.map(calls.answer(from, reign, id, reply), () => answering--)))
+    }
+  }
+  return { call, hooks }
+}
+
+/** Also provides what the replica and the game server need. The port works once the game server has started. */
+export const layer = Layer.scopedContext(Effect.gen(function*() {
+  const [game, election, sleep, reports] = yield* Effect.all([CurrentGame, Election, SleepDisk, DesyncReports])
+  const [storage, { cluster }] = [storageOf(yield* Journal), yield* ClusterConfig]
+  const deletions = yield* Effect.orDie(DeletionFile.open(storage?.disk ?? null, cluster))
+  if (sleep !== null) sleep.stored.isDeleted = deletions.set.has
+  const places = [
+    sleep && Remains.inSleep(sleep.stored.rest),
+    reports.retain && Remains.inDesyncReports(game, { ...reports, retain: reports.retain }),
+    storage && Remains.inJournal(game, storage)
+  ].flatMap((place) => place ?? [])
+  let call: Call = () => Effect.fail(noHost)
+
+  const start: Backend["start"] = Effect.fnUntraced(function*(host) {
+    const fork = yield* runner("calls of a backend")
+    const calls = new Calls(host.context.links, (host.context.wallMs() >>> 0) * 1_024)
+    const run: Parts["run"] = (task) => void fork(task, { immediate: false })
+    const connected = connect({ ...host, calls, deletions, run, stored: sleep?.stored ?? null }, election, places)
+    yield* election.watch(({ claim, reign }) =>
+      Effect.sync(() => calls.abandon((one) => !equals(reign, one.reign) && !equals(claim, one.reign), hostChanged))
+    )
+    // A call needs the node's services, such as its handler of effects, whoever makes it.
+    call = (request) =>
+      Effect.flatten(Effect.acquireUseRelease(
+        Effect.sync(() => fork(Effect.exit(Effect.suspend(() => connected.call(request))), { immediate: false })),
+        (fiber) => Effect.map(fiber.await, (exit) => exit._tag === "Success" ? exit.value : Effect.fail(stopping)),
+        Fiber.interruptFork
+      ))
+    return connected.hooks
+  })
+
+  const ask = <R extends Request>(request: R) =>
+    Effect.mapError(Effect.suspend(() => call(request)), ({ detail, reason }) => new RoomsError({ reason, detail }))
+  return Context.make(RoomPort, {
+    change: (room, change) => ask({ _tag: "change", room, change }),
+    read: (room) => ask({ _tag: "read", room }),
+    list: (query) => ask({ _tag: "list", query }),
+    purge: (room) => ask({ _tag: "purge", room }),
+    purgeHistory: (account, dryRun) => ask({ _tag: "purge-history", account, dryRun }),
+    erasure
+  }).pipe(Context.add(BackendHooks, { deleted: deletions.set, start }))
+}))

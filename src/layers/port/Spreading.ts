@@ -1,0 +1,135 @@
+/**
+ * Keeps each peer's deletions equal to its host's. The host ignores a peer's answer to the sync until they are, so no
+ * deleted match is fetched from a node that was down, or continued by it. A majority that has stored a deletion therefore
+ * passes it on to every later host.
+ */
+import { Effect } from "effect"
+import { type Deletion, perBucketMax } from "../../protocol/Deletion.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { failed } from "../../protocol/PortMessage.ts"
+import type { SyncAnswer } from "../../protocol/Replication.ts"
+import type { Hosting } from "../ticking/Hosting.ts"
+import type { Deleting } from "./Deleting.ts"
+import { isMajority, noMajority, type Parts, until } from "./Parts.ts"
+
+const retryAfterMs = 500
+/** A caller that turns to another server next should not find the room there, so all get this long to drop it. */
+const allAwaitedMs = 1_000
+
+/** A host's exchange with one peer, for as long as the reign and the link last. */
+interface Exchange {
+  readonly mine: Hosting
+  readonly peer: PeerId
+  readonly unsent: Array<Deletion>
+  /** The latest round whose deletions the peer has stored. */
+  storedRound: number
+  isAdmitted: boolean
+  isRunning: boolean
+}
+
+export class Spreading {
+  private readonly exchanges = new Map<PeerId, Exchange>()
+  private round = 0
+
+  constructor(private readonly parts: Parts, private readonly deleting: Deleting) {}
+
+  /** The peers that take part in a backend's calls. Tabs and earlier releases do not. */
+  peers(mine: Hosting): ReadonlyArray<PeerId> {
+    return this.all(mine).map(({ peer }) => peer)
+  }
+
+  admits(mine: Hosting, peer: PeerId, { deletions }: typeof SyncAnswer.Type): boolean {
+    if (deletions === undefined) return true
+    if (this.exchanges.get(peer)?.mine !== mine) {
+      const isAdmitted = deletions === this.parts.deletions.set.digest
+      const exchange: Exchange = { mine, peer, unsent: [], storedRound: -1, isAdmitted, isRunning: false }
+      this.exchanges.set(peer, exchange)
+      if (!isAdmitted) this.start(exchange)
+    }
+    return this.exchanges.get(peer)!.isAdmitted
+  }
+
+  gone(peer: PeerId): void {
+    this.exchanges.delete(peer)
+  }
+
+  /** Call it with the lock held. Applies the deletions, and sends them to all peers. Returns the round for `untilStored`. */
+  publish(mine: Hosting, deletions: ReadonlyArray<Deletion>): number {
+    const news = this.deleting.apply(deletions)
+    this.round++
+    for (const exchange of this.all(mine)) {
+      // The comparison of hashes finds the rest.
+      exchange.unsent.push(...news.slice(0, perBucketMax - exchange.unsent.length))
+      this.start(exchange)
+    }
+    return this.round
+  }
+
+  /** Waits until the deletions up to this round survive every failure that an event would. */
+  untilStored(mine: Hosting, round: number) {
+    const { context } = this.parts
+    const allUntilMs = context.nowMs() + allAwaitedMs
+    const isStored = (): boolean => {
+      const all = this.all(mine)
+      const holders = all.filter(({ storedRound }) => storedRound >= round).map(({ peer }) => peer)
+      const isEnough = holders.length === all.length || (holders.length > 0 && context.nowMs() >= allUntilMs)
+      return isEnough && isMajority(mine, holders)
+    }
+    const late = failed("unavailable", "Too few servers have stored the deletion.")
+    return Effect.zipRight(this.deleting.save, until(this.parts, mine, Effect.sync(isStored), late))
+  }
+
+  /** With a quorum, checks that no other host has been elected, which could have acknowledged changes of its own. */
+  confirm(mine: Hosting) {
+    return Effect.suspend(() => {
+      const [{ calls, run }, peers] = [this.parts, this.peers(mine)]
+      // Tabs and earlier releases cannot answer, so they count for as long as they follow.
+      const confirmed = [...mine.followers.peers].filter((peer) => !peers.includes(peer))
+      for (const peer of isMajority(mine, confirmed) ? [] : peers) {
+        run(Effect.option(Effect.map(calls.call(peer, mine.reign, { _tag: "confirm" }), () => confirmed.push(peer))))
+      }
+      return until(this.parts, mine, Effect.sync(() => isMajority(mine, confirmed)), noMajority, 2 * allAwaitedMs)
+    })
+  }
+
+  private all(mine: Hosting): ReadonlyArray<Exchange> {
+    return [...this.exchanges.values()].filter((one) => one.mine === mine)
+  }
+
+  private start(exchange: Exchange): void {
+    if (exchange.isRunning) return
+    exchange.isRunning = true
+    const { context, run } = this.parts
+    const isCurrent = (): boolean => context.hosting === exchange.mine && this.exchanges.get(exchange.peer) === exchange
+    run(Effect.gen(this, function*() {
+      while (isCurrent() && exchange.storedRound < this.round) {
+        const { round } = this
+        if (yield* Effect.orElseSucceed(this.compare(exchange), () => false)) exchange.storedRound = round
+        else yield* Effect.sleep(retryAfterMs)
+      }
+      exchange.isRunning = false
+    }))
+  }
+
+  /** Returns whether the peer has stored everything. */
+  private compare(exchange: Exchange) {
+    return Effect.gen(this, function*() {
+      const [{ alone, calls, deletions: { set }, syncing }, { mine, peer, unsent }] = [this.parts, exchange]
+      const hashes = [...set.hashes]
+      let reply = yield* calls.call(peer, mine.reign, { _tag: "deletions", deletions: unsent.splice(0) })
+      for (const [bucket, hash] of reply.hashes.entries()) {
+        if (hash === hashes[bucket]) continue
+        reply = yield* calls.call(peer, mine.reign, { _tag: "deletions", deletions: set.buckets[bucket]!, bucket })
+        const { deletions } = reply
+        if (reply.hashes[bucket] === set.hashes[bucket]) continue
+        yield* alone(Effect.sync(() => this.publish(mine, deletions)))
+        yield* Effect.option(this.deleting.save)
+      }
+      if (!exchange.isAdmitted) {
+        exchange.isAdmitted = true
+        yield* alone(syncing.peerThere(peer))
+      }
+      return reply.isStored
+    })
+  }
+}

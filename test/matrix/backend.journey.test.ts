@@ -1,0 +1,40 @@
+import { describe, it } from "vitest"
+import { deletions } from "./backendDeletions.ts"
+import { ada, check, id, reasonOf, run } from "./backendGame.ts"
+import { stories } from "./backendStories.ts"
+
+describe.each(["Raft", "runners"] as const)("%s:", (way) => {
+  it.each(Object.entries(stories))("%s", (_, entry) => run(way, entry))
+})
+
+it.each(Object.entries(deletions).filter(([, entry]) => !("needs" in entry)))(
+  "servers: %s",
+  (_, entry) => run("servers", entry)
+)
+
+it("quorum: a deleted room does not return", () =>
+  run("quorum", deletions["a deleted room does not return with the host that was down"]))
+
+it("LAN: one node without a disk has the same calls", () =>
+  run("LAN", {
+    nodes: ["A"],
+    tell: async ({ create, items, rooms, send }) => {
+      for (const item of [1, 2]) {
+        await create()
+        await send(item)
+        check("items", await items(), [item])
+        await rooms().delete(id)
+      }
+    }
+  }))
+
+it("committed: rooms are listed and read, and changes are refused", () =>
+  run("committed", {
+    tell: async ({ create, items, listed, rooms, running, send, world }) => {
+      await (await running.join(ada)).send(1)
+      await world.sleep(200)
+      check("read", [await listed({ account: ada }), await items("table")], [["table"], [1]])
+      const calls = [create(), send(2, "table"), rooms().delete("table"), rooms().erase(ada, { force: true })]
+      check("refused", await Promise.all(calls.map(reasonOf)), calls.map(() => "unsupported"))
+    }
+  }))

@@ -77,6 +77,7 @@ export const deletions = {
       await asleep("id--asleep")
       await (await running.join(ada, { room: "main" })).leave()
       await (await running.join(ada, {})).send(2)
+      running.close(ada)
       hasFile(steps, ".expired")
       running.kill("A")
       const erased = await rooms().erase(ada, { force: true })

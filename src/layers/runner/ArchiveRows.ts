@@ -26,7 +26,7 @@ export const pageWithinMs = 500
 
 type Rows = SearchPage["found"]
 
-interface Page<A> {
+export interface Page<A> {
   readonly rooms: ReadonlyArray<A>
   readonly next: RoomId | null
 }

@@ -1,7 +1,10 @@
 /** Servers with enough sleeping rooms for a stored index and for batches. */
+import type { RoomState } from "../../src/core/Room.ts"
+import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import { NodeStatus } from "../../src/services/NodeStatus.ts"
 import { check } from "./check.ts"
 import { damage, fileOf, fill, indexRules } from "./indexRules.ts"
+import { post } from "./post.ts"
 import type { Options, Servers, Story } from "./Servers.ts"
 
 const told = (tell: Story, options: Options = { signsIn: true }) => ({ options, tell })
@@ -9,27 +12,34 @@ const lines = ({ logs }: Servers, pattern: RegExp): number => logs.filter((line)
 const roomsAt = (servers: Servers, rank: number): number =>
   servers.at(rank).files.filter((name) => name.endsWith(".room")).length
 
+const movesIn = async (servers: Servers, room: string): Promise<unknown> => {
+  const client = await servers.join("ann", { room, spectate: true, timeoutMs: 5_000 })
+  client.close()
+  return (client.view as typeof post.State.Type).moves
+}
+
 /** Server `stale` misses a move, and the file of `harmed` is damaged while its index still lists it. */
 const damagedUnnoticed = (harmed: number, stale: number) =>
   told(async (servers) => {
     const disk = servers.at(harmed).sleeping
     await servers.start(1, 2, 3)
-    await servers.visit("ann", "a", { move: 1 })
-    await servers.asleep("a")
-    servers.kill(stale)
-    await servers.world.sleep(1_500)
-    await servers.visit("ann", "a", { move: 2 })
-    await servers.asleep("a")
     servers.kill(1, 2, 3)
-    for (const rank of [1, 2, 3]) fill(servers.at(rank).sleeping, 70, await servers.wallMs())
+    const wallMs = await servers.wallMs()
+    for (const rank of [1, 2, 3]) {
+      const { sleeping } = servers.at(rank)
+      fill(sleeping, 70, wallMs)
+      const file = sleeping.files.get(fileOf(sleeping, "room-0"))!
+      const state = (SleeperFile.decode(file.writes[0]!) as SleeperFile.SleeperFile).state!
+      const moved = { ...state, seq: state.seq + 1, game: { ...state.game as object, moves: [1] } } as RoomState
+      if (rank !== stale) file.writes = [SleeperFile.ofState(post, moved, wallMs)!.bytes]
+    }
     await servers.start(harmed)
     servers.kill(harmed)
-    damage(disk, fileOf(disk, "a"))
+    damage(disk, fileOf(disk, "room-0"))
     await servers.start(harmed, stale)
-    const early = await servers.visit("ann", "a").catch(() => null)
-    check("moves", early?.moves, undefined)
+    check("moves", await movesIn(servers, "room-0").catch(() => null), null)
     await servers.start(1)
-    check("moves", (await servers.visit("ann", "a")).moves, [1, 2])
+    check("moves", await movesIn(servers, "room-0"), [1])
   })
 
 export const indexed = {
@@ -52,7 +62,7 @@ export const indexed = {
     check("files", [roomsAt(servers, 1), await status()], [1_000, undefined])
     check("log", [lines(servers, /network may|cannot copy/), lines(servers, /sleeping rooms copied.*1000/)], [0, 2])
     servers.kill(2)
-    check("seats", (await servers.visit("black-7", "room-7")).seat, 2)
+    check("seats", (await servers.join("ann", { room: "room-7", spectate: true })).players.length, 2)
   }),
 
   "a host fetches rooms in batches": told(async (servers, world) => {

@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url"
 import { assert, test } from "vitest"
 import { WebSocket } from "ws"
 import { sleepers } from "../../bench/archive/Sleepers.ts"
-import { connect } from "../../src/client/index.ts"
+import { connect, listOwnRooms } from "../../src/client/index.ts"
 import { statusOf } from "../backend/project.ts"
 import { previousCommand, whyNoPrevious } from "../compat/previous.ts"
 import { projectWith } from "../process/gameFile.ts"
@@ -168,8 +168,7 @@ test.skipIf(whyNoPrevious("0.4.0") !== null)(
     await copied(["a", "c"], 300)
     await hosting(second[1]!)
     for (const node of second) await node.kill()
-    const room = await enter(await add("a"), 1, "black-29", "room-299")
-    assert.equal(room.seat, 2)
-    room.close()
+    const options = { game: await gameOf(1), url: (await add("a")).page, WebSocket: WebSocket as never }
+    assert.lengthOf(await listOwnRooms({ ...options, ...patiently, token: "black-29" }), 10)
   }
 )

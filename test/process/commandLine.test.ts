@@ -30,6 +30,7 @@ describe("help", () => {
     "list",
     "join",
     "rooms",
+    "rooms create",
     "relay",
     "meet",
     "doctor",

@@ -223,6 +223,7 @@ describe("a follower", () => {
       assert.deepStrictEqual(puppet.heard.progress, [{
         _tag: "sync-answer",
         codec: logsCodec(tallyOf().Input).hash,
+        deletions: 0,
         reign: ref(reign),
         forgot: false,
         heads: []

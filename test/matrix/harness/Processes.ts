@@ -95,7 +95,7 @@ export class Processes {
     const layer = Layer.provide(whole, [
       hooks === null ? Layer.empty : ServerFile.layer(hooks),
       Layer.succeed(Capacity, { ...ofPlayer, rooms: roomsMax })
-    ]) as Layer.Layer<never>
+    ]) as unknown as Layer.Layer<never>
     process.services = await this.run(node, Layer.buildWithScope(layer, scope))
   }
 

@@ -1,5 +1,6 @@
 /** A runner and a gateway in one process, as `serve --storage` and `attach` run them. */
 import { Context, Effect, Layer } from "effect"
+import type { Drain } from "../../services/Drain.ts"
 import { type OrganError, Organs } from "../../services/Organs.ts"
 import * as OwnRunner from "../gateway/OwnRunner.ts"
 import { everywhere, withPort } from "../sockets/Networks.ts"
@@ -19,6 +20,6 @@ export const run = <Services, GatewayError, E, R>(
     (services) =>
       use(Context.get(services, Organs).failure).pipe(
         Effect.provide(gatewayOf([localAddressOf(runner)])),
-        Effect.provide(OwnRunner.from(services))
+        Effect.provide(OwnRunner.from(services) as Context.Context<Drain>)
       )
   ))

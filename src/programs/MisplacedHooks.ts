@@ -38,7 +38,7 @@ export const problemOf = (module: Readonly<Record<string, unknown>>, hooks: Serv
 
 /** For a game that runs without `onAuth`: the problem if its rules have one, or null. */
 export const problemOfGame = (game: { readonly name: string }): string | null => {
-  const name = functionsOf(game).find((one) => hookMeantBy(one) === "onAuth")
+  const name = functionsOf(game).find((one) => one !== "onSignIn" && hookMeantBy(one) === "onAuth")
   return name === undefined
     ? null
     : `${name} would never run in the rules of ${game.name}. Move it to onAuth in a server file, and add --server.`

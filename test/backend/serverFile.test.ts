@@ -19,7 +19,7 @@ it("refuses a hook that would never run", () => {
 it("accepts other exports, and a hook that is also exported", () => {
   assert.isNull(problemOf({ oauth: hook, onShutdown: hook, pool: null }, { onEffect: hook }))
   assert.isNull(problemOf({ onAuth: hook }, { onAuth: () => hook() }))
-  assert.isNull(problemOfGame(shop))
+  assert.isNull(problemOfGame(Object.assign({ onSignIn: hook }, shop)))
 })
 
 it("fills in omitted data, or names it as the cause", () => {

@@ -97,7 +97,7 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "too-many-rooms": "This cluster has reached its room limit. Join an existing room.",
   "version": "The client and the server use different protocol versions.",
   "auth": "This game needs you to sign in, which this client cannot do.",
-  "token": "This seat is now being played in another window.",
+  "token": "This seat is now being played in another window or on another device.",
   "address": "Your account or address has reached its limit of seats or rooms. Leave a room, or try again later."
 }
 
@@ -132,6 +132,8 @@ export interface HeldSeat {
   readonly name?: () => string | undefined
   /** For gateways: see `Seated.grant`. @internal */
   readonly grant?: () => Grant | undefined
+  /** Another client of this node is taking the seat, so releasing it does not make the player away. @internal */
+  readonly handOver?: () => void
   /**
    * This seat's private view at the same event as a view from `watch` or `follow`. Null if the game has no
    * `privateView`, or if the token's seat is not in the game there.

@@ -178,9 +178,12 @@ export const stories = {
   "the rules get back only after away": (way: Way) => {
     const noting = (note: number) => (state: View) => ({ ...state, notes: [...state.notes, note] })
     return story(way, { ...gameFor(way), away: noting(1), back: noting(2) }, accounts, async (running, world) => {
-      errorsOf(await running.join("phone", { token: "ada" }))
+      for (const page of ["phone", "tablet"]) {
+        errorsOf(await running.join(page, { token: "ada", through: running.nodes.at(-1)! }))
+      }
       const [laptop, all] = [await running.join("laptop", { token: "ada" }), running.nodes]
-      await world.sleep(1_000)
+      await world.sleep(2_000)
+      check("calls", laptop.view.notes, [])
       running.kill(...all)
       await running.start(...all)
       await laptop.send({ note: 3 })

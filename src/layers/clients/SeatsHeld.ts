@@ -123,7 +123,8 @@ const countHolder = (
   room: RoomId,
   tokenHash: TokenHash,
   quit: Effect.Effect<void>,
-  hasLeft: () => boolean
+  hasLeft: () => boolean,
+  isHandedOver: () => boolean
 ): Effect.Effect<unknown, never, Scope.Scope> => {
   const key = keyOf(room, tokenHash)
   // An absent player pauses a match, so report the absence only if the player does not return soon, here or
@@ -132,7 +133,7 @@ const countHolder = (
   const goAway = Effect.flatMap(replica.state(room), (state) =>
     hasLeft()
       ? Effect.void
-      : state === null || state.match === null
+      : state === null || (state.match === null && !isHandedOver())
       ? quit
       : Scope.extend(
         errand(
@@ -211,7 +212,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const standing = () => standingAt(peerId, claim, record())
     const shownSeat = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
-    let held = HeldSeats.asked
+    let [held, isHandedOver] = [HeldSeats.asked, false]
 
     const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((mine) => requestOf(room, mine, batch))
     const actions = new LocalActions(deps.acting, room, relay)
@@ -280,7 +281,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         return held.end === "gone" ? lose(error) : Effect.void
       }))
     yield* organ("seat refusal watcher", Effect.forever(lookAtRefusal))
-    yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left")
+    yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left", () => isHandedOver)
 
     const submit = (of: (seat: SeatId) => Request): Effect.Effect<void> =>
       Effect.suspend(() => {
@@ -299,6 +300,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         Stream.fromEffect(Deferred.await(gone)),
         { haltStrategy: "either" }
       ),
+      handOver: () => void (isHandedOver = true),
       grant: () => tenure.grant,
       name: () => record()?.profile.name,
       within: (shown) => stateOf(shown)?.seats.find((one) => claim.owns(one))?.seat ?? null,

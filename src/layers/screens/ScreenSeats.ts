@@ -120,6 +120,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     }
     for (const other of others) {
       if (retry !== undefined && clientOf(joined.get(other)!) !== clientOf(join)) continue
+      other.seating?.held.handOver?.()
       refuse(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))
     }

@@ -4,6 +4,7 @@ export {
   connect,
   host,
   listOwnRooms,
+  listSavedMatches,
   openSession,
   reloadForUpdate,
   showNetworkSliders,

@@ -45,7 +45,7 @@ export class Seating {
     private readonly game: AnyGame | undefined,
     readonly seats: Seats,
     private readonly isDefault: boolean,
-    private readonly keepsSeat = false
+    public keepsSeat?: boolean
   ) {
     this.wanted = seats.of(seats.last.room) ?? seats.last
   }
@@ -128,7 +128,7 @@ export class Seating {
     // A player's request opens a room with the default options. A spectator's does not.
     const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
     if (opening !== undefined) client.signIn.send({ _tag: "open", room, options: opening })
-    const player = { profile, keepsSeat: this.keepsSeat, retry: this.retry }
+    const player = { profile, keepsSeat: this.keepsSeat ?? false, retry: this.retry }
     client.enter(room, token === null ? null : { ...player, token }, profile.name, played)
   }
 

@@ -49,7 +49,7 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
   readonly token?: Token | undefined
   /**
    * If this tab has a seat as a guest, that seat passes to the account of `token`, and the rules' `onSignIn` is called.
-   * @default false
+   * @default true with `resume`, and otherwise false
    */
   readonly keepSeat?: boolean | undefined
   /**

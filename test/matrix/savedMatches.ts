@@ -12,6 +12,7 @@ import type { Play } from "../mutation/Mutant.ts"
 import { gameWith } from "./game.ts"
 import type { JoinOptions } from "./harness/Driver.ts"
 import type { Way } from "./modes.ts"
+import { accounts } from "./seats.ts"
 import { story } from "./ways.ts"
 
 const dayMs = 86_400_000
@@ -31,11 +32,22 @@ interface Stage<Options, Opened> {
   readonly open: (name: string | undefined, options?: Options) => Promise<Opened>
 }
 
-const onServers = (way: Way, tell: (stage: Stage<JoinOptions, Room>) => Promise<void>, rules = game) => () =>
-  story(way, rules, null, (running, world) => {
+const onServers = (
+  way: Way,
+  tell: (stage: Stage<JoinOptions, Room>) => Promise<void>,
+  rules = game,
+  hooks: typeof accounts | null = null
+) =>
+() =>
+  story(way, rules, hooks, (running, world) => {
     const browser = new Browser("shared")
     const open = async (name: string | undefined, options?: JoinOptions) => {
-      const tab = { name, storage: new WebStorage(), browser: browser.profile(new Thread(world).clock, {}), ...options }
+      const tab = {
+        name,
+        storage: new WebStorage(),
+        browser: browser.profile(new Thread(world).clock, {}),
+        ...options
+      }
       const room = await running.visit("tab", tab)
       room.onError(() => {})
       await world.sleep(200)
@@ -153,6 +165,18 @@ export const stories = {
       room.close()
     }
   }),
+  "servers: a guest who has signed in continues in the same seat": onServers(
+    "servers",
+    async ({ browser, open, world }) => {
+      const guest = await open("Guest", { token: "guest:1" })
+      guest.close()
+      const [saved] = await listOf(world, browser)
+      assert.equal((await open(undefined, { resume: saved!.id, room: undefined, token: "ada" })).seat, 1)
+      assert.deepEqual((await listOf(world, browser)).map(({ name }) => name), ["ada"])
+    },
+    game,
+    accounts
+  ),
   "LAN: a room that is gone is not opened again": onServers("LAN", async ({ browser, open, world }) => {
     ;(await open("Ada")).close()
     const [match] = await listOf(world, browser)
@@ -185,6 +209,21 @@ export const stories = {
     room.leave()
     assert.deepEqual(await listOf(world, browser), [])
   }),
+  "tabs: a match with a bot continues although one seat is opened twice": inTabs(
+    scribbling("tick"),
+    async ({ browser, open, world }) => {
+      const ada = await open("Ada")
+      ada.room.addBot("easy")
+      await world.sleep(1_000)
+      const bo = await open("Bo", { link: ada.room.link })
+      for (const { tab } of [ada, bo]) tab.close("crash")
+      const saved = await listOf(world, browser)
+      const resume = (player: string) => open(undefined, { resume: saved.find(({ name }) => name === player)!.id })
+      const back = await Promise.all([resume("Ada"), resume("Ada"), world.sleep(20_000).then(() => resume("Bo"))])
+      assert.deepEqual(back.map(({ room }) => room.seat).sort(), [1, 3, 4])
+      assert.deepEqual(back[0].room.players.filter(({ away }) => away), [])
+    }
+  ),
   "tabs: two players of one browser choose their own seats": inTabs(game, async ({ browser, open, world }) => {
     const ada = await open("Ada")
     const warnings: Array<true | undefined> = []

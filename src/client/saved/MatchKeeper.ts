@@ -51,7 +51,8 @@ export class MatchKeeper {
     const own = seating.seats.of(room)
     if (own !== null && (own.token !== null || role === "resume")) return null
     const found = index.all.filter((one) =>
-      one.seat?.room === room && (name === "" || name === one.name) && (role === "play" || index.isOffered(one))
+      one.seat?.room === room && (name === "" || name === one.seat.profile.name) &&
+      (role === "play" || index.isOffered(one))
     )
     return found.length === 0 ? null : this.lock.takeFirst(found).then((record) => {
       this.room.checkOpen()
@@ -63,6 +64,8 @@ export class MatchKeeper {
   /** Continues a saved seat on a server, even if another tab has it. A room that is gone is not opened again. */
   async resume(id: string, enter: (choice: JoinOptions) => Promise<void>): Promise<void> {
     const { profile, room } = this.room.seating.inherited = this.index.get(id, "seat")
+    // Otherwise a guest who has signed in since would get a second seat.
+    this.room.seating.keepsSeat ??= true
     await enter({ ...profile, room, create: room === mainRoom }).catch((error: ClientError) => {
       this.refused(error)
       throw error
@@ -131,7 +134,8 @@ export class MatchKeeper {
     if (state?.id !== room || isShowing(room) || !/^(?:connected|suspended)$/.test(state.connection.status)) return null
     const [node, playedAtMs] = [session.node!, clock.dateMs()]
     const others = state.players.flatMap(({ name, self }) => self ? [] : name)
-    const shared = { game: node.game, room, name: saved?.profile.name ?? null, others, playedAtMs }
+    const signedInAs = node.accounts ? state.players.find(({ self }) => self)?.name : undefined
+    const shared = { game: node.game, room, name: signedInAs ?? saved?.profile.name ?? null, others, playedAtMs }
     if (tab !== null) {
       if (this.hasLeft && (saved === null || state.seat === null)) return null
       const { link, slot } = tab.node

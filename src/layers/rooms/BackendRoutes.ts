@@ -6,6 +6,7 @@ import * as HttpRouter from "@effect/platform/HttpRouter"
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Predicate } from "effect"
+import type { IncomingMessage } from "node:http"
 import { checkJson, fromJson, toJson } from "../../protocol/PlainData.ts"
 import { argumentsOf, type CallName, invoke, type Request } from "../../server/CallArguments.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
@@ -20,6 +21,9 @@ type Answer = HttpServerResponse.HttpServerResponse
 
 /** The largest state can be several times as long in JSON as in MessagePack. */
 const bodyBytesMax = 16 * 2 ** 20
+
+/** The server closes silent connections sooner than a call may take. */
+const silentMsMax = 300_000
 
 const isOff = "The backend API is off. Start the server with GAME_BACKEND_TOKEN or --backend-token-file."
 const needsToken = "The backend token is wrong or missing. Send the header \"Authorization: Bearer TOKEN\". "
@@ -54,7 +58,10 @@ const answer = Effect.fnUntraced(function*(rooms: RoomsService, request: Incomin
   if (Number(request.headers["content-length"]) > bodyBytesMax) {
     return responseOf(invalid("body", "is larger than 16 MiB"), 413)
   }
-  const result = yield* invoke<Call<unknown>>(rooms, name, argumentsOf(name, yield* bodyOf(request)))
+  const args = argumentsOf(name, yield* bodyOf(request))
+  const { socket } = request.source as Partial<IncomingMessage>
+  socket?.setTimeout(silentMsMax)
+  const result = yield* invoke<Call<unknown>>(rooms, name, args)
   return HttpServerResponse.text(toJson(name === "export" ? { file: result } : result), {
     contentType: "application/json"
   })

@@ -50,7 +50,7 @@ export const idOfRoom = (room: string): string =>
   )
 
 /** Whether only a backend can create a room of this name. */
-export const isBackendRoom = (room: string): boolean => uuidRoom.test(room) || /^id--./.test(room)
+export const isBackendRoom = (room: string): boolean => uuidRoom.test(room)
 
 export const isUnlisted = (room: string): boolean =>
   isQuickRoom(room) || codeOfRoom(room) !== null || isBackendRoom(room)

@@ -9,7 +9,7 @@ export type Player = number | string
 
 export interface CreateRequest<Data = unknown> {
   /**
-   * A UUID, or a name that begins with `id--`, such as `id--4711`. Repeating the call with the same id changes nothing.
+   * A UUID. Repeating the call with the same id changes nothing.
    * @default a random UUID
    */
   readonly id?: string | undefined

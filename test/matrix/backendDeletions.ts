@@ -1,5 +1,7 @@
 /** What a deletion leaves on the disks of servers. */
 import { Schema } from "effect"
+import { roomIdOf } from "../../src/protocol/RoomName.ts"
+import { roomOf } from "../backend/api/ids.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { ada, bo, check, cy, dayMs, type Entry, id, reasonOf, run, shopFor, State, type Steps } from "./backendGame.ts"
 import { stories } from "./backendStories.ts"
@@ -25,24 +27,24 @@ const untilGone = async (steps: Steps): Promise<void> => {
 const missedBy = (absent: string, other: string): Entry => ({
   tell: async (steps) => {
     const { asleep, create, items, listed, mode, reboot, rooms, running, send, world } = steps
-    await create("id--asleep")
-    await asleep("id--asleep")
-    await Promise.all([create(), create("id--reused")])
+    await create(roomOf("asleep"))
+    await asleep(roomOf("asleep"))
+    await Promise.all([create(), create(roomOf("reused"))])
     await world.sleep(300)
     running.kill(absent)
-    for (const room of [id, "id--asleep", "id--reused"]) await rooms().delete(room)
-    await create("id--reused", [cy])
-    await send(5, "id--reused")
+    for (const room of [id, roomOf("asleep"), roomOf("reused")]) await rooms().delete(room)
+    await create(roomOf("reused"), [cy])
+    await send(5, roomOf("reused"))
     if (mode.hasMajority) await reboot([absent, other])
     else {
       // On its own, the server continues the deleted matches in newer epochs.
       for (const _ of [1, 2]) await reboot([absent])
-      await send(6, "id--reused")
+      await send(6, roomOf("reused"))
       await running.start(other)
       await running.settle()
     }
-    check("rooms", await listed(), ["id--reused"])
-    check("items", await items("id--reused"), [5])
+    check("rooms", await listed(), [roomOf("reused")])
+    check("items", await items(roomOf("reused")), [5])
     await untilGone(steps)
   }
 })
@@ -68,25 +70,32 @@ export const deletions = {
   "after an erase, no file has the account's id": {
     tell: async (steps) => {
       const { asleep, create, items, listed, reboot, rooms, running, send, until, world } = steps
-      await create("id--expired")
-      await asleep("id--expired")
+      await create(roomOf("expired"))
+      await asleep(roomOf("expired"))
       for (const node of running.nodes) world.aheadMs.set(node, 31 * dayMs)
       await until("expiry", async () => (await listed()).length === 0)
-      await Promise.all([create("id--asleep"), create("id--expired", [cy])])
-      await send(1, "id--expired")
-      await asleep("id--asleep")
+      await Promise.all([create(roomOf("asleep")), create(roomOf("expired"), [cy])])
+      await send(1, roomOf("expired"))
+      await asleep(roomOf("asleep"))
       await (await running.join(ada, { room: "main" })).leave()
       await (await running.join(ada, {})).send(2)
       running.close(ada)
       hasFile(steps, ".expired")
       running.kill("A")
       const erased = await rooms().erase(ada, { force: true })
-      check("erased", erased.rooms.map((one) => one.id).toSorted(), ["id--asleep", "id--expired", "main", "table"])
+      check("erased", erased.rooms.map((one) => roomIdOf(one.id)!).toSorted(), [
+        "main",
+        "table",
+        roomOf("asleep"),
+        roomOf("expired")
+      ])
       await untilGone(steps)
       await running.start("A")
       await untilGone(steps)
       await reboot()
-      check("spared", [await listed(), await items("id--expired"), filesWith(steps, ada)], [["id--expired"], [1], []])
+      check("spared", [await listed(), await items(roomOf("expired")), filesWith(steps, ada)], [[roomOf("expired")], [
+        1
+      ], []])
     }
   },
 
@@ -108,21 +117,21 @@ export const deletions = {
     rules: { lifetime: undefined },
     tell: async (steps) => {
       const { create, items, listed, reboot, rooms, running, send, way, world } = steps
-      await Promise.all([create(), create("id--two", [cy])])
-      await Promise.all([send(13), send(13, "id--two")])
+      await Promise.all([create(), create(roomOf("two"), [cy])])
+      await Promise.all([send(13), send(13, roomOf("two"))])
       await world.sleep(300)
       const [working, strict] = [running.release, State.pipe(Schema.filter((state) => !state.items.includes(13)))]
       running.release = { ...working, game: shopFor(way, { State: strict, lifetime: undefined }) }
       await reboot()
       hasFile(steps, ".kept")
-      check("blocked", await listed({ status: "suspended" }), [id, "id--two"])
+      check("blocked", await listed({ status: "suspended" }), [id, roomOf("two")])
       check("closed", [await reasonOf(items()), await reasonOf(create())], ["unreadable", "unreadable"])
-      check("erased", (await rooms().erase(ada, { force: true })).rooms.map((one) => one.id), [id])
+      check("erased", (await rooms().erase(ada, { force: true })).rooms.map((one) => roomIdOf(one.id)!), [id])
       await create(id, [cy])
       await untilGone(steps)
       running.release = working
       await reboot()
-      check("items", [await items(), await items("id--two")], [[], [13]])
+      check("items", [await items(), await items(roomOf("two"))], [[], [13]])
     }
   },
 
@@ -131,22 +140,22 @@ export const deletions = {
     tell: async (steps) => {
       const { asleep, create, listed, reboot, rooms, running, way, world } = steps
       const first = running.release
-      await create("id--asleep")
-      await asleep("id--asleep")
-      await Promise.all([create(), create("id--two", [cy])])
+      await create(roomOf("asleep"))
+      await asleep(roomOf("asleep"))
+      await Promise.all([create(), create(roomOf("two"), [cy])])
       running.release = { ...first, game: shopFor(way, { version: 2, Input: Schema.Int }) }
       await reboot()
       hasFile(steps, ".aside")
       await create()
       await world.sleep(300)
-      await Promise.all([rooms().delete(id), rooms().delete("id--asleep")])
+      await Promise.all([rooms().delete(id), rooms().delete(roomOf("asleep"))])
       running.cutPower("A")
       await reboot(["A"])
       check("rooms", await listed(), [])
       await untilGone(steps)
       running.release = first
       await reboot()
-      check("rooms of the first version", await listed(), ["id--two"])
+      check("rooms of the first version", await listed(), [roomOf("two")])
     }
   }
 } satisfies Record<string, Entry>

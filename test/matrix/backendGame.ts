@@ -2,13 +2,15 @@
 import { Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { type AnyGame, define, emit, refuse } from "../../src/games/index.ts"
+import { roomIdOf } from "../../src/protocol/RoomName.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
+import { roomOf } from "../backend/api/ids.ts"
 import { modes, type Way } from "./modes.ts"
 import { type Options, type Stage, story } from "./ways.ts"
 
 export const dayMs = 86_400_000
 export const [ada, bo, cy] = ["account-ada", "account-bo", "account-cy"]
-export const id = "id--one"
+export const id = roomOf("one")
 
 export const State = Schema.Struct({
   accounts: Schema.Array(Schema.String),
@@ -82,7 +84,7 @@ const stepsOf = ({ running, world }: Pick<Stage, "running" | "world">) => {
     send: (item: number, room = id) => rooms().send(room, item, { key: `order ${item}` }),
     items: async (room = id) => ((await rooms().read(room)).state as State).items,
     listed: async (request = {}) =>
-      (await rooms().list(request)).rooms.map((one) => one.id).filter((one) => one !== "main"),
+      (await rooms().list(request)).rooms.map((one) => roomIdOf(one.id)!).filter((one) => one !== "main"),
     asleep: (room = id) => until("sleep", async () => !await running.isAwake(room)),
     /** Kills the running nodes, and starts the given ones. */
     reboot: async (nodes = running.nodes): Promise<void> => {

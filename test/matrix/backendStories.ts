@@ -1,4 +1,6 @@
 /** A backend's calls, on servers and on runners. */
+import { roomIdOf } from "../../src/protocol/RoomName.ts"
+import { roomOf } from "../backend/api/ids.ts"
 import { ada, bo, canSleep, check, cy, dayMs, emittedFrom, type Entry, id, reasonOf } from "./backendGame.ts"
 import { modes } from "./modes.ts"
 
@@ -7,7 +9,7 @@ export const stories = {
     tell: async ({ create, items, listed, rooms, running, send, until }) => {
       check("repeats", (await Promise.all([create(), create()])).filter(({ isRepeat }) => isRepeat).length, 1)
       check("other seats", await reasonOf(create(id, [cy])), "conflict")
-      check("no room", [await reasonOf(send(1, "id--none")), await reasonOf(items("id--none"))], [
+      check("no room", [await reasonOf(send(1, roomOf("none"))), await reasonOf(items(roomOf("none")))], [
         "not-found",
         "not-found"
       ])
@@ -32,18 +34,18 @@ export const stories = {
   "sleeping rooms are listed and read as they are, and wake for a command": {
     needs: canSleep,
     tell: async ({ asleep, create, items, listed, reboot, rooms, running, send }) => {
-      const all = [1, 2, 3, 4, 5].map((number) => `id--${number}`)
-      for (const room of all) await create(room, [room === "id--3" ? cy : ada])
-      await send(1, "id--2")
+      const all = [1, 2, 3, 4, 5].map((number) => roomOf(number))
+      for (const room of all) await create(room, [room === roomOf("3") ? cy : ada])
+      await send(1, roomOf("2"))
       for (const room of all) await asleep(room)
-      check("items", await items("id--2"), [1])
-      check("asleep", [await listed({ status: "asleep" }), await running.isAwake("id--2")], [all, false])
+      check("items", await items(roomOf("2")), [1])
+      check("asleep", [await listed({ status: "asleep" }), await running.isAwake(roomOf("2"))], [all, false])
       await reboot()
-      check("repeat", [(await send(1, "id--2")).isRepeat, (await send(2, "id--2")).isRepeat], [true, false])
-      check("created again", (await create("id--4", [ada])).isRepeat, true)
+      check("repeat", [(await send(1, roomOf("2"))).isRepeat, (await send(2, roomOf("2"))).isRepeat], [true, false])
+      check("created again", (await create(roomOf("4"), [ada])).isRepeat, true)
       const first = await rooms().list({ account: ada, limit: 3 })
-      check("first page", first.rooms.map((one) => one.id), ["id--1", "id--2", "id--4"])
-      check("second page", await listed({ account: ada, after: first.next }), ["id--5"])
+      check("first page", first.rooms.map((one) => roomIdOf(one.id)!), [roomOf("1"), roomOf("2"), roomOf("4")])
+      check("second page", await listed({ account: ada, after: first.next }), [roomOf("5")])
     }
   },
 
@@ -99,13 +101,16 @@ export const stories = {
 
   "an account is erased": {
     tell: async ({ create, listed, rooms, running }) => {
-      await Promise.all([create("id--1"), create("id--2"), create("id--3", [bo])])
-      await rooms().remove("id--2", ada)
-      check("dry run", (await rooms().erase(ada, { dryRun: true })).rooms.map((one) => one.id), ["id--1", "id--2"])
+      await Promise.all([create(roomOf("1")), create(roomOf("2")), create(roomOf("3"), [bo])])
+      await rooms().remove(roomOf("2"), ada)
+      check("dry run", (await rooms().erase(ada, { dryRun: true })).rooms.map((one) => roomIdOf(one.id)!), [
+        roomOf("1"),
+        roomOf("2")
+      ])
       check("without force", await reasonOf(rooms().erase(ada)), "conflict")
       await rooms().erase(ada, { force: true })
-      await running.killHost("id--3")
-      check("left", await listed(), ["id--3"])
+      await running.killHost(roomOf("3"))
+      check("left", await listed(), [roomOf("3")])
     }
   },
 

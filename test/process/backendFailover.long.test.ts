@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, test } from "vitest"
 import { connectRooms, type RoomsFailure } from "../../src/server/index.ts"
+import { roomOf } from "../backend/api/ids.ts"
 import { statusOf } from "../backend/project.ts"
 import { contains } from "../matrix/backendTraces.ts"
 import { projectWith } from "./gameFile.ts"
@@ -23,7 +24,7 @@ export default define({
   "server.mjs": "export default { onAuth: ({ token }) => ({ id: token }) }"
 }
 
-const [id, account, token] = ["id--shop", "account-of-ada", "the-backend-token-of-this-test-0123456789"]
+const [id, account, token] = [roomOf("shop"), "account-of-ada", "the-backend-token-of-this-test-0123456789"]
 const patiently = { timeoutMs: 120_000 }
 
 const deploy = async (storage: string | null) => {

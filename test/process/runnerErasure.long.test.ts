@@ -1,4 +1,5 @@
 import { assert, test } from "vitest"
+import { uuidOf } from "../backend/api/ids.ts"
 import { temporaryDirectory } from "./nodes.ts"
 import { hasPostgres } from "./postgres.ts"
 import { call, erased, eraseInPostgres, filesWith, kept, project, ready, sleepUntil } from "./runnerErasure.ts"
@@ -45,6 +46,6 @@ test("an erased account is in no byte of the voters' files, including those of a
 
   await voters[1].kill()
   await ready(await voter(1))
-  assert.isFalse((await call(gateway, "create", { id: "id--playing", seats: [{ account: kept }] })).isRepeat)
-  assert.deepEqual((await call(gateway, "read", { id: "id--playing" })).state, [])
+  assert.isFalse((await call(gateway, "create", { id: uuidOf("playing"), seats: [{ account: kept }] })).isRepeat)
+  assert.deepEqual((await call(gateway, "read", { id: uuidOf("playing") })).state, [])
 }, 300_000)

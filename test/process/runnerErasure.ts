@@ -5,6 +5,7 @@ import { pathToFileURL } from "node:url"
 import { assert } from "vitest"
 import { WebSocket } from "ws"
 import { connect } from "../../src/client/index.ts"
+import { uuidOf } from "../backend/api/ids.ts"
 import { statusOf } from "../backend/project.ts"
 import { projectWith } from "./gameFile.ts"
 import { relaxed } from "./machine.ts"
@@ -64,7 +65,7 @@ export const project = (hasLifetime: boolean) => {
 
   /** The account plays in one room, has left another, and has nothing to do with the third. */
   const play = async (node: RealNode): Promise<void> => {
-    const [playing, left, other] = ["id--playing", "id--left", "id--other"]
+    const [playing, left, other] = [uuidOf("playing"), uuidOf("left"), uuidOf("other")]
     const seats = [{ account: kept }, { account: erased }]
     for (const id of [playing, left]) await call(node, "create", { id, seats })
     await call(node, "create", { id: other, seats: seats.slice(0, 1) })
@@ -81,8 +82,8 @@ export const project = (hasLifetime: boolean) => {
   /** Returns when the bytes are said to be gone. */
   const erase = async (node: RealNode): Promise<number> => {
     const erasure = await call(node, "erase", { account: erased, force: true })
-    assert.sameMembers(idsOf(erasure), ["id--left", "id--playing"])
-    assert.deepEqual(idsOf(await call(node, "list", {})).filter((id) => id !== "main"), ["id--other"])
+    assert.sameMembers(idsOf(erasure), [uuidOf("left"), uuidOf("playing")])
+    assert.deepEqual(idsOf(await call(node, "list", {})).filter((id) => id !== "main"), [uuidOf("other")])
     return erasure.goneAtMs
   }
   return { lan, start, play, erase }

@@ -17,6 +17,7 @@ import type { ListRequest } from "../../src/services/BackendCalls.ts"
 import { RaftStorage, type StoredWrite } from "../../src/services/RaftStorage.ts"
 import { RoomPort } from "../../src/services/RoomPort.ts"
 import type { RoomsService } from "../../src/services/Rooms.ts"
+import { roomOf } from "../backend/api/ids.ts"
 import { fleet, settle, until } from "./fleet.ts"
 import { dayMs, lettersOf, sleeping, stay, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"
@@ -27,7 +28,7 @@ const commands: Partial<AnyGame> = {
   onCommand: (state, points) => ({ ...state, missed: state.missed + points })
 }
 const [v1, v2] = [1, 2].map((version) => lettersOf(version, { ...sleeping, ...commands }))
-const [id, north] = [RoomId.make("id--match"), RoomId.make("north")]
+const [id, north] = [roomOf("match"), RoomId.make("north")]
 const ada = "ada@example.com"
 const seats = [{ account: ada }, { account: "Bo" }]
 

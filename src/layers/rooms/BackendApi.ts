@@ -80,7 +80,7 @@ const endpoint = <Name extends CallName, A>(name: Name, result: Schema.Schema<A>
     .annotate(OpenApi.Summary, summary)
 
 export const calls = HttpApiGroup.make("rooms", { topLevel: true })
-  .add(endpoint("create", Changed, "Creates an unlisted room with seats for accounts. Its id is a UUID or id--NAME."))
+  .add(endpoint("create", Changed, "Creates an unlisted room with seats for accounts. Its id is a UUID."))
   .add(endpoint("list", Page, "Lists one page of rooms. Pass its next as after to get the following page."))
   .add(endpoint("read", Schema.Union(Details, View), "Reads the whole state, or one player's view."))
   .add(endpoint("send", Changed, "Passes a command to the game's onCommand, once for each key."))

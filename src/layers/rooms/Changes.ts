@@ -37,12 +37,11 @@ const sendable = (kind: Parameters<typeof check>[0], field: string, value: unkno
   return typeof checked === "string" ? invalid(field, checked) : Effect.succeed(checked.value)
 }
 
-/** Names ignore case, so an id with capitals could stand for another match's room. */
 const newRoomOf = (id: string): Call<RoomId> => {
   const room = roomIdOf(id)
-  return room !== null && isBackendRoom(room) && (room === id || idOfRoom(room) !== room)
+  return room !== null && isBackendRoom(room)
     ? Effect.succeed(room)
-    : invalid("id", "Expected a UUID, or \"id--\" and up to 28 characters without capitals or spaces, such as id--4711")
+    : invalid("id", "Expected a UUID, such as the result of crypto.randomUUID()")
 }
 
 export const create = (backend: Backend, { id, open, options, seats, start }: RequestOf<"create">): Call<RoomChanged> =>

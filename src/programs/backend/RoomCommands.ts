@@ -28,7 +28,7 @@ const missing = (options: string): never => {
 const create = Command.make(
   "create",
   {
-    id: text("id", "ID", "a UUID, or a name such as id--4711 (default: a random UUID)"),
+    id: text("id", "ID", "a UUID (default: a random one)"),
     seats: oneOf({
       account: Options.text("account").pipe(
         Options.withPseudoName("ID"),

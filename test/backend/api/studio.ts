@@ -14,6 +14,7 @@ import { api, openApi } from "../../../src/layers/rooms/BackendApi.ts"
 import { connectRooms } from "../../../src/server/index.ts"
 import { projectWith } from "../../process/gameFile.ts"
 import { eventually, Lan, run } from "../../process/nodes.ts"
+import { uuidOf } from "./ids.ts"
 
 const game = `import { Schema } from "effect"
 import { define, emit, refuse } from "hostless/games"
@@ -92,7 +93,7 @@ export const checkBadInput = async ({ node, rooms }: Studio) => {
     ["create", "{\"__proto__\":{}}", "body"],
     ["create", {}, "seats"],
     ["create", { seats, id: "main" }, "id"],
-    ["create", { seats, id: "id--Ab" }, "id"],
+    ["create", { seats, id: "match-7" }, "id"],
     ["create", { seats: [{ account: 7 }] }, "seats.0.account"],
     ["create", { seats: [{ account: "a", name: "" }] }, "seats.0.name"],
     ["create", { seats: [...seats, { account: "third" }] }, "seats"],
@@ -130,7 +131,7 @@ export const checkBadInput = async ({ node, rooms }: Studio) => {
 }
 
 export const checkCalls = async ({ file, node, rooms }: Studio) => {
-  const ids = [id, ...Array.from({ length: 11 }, (_, n) => `id--${n}`)]
+  const ids = [id, ...Array.from({ length: 11 }, (_, n) => uuidOf(n))]
   await Promise.all(ids.map((one) => rooms.create({ id: one, seats })))
   assert.deepEqual(await rooms.create({ id, seats }), { id, isRepeat: true })
   await eventually("twelve matches", async () => (await rooms.list(seats[0])).rooms.length === 12 || null)
@@ -159,8 +160,8 @@ export const checkCalls = async ({ file, node, rooms }: Studio) => {
     yield* client.list({ payload: {} })
     yield* client.read({ payload: { id } })
     yield* client.read({ payload: { id, player: 1 } })
-    yield* client.import({ payload: { ...yield* client.export({ payload: { id } }), id: "id--copy" } })
-    yield* client.delete({ payload: { id: "id--0" } })
+    yield* client.import({ payload: { ...yield* client.export({ payload: { id } }), id: uuidOf("copy") } })
+    yield* client.delete({ payload: { id: uuidOf("0") } })
     assert.equal((yield* Effect.flip(client.erase({ payload: seats[0] })))._tag, "RoomsError")
     assert.equal((yield* client.erase({ payload: { ...seats[0], force: true } })).rooms.length, 12)
   }).pipe(Effect.provide(FetchHttpClient.layer), Effect.runPromise)
@@ -177,7 +178,7 @@ export const checkOperator = async ({ command, env, lan, node, owner, rooms }: S
   const place = ["--ip", lan.nextAddress(), "--cluster", lan.cluster, "--discovery-port", `${lan.discoveryPort}`]
   const listed = await run(["rooms", ...place], { XDG_STATE_HOME: env.XDG_STATE_HOME })
   // Runners keep no main room, and their other rooms may be asleep by now.
-  assert.match(listed.stdout, command === "runners" ? /id--|No room is open/ : /main/, listed.stderr)
+  assert.match(listed.stdout, command === "runners" ? /uuid--|-0000-|No room is open/ : /main/, listed.stderr)
   assert.equal((await fetch(`${node.url}/api/rooms/${doomed}`, { method: "DELETE", headers: owner })).status, 204)
   await eventually(
     "the room's end",
@@ -188,20 +189,23 @@ export const checkOperator = async ({ command, env, lan, node, owner, rooms }: S
 
 export const checkCommands = async ({ env, file }: Studio) => {
   const lines: ReadonlyArray<readonly [line: string, output: RegExp]> = [
-    ["create --id id--cli --account 17 --account list", /^0 Created room id--cli/],
-    ["send id--cli --command {\"coins\":3} --key order-1 --json", /^0 {\s+"id": "id--cli",\s+"isRepeat": false/],
-    ["list --account 17", /^0 .*id--cli .* 17, list/s],
-    ["read id--cli --seat 1", /^0 .*"view": 3/s],
-    ["resume id--cli --state {}", /^1 hostless: Only a suspended/],
-    ["remove id--cli --account list", /^0 Removed/],
-    ["end id--cli --winner 17 --draw", /^1 Give only one of/],
-    ["end id--cli --winner 17", /^0 Ended/],
-    [`export id--cli --out ${file("game.mjs")}`, /^1 .* is not an exported room/],
-    [`export id--cli --out ${file("room.json")}`, /^0 Wrote/],
-    ["--json delete id--cli", /^1 Put the options after "hostless rooms delete"/],
-    ["delete id--cli", /^0 Deleted room/],
-    [`import ${file("room.json")} --id id--again`, /^0 Imported room id--again/],
-    ["erase 17 --dry-run", /^0 .*id--again .*Dry run: 1 room would be deleted.*Backups/s]
+    [`create --id ${uuidOf("cli")} --account 17 --account list`, /^0 Created room 636c69[-0]{30}/],
+    [
+      `send ${uuidOf("cli")} --command {"coins":3} --key order-1 --json`,
+      /^0 {\s+"id": "636c69[-0]{30}",\s+"isRepeat": false/
+    ],
+    [`list --account 17`, /^0 .*636c69[-0]{30} .* 17, list/s],
+    [`read ${uuidOf("cli")} --seat 1`, /^0 .*"view": 3/s],
+    [`resume ${uuidOf("cli")} --state {}`, /^1 hostless: Only a suspended/],
+    [`remove ${uuidOf("cli")} --account list`, /^0 Removed/],
+    [`end ${uuidOf("cli")} --winner 17 --draw`, /^1 Give only one of/],
+    [`end ${uuidOf("cli")} --winner 17`, /^0 Ended/],
+    [`export ${uuidOf("cli")} --out ${file("game.mjs")}`, /^1 .* is not an exported room/],
+    [`export ${uuidOf("cli")} --out ${file("room.json")}`, /^0 Wrote/],
+    [`--json delete ${uuidOf("cli")}`, /^1 Put the options after "hostless rooms delete"/],
+    [`delete ${uuidOf("cli")}`, /^0 Deleted room/],
+    [`import ${file("room.json")} --id ${uuidOf("again")}`, /^0 Imported room 61676169-6e[-0]{25}/],
+    [`erase 17 --dry-run`, /^0 .*61676169-6e[-0]{25} .*Dry run: 1 room would be deleted.*Backups/s]
   ]
   for (const [line, output] of lines) {
     const { code, stderr, stdout } = await run(["rooms", ...line.split(" ")], env)

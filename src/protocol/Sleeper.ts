@@ -66,7 +66,7 @@ export const Request = Schema.Union(
   Schema.TaggedStruct("get", { room: RoomId }),
   Schema.TaggedStruct("put", Put.fields),
   // Only for a peer that `takesBatches`. `left` counts the rooms that have yet to be copied, including these.
-  Schema.TaggedStruct("get-all", { rooms: batchOf(RoomId), left: Count }),
+  Schema.TaggedStruct("get-all", { rooms: batchOf(RoomId) }),
   Schema.TaggedStruct("put-all", { files: batchOf(Put), left: Count })
 )
 export type Request = typeof Request.Type

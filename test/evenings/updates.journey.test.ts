@@ -111,16 +111,19 @@ it("an updated tab names the player who stayed longer", () =>
     await site.until(() => String(back.status?.absent) === "Bo")
   }))
 
-it.each([0, 200, 400])("the last two tabs lose no tick by reloading together (%i ms)", (delayMs) =>
-  story(gameOf("tabs", "one"), async (site, _ada, bo) => {
-    const cy = site.load("Cy")
-    await site.until(() => cy.room)
-    for (const { tab } of [bo, cy]) tab.isPublished = () => true
-    site.game = gameOf("tabs", "two", { version: 2 })
-    const pages = [site.load("Ada")]
-    await site.world.sleep(4_000 + delayMs)
-    pages.push(site.load("Bo"), site.load("Cy"))
-    await site.until(() => pages.every(({ room }) => room))
-    await site.world.sleep(3_000)
-    assert.deepEqual(pages.map(({ rollbacks }) => rollbacks), [0, 0, 0])
-  }))
+it.each([0, 200, 400])(
+  "the last two tabs lose no tick by reloading together (%i ms)",
+  (delayMs) =>
+    story(gameOf("tabs", "one"), async (site, _ada, bo) => {
+      const cy = site.load("Cy")
+      await site.until(() => cy.room)
+      for (const { tab } of [bo, cy]) tab.isPublished = () => true
+      site.game = gameOf("tabs", "two", { version: 2 })
+      const pages = [site.load("Ada")]
+      await site.world.sleep(4_000 + delayMs)
+      pages.push(site.load("Bo"), site.load("Cy"))
+      await site.until(() => pages.every(({ room }) => room))
+      await site.world.sleep(3_000)
+      assert.deepEqual(pages.map(({ rollbacks }) => rollbacks), [0, 0, 0])
+    })
+)

@@ -40,7 +40,7 @@ export const archiveMutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "refusing an old copy for the host's indexed but damaged file",
     edits: [edit("layers/sleeping/Exchange.ts", "context.config.quorum && isWhole", "false")],
-    scenario: { name: "an old copy does not replace a damaged file of the higher server", mode: "quorum" },
+    scenario: { name: "with a quorum, a host takes no older copy for its damaged file" },
     caughtBy: /^moves/
   },
   {

@@ -7,6 +7,7 @@ import { outranksIn } from "../../src/core/sleep/Marks.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as ArchiveFiles from "../../src/layers/sleeping/ArchiveFiles.ts"
+import { isWanted } from "../../src/layers/sleeping/Exchange.ts"
 import * as SleeperFile from "../../src/layers/sleeping/SleeperFile.ts"
 import * as SleepStore from "../../src/layers/sleeping/SleepStore.ts"
 import { RoomId } from "../../src/protocol/Ids.ts"
@@ -57,8 +58,8 @@ const indexed = (disk = new MemoryDisk()): MemoryDisk => {
 
 const isSegment = (name: string): boolean => name.endsWith(".index")
 
-const copyOf = (from: MemoryDisk, isWanted: (name: string) => boolean, to = new MemoryDisk()): MemoryDisk => {
-  for (const [name, file] of from.files) if (isWanted(name)) to.files.set(name, structuredClone(file))
+const copyOf = (from: MemoryDisk, isCopied: (name: string) => boolean, to = new MemoryDisk()): MemoryDisk => {
+  for (const [name, file] of from.files) if (isCopied(name)) to.files.set(name, structuredClone(file))
   return to
 }
 
@@ -133,6 +134,15 @@ export const indexRules = {
       damage(disk, fileOf(disk, room), at)
       agrees(disk)
     }
+  },
+
+  "with a quorum, a host takes no older copy for its damaged file": (): void => {
+    const stored = start(indexed())
+    const own = stored.index.get(room)!
+    stored.index.markDamaged(room)
+    const takes = (quorum: boolean, seq: number): boolean =>
+      isWanted({ stored, context: { config: { quorum } } } as never, { ...own, seq } as never)
+    check("moves", [takes(true, own.seq - 1), takes(true, own.seq), takes(false, own.seq - 1)], [false, true, true])
   },
 
   "the index does not vouch for the file of a room in the journal": (): void => {

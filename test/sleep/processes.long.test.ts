@@ -1,5 +1,5 @@
 /** Sleeping rooms with a real server, a real disk and the public client. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, test } from "vitest"
@@ -35,6 +35,24 @@ export default defineServer({
   onEffect: (_, { key, room }) => appendFileSync(process.env.TURNS, room + " " + key + "\\n")
 })`
 
+const busyMachine = {
+  GAME_WARM_UP: "0",
+  HOSTLESS_SUSPECT_AFTER_MS: "1500",
+  HOSTLESS_STALL_MS: "1500",
+  HOSTLESS_STALLED_AFTER_MS: "6000"
+}
+
+/** A project that has another release installed. */
+const projectFor = (launcher: Launcher): string => {
+  const [project, root] = [temporaryDirectory(), join(launcher.at(-1)!, "../..")]
+  mkdirSync(join(project, "node_modules"))
+  symlinkSync(root, join(project, "node_modules/hostless"))
+  symlinkSync(join(root, "node_modules/effect"), join(project, "node_modules/effect"))
+  writeFileSync(join(project, "1.mjs"), game(1))
+  writeFileSync(join(project, "server.mjs"), server)
+  return project
+}
+
 const deploy = () => {
   const project = projectWith({ "1.mjs": game(1), "2.mjs": game(2), "server.mjs": server })
   const [lan, data] = [new Lan(), temporaryDirectory()]
@@ -50,17 +68,23 @@ const deploy = () => {
     placeOf,
     /** Another server of version 1, with the data directory `name`. */
     add: (name: string, launcher?: Launcher) => {
-      const ip = lan.nextAddress()
+      const [ip, home] = [lan.nextAddress(), launcher === undefined ? project : projectFor(launcher)]
       const options = {
-        "--game": join(project, "1.mjs"),
-        "--server": join(project, "server.mjs"),
+        "--game": join(home, "1.mjs"),
+        "--server": join(home, "server.mjs"),
         "--ip": ip,
         "--http-port": "0",
         "--discovery-port": `${lan.discoveryPort}`,
         "--cluster": lan.cluster,
         "--data-dir": join(data, name)
       }
-      return new RealNode(name, ip, ["serve", ...Object.entries(options).flat()], { TURNS: turns }, launcher).up()
+      return new RealNode(
+        name,
+        ip,
+        ["serve", ...Object.entries(options).flat()],
+        { TURNS: turns, ...busyMachine },
+        launcher
+      ).up()
     },
     start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "") =>
       new RealNode("server", address, [

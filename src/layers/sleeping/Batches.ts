@@ -31,7 +31,7 @@ export const read = Effect.fnUntraced(function*(stored: SleepStore, rooms: Reado
 
 export class Batches {
   isSupported = false
-  private size = sizeMin
+  size = sizeMin
 
   constructor(private readonly parts: Parts, private readonly peer: PeerId, private readonly reign: ReignRef) {}
 
@@ -53,13 +53,13 @@ export class Batches {
     })
   }
 
-  /** The peer's files of the first rooms. `left` counts all rooms that have yet to be moved, including these. */
-  get(rooms: ReadonlyArray<RoomId>, left: number): Effect.Effect<Files, Failed> {
+  /** The peer's files of the first rooms. */
+  get(rooms: ReadonlyArray<RoomId>): Effect.Effect<Files, Failed> {
     const { parts: { calls }, peer, reign } = this
     const one = (room: RoomId) => Effect.map(calls.call(peer, reign, { _tag: "get", room }), ({ file }) => file)
     return this.isSupported
       ? Effect.map(
-        calls.call(peer, reign, { _tag: "get-all", rooms, left }),
+        calls.call(peer, reign, { _tag: "get-all", rooms }),
         ({ files }) => files.slice(0, rooms.length)
       )
       : Effect.forEach(rooms, one, { concurrency: sizeMin })

@@ -58,7 +58,7 @@ export class Exchange {
  * A node that starts with a damaged file does not count towards a quorum. One that finds the damage later has counted, so
  * an older copy must not replace the file, or acknowledged moves would be lost.
  */
-const isWanted = ({ context, stored: { index, isWhole, outranks } }: Parts, mark: ListedMark): boolean => {
+export const isWanted = ({ context, stored: { index, isWhole, outranks } }: Parts, mark: ListedMark): boolean => {
   const entry = index.entry(mark.room)
   const own = entry && sleeperOf(entry)
   if (!index.damaged.has(mark.room)) return own === undefined || outranks(mark, own)
@@ -108,20 +108,19 @@ const fetch = Effect.fnUntraced(function*(exchange: Exchange) {
   const theirs = yield* calls.call(peer, mine.reign, { _tag: "hashes", isStored })
   batches.isSupported = theirs.takesBatches === true
   exchange.progress.begin(peer)
+  const move = Effect.fnUntraced(function*(rooms: ReadonlyArray<RoomId>) {
+    const files = yield* batches.get(rooms)
+    yield* Effect.forEach(files, (bytes, at) => store(exchange, rooms[at]!, bytes), writesAtOnce)
+    yield* exchange.progressed(files.length, null)
+    return files.length
+  })
   const newer: Array<RoomId> = []
   for (const [bucket, hash] of theirs.hashes.entries()) {
     if (hash !== index.hashes[bucket]) newer.push(...yield* compare(exchange, bucket, hash))
+    // Fetching early keeps the progress if the link breaks.
+    if (newer.length >= batches.size) yield* batches.each(newer.splice(0), move)
   }
-  let left = newer.length + exchange.owed.size
-  yield* batches.each(
-    newer,
-    Effect.fnUntraced(function*(rooms) {
-      const files = yield* batches.get(rooms, left)
-      yield* Effect.forEach(files, (bytes, at) => store(exchange, rooms[at]!, bytes), writesAtOnce)
-      yield* exchange.progressed(files.length, left -= files.length)
-      return files.length
-    })
-  )
+  yield* batches.each(newer, move)
   if (theirs.isStored) yield* known.remember(peer)
   known.copied(peer)
   exchange.hasFetched = true

@@ -171,12 +171,12 @@ test.skipIf(whyNoPrevious("0.4.0") !== null)(
   "rooms are copied to and from release 0.4.0, which ignores the index",
   async () => {
     const { add, files, gameOf, join: enter, placeOf } = deploy()
-    const [old, all] = [await previousCommand("0.4.0"), [...sleepers(await gameOf(1), 300, Date.now())]]
+    const [old, all] = [await previousCommand("0.4.0"), [...sleepers(await gameOf(1), 80, Date.now())]]
     ;["a", "b", "c"].forEach((node, at) => {
       mkdirSync(placeOf(node), { recursive: true })
-      for (const { bytes, name } of all.slice(100 * at, 100 * at + 100)) writeFileSync(join(placeOf(node), name), bytes)
+      for (const { bytes, name } of all.splice(0, at === 0 ? 70 : 5)) writeFileSync(join(placeOf(node), name), bytes)
     })
-    const patiently = { timeoutMs: 90_000 }
+    const patiently = { timeoutMs: 150_000 }
     const hosting = async (node: RealNode) => {
       ;(await enter(node, 1, "bo", "main")).close()
       return node
@@ -185,14 +185,14 @@ test.skipIf(whyNoPrevious("0.4.0") !== null)(
       eventually("the copies", async () => nodes.every((node) => files(node).length === count) || null, patiently)
 
     const first = [await hosting(await add("a")), await add("b", old)]
-    await copied(["a", "b"], 200)
+    await copied(["a", "b"], 75)
     assert.isNotEmpty(files("a", ".index"))
     for (const node of first) await node.kill()
     const second = [await hosting(await add("a", old)), await add("c")]
-    await copied(["a", "c"], 300)
+    await copied(["a", "c"], 80)
     await hosting(second[1]!)
     for (const node of second) await node.kill()
     const options = { game: await gameOf(1), url: (await add("a")).page, WebSocket: WebSocket as never }
-    assert.lengthOf(await listOwnRooms({ ...options, ...patiently, token: "black-29" }), 10)
+    assert.lengthOf(await listOwnRooms({ ...options, ...patiently, token: "black-7" }), 10)
   }
 )

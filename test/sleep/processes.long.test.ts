@@ -1,5 +1,5 @@
 /** Sleeping rooms with a real server, a real disk and the public client. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, test } from "vitest"
@@ -188,6 +188,8 @@ test.skipIf(whyNoPrevious("0.4.0") !== null)(
     await copied(["a", "b"], 75)
     assert.isNotEmpty(files("a", ".index"))
     for (const node of first) await node.kill()
+    // Release 0.4.0 refuses a newer journal.
+    rmSync(join(placeOf("a"), "../../journal"), { recursive: true })
     const second = [await hosting(await add("a", old)), await add("c")]
     await copied(["a", "c"], 80)
     await hosting(second[1]!)

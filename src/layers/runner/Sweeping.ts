@@ -32,15 +32,18 @@ export const make = Effect.fnUntraced(function*(
   storing: Storing,
   { fetch, transfers, versions }: { readonly fetch: Fetch; readonly transfers: Transfers; readonly versions: Versions }
 ) {
-  /** Each epoch of a shard is another object. All are swept again when the newer groups that have runners change. */
+  /** Each epoch of a shard is another object. All are swept again when the newer groups that have runners change, and for an undo. */
   let turn = { running: "", swept: new WeakSet<OwnedShard>() }
   ;(yield* KnownRegistry).watch(({ members }) => {
     const newer = members.flatMap((one) => versionOf(one.group) > game.version ? one.group : [])
     const running = [...new Set(newer)].sort().join()
     if (running !== turn.running) turn = { running, swept: new WeakSet() }
   })
-  const waiting = (): ReadonlyArray<OwnedShard> =>
-    storing.hasRooms ? [...shards.owned.values()].filter((shard) => !turn.swept.has(shard)) : []
+  let undo = versions.undo()
+  const waiting = (): ReadonlyArray<OwnedShard> => {
+    if (undo !== versions.undo()) [undo, turn] = [versions.undo(), { ...turn, swept: new WeakSet() }]
+    return storing.hasRooms ? [...shards.owned.values()].filter((shard) => !turn.swept.has(shard)) : []
+  }
 
   const convert: Visit = (shard, one) =>
     one.isLegacy && one.problem === null && !one.isMoved && !one.last.isSnapshot

@@ -8,6 +8,7 @@ import { membersOf, shardOf, versionOf } from "../cluster/Ring.ts"
 import { isLive, isReleased, type Namesake } from "./Namesakes.ts"
 import type { RunnerContext } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
+import * as Undoing from "./Undoing.ts"
 
 /** Positive if rooms move from `b` to `a` while both have runners. Within a version, they go to the later deploy. */
 const compare = (registry: Registry, a: string, b: string): number => {
@@ -19,21 +20,12 @@ const compare = (registry: Registry, a: string, b: string): number => {
 export type Versions = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(context: RunnerContext, storing: Storing) {
-  const { game, group: own, membership, rules, undoVersion = 0 } = context
+  const { game, group: own, rules } = context
   const known = yield* KnownRegistry
   /** A group gains stored rooms only while it has runners, so they are read again whenever one has joined or left. */
   let stored = { members: "", groups: [] as ReadonlyArray<string> }
 
-  /** An undo begins when the version's last runner has gone. If that version joins again later, it is a new deploy. */
-  let undo: "waiting" | "begun" | "over" = undoVersion > 0 ? "waiting" : "over"
-  const isWithdrawn = (version: number): boolean => undo !== "over" && version > game.version && version <= undoVersion
-  const followUndo = ({ members }: Registry): void => {
-    const isRunning = members.some(({ group }) => isWithdrawn(versionOf(group)))
-    if (undo === "begun" && isRunning) undo = "over"
-    if (undo === "waiting" && !isRunning && membership.me !== undefined) undo = "begun"
-  }
-  known.watch(followUndo)
-  followUndo(known.now)
+  const { isWithdrawn, undo } = yield* Undoing.make(context)
 
   const isRunning = (group: string): boolean => membersOf(known.now, group).length > 0
   const isNewer = (group: string): boolean => compare(known.now, group, own) > 0
@@ -69,8 +61,8 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
         !isDraining && versionOf(group) >= versionOf(from) && versionOf(group) < game.version
       ),
     isWithdrawn,
-    undo: () => undo,
-    mayUndo: (version: number): boolean => undo === "begun" && isWithdrawn(version),
+    undo,
+    mayUndo: (version: number): boolean => undo() === "begun" && isWithdrawn(version),
     /** The newest group above this one that has a runner which is not draining. */
     successor: (): string | undefined =>
       known.now.members.flatMap(({ group, isDraining }) => isDraining ? [] : group)

@@ -29,3 +29,5 @@ it("a canary leaves the rooms of a stopped version to the one in force", () => r
 it("a page that is outdated just after a rollback reports it", () => run({ way: "servers" }, 276))
 
 it("an outdated page confirms no move that it has not shown", () => run({ way: "servers" }, 329))
+
+it("an undo completes although a runner restarts with the undone version", () => run({ way: "Raft runners" }, 422))

@@ -1,6 +1,6 @@
 /** The options of `attach`. Most are those of `hostless serve`, and fall back to the same environment variables. */
 import type { AnyGame } from "../games/Game.ts"
-import type { RoomsContext, ServerHooks } from "../server/ServerHooks.ts"
+import type { HooksWith, RoomsContext } from "../server/ServerHooks.ts"
 import type { PerAddress } from "../services/AddressLimits.ts"
 
 export interface LogEntry {
@@ -13,7 +13,7 @@ export interface LogEntry {
 export interface AttachOptions<G extends AnyGame = AnyGame> {
   readonly game: G
   /** What a server file would pass to `defineServer`. */
-  readonly hooks?: ServerHooks<NoInfer<G>, RoomsContext<NoInfer<G>>> | undefined
+  readonly hooks?: HooksWith<NoInfer<G>, RoomsContext<NoInfer<G>>> | undefined
   /**
    * The path below which hostless answers all requests.
    * @default "/hostless"

@@ -42,7 +42,7 @@ export interface OwnRoom<Summary = unknown> {
  * ```
  */
 export const listOwnRooms = <G extends AnyGame = AnyGame>(
-  options: ListOptions & { readonly game: G }
+  options: Omit<ListOptions, "game"> & { readonly game: G }
 ): Promise<ReadonlyArray<OwnRoom<NonNullable<G["Summary"]>["Type"]>>> => listIn(options, systemClock)
 
 /** Lists with this clock. */

@@ -20,10 +20,9 @@ export interface RoomsContext<G extends AnyGame = AnyGame> {
 }
 
 /**
- * A hook that throws, or takes too long, has failed and is tried again. One that returns `refuse(reason)` is not. A node
- * always passes `rooms`. By default the type lets a test that calls a hook leave it out.
+ * A hook that throws, or takes too long, has failed and is tried again. One that returns `refuse(reason)` is not.
  */
-export interface ServerHooks<G extends AnyGame = AnyGame, Context = Partial<RoomsContext<G>>> {
+export interface HooksWith<G extends AnyGame, Context> {
   /** Admits a client or refuses it, before it gets a view or a seat. It has 10 s. */
   readonly onAuth?: (
     request: AuthRequest & Context & { readonly signal: AbortSignal }
@@ -39,13 +38,16 @@ export interface ServerHooks<G extends AnyGame = AnyGame, Context = Partial<Room
   readonly onError?: (failure: RuleFailure, context: Context & { readonly signal: AbortSignal }) => Awaitable<unknown>
 }
 
+/** A node always passes `rooms`. This type lets a test that calls a hook leave it out. */
+export interface ServerHooks<G extends AnyGame = AnyGame> extends HooksWith<G, Partial<RoomsContext<G>>> {}
+
 const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", "onError"])
 
 /**
  * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
  * @throws TypeError if a hook is unknown or is not a function, or if there is none.
  */
-export const defineServer = <G extends AnyGame = AnyGame>(hooks: ServerHooks<G, RoomsContext<G>>): ServerHooks<G> => {
+export const defineServer = <G extends AnyGame = AnyGame>(hooks: HooksWith<G, RoomsContext<G>>): ServerHooks<G> => {
   const given = Object.entries(Object(hooks)).filter(([, hook]) => hook !== undefined)
   const [wrong] = given.find(([name, hook]) => !names.has(name) || typeof hook !== "function") ?? []
   if (given.length > 0 && wrong === undefined) return hooks as ServerHooks<G>

@@ -8,7 +8,7 @@ import { idOfRoom } from "../../protocol/Unlisted.ts"
 import { invoke, methodsOver } from "../../server/CallArguments.ts"
 import { groundsIn } from "../../server/Grounds.ts"
 import { type RoomsClient, RoomsFailure } from "../../server/RoomsClient.ts"
-import { defineServer, type EffectContext, type RoomsContext, type ServerHooks } from "../../server/ServerHooks.ts"
+import { defineServer, type EffectContext, type HooksWith, type RoomsContext } from "../../server/ServerHooks.ts"
 import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
 import { type Attempt, EffectError, EffectHandler } from "../../services/EffectHandler.ts"
 import { LoggedAccounts } from "../../services/LoggedAccounts.ts"
@@ -67,7 +67,7 @@ const noteAccount = (result: unknown): Effect.Effect<void> =>
  * ```
  */
 export const layer = <G extends AnyGame>(
-  hooks: ServerHooks<G, RoomsContext<G>>
+  hooks: HooksWith<G, RoomsContext<G>>
 ): Layer.Layer<Accounts | EffectHandler> =>
   Layer.effectContext(Effect.map(Deferred.make<RoomsClient>(), (client) => {
     const { onAuth, onEffect, onError, onMatchEnd } = defineServer(hooks)

@@ -74,7 +74,7 @@ export const apply = (
     ? state.closing === true && !afterClosing.has(event._tag)
     : event._tag !== "reigned"
   if (isIgnored) return { ...state, seq: event.seq }
-  const next = applied(rules, state, event)
+  const next = RoomTime.prolonged(rules, applied(rules, state, event), event)
   if (next.suspended !== undefined || event._tag === "finished") return next
   const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, state, next, event)
   return done.closing === true ? done : unlessClosed(Outbox.concluded(rules, state, done))

@@ -78,6 +78,27 @@ export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _t
   return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), rules.onDeadline!(state.game)))
 }
 
+/** A room wakes a little early and loses its seats just before it ends, and right clocks differ a little too. */
+export const marginOf = (spanMs: number): number => Math.min(10_000, spanMs / 2)
+
+const isBackendChange = (event: Event): boolean =>
+  event._tag === "commanded" || event._tag === "removed" || event._tag === "finished" ||
+  (event._tag === "resumed" && event.repair !== undefined)
+
+/**
+ * The copy of an expired room dates from before the margin. A backend's change therefore postpones the end of the room
+ * and its seats until it is two margins away, so that the copy includes the change.
+ */
+export const prolonged = ({ lifetime }: AnyRules, state: Applying, event: Event): Applying => {
+  if (lifetime === undefined || state.time === undefined || !isBackendChange(event)) return state
+  const { away, elapsedMs, usedMs } = state.time
+  const byMs = elapsedMs + 2 * marginOf(lifetime.roomMs) - usedMs - lifetime.roomMs
+  return byMs <= 0 ? state : withTime(state, {
+    usedMs: usedMs + byMs,
+    away: away.map(([seat, sinceMs]) => [seat, Math.min(elapsedMs, sinceMs + byMs)])
+  })
+}
+
 /** Records who is present once the event is complete. Skipped time is no use, whatever the stored seats claim. */
 export const recorded = (before: RoomState, state: RoomState, { _tag }: Event): RoomState => {
   const time = state.time!

@@ -79,6 +79,24 @@ export const stories = {
     }
   },
 
+  "a restored room has the changes of its last seconds": {
+    needs: canSleep,
+    rules: { lifetime: { roomMs: 30_000 } },
+    tell: async ({ create, items, rooms, send, until, world }) => {
+      const [left, over] = [roomOf("2"), roomOf("3")]
+      await Promise.all([create(), create(left), create(over)])
+      await world.sleep(23_000)
+      await Promise.all([send(1), rooms().remove(left, ada), rooms().end(over, { winner: bo })])
+      for (const room of [id, left, over]) {
+        await until("expiry", async () => await reasonOf(items(room)) === "not-found")
+        await rooms().resume(room)
+      }
+      check("command", [await items(), (await send(1)).isRepeat], [[1], true])
+      check("seats", (await rooms().read(left)).players.map(({ account }) => account), [bo])
+      check("winner", (await rooms().read(over)).winner, 2)
+    }
+  },
+
   "a room is exported, deleted and imported": {
     tell: async ({ create, effects, items, listed, rooms, running, send, until, world }) => {
       await create()

@@ -9,6 +9,7 @@ import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
 import { salted } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
+import { marginOf } from "../RoomTime.ts"
 import { isSearch, suspensionEndMs } from "../sequencer/Lifecycle.ts"
 
 type Rules = Pick<AnyRules, "lifetime">
@@ -18,9 +19,6 @@ const dayMs = 24 * 60 * 60 * 1_000
 export const keptMs = 7 * dayMs
 /** A copy is deleted once two successive checks have found it old, so a clock that is briefly wrong deletes nothing. */
 export const checkEveryMs = 3_600_000
-
-/** A room wakes a little early and loses its seats just before it ends, and right clocks differ a little too. */
-const marginOf = (spanMs: number): number => Math.min(10_000, spanMs / 2)
 
 /** Whether the room has expired, or is about to unless a player comes. */
 export const isExpiring = ({ lifetime }: Rules, { suspended, time, why }: RoomState): boolean =>

@@ -212,7 +212,9 @@ const Listed = Schema.Struct({
   seat: SeatId,
   deadlineAtMs: Schema.NullOr(Count),
   stage: Schema.NullOr(Stage),
-  players: Schema.Array(Schema.Struct({ seat: SeatId, name: Profile.fields.name }))
+  players: Schema.Array(Schema.Struct({ seat: SeatId, name: Profile.fields.name })),
+  // Decoding drops a field that is not listed. `listOwnRooms` takes its type from the game.
+  ...{ summary: optional(Schema.Unknown) } as object
 })
 
 /** The answer to `find`. */

@@ -1,4 +1,5 @@
 /** A signed-in player's list of rooms. */
+import { Schema } from "effect"
 import { assert, it, onTestFinished, vi } from "vitest"
 import { listOwnRooms } from "../../src/client/index.ts"
 import { define, setDeadline } from "../../src/games/index.ts"
@@ -12,6 +13,8 @@ const game = define({
   ...notebook("tick"),
   lifetime: { roomMs: 30 * dayMs },
   onAction: (notes, { note }) => setDeadline({ ...notes, all: [note] }, dayMs),
+  Summary: Schema.Struct({ seat: Schema.Int }),
+  summary: (_notes, seat) => ({ seat }),
   onDeadline: (notes) => notes
 })
 const onAuth = ({ token }: AuthRequest) => token === null ? refuse("Members only.") : { id: token, name: token }
@@ -31,6 +34,7 @@ for (const [shape, test] of [["servers", it], ["runners", slow(it)]] as const) {
       const rooms = await cluster.list({ token: "ada" })
       assert.deepEqual(rooms.map(({ code, id }) => [id, code !== null]), ids.map((id, at) => [id, at === 0]))
       assert.deepEqual(rooms[1]!.players, [{ seat: 1, name: "bo" }, { seat: 2, name: "ada" }])
+      assert.deepEqual(rooms.map(({ summary }) => summary), [{ seat: 1 }, { seat: 2 }, { seat: 1 }])
       const open = []
       for (const [at, { deadlineAtMs, id, seat }] of rooms.entries()) {
         assert.closeTo(deadlineAtMs! - Date.now(), dayMs, 30_000)

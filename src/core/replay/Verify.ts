@@ -68,10 +68,10 @@ const through = (game: RecordedGame, segment: Segment, from: RoomState): RoomSta
 
 /**
  * Whether this is the state of a newly opened room. A node that joined later starts from a snapshot that cannot be
- * verified.
+ * verified, and so does a room that the backend has created, imported or restored.
  */
-export const isOpening = ({ clock, lineage, migrated, seq }: RoomState): boolean =>
-  clock === 0 && lineage[0]!.seq === seq && migrated === undefined
+export const isOpening = ({ backend, clock, lineage, migrated, seq }: RoomState): boolean =>
+  clock === 0 && lineage[0]!.seq === seq && migrated === undefined && backend === undefined
 
 const beginsRight = (game: RecordedGame, state: RoomState): boolean => {
   try {

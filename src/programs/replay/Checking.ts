@@ -29,7 +29,7 @@ const wordsOf = ({ flaw, migratedFrom, start, ticks }: Verdict, allowGaps: boole
     : start === "migration"
     ? ` So does the migration from version ${migratedFrom}.`
     : migratedFrom === null
-    ? " The recording started after the room opened, so its first state cannot be verified."
+    ? " Its first state cannot be verified, because the recording started late or the backend opened the room."
     : ` Its first state was migrated from version ${migratedFrom}, and cannot be verified without that part.`
   const gaps = allowGaps ? ", apart from gaps" : ""
   return `OK: ticks ${ticks![0]} to ${ticks![1]} and the outcome match the recorded inputs${gaps}.${first}`

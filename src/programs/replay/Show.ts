@@ -37,13 +37,14 @@ const summary = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
   const standings = standingsOf(game, end).map(({ gamesWon, score, seat }) =>
     `${nameOf(seat)} ${score} (${gamesWon} won)`
   )
+  const players = standings.length > 0 ? standings : end.seats.map(({ profile }) => profile.name)
   return [
     { tick: replay.segments[0]!.from!.clock, what: `${game.name}, version ${game.version}, in room ${end.room}` },
     ...[
       ...marks.map(({ clock, kind, who }) => ({ tick: clock, what: english.replay.marks[kind](who) })),
       ...interventionsOf(game, replay)
     ].sort((a, b) => a.tick - b.tick),
-    { tick: end.clock, what: `The end: ${standings.join(", ") || "no players"}` }
+    { tick: end.clock, what: `The end: ${players.join(", ") || "no players"}` }
   ]
 }
 

@@ -42,7 +42,11 @@ const rules = {
   onCommand,
   onDeadline: note("deadline"),
   step: (notes: Notes) => notes.includes("poison") ? fail() : notes,
-  outcome: (notes: Notes) => ({ standings: [{ seat: 1, score: 3 }], winner: null, over: notes.includes("close") })
+  outcome: (notes: Notes) => ({
+    standings: [{ seat: 1, score: 3, gamesWon: 0 }],
+    winner: null,
+    over: notes.includes("close")
+  })
 }
 
 export class Backend {

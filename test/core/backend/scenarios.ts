@@ -3,6 +3,8 @@ import { Schema } from "effect"
 import { deepStrictEqual as same, ok } from "node:assert"
 import * as CommandKeys from "../../../src/core/backend/CommandKeys.ts"
 import { RuleTimeout } from "../../../src/core/faults/TimeLimit.ts"
+import * as Replay from "../../../src/core/replay/Replay.ts"
+import { verify } from "../../../src/core/replay/Verify.ts"
 import { hash } from "../../../src/core/Room.ts"
 import { isEmpty } from "../../../src/core/sequencer/Lifecycle.ts"
 import { ownRoom } from "../../../src/core/sequencer/Sleep.ts"
@@ -188,6 +190,15 @@ export const scenarios = {
     const room = created({ Summary: Schema.String, summary })
     const listed = () => JSON.stringify(ownRoom(room.state.room, room.listing, "bo")).match(/for \d|xx/g)
     same([listed(), room.send("long"), listed(), room.failures], [["for 2"], "applied", null, ["summary ignored"]])
+  },
+  "the replay of a created or imported room verifies": () => {
+    const imported = new Backend({}, 2)
+    imported.change({ _tag: "import", snapshot: created().state })
+    for (const room of [created(), created({ match }, { start: true }), imported]) {
+      const { game, state: before } = room
+      const event = room.order([{ _tag: "tick", inputs: [] }])!.events[0]!
+      same(verify(game, Replay.encode(game, Replay.of(game, [{ before, event, state: room.state }]))), null)
+    }
   },
   "an earlier release gets no change": () => {
     const room = new Backend()

@@ -57,6 +57,8 @@ export const stories = {
       await rooms().send(id, "break", { key: "break" })
       await until("suspension", async () => String(await listed({ status: "suspended" })) === id)
       check("invalid state", await reasonOf(rooms().resume(id, { state: { items: "none" } })), "invalid")
+      const state = { accounts: [], items: [], isBroken: false, extra: 1 }
+      check("unknown field", await reasonOf(rooms().resume(id, { state })), "invalid")
       await rooms().resume(id, { state: { accounts: [], items: [7], isBroken: false } })
       await running.killHost(id)
       await send(8)

@@ -1,7 +1,10 @@
 /** Decides which events a backend's change produces. Pure, so hosts and runners decide alike. */
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ChangeAnswer, ChangeOf, PlayerRef, RoomChange } from "../../protocol/RoomChange.ts"
+import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { check } from "../ClientValues.ts"
+import { sourceOf } from "../faults/Revision.ts"
+import type { CheckedRules } from "../faults/StateCheck.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
 import type { Verdict } from "../faults/Trial.ts"
 import { isOn } from "../Match.ts"
@@ -102,6 +105,13 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
   return [{ _tag: "finished", call: hash(key), result }]
 }
 
+/** A field that `State` does not list would make the next migration fail. */
+const excessIn = (rules: CheckedRules, game: unknown): string | null => {
+  const State = sourceOf(rules)?.State ?? rules.State
+  const problem = State === undefined ? null : schemaProblem(State, game, true)
+  return problem && `The state does not match the State schema: ${withoutValue(problem)}`
+}
+
 const resume = (
   rules: BackendRules,
   target: RoomState | Vacancy,
@@ -117,7 +127,7 @@ const resume = (
       ? repeated
       : rejected("conflict", "Only a suspended or expired room takes a repaired state.", "state")
   }
-  const problem = game === undefined ? null : stateProblem(rules, { ...running, game })
+  const problem = game === undefined ? null : stateProblem(rules, { ...running, game }) ?? excessIn(rules, game)
   if (problem !== null) return rejected("invalid", problem, "state")
   // The host must continue from the same value that the other nodes decode.
   const repair = game !== undefined && { call: hash(key), game: decodeState(encodeState({ ...state, game }))!.game }

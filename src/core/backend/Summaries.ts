@@ -35,9 +35,10 @@ export const listedSummaries = (rules: AnyRules, state: RoomState): ReadonlyArra
   rules.Summary === undefined ? [] : orElse(rules, state, [], () => summariesOf(rules, state))
 
 export const listedStatus = (rules: AnyRules, state: RoomState): "suspended" | "over" | null => {
-  const { closing, ended, game, match, stranded, suspended } = state
+  const { backend, closing, ended, game, match, stranded, suspended } = state
   if (ended || closing) return "over"
-  if ((suspended ?? stranded) !== undefined) return "suspended"
+  if (stranded !== undefined) return "suspended"
+  if (suspended !== undefined) return backend?.finished?.round === (match?.round ?? 1) ? "over" : "suspended"
   const isOver = match !== null
     ? match.stage === "over"
     : isFinished(state) || orElse(rules, state, false, () => rules.outcome(game).over)

@@ -200,6 +200,11 @@ export const scenarios = {
       same(verify(game, Replay.encode(game, Replay.of(game, [{ before, event, state: room.state }]))), null)
     }
   },
+  "a suspended room is over once the backend has ended it": () => {
+    for (const room of [suspended(), suspended({ match })]) {
+      same([room.change({ _tag: "end", key: "a", winner: "bo" }), room.listing.status], ["applied", "over"])
+    }
+  },
   "an earlier release gets no change": () => {
     const room = new Backend()
     room.supervisor.olderPeers.add("old" as never)

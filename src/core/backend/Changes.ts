@@ -24,6 +24,7 @@ const suspended: ChangeAnswer = rejected(
   "suspended",
   "The room is suspended because its rules have failed. Resume it first."
 )
+const hasResult: ChangeAnswer = rejected("conflict", "The match has its result already.", "winner")
 const congested: ChangeAnswer = rejected("busy", "The room is paused until more of its effects have been handled.")
 
 const hasEnded = (state: RoomState): boolean => state.ended || state.closing === true
@@ -72,7 +73,7 @@ const remove = (state: RoomState, { player }: ChangeOf<"remove">): Decided => {
 const endAgain = ({ backend, match, seats }: RoomState, { winner }: ChangeOf<"end">): ChangeAnswer => {
   const seat = seats.find(({ account }) => account?.id === winner)?.seat ?? winner
   const isSame = backend?.finished?.round === (match?.round ?? 1) && backend.finished.winner === seat
-  return winner === undefined || isSame ? repeated : rejected("conflict", "The match has its result already.", "winner")
+  return winner === undefined || isSame ? repeated : hasResult
 }
 
 const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): Decided => {
@@ -102,6 +103,7 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
     winner: winner === undefined ? outcome?.winner ?? null : winner === null ? null : seatOf(winner)!,
     standings: [...scores.map(({ player, score }) => ({ seat: seatOf(player)!, score })), ...outcome?.standings ?? []]
   })
+  if (match === null && outcome?.over && result.winner !== outcome.winner) return hasResult
   return [{ _tag: "finished", call: hash(key), result }]
 }
 

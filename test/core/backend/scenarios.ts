@@ -205,6 +205,11 @@ export const scenarios = {
       same([room.change({ _tag: "end", key: "a", winner: "bo" }), room.listing.status], ["applied", "over"])
     }
   },
+  "a game without matches keeps the winner that its rules have declared": () => {
+    const room = created({ outcome: () => ({ standings: [], winner: 1, over: true }) })
+    const answers = ["bo", null, "ada"].map((winner) => room.change({ _tag: "end", key: "a", winner }))
+    same(answers, ["conflict winner", "conflict winner", "applied"])
+  },
   "an earlier release gets no change": () => {
     const room = new Backend()
     room.supervisor.olderPeers.add("old" as never)

@@ -1,6 +1,6 @@
 import { describe, it } from "vitest"
 import { deletions } from "./backendDeletions.ts"
-import { ada, check, id, reasonOf, run } from "./backendGame.ts"
+import { ada, check, id, reasonOf, run, shopFor } from "./backendGame.ts"
 import { stories } from "./backendStories.ts"
 
 describe.each(["Raft", "runners"] as const)("%s:", (way) => {
@@ -14,6 +14,23 @@ it.each(Object.entries(deletions).filter(([, entry]) => !("needs" in entry)))(
 
 it("quorum: a deleted room does not return", () =>
   run("quorum", deletions["a deleted room does not return with the host that was down"]))
+
+it("servers: a sleeping room whose migration has failed is listed as suspended", () =>
+  run("servers", {
+    nodes: ["A"],
+    tell: async ({ asleep, create, listed, rooms, running, send, way }) => {
+      await create()
+      await asleep()
+      await running.update(shopFor(way, { version: 2, migrations: { 1: () => "wrong" } }))
+      check("command", await reasonOf(send(1)), "unreadable")
+      check("listed", [await listed({ status: "suspended", account: ada }), await listed({ status: "asleep" })], [
+        [id],
+        []
+      ])
+      await rooms().delete(id)
+      check("deleted", await listed(), [])
+    }
+  }))
 
 it("LAN: one node without a disk has the same calls", () =>
   run("LAN", {

@@ -21,6 +21,14 @@ export const foundRoom = (game: AnyGame, state: RoomState | null | undefined, is
 export const awakeEntries = (game: AnyGame, states: ReadonlyArray<RoomState>): ReadonlyArray<PortEntry> =>
   states.flatMap((state) => state.ended ? [] : { room: state.room, listing: listingOf(game, state), isAwake: true })
 
+/** Like a suspended room, one that these rules have failed to wake waits for a fix. */
+const closedEntries = ({ stored }: Parts): ReadonlyArray<PortEntry> =>
+  [...stored?.closed ?? []].flatMap(([room, sleeper]) =>
+    sleeper.listing === null || stored!.index.get(room) !== sleeper
+      ? []
+      : { room, listing: { ...sleeper.listing, deadlineAtMs: null, status: "suspended" }, isAwake: false }
+  )
+
 const fromArchive = Effect.mapError(({ detail, reason }: ArchiveError) =>
   failed(reason === "away" ? "unavailable" : reason, detail)
 )
@@ -50,6 +58,7 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
           const listing = stored?.index.get(room)?.listing
           return listing == null ? [] : { room, listing, isAwake: false }
         }),
+        ...closedEntries(parts),
         ...(rooms.blocking?.rooms.heads ?? []).map(({ room }) => blockedEntry(room)),
         ...awakeEntries(game, store.ids().map((room) => store.get(room)!.state))
       ]

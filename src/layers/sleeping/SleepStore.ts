@@ -10,7 +10,7 @@ import type { Outranks } from "../../core/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { ExpiredCopy } from "../../protocol/ExpiredCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { Mark } from "../../protocol/Sleeper.ts"
+import type { Mark, Sleeper } from "../../protocol/Sleeper.ts"
 import type { JournalError, JournalService } from "../../services/Journal.ts"
 import type { Keep } from "../journal/Archive.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
@@ -83,6 +83,8 @@ export const open = Effect.fnUntraced(
       index,
       outranks,
       expired,
+      /** The entries that this version has failed to open. Each counts only while it is in the index. */
+      closed: new Map<RoomId, Sleeper>(),
       /** The latest state of each awake room that is not expiring. */
       unexpired: new Map<RoomId, RoomState>(),
       keepExpired: (copy: ExpiredCopy) =>

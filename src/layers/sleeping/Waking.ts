@@ -78,17 +78,15 @@ const alarms = (
 export const make = (parts: Parts, copying: Copying, resting: Resting) => {
   const { alone, context, isSure, ordering, run, stored } = parts
   const { rooms, sequencer, store } = context
-  const { index } = stored
+  const { closed, index } = stored
   const resume = resuming(parts)
   const restoring = Restoring.make(parts, copying, resume)
   const reading = new Set<RoomId>()
-  /** The entries that this version cannot open. */
-  const closed = new WeakSet<Sleeper>()
   const isClosed = (sleeper: Sleeper): boolean =>
-    closed.has(sleeper) || rooms.blocking?.rooms.outranks(sleeper) === true
+    closed.get(sleeper.room) === sleeper || rooms.blocking?.rooms.outranks(sleeper) === true
 
   const close = (sleeper: Sleeper, detail: string): Effect.Effect<null> => {
-    closed.add(sleeper)
+    closed.set(sleeper.room, sleeper)
     return Effect.as(
       Effect.annotateLogs(
         Effect.logError(`${detail} It was left untouched, and opens once you deploy rules that can take it.`),

@@ -4,12 +4,13 @@ import type { ChangeAnswer, ChangeOf, PlayerRef, RoomChange } from "../../protoc
 import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { check } from "../ClientValues.ts"
 import { sourceOf } from "../faults/Revision.ts"
-import type { CheckedRules } from "../faults/StateCheck.ts"
+import { type CheckedRules, stateBytesMax } from "../faults/StateCheck.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
-import type { Verdict } from "../faults/Trial.ts"
+import { Trial, type Verdict } from "../faults/Trial.ts"
 import { isOn } from "../Match.ts"
 import * as Outbox from "../Outbox.ts"
 import type { Draft, RoomState } from "../Room.ts"
+import { isBehind } from "../sequencer/Sleep.ts"
 import { hash } from "../StateHash.ts"
 import { describe, loggable } from "../text/Thrown.ts"
 import { decodeState, encodeState } from "../updates/StateRecords.ts"
@@ -114,6 +115,18 @@ const excessIn = (rules: CheckedRules, game: unknown): string | null => {
   return problem && `The state does not match the State schema: ${withoutValue(problem)}`
 }
 
+/** The deadline that has suspended a room is due again at its next tick, so this tries that tick without logging it. */
+const unlessDeadlineFails = (rules: BackendRules, state: RoomState, resumed: Draft, atMs: number): Decided => {
+  const { reign, room, suspended: suspension, time } = state
+  if (suspension?.rule !== "onDeadline" || time === undefined) return [resumed]
+  const timed: ReadonlyArray<Draft> = isBehind(time, suspension.atMs) ? [{ _tag: "timed", atMs }] : []
+  const [failure] = new Trial(rules, stateBytesMax).decide(
+    { room, state, reign, drafts: [resumed, ...timed, { _tag: "tick", inputs: [] }] },
+    { atMs, patience: "usual", hasVerdicts: true, disposable: null }
+  ).failures
+  return failure?.rule === "onDeadline" ? failed(failure.rule, failure.thrown) : [resumed]
+}
+
 const resume = (
   rules: BackendRules,
   target: RoomState | Vacancy,
@@ -133,7 +146,9 @@ const resume = (
   if (problem !== null) return rejected("invalid", problem, "state")
   // The host must continue from the same value that the other nodes decode.
   const repair = game !== undefined && { call: hash(key), game: decodeState(encodeState({ ...state, game }))!.game }
-  if (!("seeds" in target)) return [{ _tag: "resumed", atMs, ...(repair && { repair }) }]
+  if (!("seeds" in target)) {
+    return unlessDeadlineFails(rules, state, { _tag: "resumed", atMs, ...(repair && { repair }) }, atMs)
+  }
   const opened = reopen(rules, target, repair ? withCall({ ...state, game: repair.game }, repair.call) : state, atMs)
   return "_tag" in opened || suspension === undefined ? opened : [...opened, { _tag: "resumed", atMs }]
 }

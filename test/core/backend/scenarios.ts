@@ -210,6 +210,19 @@ export const scenarios = {
     const answers = ["bo", null, "ada"].map((winner) => room.change({ _tag: "end", key: "a", winner }))
     same(answers, ["conflict winner", "conflict winner", "applied"])
   },
+  "a room does not resume while its deadline still fails": () => {
+    // The deadline comes at a tick, or during sleep.
+    for (const ms of [dayMs - 250, 2 * dayMs]) {
+      const room = created({ onDeadline: (notes: Notes) => notes.includes("time") ? fail() : [...notes, "deadline"] })
+      room.send("time")
+      room.pass(ms)
+      room.pass(dayMs)
+      same([room.change({ _tag: "resume", key: "a" }), room.listing.status], ["failed", "suspended"])
+      same(room.change({ _tag: "resume", key: "a", state: [] }), "applied")
+      room.pass()
+      same(room.notes, ["deadline"])
+    }
+  },
   "an earlier release gets no change": () => {
     const room = new Backend()
     room.supervisor.olderPeers.add("old" as never)

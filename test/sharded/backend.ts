@@ -13,6 +13,7 @@ import * as RaftStorageMemory from "../../src/layers/raft/RaftStorageMemory.ts"
 import * as RoomsOverPort from "../../src/layers/rooms/RoomsOverPort.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { type PeerId, RoomId } from "../../src/protocol/Ids.ts"
+import { idOfRoom } from "../../src/protocol/Unlisted.ts"
 import type { ListRequest } from "../../src/services/BackendCalls.ts"
 import { RaftStorage, type StoredWrite } from "../../src/services/RaftStorage.ts"
 import { RoomPort } from "../../src/services/RoomPort.ts"
@@ -95,7 +96,7 @@ export const backendStories = {
     assert.equal((yield* before.send(id, 1, { key: "a" })).isRepeat, true)
     yield* before.send(id, 2, { key: "b" })
     assert.equal(yield* totalOf(after), 3)
-    assert.deepEqual(yield* listOf(before), [`${id} playing`])
+    assert.deepEqual(yield* listOf(before), [`${idOfRoom(id)} playing`])
     assert.equal(tracesIn(database.store).length, 2)
     assert.equal((yield* before.delete(id)).existed, true)
     assert.deepEqual(tracesIn(database.store), [])

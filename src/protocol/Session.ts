@@ -213,8 +213,7 @@ const Listed = Schema.Struct({
   deadlineAtMs: Schema.NullOr(Count),
   stage: Schema.NullOr(Stage),
   players: Schema.Array(Schema.Struct({ seat: SeatId, name: Profile.fields.name })),
-  // Decoding drops a field that is not listed. `listOwnRooms` takes its type from the game.
-  ...{ summary: optional(Schema.Unknown) } as object
+  summary: optional(Schema.Unknown)
 })
 
 /** The answer to `find`. */

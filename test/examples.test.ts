@@ -18,7 +18,8 @@ test("the docs show the examples verbatim", () => {
     "write-your-own-transport.md"
   ]
     .map((name) => readFileSync(join(docs, name), "utf8")).join("\n")
-  for (const name of readdirSync(examples)) {
+  // A directory is a whole project, to which the docs only link.
+  for (const { name } of readdirSync(examples, { withFileTypes: true }).filter((entry) => entry.isFile())) {
     const example = readFileSync(join(examples, name), "utf8")
     assert.ok(text.includes(`\n\`\`\`${name.endsWith(".ts") ? "ts" : "js"}\n${example}\`\`\`\n`), `${name} differs`)
   }

@@ -49,6 +49,8 @@ const table = {
         running.cut(await running.host())
         // Without a majority, both sides have to acknowledge moves.
         await (mode.hasMajority ? world.sleep(4_000) : ledger.play())
+        // The first moves were also sent to the old host, and may still reach it.
+        if (!mode.hasMajority) await ledger.play()
         running.heal()
         await running.settle()
       })

@@ -75,7 +75,7 @@ export class Verdict {
 export const callsRules = (events: ReadonlyArray<Pick<Event, "_tag">>): boolean =>
   events.some(({ _tag }) => _tag !== "reigned")
 
-/** The events that are left out if the rules fail at them. Whoever has asked for one gets a refusal. */
+/** The events that are left out if the rules fail at them. The request is refused. */
 const refusable: ReadonlySet<Event["_tag"]> = new Set([
   "seated",
   "adopted",

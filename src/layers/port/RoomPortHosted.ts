@@ -180,7 +180,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     yield* election.watch(({ claim, reign }) =>
       Effect.sync(() => calls.abandon((one) => !equals(reign, one.reign) && !equals(claim, one.reign), hostChanged))
     )
-    // A call needs the node's services, such as its handler of effects, whoever makes it.
+    // Every call runs with the node's services, such as its effect handler.
     call = (request) =>
       Effect.flatten(Effect.acquireUseRelease(
         Effect.sync(() => fork(Effect.exit(Effect.suspend(() => connected.call(request))), { immediate: false })),

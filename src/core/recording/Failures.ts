@@ -1,0 +1,30 @@
+/** Turns a rule's failure into the plain data that a recording holds. */
+import type { RecordedFailure } from "../../protocol/Recording.ts"
+import type { Failure } from "../faults/Trial.ts"
+import { describe } from "../text/Thrown.ts"
+
+const messageLengthMax = 1_000
+const frameLengthMax = 300
+const framesMax = 10
+
+/** As V8 writes it, or else Firefox and Safari. */
+const frame = /^(?: +at .*|[^\s@]*@.*:\d+:\d+)$/gm
+
+/** Half a surrogate pair would not survive encoding. */
+const cut = (text: string, lengthMax: number): string => text.slice(0, lengthMax).replace(/\p{Surrogate}/gu, "")
+
+const framesOf = (thrown: unknown): ReadonlyArray<string> => {
+  try {
+    return thrown instanceof Error ? String(thrown.stack).match(frame) ?? [] : []
+  } catch {
+    return []
+  }
+}
+
+export const recordedFailure = ({ event, result, rule, thrown }: Omit<Failure, "room">): RecordedFailure => ({
+  rule,
+  event,
+  message: cut(describe(thrown, 0), messageLengthMax),
+  stack: framesOf(thrown).slice(0, framesMax).map((line) => cut(line, frameLengthMax)).join("\n"),
+  result
+})

@@ -158,9 +158,13 @@ const table = {
     ways: ["runners"],
     tell: async (t) => {
       const runners = t.running.nodes.filter((node) => !isGateway(node))
+      // One write runs at a time, so the move stays out of the journal while an earlier write is stuck.
+      t.running.cut(...t.running.nodes)
+      await t.world.sleep(250)
       await t.move("lost")
       t.kill()
       t.running.kill(...runners)
+      t.running.heal()
       await t.running.start(...runners)
       await t.running.settle()
       await t.returns(["first"], 1)

@@ -27,6 +27,11 @@ export default define({
 const [id, account, token] = [roomOf("shop"), "account-of-ada", "the-backend-token-of-this-test-0123456789"]
 const patiently = { timeoutMs: 120_000 }
 
+const hostsRoom = async ({ page, url }: RealNode): Promise<boolean> => {
+  const headers = { "hostless-key": new URL(page).hash.replace("#key=", "") }
+  return /^hostless_runner_rooms(\{.*\})? 1$/m.test(await (await fetch(`${url}/metrics`, { headers })).text())
+}
+
 const deploy = async (storage: string | null) => {
   const [project, lan] = [projectWith(files, "pg"), new Lan()]
   const machines = [0, 1, 2].map(() => ({ ip: lan.nextAddress(), disk: temporaryDirectory() }))
@@ -57,9 +62,9 @@ const deploy = async (storage: string | null) => {
       ) || null, patiently)
   const host = () =>
     eventually("the room's host", async () => {
-      const at = (await statuses()).findIndex((one) =>
-        storage === null ? one?.role === "host" : one?.rooms.some(({ room }: { room: string }) => room === id)
-      )
+      const at = storage === null
+        ? (await statuses()).findIndex((one) => one?.role === "host")
+        : (await Promise.all(nodes.map(hostsRoom))).indexOf(true)
       return at < 0 ? null : at
     }, patiently)
   await Promise.all([0, 1, 2].map(start))

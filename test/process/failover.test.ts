@@ -6,8 +6,11 @@ import { often, rarely, slow } from "../setup/often.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, Lan, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
+/** A successor that is still warming up may answer late. A lower node would then claim, and begin a reign of its own. */
+const patient = { ...relaxed(), HOSTLESS_OK_MS: "2000", HOSTLESS_COORDINATOR_MS: "2000" }
+
 /** Starts nodes with bots, and waits until the highest hosts and someone has scored. */
-const play = async (lan: Lan, count: number, env = relaxed()) => {
+const play = async (lan: Lan, count: number, env: Record<string, string> = patient) => {
   const nodes = await lan.startAll(count, { env: { ...env, GAME_WARM_UP: "1" } })
   await untilAll("the highest to host", nodes, settled)
   const statuses = await untilAll(

@@ -5,6 +5,7 @@ import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, Draft, RoomState } from "../Room.ts"
 import { hasPlayers, suspendedMax, suspensionEndMs } from "../sequencer/Lifecycle.ts"
 import { keptMs } from "../sleep/Expiry.ts"
+import { developmentOf } from "./Development.ts"
 import { revisionOf } from "./Revision.ts"
 
 /** As many as can sleep. */
@@ -34,10 +35,17 @@ export class Retries {
     )
   }
 
+  /** While a developer's code is broken, the event that makes a running room wait for the next save. */
+  whileBroken(state: RoomState): ReadonlyArray<Draft> | null {
+    if (developmentOf(this.rules)?.status() !== "broken" || state.closing === true) return null
+    return [{ _tag: "suspended", atMs: Math.max(0, Math.round(this.wallMs())), rule: "import" }]
+  }
+
   /** The event that a suspended room needs now, if any. */
   due(state: RoomState): Draft | null {
     const { closing, room, sealed, suspended } = state
     if (suspended === undefined || closing === true || sealed !== undefined) return null
+    if ((developmentOf(this.rules)?.status() ?? "running") !== "running") return null
     const atMs = Math.max(0, Math.round(this.wallMs()))
     if (!this.hasTried(room, suspended.atMs)) {
       if (suspended.loopsIn !== revisionOf(this.rules)) return { _tag: "resumed", atMs }

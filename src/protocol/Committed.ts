@@ -5,13 +5,23 @@
  */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
-import { AppliedInput, inputsPerTickMax, Predecessor, Reigned, RoomSecret, roomsMax, RoomSnapshot } from "./Event.ts"
+import {
+  AppliedInput,
+  Event,
+  inputsPerTickMax,
+  Predecessor,
+  Reigned,
+  RoomSecret,
+  roomsMax,
+  RoomSnapshot
+} from "./Event.ts"
 import { Count, PeerId, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { TakeSeat } from "./Input.ts"
 import { Measure } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
 import { salt, Settlement } from "./Outbox.ts"
 import { MatchRequest } from "./QuickMatch.ts"
+import { bodyReader } from "./Reading.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { RulesId } from "./RulesId.ts"
 import { formats, formatUpTo } from "./StoredFormat.ts"
@@ -168,10 +178,14 @@ const RoomVerdict = Schema.Struct({
   asOf: Position,
   outcomes: Outcomes,
   record: optional(RoomRecord),
+  /** The events that have led to the record, unless they are large. Only recordings use them. */
+  events: optional(Bytes),
   end: optional(EndedRoom),
   problem
 })
 export type RoomVerdict = typeof RoomVerdict.Type
+
+export const readEvents: (bytes: Uint8Array) => ReadonlyArray<Event> | null = bodyReader(Schema.Array(Event))
 
 /** A part of the command whose checksum is `sum`. */
 const Fragment = Schema.Struct({

@@ -165,7 +165,12 @@ export const ActionsTaken = Schema.TaggedStruct("actions", {
   actions: Actions,
   batch: optional(Schema.Struct({ sender: TokenHash, number: Count })),
   /** `[index, action]` for each action at which the rules have failed. `actions` has a placeholder there. */
-  failed: optional(Schema.Array(Schema.Tuple(Count, Schema.Unknown)).pipe(Schema.maxItems(actionsPerBatchMax)))
+  failed: optional(Schema.Array(Schema.Tuple(Count, Schema.Unknown)).pipe(Schema.maxItems(actionsPerBatchMax))),
+  /** The errors of the first few of those, with which every node can save a recording. */
+  errors: optional(
+    Schema.Array(Schema.Struct({ index: Count, rule: Schema.String, message: Schema.String, stack: Schema.String }))
+      .pipe(Schema.maxItems(actionsPerBatchMax))
+  )
 })
 
 /** The rules have failed, and no event reaches them until the room is `resumed` or `restarted`. */

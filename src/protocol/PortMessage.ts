@@ -8,6 +8,7 @@ import { Count, RoomId } from "./Ids.ts"
 import { Listing, RoomStatus } from "./Listing.ts"
 import { optional } from "./Optional.ts"
 import { ChangeAnswer, RoomChange } from "./RoomChange.ts"
+import { FailureQuery, SavedFailure } from "./SavedFailure.ts"
 
 const Deletions = Schema.Array(Deletion).pipe(Schema.maxItems(perBucketMax))
 
@@ -22,9 +23,12 @@ const Request = Schema.Union(
   Schema.TaggedStruct("list", { query: Schema.Struct({ ...ArchiveQuery.fields, status: optional(RoomStatus) }) }),
   Schema.TaggedStruct("purge", { room: RoomId }),
   Schema.TaggedStruct("purge-history", { account: Account.fields.id, dryRun: Schema.Boolean }),
+  Schema.TaggedStruct("recent", { room: RoomId }),
+  Schema.TaggedStruct("failures", { query: FailureQuery }),
   // From the host. A peer answers only while it accepts the host's reign.
   Schema.TaggedStruct("confirm", {}),
   Schema.TaggedStruct("search", { search: Search }),
+  Schema.TaggedStruct("own-failures", { query: FailureQuery }),
   /** The peer stores these, and returns its own of `bucket`. */
   Schema.TaggedStruct("deletions", {
     deletions: Deletions,
@@ -48,6 +52,9 @@ const Reply = Schema.Union(
   }),
   Schema.TaggedStruct("purge", { result: Schema.Struct({ existed: Schema.Boolean }) }),
   Schema.TaggedStruct("purge-history", { result: Schema.Array(RoomId) }),
+  Schema.TaggedStruct("recent", { result: Schema.NullOr(Schema.Uint8ArrayFromSelf) }),
+  Schema.TaggedStruct("failures", { result: Schema.Array(SavedFailure) }),
+  Schema.TaggedStruct("own-failures", { result: Schema.Array(SavedFailure) }),
   Schema.TaggedStruct("confirm", { result: Schema.Null }),
   Schema.TaggedStruct("search", { result: Schema.Array(MatchRef) }),
   Schema.TaggedStruct("deletions", {

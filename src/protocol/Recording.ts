@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { Event, RoomSnapshot } from "./Event.ts"
 import { encodeBody } from "./Frame.ts"
 import { Count, Name, RoomId, type Seq } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 import { bodyReader } from "./Reading.ts"
 
 /** The maximum number of events in a recording, including its ticks. */
@@ -29,10 +30,13 @@ const Packed = Schema.Struct({
   from: Schema.NullOr(RoomSnapshot),
   /** A number stands for that many ticks without inputs. */
   events: Schema.Array(Schema.Union(Count, Event)),
-  failure: Schema.NullOr(RecordedFailure)
+  failure: Schema.NullOr(RecordedFailure),
+  /** Only in a suspended room: `from` lacks the game's state, which is the room's own and has this hash. */
+  gameHash: optional(Count)
 })
+export type PackedRecording = typeof Packed.Type
 
-export interface Recording extends Omit<typeof Packed.Type, "events"> {
+export interface Recording extends Omit<PackedRecording, "events" | "gameHash"> {
   /** Numbered without gaps. They have all succeeded under the rules that recorded them. */
   readonly events: ReadonlyArray<Event>
 }
@@ -41,23 +45,23 @@ export const isEmptyTick = (event: Event): boolean => event._tag === "tick" && e
 
 export const emptyTick = (seq: number): Event => ({ _tag: "tick", inputs: [], seq: seq as Seq })
 
+export const appendEvent = (events: Array<Event | number>, event: Event): void => {
+  const last = events.at(-1)
+  if (!isEmptyTick(event)) events.push(event)
+  else if (typeof last === "number") events[events.length - 1] = last + 1
+  else events.push(1)
+}
+
 export const encodeRecording = (recording: Recording): Uint8Array => {
   const events: Array<Event | number> = []
-  for (const event of recording.events) {
-    const last = events.at(-1)
-    if (!isEmptyTick(event)) events.push(event)
-    else if (typeof last === "number") events[events.length - 1] = last + 1
-    else events.push(1)
-  }
+  for (const event of recording.events) appendEvent(events, event)
   return encodeBody({ ...recording, events }, "msgpack")
 }
 
-const readPacked = bodyReader(Packed)
+export const readPacked: (bytes: Uint8Array) => PackedRecording | null = bodyReader(Packed)
 
-/** Returns null unless the bytes are a recording. */
-export const decodeRecording = (bytes: Uint8Array): Recording | null => {
-  const packed = readPacked(bytes)
-  if (packed === null) return null
+/** Returns null unless the events follow each other. */
+export const unpack = (packed: PackedRecording): Recording | null => {
   const events: Array<Event> = []
   const last = (): { readonly seq: Seq } | null => events.at(-1) ?? packed.from
   const follows = ({ _tag, seq }: Event): boolean => last() === null ? _tag === "opened" : seq === last()!.seq + 1
@@ -70,4 +74,10 @@ export const decodeRecording = (bytes: Uint8Array): Recording | null => {
   }
   const failed = packed.failure?.event
   return (failed ? follows(failed) : last() !== null) ? { ...packed, events } : null
+}
+
+/** Returns null unless the bytes are a recording. */
+export const decodeRecording = (bytes: Uint8Array): Recording | null => {
+  const packed = readPacked(bytes)
+  return packed && unpack(packed)
 }

@@ -11,6 +11,7 @@ import { OwnRoom, ownRoomsMax, RoomStatus } from "./Listing.ts"
 import { optional } from "./Optional.ts"
 import { ListedRoom, ShardGroup } from "./Registry.ts"
 import { ChangeAnswer, RoomChange } from "./RoomChange.ts"
+import { FailureQuery, SavedFailure } from "./SavedFailure.ts"
 
 /** The calls behind `RoomPort`, since 0.5.0. Those that name a room go to its owner, and the others to any runner. */
 export const PortCall = Schema.Union(
@@ -21,6 +22,9 @@ export const PortCall = Schema.Union(
   Schema.TaggedStruct("list", { query: Schema.Struct({ ...ArchiveQuery.fields, status: optional(RoomStatus) }) }),
   /** Which rooms have rows or copies that mention this account? */
   Schema.TaggedStruct("mentions", { account: Account.fields.id, after: Schema.NullOr(RoomId) }),
+  Schema.TaggedStruct("recent", { room: RoomId }),
+  /** Every runner is asked for its own. */
+  Schema.TaggedStruct("failures", { query: FailureQuery }),
   /** Which rooms do you host? With `stores`, bring their listings up to date first. */
   Schema.TaggedStruct("awake", { stores: Schema.Boolean })
 )
@@ -61,6 +65,8 @@ export const RoomAnswer = Schema.Union(
   }),
   Schema.TaggedStruct("mentions", { rooms: Schema.Array(RoomId), next: Schema.NullOr(RoomId) }),
   Schema.TaggedStruct("awake", { rooms: Schema.Array(RoomId).pipe(Schema.maxItems(roomsMax)) }),
+  Schema.TaggedStruct("recent", { recording: Schema.NullOr(Schema.Uint8ArrayFromSelf) }),
+  Schema.TaggedStruct("failures", { found: Schema.Array(SavedFailure) }),
   /** Ask the room's owner in this group. */
   Schema.TaggedStruct("elsewhere", { group: ShardGroup }),
   Schema.TaggedStruct("failed", {

@@ -3,12 +3,15 @@ import { Schema } from "effect"
 import { Clock, Count, SeatId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { pendingMax, Settlement } from "./Outbox.ts"
+import { bytesUpTo } from "./PlainData.ts"
 
 /**
  * Format 2 has the events `suspended`, `resumed`, `restarted` and `adopted`, the fields `failed`, `isMove` and `countsPauses`,
  * and the changes that a backend makes.
  */
 export const eventFormat = 2
+
+export const recordingBytesMax = 256 * 1024
 
 const Text = Schema.String.pipe(Schema.maxLength(64))
 const Seats = Schema.Array(SeatId).pipe(Schema.maxItems(256))
@@ -17,7 +20,9 @@ export const Cause = Schema.Struct({
   /** The name of the rule that failed. */
   rule: Text,
   /** Set if the rule did not return: the revision of the rules, which must not run in this room again. */
-  loopsIn: optional(Text)
+  loopsIn: optional(Text),
+  /** The failure and the play before it. See `core/recording/Stored.ts`. */
+  recording: optional(bytesUpTo(recordingBytesMax))
 })
 export type Cause = typeof Cause.Type
 

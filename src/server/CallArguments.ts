@@ -16,8 +16,13 @@ const leading: { readonly [Name in CallName]: ReadonlyArray<string> } = {
   resume: ["id"],
   export: ["id"],
   import: ["file"],
-  erase: ["account"]
+  erase: ["account"],
+  recordings: [],
+  recording: ["id"]
 }
+
+/** Over HTTP, the text that such a call returns is the field `file`. */
+export const returnsFile = (name: CallName): boolean => name === "export" || name === "recording"
 
 export const requestOf = (name: CallName, args: ReadonlyArray<unknown>): Request => {
   const options = args[leading[name].length] ?? {}

@@ -3,7 +3,7 @@
 import { describe } from "../core/text/Thrown.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { fromJson, toJson } from "../protocol/PlainData.ts"
-import { type CallName, methodsOver, type Request, requestOf } from "./CallArguments.ts"
+import { type CallName, methodsOver, type Request, requestOf, returnsFile } from "./CallArguments.ts"
 import { type RoomsClient, RoomsFailure } from "./RoomsClient.ts"
 
 export interface ConnectRoomsOptions {
@@ -96,7 +96,7 @@ export const connectRooms = <G extends AnyGame = AnyGame>(
       const answer = await post(new URL(name, bases[at]), { body, headers, signal })
       if (!(answer instanceof RoomsFailure)) {
         preferred = at
-        return name === "export" ? answer["file"] : answer
+        return returnsFile(name) ? answer["file"] : answer
       }
       if (answer.reason !== "unavailable") throw answer
       if (attempt + 1 < bases.length) continue

@@ -1,5 +1,6 @@
 /** The Promise form of the service `Rooms`. */
 import type { AnyGame } from "../games/Game.ts"
+import type { RecordingOptions } from "../protocol/RecordingInfo.ts"
 import type * as Calls from "../services/BackendCalls.ts"
 import type { RoomsError } from "../services/RoomsError.ts"
 
@@ -38,6 +39,10 @@ export interface RoomsClient<G extends AnyGame = AnyGame> {
   import(file: string, options?: Calls.ImportOptions): Promise<Calls.RoomChanged>
   /** Deletes the rooms in which the account has had a seat. If one of them needs `force` and lacks it, none is deleted. */
   erase(account: string, options?: Calls.EraseOptions): Promise<Calls.Erasure>
+  /** The failures of rules that have a recording, newest first. */
+  recordings(request?: Calls.RecordingsRequest): Promise<Calls.RecordingList>
+  /** A failure, or the room's recent play, as the text of a file. It contains hidden information and account ids. */
+  recording(id: string, options?: RecordingOptions): Promise<string>
 }
 
 /** A registered symbol, because the server file and the program each have a copy of this module. */

@@ -10,6 +10,7 @@
  * ```
  */
 export { type Refusal, refuse } from "../core/Rules.ts"
+export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
 export type { AuthRequest, SignedIn } from "../services/Accounts.ts"
 export type {
   CreateRequest,
@@ -19,6 +20,8 @@ export type {
   ImportOptions,
   ListRequest,
   PlayerView,
+  RecordingList,
+  RecordingsRequest,
   ResumeOptions,
   RoomChanged,
   RoomDeleted,

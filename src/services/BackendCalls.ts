@@ -1,5 +1,6 @@
 /** The requests and results of a backend's calls. `Rooms`, the Promise client and the HTTP API share them. */
 import type { RoomOptions, Stage } from "../protocol/Match.ts"
+import type { RecordingInfo } from "../protocol/RecordingInfo.ts"
 
 /** `suspended` and `over` apply whether or not the room is asleep. */
 export type RoomStatus = "playing" | "asleep" | "suspended" | "over"
@@ -126,6 +127,15 @@ export interface ImportOptions {
   readonly id?: string | undefined
 }
 
+export interface RecordingsRequest {
+  /** Only the recordings of this room. */
+  readonly id?: string | undefined
+}
+
+export interface RecordingList {
+  readonly recordings: ReadonlyArray<RecordingInfo>
+}
+
 export interface EraseOptions {
   /** Lists the rooms, and deletes nothing. */
   readonly dryRun?: boolean | undefined
@@ -136,7 +146,7 @@ export interface EraseOptions {
 export interface Erasure {
   readonly rooms: ReadonlyArray<{
     readonly id: string
-    /** `ended`: only a replay or a copy is left. */
+    /** `ended`: only a replay, a recording or a copy is left. */
     readonly status: RoomStatus | "ended"
     /** Why the room is deleted only with `force`. */
     readonly needsForce: ReadonlyArray<"other-players" | "waiting-effects" | "unreadable">

@@ -9,6 +9,7 @@ import type { ArchiveQuery } from "../protocol/ArchiveQuery.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Listing, RoomStatus } from "../protocol/Listing.ts"
 import type { ChangeAnswer, RoomChange } from "../protocol/RoomChange.ts"
+import type { FailureQuery, SavedFailure } from "../protocol/SavedFailure.ts"
 import type { RoomsError } from "./RoomsError.ts"
 
 export interface PortQuery extends Omit<ArchiveQuery, "status"> {
@@ -56,6 +57,10 @@ export interface RoomPortService {
    * their rooms. It never touches a live room, which may have the same name by now.
    */
   readonly purgeHistory: (account: string, isDryRun: boolean) => Effect.Effect<ReadonlyArray<RoomId>, RoomsError>
+  /** The recording of the room's recent play, as its host has encoded it. Null if the host has none. */
+  readonly recent: (room: RoomId) => Effect.Effect<Uint8Array | null, RoomsError>
+  /** The failures that the running nodes keep in memory. Several nodes may report the same one. */
+  readonly failures: (query: FailureQuery) => Effect.Effect<ReadonlyArray<SavedFailure>, RoomsError>
   /** What `purge` achieves in this storage. */
   readonly erasure: {
     /** The longest time from the end of `purge` until the bytes have left every running node. */

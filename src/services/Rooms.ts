@@ -3,6 +3,7 @@
  * once its change is as safe as the cluster can make it. `id` is a room's UUID or its name. See docs/backend.md.
  */
 import { Context, type Effect } from "effect"
+import type { RecordingOptions } from "../protocol/RecordingInfo.ts"
 import type * as Calls from "./BackendCalls.ts"
 import type { RoomsError } from "./RoomsError.ts"
 
@@ -34,6 +35,10 @@ export interface RoomsService {
   readonly import: (file: string, options?: Calls.ImportOptions) => Call<Calls.RoomChanged>
   /** Deletes the rooms in which the account has had a seat. If one of them needs `force` and lacks it, none is deleted. */
   readonly erase: (account: string, options?: Calls.EraseOptions) => Call<Calls.Erasure>
+  /** The failures of rules that have a recording, newest first. */
+  readonly recordings: (request?: Calls.RecordingsRequest) => Call<Calls.RecordingList>
+  /** A failure, or the room's recent play, as the text of a file. It contains hidden information and account ids. */
+  readonly recording: (id: string, options?: RecordingOptions) => Call<string>
 }
 
 export class Rooms extends Context.Tag("hostless/Rooms")<Rooms, RoomsService>() {}

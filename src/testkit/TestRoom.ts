@@ -5,8 +5,11 @@ import type { Applying } from "../core/Applying.ts"
 import { summaryOf } from "../core/backend/Summaries.ts"
 import { check } from "../core/ClientValues.ts"
 import { type Command, commandsOf, stateOf } from "../core/Commands.ts"
+import * as Match from "../core/Match.ts"
+import { pendingIn } from "../core/Outbox.ts"
 import { playerColors } from "../core/PlayerColors.ts"
 import * as Random from "../core/Random.ts"
+import type { RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
 import { type Answer, reasonOf, type SeatInput } from "../core/Rules.ts"
 import * as SecretRandom from "../core/SecretRandom.ts"
@@ -16,6 +19,7 @@ import { copyOf, differenceOf } from "../games/Mutations.ts"
 import * as RuleWarnings from "../games/RuleWarnings.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import { replayed } from "./Recorded.ts"
 import { migrated, type SavedMatch } from "./Saved.ts"
 
 type StateOf<G extends AnyGame> = G["State"]["Type"]
@@ -33,6 +37,11 @@ export interface TestRoomOptions {
   readonly lobby?: ReadonlyArray<readonly [seat: number, action: unknown]>
   /** Continues a match of an older version through `migrations`. The `players` are in it already, so they do not join. */
   readonly saved?: SavedMatch
+  /**
+   * The contents of a recording's file. Its events run again, and then the one that has failed, so `testRoom` throws the
+   * rule's error until the bug is fixed. The room continues from there, with the recording's players.
+   */
+  readonly recording?: string | Uint8Array
 }
 
 /** A match that is under way. Time passes only in `tick` and `sleep`. */
@@ -113,6 +122,8 @@ class Room implements TestRoom<AnyGame> {
   isClosed = false
   private options: RoomOptions | undefined
   private now: unknown
+  /** A recording may end outside a match. */
+  private isInLobby = false
   private lastSeat = 0
   private time = RoomTime.begun
   private readonly announced: Array<{ readonly event: unknown; readonly seats: ReadonlyArray<number> }> = []
@@ -122,8 +133,16 @@ class Room implements TestRoom<AnyGame> {
   private readonly inputs: Array<SeatInput<unknown>> = []
   private readonly random: () => number
 
-  constructor(private readonly game: AnyGame, { lobby = [], options, players = [], saved, seed = 1 }: TestRoomOptions) {
+  constructor(private readonly game: AnyGame, given: TestRoomOptions) {
+    const { lobby = [], options, players = [], recording, saved, seed = 1 } = given
     this.random = Random.source(seed)
+    if (recording !== undefined) {
+      if ((options ?? saved) !== undefined || lobby.length + players.length > 0) {
+        throw new TypeError("A recording has its own players, options and state.")
+      }
+      this.continueFrom(replayed(game, recording))
+      return
+    }
     if (saved !== undefined) {
       if (options !== undefined || lobby.length > 0) {
         throw new TypeError("A saved match has its own options, and no lobby.")
@@ -295,7 +314,7 @@ class Room implements TestRoom<AnyGame> {
   }
 
   private get isOver(): boolean {
-    return this.isClosed || (this.game.match !== undefined && this.outcome.over)
+    return this.isClosed || this.isInLobby || (this.game.match !== undefined && this.outcome.over)
   }
 
   private resume(saved: SavedMatch, players: ReadonlyArray<string>): void {
@@ -304,6 +323,21 @@ class Room implements TestRoom<AnyGame> {
     this.now = state
     this.effects.push(...effects)
     for (const name of players) this.names.set(++this.lastSeat, name)
+  }
+
+  private continueFrom(room: RoomState): void {
+    this.now = room.game
+    this.options = room.options ?? undefined
+    this.time = room.time ?? RoomTime.begun
+    this.lastSeat = room.nextSeat - 1
+    this.isLocked = room.moderation?.isLocked === true
+    this.isClosed = room.ended || room.closing === true
+    this.isInLobby = room.match !== null && !Match.isOn(room.match)
+    for (const one of pendingIn(room)) if (one._tag === "effect") this.effects.push(one.effect)
+    for (const { account, profile, seat } of room.seats) {
+      this.names.set(seat, profile.name)
+      if (account !== undefined) this.accountIds.set(seat, account.id)
+    }
   }
 
   private action(given: unknown): unknown {

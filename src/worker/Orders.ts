@@ -2,6 +2,7 @@
 import { Effect, Schema } from "effect"
 import type { Answer, Order } from "../client/tab/Messages.ts"
 import { PartyLinks } from "../layers/tab/PartyLinks.ts"
+import { TabRecordings } from "../layers/tab/TabRecordings.ts"
 import { RoomId } from "../protocol/Ids.ts"
 import { Measure } from "../protocol/Moderation.ts"
 import { ClusterMembers } from "../services/ClusterMembers.ts"
@@ -9,9 +10,21 @@ import { Election } from "../services/Election.ts"
 import { GameClient } from "../services/GameClient.ts"
 import { Replica } from "../services/Replica.ts"
 
-type Needs = ClusterMembers | Election | GameClient | PartyLinks | Replica
+type Needs = ClusterMembers | Election | GameClient | PartyLinks | Replica | TabRecordings
 
 const readModeration = Schema.decode(Schema.parseJson(Schema.Struct({ room: RoomId, measure: Measure })))
+
+const readRecordingRequest = Schema.decode(
+  Schema.parseJson(Schema.Struct({ room: RoomId, key: Schema.optional(Schema.String) }))
+)
+
+const recordings = Effect.fnUntraced(function*(body: string, wanted: "file" | "list") {
+  const { key, room } = yield* Effect.mapError(readRecordingRequest(body), () => ({ detail: "Invalid room or key." }))
+  const { file, list } = yield* TabRecordings
+  if (wanted === "list") return list(room)
+  const found = file(room, key)
+  return typeof found === "string" ? yield* Effect.fail({ detail: found }) : found.file
+})
 
 /** Removes a node and frees its seats. They stay reserved if another node moderates their rooms. */
 const removePlayer = Effect.fnUntraced(function*(id: string) {
@@ -50,6 +63,10 @@ const route = ({ body, path }: Order): Effect.Effect<unknown, { readonly detail:
       return removePlayer(body)
     case "api/party/move":
       return Effect.flatMap(PartyLinks, ({ move }) => move(body))
+    case "api/recordings":
+      return recordings(body, "list")
+    case "api/recording":
+      return recordings(body, "file")
     default:
       return Effect.fail({ detail: "A node in a tab cannot do that." })
   }

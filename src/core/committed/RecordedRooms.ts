@@ -4,17 +4,18 @@
  * A request takes effect only with a verdict (see `Backlog`), which carries the resulting state. So applying the log runs
  * no rules: every node keeps every room whatever its own rules are, and a restart never repeats a move.
  */
-import type {
-  Command,
-  EndedRoom,
-  Logged,
-  Outcome,
-  Records,
-  RoomVerdict,
-  Wish,
-  WishOf
+import {
+  type Command,
+  type EndedRoom,
+  type Logged,
+  type Outcome,
+  readEvents,
+  type Records,
+  type RoomVerdict,
+  type Wish,
+  type WishOf
 } from "../../protocol/Committed.ts"
-import { roomsMax } from "../../protocol/Event.ts"
+import { type Event, roomsMax } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, TokenHash } from "../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
@@ -29,6 +30,8 @@ import { applyRecord, decodeRoom } from "./RoomBytes.ts"
 export interface RecordObserver extends Observer {
   /** A verdict from `node` has taken effect. */
   readonly judged: (room: RoomId, node: PeerId) => void
+  /** These events have led to a room's new state. It is not called for every state. */
+  readonly logged?: (before: RoomState | null, events: ReadonlyArray<Event>, after: RoomState) => void
   /** A request from an earlier command has its outcome. */
   readonly answered: (request: Logged, outcome: Outcome) => void
   /** Other rules are in force from here on. */
@@ -150,7 +153,7 @@ export class RecordedRooms {
   }
 
   /** A node that cannot decode a state still keeps its bytes, so it agrees with the others on all later records. */
-  private store({ end, problem, room }: RoomVerdict, bytes: Uint8Array): void {
+  private store({ end, events, problem, room }: RoomVerdict, bytes: Uint8Array): void {
     const [state, before] = [decodeRoom(bytes), this.rooms.get(room)]
     this.decodedBytes += bytes.length
     for (const collection of [this.behind, this.rooms, this.stored]) collection.delete(room)
@@ -158,6 +161,8 @@ export class RecordedRooms {
     else this.stored.set(room, { room, bytes, ...(problem !== undefined && { problem }) })
     if (state?.room !== room) return this.observer.restored()
     if (end === undefined) this.rooms.set(room, state)
+    const logged = events && readEvents(events)
+    if (logged) this.observer.logged?.(before ?? null, logged, state)
     const { why } = state
     if (why !== before?.why && (why === "rules" || why === "expired")) this.observer.ended({ room, why, fault: null })
     this.observer.folded(state)

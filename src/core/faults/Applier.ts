@@ -2,6 +2,7 @@
 import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import type { Recorder } from "../recording/Recorder.ts"
 import * as Room from "../Room.ts"
 import { attempt, attemptEach, Failed, limitMs } from "./TimeLimit.ts"
 import { callsRules } from "./Trial.ts"
@@ -17,7 +18,8 @@ export class Applier {
   constructor(
     private readonly rules: Room.AnyRules,
     private readonly views: ViewCache | null = null,
-    private readonly failedAlone: (room: RoomId, thrown: unknown) => void = () => {}
+    private readonly failedAlone: (room: RoomId, thrown: unknown) => void = () => {},
+    private readonly recorder: Recorder | null = null
   ) {}
 
   /** Computes the results of a whole message under one time limit, so that `apply` finds them. */
@@ -61,11 +63,15 @@ export class Applier {
     reign: ReignRef,
     threw: (thrown: unknown) => void = () => {}
   ): Room.RoomState | Room.Refusal | "failed" {
-    if (event._tag === "reigned") return Room.apply(this.rules, state, event, reign)
     const known = this.prepared.get(event)
-    const result = (known?.before === state ? known.result : null)
-      ?? attempt(() => Room.apply(this.rules, state, event, reign))
-    if (!(result instanceof Failed)) return result
+    const result = event._tag === "reigned" ?
+      Room.apply(this.rules, state, event, reign) :
+      (known?.before === state ? known.result : null)
+        ?? attempt(() => Room.apply(this.rules, state, event, reign))
+    if (!(result instanceof Failed)) {
+      if (typeof result !== "string") this.recorder?.logged(state, [event], result)
+      return result
+    }
     const log = state ?? (event._tag === "opened" ? event : null)
     if (log?.isTried === true) {
       this.failedAlone(log.room, result.thrown)

@@ -7,10 +7,13 @@
  */
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import type { PackedRecording } from "../../protocol/Recording.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import type { Attempt, Cause } from "../../protocol/Suspension.ts"
 import { summariesOf } from "../backend/Summaries.ts"
 import { setBounded } from "../BoundedMap.ts"
+import { type Named, Recorder, storedWith } from "../recording/Recorder.ts"
+import { fromStore, smallBytesMax } from "../recording/Stored.ts"
 import { type Draft, faultOf, type RoomState } from "../Room.ts"
 import { Applier } from "./Applier.ts"
 import { Retries } from "./Retries.ts"
@@ -42,14 +45,22 @@ export interface Dependencies {
   readonly resumed: (room: RoomId) => void
 }
 
+/** One bug can suspend all rooms in one tick, whose events share a message. Beyond this size, rooms wait for the next tick. */
+const savedBytesMax = 256 * 1024
 const surveyEveryMs = 1_000
 /** A view that fails usually does so at every tick. */
 const viewReportEveryMs = 60_000
+
+const savedBytesOf = ({ proposal, state }: Verdict): number => {
+  const recording = state?.suspended?.recording
+  return recording === undefined || recording === proposal.state?.suspended?.recording ? 0 : recording.length
+}
 
 export class Supervisor {
   readonly retries: Retries
   readonly views: ViewCache
   readonly applier: Applier
+  readonly recorder: Recorder
   /** The linked peers that cannot read a verdict. */
   readonly olderPeers = new Set<PeerId>()
   private readonly trial: Trial
@@ -60,11 +71,12 @@ export class Supervisor {
   private surveyedAtMs = -Infinity
   private viewsCheckedAtMs = -Infinity
 
-  constructor(private readonly game: CheckedRules, private readonly deps: Dependencies) {
-    this.trial = new Trial(game, stateBytesMax)
+  constructor(private readonly game: CheckedRules & Named, private readonly deps: Dependencies) {
+    this.recorder = new Recorder(game, deps.wallMs)
+    this.trial = new Trial(game, stateBytesMax, this.recorder)
     this.retries = new Retries(game, deps.wallMs, deps.nowMs)
     this.views = new ViewCache(game, deps.self, { failed: this.viewFailed, loops: this.isLooping })
-    this.applier = new Applier(game, this.views, deps.failedAlone)
+    this.applier = new Applier(game, this.views, deps.failedAlone, this.recorder)
   }
 
   /** Whether players may give up a failed game for a new one. */
@@ -98,7 +110,7 @@ export class Supervisor {
   judge(proposals: ReadonlyArray<Proposal>): ReadonlyArray<Verdict> {
     const { trial, views } = this
     if (!proposals.some(({ drafts }) => callsRules(drafts))) {
-      return proposals.map((proposal) => trial.decide(this.marked(proposal), this.policy()))
+      return proposals.map((proposal) => this.logged(trial.decide(this.marked(proposal), this.policy())))
     }
     const verdicts = proposals.map((proposal) => new Verdict(this.marked(proposal)))
     const policy = this.policy()
@@ -107,12 +119,14 @@ export class Supervisor {
       ...verdicts.map((verdict) => () => this.isUnopenable(verdict) || trial.run(verdict, policy)),
       ...watched.map((verdict) => () => verdict.states.length > 0 && views.prepare(verdict.state!))
     ], policy.patience)
+    let savedBytes = 0
     results.forEach((result, at) => {
-      if (!(result instanceof Failed)) return
-      if (at < verdicts.length) trial.salvage(verdicts[at]!, result, policy)
-      else if (policy.patience !== "brief") views.notPrepared(watched[at - verdicts.length]!.state!, result)
+      if (at < verdicts.length) savedBytes += this.complete(verdicts[at]!, result, policy, savedBytes < savedBytesMax)
+      else if (result instanceof Failed && policy.patience !== "brief") {
+        views.notPrepared(watched[at - verdicts.length]!.state!, result)
+      }
     })
-    for (const verdict of verdicts) this.record(verdict)
+    for (const verdict of verdicts) this.record(this.logged(verdict))
     if (this.game.Summary !== undefined && policy.patience !== "brief") this.checkSummaries(verdicts)
     return verdicts
   }
@@ -132,9 +146,10 @@ export class Supervisor {
   /** The events that a failure outside the room's log leads to, such as that of a bot. */
   halt(state: RoomState, rule: string, thrown: unknown): ReadonlyArray<Draft> {
     const halt = haltOf(this.game, { room: state.room, rule, thrown }, this.policy())
-    this.report(state, { room: state.room, rule, event: null, thrown, result: halt._tag })
-    if (halt._tag === "suspended") this.retries.record(begun(state, { ...halt, seq: state.seq }))
-    return [halt]
+    const recording = this.report(state, { room: state.room, rule, event: null, thrown, result: halt._tag })
+    if (halt._tag === "ended") return [halt]
+    this.retries.record(begun(state, { ...halt, seq: state.seq }))
+    return [{ ...halt, ...storedWith(recording, state, smallBytesMax) }]
   }
 
   /** The events that take the place of the room's next tick, if any. */
@@ -146,14 +161,20 @@ export class Supervisor {
   }
 
   /** Decides on a node's request to suspend a room. That node may have other rules, whose failure says nothing about these. */
-  onHalt(state: RoomState, { loopsIn, rule, ...attempt }: Omit<Halt, "room">): ReadonlyArray<Draft> {
+  onHalt(state: RoomState, { loopsIn, recording, rule, ...attempt }: Omit<Halt, "room">): ReadonlyArray<Draft> {
     if (loopsIn === undefined) {
       const view = state.suspended === undefined && this.olderPeers.size === 0 ? this.views.shared(state) : null
       return view instanceof Failed ? this.halt(state, "view", view.thrown) : []
     }
     const isNews = isAttempt(state, attempt) && loopsIn === revisionOf(this.game) &&
       state.suspended?.loopsIn !== loopsIn
-    return isNews ? [haltOf(this.game, { room: state.room, rule, thrown: new RuleTimeout() }, this.policy())] : []
+    if (!isNews) return []
+    const failure = { room: state.room, rule, event: null, thrown: new RuleTimeout(), result: "suspended" } as const
+    const halt = haltOf(this.game, failure, this.policy())
+    if (halt._tag === "ended") return [halt]
+    // Only the sender knows the event at which the rule has looped.
+    if (recording !== undefined && typeof fromStore(recording, state) !== "string") return [{ ...halt, recording }]
+    return [{ ...halt, ...storedWith(this.recorder.ofFailure(failure, state), state, smallBytesMax) }]
   }
 
   /** Call while this node has no view of a room. Its players cannot stay, so only a suspension keeps their seats. */
@@ -193,6 +214,19 @@ export class Supervisor {
     })
   }
 
+  /** Deals with the result of a verdict's first run, and returns the size of the recording that it adds to the log. */
+  private complete(verdict: Verdict, result: unknown, policy: Policy, maySave: boolean): number {
+    const isLoop = result instanceof Failed && result.thrown instanceof RuleTimeout
+    if (!maySave && !isLoop && (result instanceof Failed || savedBytesOf(verdict) > 0)) verdict.clear()
+    else if (result instanceof Failed) this.trial.salvage(verdict, result, policy)
+    return savedBytesOf(verdict)
+  }
+
+  private logged(verdict: Verdict): Verdict {
+    if (verdict.events.length > 0) this.recorder.logged(verdict.proposal.state, verdict.events, verdict.state!)
+    return verdict
+  }
+
   /** From a reign's first event on, its log names these rules, and says that every event has been tried. */
   private marked(proposal: Proposal): Proposal {
     const first = proposal.drafts[0]
@@ -230,10 +264,11 @@ export class Supervisor {
     return fault === null ? [] : this.halt(state, "view", fault.thrown)
   }
 
-  private report(state: RoomState | null, failure: Failure): void {
-    const { room, rule, thrown } = failure
+  private report(state: RoomState | null, failure: Failure): PackedRecording {
+    const { recording = this.recorder.ofFailure(failure, state), room, rule, thrown } = failure
+    this.recorder.save(recording, state)
     this.deps.failed(failure, state)
-    if (!(thrown instanceof RuleTimeout)) return
+    if (!(thrown instanceof RuleTimeout)) return recording
     const loop = {
       room,
       rule,
@@ -246,7 +281,10 @@ export class Supervisor {
       { ...loop, isAtStart: state === null || failure.event?._tag === "restarted" },
       roomsMax
     )
-    if (state !== null) this.deps.requestHalt(loop)
+    if (state !== null) {
+      this.deps.requestHalt({ ...loop, ...storedWith(recording, failure.before ?? state, smallBytesMax) })
+    }
+    return recording
   }
 
   private readonly isLooping = (state: RoomState, rule: string): boolean => {

@@ -23,9 +23,12 @@ const absentIn = ({ seats }: RoomState): ReadonlyArray<SeatId> =>
   seats.flatMap(({ awaySince, seat }) => awaySince === null ? [] : seat)
 
 /** In a room that is suspended already, this only replaces the cause. */
-export const begun = (state: RoomState, { atMs, loopsIn, rule }: EventOf<"suspended">): RoomState => {
+export const begun = (state: RoomState, { atMs, loopsIn, recording, rule }: EventOf<"suspended">): RoomState => {
   const record = state.suspended ?? { atMs, clock: state.clock, absent: absentIn(state), leavers: [], answers: [] }
-  return { ...state, suspended: { ...record, rule, ...(loopsIn !== undefined && { loopsIn }) } }
+  return {
+    ...state,
+    suspended: { ...record, rule, ...(loopsIn !== undefined && { loopsIn }), ...(recording && { recording }) }
+  }
 }
 
 /** The room after an event that would have called the rules for a player, or null for any other event. */

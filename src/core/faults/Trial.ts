@@ -5,9 +5,12 @@
  */
 import type { Event, EventOf } from "../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
+import type { PackedRecording } from "../../protocol/Recording.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { withFailed } from "../Actions.ts"
 import { stateOf } from "../Commands.ts"
+import { recordedFailure } from "../recording/Failures.ts"
+import { type Recorder, storedWith } from "../recording/Recorder.ts"
 import * as Room from "../Room.ts"
 import { reasonOf } from "../Rules.ts"
 import { sharedView } from "../Secrets.ts"
@@ -41,6 +44,9 @@ export interface Failure {
   readonly event: Event | null
   readonly thrown: unknown
   readonly result: "refused" | "suspended" | "ended" | "ignored"
+  /** A trial adds the room's last good state, and the recording if it has a recorder. */
+  readonly before?: Room.RoomState | null
+  readonly recording?: PackedRecording | undefined
 }
 
 /** The events for the log, each with the state after it. */
@@ -86,6 +92,9 @@ const refusable: ReadonlySet<Event["_tag"]> = new Set([
   "finished"
 ])
 
+/** How many errors of one batch enter the log. */
+const errorsMax = 2
+
 type Rule = (...given: ReadonlyArray<unknown>) => unknown
 
 /** The event that follows a failure which cannot be refused. */
@@ -109,7 +118,11 @@ export class Trial {
   /** What the rules have returned during the current event. */
   private results: Array<readonly [rule: string, result: unknown]> = []
 
-  constructor(private readonly game: CheckedRules, bytesMax: number) {
+  constructor(
+    private readonly game: CheckedRules,
+    bytesMax: number,
+    private readonly recorder: Recorder | null = null
+  ) {
     this.states = new StateCheck(game, bytesMax)
     const named = (name: string, rule: Rule): Rule => (...given) => {
       const verdict = this.current!
@@ -205,15 +218,15 @@ export class Trial {
     // A loop stalls every room, so a player must not be able to repeat it.
     const isRefusable = !isLoop && !isFatal(thrown)
     if (state === null || (isRefusable && refusable.has(draft._tag))) {
+      this.fail(verdict, { ...failure, result: draft._tag === "resumed" ? "suspended" : "refused" })
       verdict.clear()
       verdict.isSeatRefused = state === null || draft._tag === "seated" || draft._tag === "adopted"
-      verdict.failures.push({ ...failure, result: draft._tag === "resumed" ? "suspended" : "refused" })
       return false
     }
     if (isRefusable && policy.hasVerdicts && draft._tag === "actions") return this.sift(verdict, draft, policy)
     const halt = haltOf(this.game, failure, policy)
-    verdict.failures.push({ ...failure, result: halt._tag })
-    this.add(verdict, halt, policy)
+    const recording = this.fail(verdict, { ...failure, result: halt._tag })
+    this.add(verdict, halt._tag === "ended" ? halt : { ...halt, ...storedWith(recording, state) }, policy)
     // The event no longer reaches the rules, but its inputs, actions and answers still have to be acknowledged.
     if (state.suspended === undefined && !refusable.has(draft._tag)) this.add(verdict, draft, policy)
     return true
@@ -222,6 +235,7 @@ export class Trial {
   /** Refuses the actions of a batch that fail, and applies the others. */
   private sift(verdict: Verdict, draft: Omit<EventOf<"actions">, "seq">, policy: Policy): boolean {
     let sifted = draft
+    const errors: Array<NonNullable<typeof draft.errors>[number]> = []
     for (const [index, action] of draft.actions.entries()) {
       const event = verdict.numbered({ ...sifted, actions: sifted.actions.slice(0, index + 1) })
       const result = attempt(() => this.applied(verdict, event, policy), policy.patience)
@@ -229,10 +243,22 @@ export class Trial {
       if (result.thrown instanceof RuleTimeout) return this.contain(verdict, draft, result, policy)
       const { proposal: { room }, rule } = verdict
       const alone = verdict.numbered({ _tag: "actions", by: draft.by, actions: [action] })
-      verdict.failures.push({ room, rule, event: alone, thrown: result.thrown, result: "refused" })
+      const failure = { room, rule, event: alone, thrown: result.thrown, result: "refused" } as const
+      const { message, stack } = recordedFailure(failure)
+      this.fail(verdict, failure, event)
+      if (errors.length < errorsMax && !errors.some((one) => one.message === message)) {
+        errors.push({ index, rule, message, stack })
+      }
       sifted = withFailed(sifted, index)
     }
     // Only rules that are not pure can fail now. The sender then repeats the batch.
-    return this.add(verdict, sifted, policy) === null
+    return this.add(verdict, { ...sifted, errors }, policy) === null
+  }
+
+  /** `tried` is the whole event, of which the report may quote only a part. */
+  private fail(verdict: Verdict, failure: Failure, tried: Event | null = failure.event): PackedRecording | undefined {
+    const recording = this.recorder?.ofFailure({ ...failure, event: tried }, verdict.proposal.state, verdict.events)
+    verdict.failures.push({ ...failure, before: verdict.state, recording })
+    return recording
   }
 }

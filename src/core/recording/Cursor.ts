@@ -1,6 +1,7 @@
 /** Runs a recording under given rules, with a host's checks and its time limit. Synchronous. */
+import { noNode } from "../../protocol/BackendRecord.ts"
 import type { Event } from "../../protocol/Event.ts"
-import type { Epoch, PeerId, Seq } from "../../protocol/Ids.ts"
+import type { Epoch, Seq } from "../../protocol/Ids.ts"
 import type { Recording } from "../../protocol/Recording.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { summariesOf } from "../backend/Summaries.ts"
@@ -34,7 +35,7 @@ const checkpointsMax = 64
 
 const policy: Policy = { atMs: 0, patience: "usual", hasVerdicts: true, disposable: null }
 /** An `opened` event does not name its host. */
-const reign: ReignRef = { epoch: 1 as Epoch, host: "0".repeat(16) as PeerId }
+const reign: ReignRef = { epoch: 1 as Epoch, host: noNode }
 
 export class Cursor {
   private readonly trial: Trial

@@ -1,4 +1,5 @@
 /** Turns a rule's failure into the plain data that a recording holds. */
+import type { Event } from "../../protocol/Event.ts"
 import type { RecordedFailure } from "../../protocol/Recording.ts"
 import type { Failure } from "../faults/Trial.ts"
 import { describe } from "../text/Thrown.ts"
@@ -28,3 +29,9 @@ export const recordedFailure = ({ event, result, rule, thrown }: Omit<Failure, "
   stack: framesOf(thrown).slice(0, framesMax).map((line) => cut(line, frameLengthMax)).join("\n"),
   result
 })
+
+/** The accounts that the event adds to its room. */
+export const arrivalsIn = (event: Event | null): ReadonlyArray<string> => {
+  if (event?._tag === "opened") return event.creation?.seats.map(({ account }) => account.id) ?? []
+  return (event?._tag === "seated" || event?._tag === "adopted") && event.account ? [event.account.id] : []
+}

@@ -89,12 +89,28 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, answe
     return yield* Effect.filter([...names].sort(), purge, { concurrency: purgesAtOnce })
   })
 
+  /** A deletion waits until each runner of this version has answered, or has left the cluster. */
+  const failures: RoomPortService["failures"] = Effect.fnUntraced(function*(query) {
+    const asked = known.now.members.filter((one) =>
+      one.peerId === self || post.health.get(one.peerId) === "up" || (query.deletes === true && one.group === group)
+    )
+    if (asked.length === 0) return yield* unavailable("No runner is ready.")
+    const found = yield* inTurn(Effect.forEach(asked, ({ peerId }) =>
+      Effect.flatMap(
+        send(peerId, { _tag: "failures", query }),
+        (answer) => answer._tag === "failures" ? Effect.succeed(answer.found) : Effect.fail(errorOf(answer))
+      ), { concurrency: "unbounded" }))
+    return found.flat()
+  })
+
   const port: RoomPortService = {
     change: (room, change) => Effect.map(ask({ _tag: "change", room, change }), ({ answer }) => answer),
     read: (room) => Effect.map(ask({ _tag: "read", room }), ({ found }) => found),
     list: (query) => Effect.map(ask({ _tag: "list", query }), ({ next, rooms }) => ({ rooms, next })),
     purge: (room) => Effect.map(ask({ _tag: "purge", room, isDryRun: false }), ({ existed }) => ({ existed })),
     purgeHistory,
+    recent: (room) => Effect.map(ask({ _tag: "recent", room }), ({ recording }) => recording),
+    failures,
     erasure
   }
   return port

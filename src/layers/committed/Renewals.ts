@@ -5,12 +5,15 @@ import * as Change from "../../games/Change.ts"
 import { Changes } from "../../games/Changes.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { WishOf } from "../../protocol/Committed.ts"
+import type { Event } from "../../protocol/Event.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 
 export interface Renewal {
   readonly state: RoomState
   readonly change: Change.Change | null
+  /** The event that leads to `state`, unless the rules have changed. */
+  readonly event: Event
 }
 
 export class Renewals {
@@ -25,9 +28,11 @@ export class Renewals {
     // A lower version comes into force only if the operator wants the undo.
     const change = changes.of(old, atMs, () => true)
     const first = reignedIn(old.room, epoch)
+    const event = { ...first, seq, rules }
     return {
       change,
-      state: change ? Change.entryOf(change, first) : reigned({ ...old, seq }, { ...first, seq, rules })
+      event,
+      state: change ? Change.entryOf(change, first) : reigned({ ...old, seq }, event)
     }
   }
 }

@@ -73,6 +73,7 @@ export class RoomsMachine implements StateMachineService {
     },
     restored: () => this.sortAll(),
     ended: (end) => this.notify((watcher) => watcher.ended?.(end)),
+    logged: (before, events, after) => this.notify((watcher) => watcher.logged?.(before, events, after)),
     judged: (room, node) => this.notify((watcher) => watcher.judged?.(room, node)),
     answered: (request, outcome) => this.notify((watcher) => watcher.answered?.(request, outcome)),
     wanted: (room) => this.notify((watcher) => watcher.wanted?.(room))

@@ -12,11 +12,14 @@ import { revisionOf } from "../../core/faults/Revision.ts"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import { attemptOf } from "../../core/faults/Suspended.ts"
 import { type Proposal, Trial, Verdict } from "../../core/faults/Trial.ts"
+import { storedWith } from "../../core/recording/Recorder.ts"
+import { smallBytesMax } from "../../core/recording/Stored.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
 import type { Change } from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Command, type RoomVerdict, verdictFormat, type Wish, type WishOf } from "../../protocol/Committed.ts"
-import { roomsMax } from "../../protocol/Event.ts"
+import { type Event, roomsMax } from "../../protocol/Event.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { Renewals } from "./Renewals.ts"
@@ -33,10 +36,20 @@ export interface Membership {
 
 interface Decision extends Judgement {
   readonly change: Change | null
+  /** Empty if the state does not follow from events alone. */
+  readonly events: ReadonlyArray<Event>
 }
 
 /** A command takes no more rooms beyond either limit, so that a leader with many rooms keeps responding. */
 const [verdictsMax, stateBytesMax] = [64, 512 * 1024]
+
+const eventBytesMax = 16 * 1024
+
+/** A suspended room has its recording in its state. */
+const eventsOf = ({ events, state }: Decision): Pick<RoomVerdict, "events"> => {
+  const bytes = events.length > 0 && state?.suspended === undefined && encodeBody(events, "msgpack")
+  return bytes && bytes.length <= eventBytesMax ? { events: bytes } : {}
+}
 
 const isFaultEvent = (draft: Draft): draft is WishOf<"fault">["event"] =>
   draft._tag === "suspended" || draft._tag === "resumed" || draft._tag === "restarted" || draft._tag === "ended"
@@ -67,10 +80,11 @@ export class Vetting {
     readonly supervisor: Supervisor
   ) {
     this.started = { revision: revisionOf(game), atMs: supervisor.policy().atMs }
-    this.trial = new Trial(game, Infinity)
+    this.trial = new Trial(game, Infinity, supervisor.recorder)
     this.renewals = new Renewals(game, rooms.rules)
     this.isInput = guard(game.Input)
     rooms.watch({
+      logged: (before, events, after) => supervisor.recorder.logged(before, events, after),
       judged: (room, node) => {
         const decision = this.unreported.get(room)
         if (node !== group.self || decision === undefined) return
@@ -130,7 +144,14 @@ export class Vetting {
       const record = state !== null && state !== log.rooms.get(room) ? recordOf(base, state) : undefined
       const problem = change?._tag === "stranded" && { problem: change.problem }
       const end = state?.ended === true && { end: endOf(state) }
-      verdicts.push({ room, asOf: log.backlog.position, outcomes, ...(record && { record }), ...end, ...problem })
+      verdicts.push({
+        room,
+        asOf: log.backlog.position,
+        outcomes,
+        ...(record && { record, ...eventsOf(decision) }),
+        ...end,
+        ...problem
+      })
       this.unreported.set(room, decision)
       if ((bytes += (base ?? record?.bytes)?.length ?? 0) > stateBytesMax) break
     }
@@ -177,7 +198,7 @@ export class Vetting {
       : null
     const { change = null, state = slot.state } = renewal ?? {}
     if (change === null ? this.rooms.log()!.blocked.has(room) : change._tag === "stranded" || change._tag === "aside") {
-      return { change, state, trials: [], outcomes: waiting.map(() => "nothing") }
+      return { change, state, trials: [], events: [], outcomes: waiting.map(() => "nothing") }
     }
     const own = wishes.filter((wish) => roomOf(wish) === room).map((wish) => ({ node: this.group.self, wish }))
     const requests = renewal !== null || waiting.length > 0 ? waiting : own
@@ -186,8 +207,11 @@ export class Vetting {
     const retries = renewal === null
       ? []
       : this.dueIn(renewal.state, false).map((wish) => ({ node: this.group.self, wish }))
+    const first = renewal === null ? [] : [renewal.event]
+    if (change === null) this.supervisor.recorder.tapes.branch(slot.state, first, state)
     const judgement = judge(context, { ...slot, state }, [...retries, ...requests], (one) => this.decide(one))
-    return { change, ...judgement, outcomes: judgement.outcomes.slice(retries.length) }
+    const events = change === null ? [...first, ...judgement.trials.flatMap((trial) => trial.events)] : []
+    return { change, events, ...judgement, outcomes: judgement.outcomes.slice(retries.length) }
   }
 
   private decide(proposal: Proposal): Verdict | null {
@@ -199,6 +223,7 @@ export class Vetting {
     if (state !== null && supervisor.isHeld(state)) return null
     const named = drafts.map((draft) => draft._tag === "opened" ? { ...draft, rules: this.rooms.rules } : draft)
     const verdict = this.trial.decide({ ...proposal, drafts: named }, { ...supervisor.policy(), hasVerdicts: true })
+    supervisor.recorder.tapes.branch(state, verdict.events, verdict.state)
     if (verdict.isUndecided) supervisor.record(verdict)
     return verdict
   }
@@ -211,6 +236,7 @@ export class Vetting {
     this.supervisor.record(trial)
     if (state === null) setBounded(this.unopenable, room, loopsIn, roomsMax)
     const attempt = state === null ? { seed: -1, restarts: 0 } : attemptOf(state)
-    return { _tag: "fault", room, ...attempt, event: { _tag: "suspended", rule: loop.rule, loopsIn, atMs } }
+    const saved = storedWith(loop.recording, state, smallBytesMax)
+    return { _tag: "fault", room, ...attempt, event: { _tag: "suspended", rule: loop.rule, loopsIn, atMs, ...saved } }
   }
 }

@@ -3,6 +3,7 @@ import { Effect, Metric, MetricLabel, Queue, Struct } from "effect"
 import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import type { Dependencies } from "../../core/faults/Supervisor.ts"
 import type { Failure } from "../../core/faults/Trial.ts"
+import { arrivalsIn } from "../../core/recording/Failures.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { describe, loggable } from "../../core/text/Thrown.ts"
 import { hasSecrets } from "../../protocol/View.ts"
@@ -49,12 +50,6 @@ const eventOf = ({ event }: Failure): RuleFailure["event"] =>
     )
   ) as RuleFailure["event"]
 
-/** The players that the event would have added to the room. */
-const arrivalsIn = ({ event }: Failure): ReadonlyArray<{ readonly account?: { readonly id: string } }> => {
-  if (event?._tag === "opened") return event.creation?.seats ?? []
-  return event?._tag === "seated" || event?._tag === "adopted" ? [event] : []
-}
-
 /** Returns a function that queues a call of `onError`. */
 const startHandler = Effect.gen(function*() {
   const handler = yield* ErrorHandler
@@ -95,7 +90,7 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
     failed: (failure: Failure, state: RoomState | null = null) => {
       const { event, result, room, rule, thrown } = failure
       if (state !== null) accountsIn(state).forEach(noteAccount)
-      for (const { account } of arrivalsIn(failure)) if (account !== undefined) noteAccount(account.id)
+      arrivalsIn(event).forEach(noteAccount)
       count(result, 1)
       handle(failure)
       const quoted = (): string => loggable(JSON.stringify(eventOf(failure)).slice(0, eventLengthMax))

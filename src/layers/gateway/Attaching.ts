@@ -103,10 +103,12 @@ export const make = Effect.fnUntraced(
     const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
     const logRefusal = StateAudit.refusals(game)
     const keepUndone = yield* UndoneRooms.sender(group)
+    const { applier, recorder } = (yield* Supervision.ofNode).supervisor
+    recorder.isOn = false
     const barred = new BarredRooms()
     const rooms: AttachedRooms = new AttachedRooms({
       game,
-      applier: (yield* Supervision.ofNode).supervisor.applier,
+      applier,
       group,
       post,
       measure,

@@ -6,6 +6,7 @@ import { originOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { failed } from "../../protocol/PortMessage.ts"
+import type { FailureQuery } from "../../protocol/SavedFailure.ts"
 import type { ArchiveError } from "../../services/RoomArchive.ts"
 import type { FoundRoom, PortEntry, PortQuery } from "../../services/RoomPort.ts"
 import * as ArchiveFiles from "../sleeping/ArchiveFiles.ts"
@@ -34,7 +35,8 @@ const fromArchive = Effect.mapError(({ detail, reason }: ArchiveError) =>
 )
 
 export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
-  const { context, deletions, stored } = parts
+  const { calls, context, deletions, stored } = parts
+  const { recorder } = context.supervisor
   const [{ game, rooms, store }, archive] = [context, stored && ArchiveFiles.make(stored)]
 
   return {
@@ -45,6 +47,22 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
       if (awake !== undefined && !context.isOpaque(room)) yield* untilSafe(parts, mine, awake)
       const state = awake ?? (archive && (yield* fromArchive(archive.read(room))))
       return state !== null && deletions.set.has(state) ? null : foundRoom(game, state, awake !== undefined)
+    }),
+
+    recent: (room: RoomId): Effect.Effect<Uint8Array | null> =>
+      Effect.sync(() => {
+        const state = store.get(room)?.state
+        return state === undefined ? null : recorder.recent(state)
+      }),
+
+    failures: Effect.fnUntraced(function*(mine: Hosting, query: FailureQuery) {
+      const theirs = spreading.peers(mine).map((peer) => calls.call(peer, mine.reign, { _tag: "own-failures", query }))
+      const all = [
+        ...(yield* Effect.all(theirs, { concurrency: "unbounded" })).flat(),
+        ...recorder.failures.find(query)
+      ]
+      // The reply has space for only one recording.
+      return query.key === undefined ? all : all.sort((a, b) => a.atMs - b.atMs).slice(0, 1)
     }),
 
     list: Effect.fnUntraced(function*(mine: Hosting, query: PortQuery) {

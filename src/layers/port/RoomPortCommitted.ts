@@ -6,6 +6,7 @@ import { Election } from "../../services/Election.ts"
 import { RoomPort, type RoomPortService } from "../../services/RoomPort.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
 import { Rooms } from "../committed/Rooms.ts"
+import * as Supervision from "../faults/Supervision.ts"
 import { blockedEntry, pageOf } from "./Pages.ts"
 import { awakeEntries, foundRoom } from "./Reading.ts"
 
@@ -16,33 +17,42 @@ const refuse = (): Effect.Effect<never, RoomsError> =>
       "Start the servers with --storage, or give the game ordering: \"tick\"."
   })
 
-export const layer = Layer.effect(
+export const layer = Layer.scoped(
   RoomPort,
-  Effect.map(Effect.all([CurrentGame, Election, Rooms]), ([game, election, rooms]): RoomPortService => {
-    const current = Effect.gen(function*() {
-      const [{ reign, role }, log] = [election.now(), rooms.log()]
-      if (log !== null && role !== "electing" && reign !== null && equals(reign, rooms.reign())) return log
-      return yield* new RoomsError({ reason: "unavailable", detail: "This server has not caught up with a host." })
-    })
-    return {
-      read: Effect.fnUntraced(function*(room) {
-        const { all, blocked } = yield* current
-        const [state, detail] = [all.rooms.get(room), blocked.get(room)]
-        if (state === undefined && detail != null) return yield* new RoomsError({ reason: "unreadable", detail })
-        return foundRoom(game, state, true)
-      }),
-      list: (query) =>
-        Effect.map(
-          current,
-          ({ all, blocked }) =>
-            pageOf(query, {
-              held: [...[...blocked.keys()].map(blockedEntry), ...awakeEntries(game, [...all.rooms.values()])]
-            })
-        ),
-      change: refuse,
-      purge: refuse,
-      purgeHistory: refuse,
-      erasure: { goneWithinMs: 0, outOfReach: [] }
+  Effect.map(
+    Effect.all([CurrentGame, Election, Rooms, Supervision.ofNode]),
+    ([game, election, rooms, { supervisor }]): RoomPortService => {
+      const current = Effect.gen(function*() {
+        const [{ reign, role }, log] = [election.now(), rooms.log()]
+        if (log !== null && role !== "electing" && reign !== null && equals(reign, rooms.reign())) return log
+        return yield* new RoomsError({ reason: "unavailable", detail: "This server has not caught up with a host." })
+      })
+      return {
+        read: Effect.fnUntraced(function*(room) {
+          const { all, blocked } = yield* current
+          const [state, detail] = [all.rooms.get(room), blocked.get(room)]
+          if (state === undefined && detail != null) return yield* new RoomsError({ reason: "unreadable", detail })
+          return foundRoom(game, state, true)
+        }),
+        list: (query) =>
+          Effect.map(
+            current,
+            ({ all, blocked }) =>
+              pageOf(query, {
+                held: [...[...blocked.keys()].map(blockedEntry), ...awakeEntries(game, [...all.rooms.values()])]
+              })
+          ),
+        recent: (room) =>
+          Effect.map(
+            current,
+            ({ present }) => present.has(room) ? supervisor.recorder.recent(present.get(room)!) : null
+          ),
+        failures: (query) => Effect.sync(() => supervisor.recorder.failures.find(query)),
+        change: refuse,
+        purge: refuse,
+        purgeHistory: refuse,
+        erasure: { goneWithinMs: 0, outOfReach: [] }
+      }
     }
-  })
+  )
 )

@@ -75,7 +75,7 @@ const handlersOf = (
 ): Handlers => {
   const { alone, context, deletions: { set } } = parts
   const [change, purging] = [Changing.make(parts, spreading), Purging.make(parts, deleting, spreading)]
-  const { list, read } = Reading.make(parts, spreading, purging)
+  const { failures, list, read, recent } = Reading.make(parts, spreading, purging)
 
   const asHost = <R, A>(handle: (mine: Hosting, request: R) => Effect.Effect<A, Failed>) => (request: R) =>
     Effect.suspend(() => {
@@ -95,6 +95,10 @@ const handlersOf = (
     "list": asHost((mine, { query }) => list(mine, query)),
     "purge": asHost((mine, { room }) => purging.purge(mine, room)),
     "purge-history": asHost((mine, { account, dryRun }) => purging.purgeHistory(mine, account, dryRun)),
+    "recent": asHost((_, { room }) => recent(room)),
+    "failures": asHost((mine, { query }) => failures(mine, query)),
+    "own-failures": ({ query }, reign, from) =>
+      Effect.map(fence(reign, from), () => context.supervisor.recorder.failures.find(query)),
     "confirm": (_, reign, from) => fence(reign, from),
     "search": ({ search }, reign, from) => Effect.zipRight(fence(reign, from), deleting.find(search)),
     "deletions": Effect.fnUntraced(function*({ bucket, deletions }, reign, from) {
@@ -129,7 +133,7 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
     if (supervisor.olderPeers.has(reign.host)) {
       return Effect.fail(failed("unsupported", "The host runs hostless 0.4.0, which has no calls for a backend."))
     }
-    const isLarge = request._tag === "read" || request._tag === "list" ||
+    const isLarge = ["read", "list", "recent", "failures"].includes(request._tag) ||
       (request._tag === "change" && ["import", "resume"].includes(request.change._tag))
     return (isLarge ? large : small).withPermits(1)(
       Effect.suspend(() =>
@@ -198,6 +202,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     list: (query) => ask({ _tag: "list", query }),
     purge: (room) => ask({ _tag: "purge", room }),
     purgeHistory: (account, dryRun) => ask({ _tag: "purge-history", account, dryRun }),
+    recent: (room) => ask({ _tag: "recent", room }),
+    failures: (query) => ask({ _tag: "failures", query }),
     erasure
   }).pipe(Context.add(BackendHooks, { deleted: deletions.set, start }))
 }))

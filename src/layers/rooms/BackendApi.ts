@@ -10,6 +10,7 @@ import { Schema } from "effect"
 import { RoomStatus } from "../../protocol/Listing.ts"
 import { RoomOptions, Stage } from "../../protocol/Match.ts"
 import { optional } from "../../protocol/Optional.ts"
+import { RecordedFailure } from "../../protocol/Recording.ts"
 import type { CallName } from "../../server/CallArguments.ts"
 import type * as Calls from "../../services/BackendCalls.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
@@ -66,6 +67,13 @@ const Erasure: Schema.Schema<Calls.Erasure> = named(
   })
 )
 
+const Recordings: Schema.Schema<Calls.RecordingList> = named(
+  "RecordingList",
+  Struct({
+    recordings: List(Struct({ key: Text, id: Text, ...RecordedFailure.omit("event").fields, atMs: Int, count: Int }))
+  })
+)
+
 const failure = (status: number) =>
   Struct(RoomsError.fields).annotations(HttpApiSchema.annotations({ identifier: "RoomsError", status }))
 
@@ -91,6 +99,10 @@ export const calls = HttpApiGroup.make("rooms", { topLevel: true })
   .add(endpoint("export", Struct({ file: Text }), "Returns a room as the text of a file."))
   .add(endpoint("import", Changed, "Creates a room from an exported file."))
   .add(endpoint("erase", Erasure, "Deletes the rooms in which an account has had a seat."))
+  .add(endpoint("recordings", Recordings, "Lists the failures of rules that have a recording, newest first."))
+  .add(
+    endpoint("recording", Struct({ file: Text }), "Returns a failure, or a room's recent play, as the text of a file.")
+  )
   .middleware(BackendToken)
 
 const withoutErrors = HttpApi.make("hostless").add(calls).annotateContext(

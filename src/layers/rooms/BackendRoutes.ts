@@ -8,7 +8,7 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Predicate } from "effect"
 import type { IncomingMessage } from "node:http"
 import { checkJson, fromJson, toJson } from "../../protocol/PlainData.ts"
-import { argumentsOf, type CallName, invoke, type Request } from "../../server/CallArguments.ts"
+import { argumentsOf, type CallName, invoke, type Request, returnsFile } from "../../server/CallArguments.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import type { RoomsService } from "../../services/Rooms.ts"
 import { hasBearerToken, urlOf } from "../http/RequestChecks.ts"
@@ -62,7 +62,7 @@ const answer = Effect.fnUntraced(function*(rooms: RoomsService, request: Incomin
   const { socket } = request.source as Partial<IncomingMessage>
   socket?.setTimeout(silentMsMax)
   const result = yield* invoke<Call<unknown>>(rooms, name, args)
-  return HttpServerResponse.text(toJson(name === "export" ? { file: result } : result), {
+  return HttpServerResponse.text(toJson(returnsFile(name) ? { file: result } : result), {
     contentType: "application/json"
   })
 }, Effect.catchAll((error) => Effect.succeed(responseOf(error))))

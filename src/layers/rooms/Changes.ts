@@ -108,7 +108,11 @@ export const importRoom = (backend: Backend, { file, id }: RequestOf<"import">):
   })
 
 export const purge = ({ port }: Backend, room: RoomId): Call<RoomDeleted> =>
-  port.purge(room).pipe(Effect.map(({ existed }) => ({ id: idOfRoom(room), existed })), audited("delete", room))
+  Effect.zipWith(
+    port.purge(room),
+    port.failures({ room, deletes: true }),
+    ({ existed }, failures) => ({ id: idOfRoom(room), existed: existed || failures.length > 0 })
+  ).pipe(audited("delete", room))
 
 export const deleteRoom = (backend: Backend, { id }: RequestOf<"delete">): Call<RoomDeleted> =>
   Effect.flatMap(roomOf(id), (room) => purge(backend, room))

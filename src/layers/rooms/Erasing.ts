@@ -19,7 +19,7 @@ const concurrency = 8
 const namedMax = 10
 
 const alwaysOutOfReach: ReadonlyArray<string> = [
-  "Backups, exported rooms and exported replays.",
+  "Backups, and the files of rooms, replays and recordings that you have saved.",
   "Whatever your hooks have stored, and whatever players' devices hold.",
   "Logs that were collected from standard error, and log files of hostless 0.4.0 or earlier.",
   "Rooms in which the account never had a seat, even if your rules or commands have put its id there.",
@@ -69,6 +69,7 @@ export const erase = (
       yield* Effect.forEach(found, ({ room }) => purge(backend, room), { concurrency, discard: true })
     }
     const past = new Set(yield* port.purgeHistory(account, dryRun))
+    for (const { room } of yield* port.failures({ account, deletes: !dryRun })) past.add(room)
     for (const { room } of found) past.delete(room)
     const ended = Array.from(past, (room): Candidate => ({ room, status: "ended", needsForce: [] }))
     return {

@@ -62,7 +62,7 @@ export const list = ({ port }: Backend, { account, after, limit = 100, status }:
     return structuredClone({ rooms: rooms.map(infoOf), next })
   })
 
-const stored = (port: RoomPortService, room: RoomId): Call<FoundRoom> =>
+export const stored = (port: RoomPortService, room: RoomId): Call<FoundRoom> =>
   Effect.filterOrFail(
     port.read(room),
     (found) => found !== null,

@@ -42,6 +42,8 @@ export const make = (port: RoomPortService, stopped: Effect.Effect<void>): RoomP
     list: (query) => retried(() => port.list(query)),
     purge: (room) => retried(() => port.purge(room), purgeWithinMs),
     purgeHistory: (account, isDryRun) => retried(() => port.purgeHistory(account, isDryRun), purgeWithinMs),
+    recent: (room) => retried(() => port.recent(room)),
+    failures: (query) => retried(() => port.failures(query)),
     get erasure() {
       return port.erasure
     }

@@ -10,6 +10,7 @@ import { clientOf, HookRooms } from "../backend/HookRooms.ts"
 import { create, deleteRoom, end, importRoom, remove, resume, send } from "./Changes.ts"
 import { erase } from "./Erasing.ts"
 import { type Backend, type Call, exportRoom, list, read } from "./Queries.ts"
+import { recording, recordings } from "./Recordings.ts"
 import { type RequestOf, validate } from "./Requests.ts"
 import * as RetryingPort from "./RetryingPort.ts"
 
@@ -24,6 +25,8 @@ const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestO
   resume,
   export: exportRoom,
   import: importRoom,
+  recordings,
+  recording,
   erase
 }
 

@@ -21,7 +21,8 @@ const logWaiting = Effect.annotateLogs(Effect.logWarning("waiting for a handover
   advice: "If this is not a deploy, let the runners reach each other's link port."
 })
 
-export const make = Effect.fnUntraced(function*({ gateways, membership, post }: RunnerContext, storing: Storing) {
+export const make = Effect.fnUntraced(function*(context: RunnerContext, storing: Storing) {
+  const { gateways, membership, post, supervisor } = context
   const clock = yield* Effect.clock
   const run = yield* runner("membership commits")
   const inFlight = new Set<Command["_tag"]>()
@@ -39,6 +40,8 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
     if (command !== null) post.activity.stir()
     if (command === null || inFlight.has(command._tag)) return
     if (post.nowMs() - changedAtMs < (calmMs[command._tag] ?? 0)) return
+    // Rooms may have been deleted while this runner was not a member.
+    if (command._tag === "join") supervisor.recorder.failures.find({ deletes: true })
     inFlight.add(command._tag)
     run(storing.commit(command)).addObserver(() => inFlight.delete(command._tag))
   }

@@ -62,6 +62,11 @@ export const make = Effect.fnUntraced(
     const answer = Effect.fnUntraced(function*(call: PortCall): Answered {
       if (call._tag === "awake") return { _tag: "awake", rooms: yield* pages.awakeHere(call.stores) }
       if (call._tag === "read") return yield* read(call.room)
+      if (call._tag === "failures") return { _tag: "failures", found: supervisor.recorder.failures.find(call.query) }
+      if (call._tag === "recent") {
+        const hosted = shards.rooms.get(call.room)
+        return { _tag: "recent", recording: hosted === undefined ? null : supervisor.recorder.recent(hosted.state) }
+      }
       if (call._tag === "change") {
         return yield* change(call.room, call.change).pipe(
           Effect.map((found): RoomAnswer => ({ _tag: "change", answer: found })),

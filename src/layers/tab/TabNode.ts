@@ -29,6 +29,7 @@ import * as StoredDisk from "./StoredDisk.ts"
 import * as StoredIdentity from "./StoredIdentity.ts"
 import * as StoredMembers from "./StoredMembers.ts"
 import type { TabEngine } from "./TabEngines.ts"
+import * as TabRecordings from "./TabRecordings.ts"
 
 export interface Options<E> extends Returning.Options, PartyLinks.Options {
   readonly game: AnyGame
@@ -95,10 +96,11 @@ export const layer = <E>(
         asFounder
       )
     const screens = Layer.scoped(Screens, Serving.make(noGate))
-    return Layer.mergeAll(screens, HostPreference.layer, PartyLinks.layer(hooks), returning.after).pipe(
-      Layer.provideMerge(engine(game, store)),
-      Layer.provideMerge(transport),
-      Layer.provideMerge(stored),
-      Layer.provideMerge(self)
-    )
+    return Layer.mergeAll(screens, HostPreference.layer, PartyLinks.layer(hooks), TabRecordings.layer, returning.after)
+      .pipe(
+        Layer.provideMerge(engine(game, store)),
+        Layer.provideMerge(transport),
+        Layer.provideMerge(stored),
+        Layer.provideMerge(self)
+      )
   }))

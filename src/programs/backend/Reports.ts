@@ -1,6 +1,6 @@
 /** The results of a backend's calls, as text for a terminal. */
 import { readable } from "../../protocol/Ids.ts"
-import type { Erasure, RoomChanged, RoomInfo, RoomPage } from "../../services/BackendCalls.ts"
+import type { Erasure, RecordingList, RoomChanged, RoomInfo, RoomPage } from "../../services/BackendCalls.ts"
 import * as Ink from "../Ink.ts"
 import * as Table from "../Table.ts"
 
@@ -20,6 +20,24 @@ export const page = ({ next, rooms }: RoomPage): string =>
   [
     ...rooms.length === 0 ? ["No rooms found."] : Table.format(roomColumns, rooms, Ink.ofOutput()),
     ...next === null ? [] : [`For the next page, add --after ${next}`]
+  ].join("\n")
+
+const messageLengthMax = 80
+
+const recordingColumns: ReadonlyArray<Table.Column<RecordingList["recordings"][number]>> = [
+  { title: "id", cell: ({ id }) => id },
+  { title: "key", cell: ({ key }) => key },
+  { title: "recorded", cell: ({ atMs }) => dateOf(atMs) },
+  { title: "result", cell: ({ result }) => result },
+  { title: "count", cell: ({ count }) => String(count) },
+  { title: "rule", cell: ({ rule }) => rule },
+  { title: "error", cell: ({ message }) => readable(message.split("\n")[0]!.slice(0, messageLengthMax)) }
+]
+
+export const recordings = (list: RecordingList): string =>
+  list.recordings.length === 0 ? "No recordings found." : [
+    ...Table.format(recordingColumns, list.recordings, Ink.ofOutput()),
+    "To save one, run: hostless rooms recording ID --key KEY --out bug.hostless-recording"
   ].join("\n")
 
 const erasedColumns: ReadonlyArray<Table.Column<Erasure["rooms"][number]>> = [

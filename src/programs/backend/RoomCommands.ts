@@ -4,6 +4,7 @@ import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
 import { seatIdMax } from "../../protocol/Ids.ts"
 import { RoomStatus } from "../../protocol/Listing.ts"
+import type { RoomsClient } from "../../server/RoomsClient.ts"
 import type { Player } from "../../services/BackendCalls.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as OptionChecks from "../OptionChecks.ts"
@@ -127,20 +128,55 @@ const roomFile: OutputFile.Kind = {
   startsLike: (start) => /^\{\s*"hostlessRoom"/.test(start.toString())
 }
 
+const recordingFile: OutputFile.Kind = {
+  kind: "a recording",
+  option: "--out",
+  startsLike: (start) => /^\{\s*"hostlessRecording"/.test(start.toString())
+}
+
+const out = text("out", "FILE", "the file to write (default: standard output)")
+
+const save = (
+  { id, out, target }: {
+    readonly id: string
+    readonly out: string | undefined
+    readonly target: Parameters<typeof run>[0]
+  },
+  kind: OutputFile.Kind,
+  fileOf: (rooms: RoomsClient) => Promise<string>
+) =>
+  out === undefined ?
+    run(target, (rooms) => fileOf(rooms).then(JSON.parse), printed) :
+    run(target, async (rooms) => {
+      await Effect.runPromise(OutputFile.check(out, kind))
+      await writeFile(out, await fileOf(rooms), { mode: 0o600 }).catch((error) => {
+        throw new Error(ExitCode.unwritable(out, error, "--out"))
+      })
+      return { id, out }
+    }, () => `Wrote ${out}. It contains hidden information and account ids.`)
+
 const exportRoom = Command.make(
   "export",
-  { id: roomId, out: text("out", "FILE", "the file to write (default: standard output)"), target },
-  ({ id, out, target }) =>
-    out === undefined ?
-      run(target, (rooms) => rooms.export(id).then(JSON.parse), printed) :
-      run(target, async (rooms) => {
-        await Effect.runPromise(OutputFile.check(out, roomFile))
-        await writeFile(out, await rooms.export(id), { mode: 0o600 }).catch((error) => {
-          throw new Error(ExitCode.unwritable(out, error, "--out"))
-        })
-        return { id, out }
-      }, () => `Wrote ${out}. It contains hidden information and account ids.`)
+  { id: roomId, out, target },
+  (given) => save(given, roomFile, (rooms) => rooms.export(given.id))
 ).pipe(Command.withDescription("Saves a room as a file."))
+
+const recordings = Command.make(
+  "recordings",
+  { id: text("id", "ID", "only the recordings of this room"), target },
+  ({ id, target }) => run(target, (rooms) => rooms.recordings({ id }), Reports.recordings)
+).pipe(Command.withDescription("Lists the failures of rules that have a recording."))
+
+const recording = Command.make(
+  "recording",
+  {
+    id: roomId,
+    key: text("key", "KEY", "a listed failure (default: the room's suspension, or else its recent play)"),
+    out,
+    target
+  },
+  (given) => save(given, recordingFile, (rooms) => rooms.recording(given.id, { key: given.key }))
+).pipe(Command.withDescription("Saves a failure or a room's recent play, for the inspector and for tests."))
 
 const importRoom = Command.make(
   "import",
@@ -162,4 +198,18 @@ const erase = Command.make("erase", {
   Command.withDescription("Deletes all rooms in which an account has had a seat.")
 )
 
-export const all = [create, list, read, send, remove, end, deleteRoom, resume, exportRoom, importRoom, erase] as const
+export const all = [
+  create,
+  list,
+  read,
+  send,
+  remove,
+  end,
+  deleteRoom,
+  resume,
+  exportRoom,
+  importRoom,
+  erase,
+  recordings,
+  recording
+] as const

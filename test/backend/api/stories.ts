@@ -45,6 +45,8 @@ const over = (states: ReadonlyArray<Room.RoomState>, own: Partial<RoomPortServic
       return Effect.succeed({ rooms, next: state?.room ?? null })
     },
     purge: (room) => Effect.as(Effect.sync(() => purged.push(room)), { existed: true }),
+    recent: () => Effect.succeed(null),
+    failures: () => Effect.succeed([]),
     purgeHistory: (_, isDryRun) => Effect.as(Effect.sync(() => isDryRun || purged.push("history")), []),
     erasure: { goneWithinMs: 5_000, outOfReach: [] },
     ...own

@@ -1,0 +1,59 @@
+/** The calls for recordings. A suspended room holds its own, and the nodes keep the others in memory. */
+import { Clock, Effect } from "effect"
+import { fileOf, listOf, savedWith, suspensionOf } from "../../core/recording/Finding.ts"
+import { failuresMax } from "../../core/recording/SavedFailures.ts"
+import { bare } from "../../core/recording/Stored.ts"
+import type { RoomState } from "../../core/Room.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { idOfRoom } from "../../protocol/Unlisted.ts"
+import type { RecordingList } from "../../services/BackendCalls.ts"
+import { RoomsError } from "../../services/RoomsError.ts"
+import { audited } from "./Audit.ts"
+import { type Backend, type Call, collect, stored } from "./Queries.ts"
+import { type RequestOf, roomOf } from "./Requests.ts"
+
+const concurrency = 4
+
+/** A blocked room is listed as suspended too. It must not hide the failures of others, and `recording` reports it. */
+const unlessBlocked = ({ port }: Backend, room: RoomId): Call<RoomState | undefined> =>
+  port.read(room).pipe(
+    Effect.catchIf(({ reason }) => reason === "unreadable", () => Effect.succeed(null)),
+    Effect.map((found) => found?.state)
+  )
+
+export const recordings = (backend: Backend, { id }: RequestOf<"recordings">): Call<RecordingList> =>
+  Effect.gen(function*() {
+    const [{ port }, only] = [backend, id === undefined ? null : { room: yield* roomOf(id) }]
+    const rooms: ReadonlyArray<{ readonly room: RoomId }> = only !== null
+      ? [only]
+      : (yield* collect(port, { status: "suspended", after: null, limit: failuresMax })).rooms
+    const suspensions = rooms.map(({ room }) => Effect.map(unlessBlocked(backend, room), suspensionOf))
+    return {
+      recordings: listOf((yield* Effect.all(suspensions, { concurrency })).flat(), yield* port.failures(only ?? {}))
+    }
+  })
+
+const latest = Effect.fnUntraced(function*({ game, port }: Backend, room: RoomId) {
+  const { isAwake, state, version } = yield* stored(port, room)
+  const found = savedWith(state) ?? (isAwake && version === game.version ? yield* port.recent(room) : null)
+  const atMs = Math.round(yield* Clock.currentTimeMillis)
+  return found ?? { game: game.name, version, room, atMs, from: bare(state), events: [], failure: null }
+})
+
+const withKey = Effect.fnUntraced(function*({ port }: Backend, room: RoomId, key: string) {
+  const found = yield* Effect.either(port.read(room))
+  const saved = found._tag === "Right" ? savedWith(found.right?.state, key) : null
+  if (saved !== null) return saved
+  const [first] = [...yield* port.failures({ room, key })].sort((a, b) => a.atMs - b.atMs)
+  if (first !== undefined) return first.recording
+  yield* found
+  const detail = `Room "${idOfRoom(room)}" has no recording with that key.`
+  return yield* new RoomsError({ reason: "not-found", field: "key", detail })
+})
+
+export const recording = (backend: Backend, { id, key }: RequestOf<"recording">): Call<string> =>
+  Effect.flatMap(roomOf(id), (room) =>
+    Effect.gen(function*() {
+      const found = fileOf(key === undefined ? yield* latest(backend, room) : yield* withKey(backend, room, key))
+      return typeof found === "string" ? yield* new RoomsError({ reason: "unreadable", detail: found }) : found.file
+    }).pipe(audited("recording", room)))

@@ -1,0 +1,33 @@
+/** Gives a tab's own page the recordings of its rooms. The tab's node holds their whole state anyway. */
+import { Context, Effect, Layer } from "effect"
+import { fileOf, listOf, savedWith, suspensionOf } from "../../core/recording/Finding.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
+import { Replica } from "../../services/Replica.ts"
+import * as Supervision from "../faults/Supervision.ts"
+
+export class TabRecordings extends Context.Tag("hostless/TabRecordings")<TabRecordings, {
+  readonly list: (room: RoomId) => ReadonlyArray<RecordingInfo>
+  /** Returns a sentence if there is no file. */
+  readonly file: (room: RoomId, key?: string) => { readonly file: string } | string
+}>() {}
+
+export const layer = Layer.scoped(
+  TabRecordings,
+  Effect.map(Effect.all([Replica, Supervision.ofNode]), ([{ now }, { supervisor: { recorder } }]) =>
+    TabRecordings.of({
+      list: (room) => listOf(suspensionOf(now(room)), recorder.failures.find({ room })),
+      file: (room, key) => {
+        const state = now(room)
+        const saved = savedWith(state, key)
+        if (saved !== null) return fileOf(saved)
+        if (key === undefined) {
+          return state === null
+            ? "This tab does not have the room."
+            : fileOf(recorder.recent(state))
+        }
+        const [kept] = recorder.failures.find({ room, key })
+        return kept === undefined ? "This tab has no recording with that key." : fileOf(kept.recording)
+      }
+    }))
+)

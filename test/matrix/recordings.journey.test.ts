@@ -1,0 +1,4 @@
+import { inCi } from "./bugStories.ts"
+import { recordingStories } from "./recordings.ts"
+
+recordingStories(inCi)

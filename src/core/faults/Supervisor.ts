@@ -16,6 +16,7 @@ import { type Named, Recorder, storedWith } from "../recording/Recorder.ts"
 import { fromStore, smallBytesMax } from "../recording/Stored.ts"
 import { type Draft, faultOf, type RoomState } from "../Room.ts"
 import { Applier } from "./Applier.ts"
+import { developmentOf } from "./Development.ts"
 import { Retries } from "./Retries.ts"
 import { revisionOf } from "./Revision.ts"
 import { type CheckedRules, stateBytesMax } from "./StateCheck.ts"
@@ -103,6 +104,7 @@ export class Supervisor {
 
   /** Whether the room must get no ticks or moves for now. */
   isHeld({ room, suspended }: RoomState): boolean {
+    if (developmentOf(this.game)?.status() === "switching") return true
     return this.heldUntilMs.size > 0 && suspended === undefined && this.deps.nowMs() < (this.heldUntilMs.get(room) ?? 0)
   }
 
@@ -154,7 +156,9 @@ export class Supervisor {
 
   /** The events that take the place of the room's next tick, if any. */
   due(state: RoomState): ReadonlyArray<Draft> {
-    if (state.suspended === undefined) return state.room === mainRoom ? this.ifUnviewable(state) : []
+    if (state.suspended === undefined) {
+      return this.retries.whileBroken(state) ?? (state.room === mainRoom ? this.ifUnviewable(state) : [])
+    }
     const draft = this.retries.due(state)
     const mustWait = this.olderPeers.size > 0 || this.deps.nowMs() < (this.heldUntilMs.get(state.room) ?? 0)
     return draft === null || (draft._tag === "resumed" && mustWait) ? [] : [draft]
@@ -295,7 +299,9 @@ export class Supervisor {
 
   private readonly viewFailed = (state: RoomState, rule: string, thrown: unknown): void => {
     const [{ room }, nowMs, isLoop] = [state, this.deps.nowMs(), thrown instanceof RuleTimeout]
-    if (!isLoop && nowMs - (this.viewReportedAtMs.get(room) ?? -Infinity) < viewReportEveryMs) return
+    // A developer needs to hear of it again after each save.
+    const everyMs = developmentOf(this.game) === undefined ? viewReportEveryMs : surveyEveryMs
+    if (!isLoop && nowMs - (this.viewReportedAtMs.get(room) ?? -Infinity) < everyMs) return
     setBounded(this.viewReportedAtMs, room, nowMs, roomsMax)
     this.report(state, { room, rule, event: null, thrown, result: isLoop ? "suspended" : "ignored" })
   }

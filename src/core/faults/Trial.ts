@@ -14,6 +14,7 @@ import { type Recorder, storedWith } from "../recording/Recorder.ts"
 import * as Room from "../Room.ts"
 import { reasonOf } from "../Rules.ts"
 import { sharedView } from "../Secrets.ts"
+import { developmentOf } from "./Development.ts"
 import { isFatal, revisionOf } from "./Revision.ts"
 import { type CheckedRules, StateCheck } from "./StateCheck.ts"
 import { attempt, Failed, type Patience, RuleTimeout } from "./TimeLimit.ts"
@@ -174,7 +175,9 @@ export class Trial {
   private applied(verdict: Verdict, event: Event, policy: Policy): Room.RoomState | Room.Refusal {
     const { proposal, state } = this.current = verdict
     this.results = []
-    const next = Room.apply(this.rules, state, event, proposal.reign)
+    const next = developmentOf(this.game)
+      ?.trying(proposal, state, event, Room.apply.bind(null, this.rules, state, event, proposal.reign))
+      ?? Room.apply(this.rules, state, event, proposal.reign)
     if (typeof next !== "string" && policy.hasVerdicts && next.suspended === undefined) {
       this.check(verdict, next)
       if (event._tag === "resumed" && state?.suspended?.rule === "view") sharedView(this.rules, next.game)

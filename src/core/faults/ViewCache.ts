@@ -6,6 +6,7 @@ import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { AnyRules } from "../Rules.ts"
 import * as Secrets from "../Secrets.ts"
+import { developmentOf } from "./Development.ts"
 import { attempt, attemptEach, Failed, limitMs, RuleTimeout } from "./TimeLimit.ts"
 
 /** A state is shown within a few ticks. */
@@ -50,6 +51,7 @@ export class ViewCache {
     const entry = this.rooms.get(state.room)!
     const last = entry.recent.at(-1)
     if (faults.loops(state, "view") || faults.loops(state, "privateView")) return
+    developmentOf(rules)?.showing(state)
     entry.rule = "view"
     const shared = Secrets.sharedView(rules, state.game)
     entry.rule = "privateView"
@@ -98,6 +100,7 @@ export class ViewCache {
 
   private computed(state: RoomState, rule: string, task: () => unknown): unknown {
     if (this.faults.loops(state, rule)) return skipped
+    developmentOf(this.rules)?.showing(state)
     const view = attempt(task)
     if (view instanceof Failed) this.faults.failed(state, rule, view.thrown)
     return view

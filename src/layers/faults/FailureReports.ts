@@ -1,6 +1,7 @@
 /** Reports failed rules to the operator: in the log, in the metrics and to the server file's `onError`. */
 import { Effect, Metric, MetricLabel, Queue, Struct } from "effect"
 import { LogLimiter } from "../../core/admission/LogLimiter.ts"
+import { developmentOf } from "../../core/faults/Development.ts"
 import type { Dependencies } from "../../core/faults/Supervisor.ts"
 import type { Failure } from "../../core/faults/Trial.ts"
 import { arrivalsIn } from "../../core/recording/Failures.ts"
@@ -93,6 +94,8 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
       arrivalsIn(event).forEach(noteAccount)
       count(result, 1)
       handle(failure)
+      const development = developmentOf(game)
+      if (development !== undefined) return development.failed(failure, state)
       const quoted = (): string => loggable(JSON.stringify(eventOf(failure)).slice(0, eventLengthMax))
       log(
         lines[result],

@@ -101,11 +101,13 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
       onAction: (_, { move }: Action) => assert.fail(move),
       join: (state, _, { name }) => name === "Cy" ? assert.fail(name) : state
     })
-    return story(way, game, { onEffect: () => {}, onAuth: (token) => ({ id: token! }) }, async (running) => {
+    return story(way, game, { onEffect: () => {}, onAuth: ({ token }) => ({ id: token! }) }, async (running) => {
       const rooms = running.backend()
       const listed = async () => (await rooms.recordings()).recordings.map(({ id, rule }) => `${id} ${rule}`).sort()
       for (const name of ["ada", "bo", "di"]) {
-        await reasonOf((await running.join(name, { room: name, token: name })).send({ move: name }))
+        const room = await running.join(name, { room: name, token: name })
+        room.onError(() => {})
+        await reasonOf(room.send({ move: name }))
       }
       await reasonOf(running.join("Cy", { room: "di", token: "cy" }))
       await rooms.erase("cy", { dryRun: true })

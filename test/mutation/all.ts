@@ -6,6 +6,7 @@ import { mutants as verdicts } from "../committed/mutants.ts"
 import { mutants as changes } from "../core/backend/mutants.ts"
 import { mutants as faults } from "../core/faults/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
+import { mutants as recordings } from "../core/recording/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
@@ -48,6 +49,7 @@ const suites = {
   lab,
   raft,
   faults,
+  recordings,
   changes,
   verdicts,
   effects,

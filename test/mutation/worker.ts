@@ -6,6 +6,7 @@ import { play as verdicts } from "../committed/verdicts.ts"
 import { play as changes } from "../core/backend/scenarios.ts"
 import { play as faults } from "../core/faults/scenarios.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
+import { play as recordings } from "../core/recording/scenarios.ts"
 import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
@@ -58,6 +59,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   lab,
   raft,
   faults,
+  recordings,
   changes,
   verdicts,
   effects: cluster,

@@ -175,7 +175,8 @@ export class Trial {
   private applied(verdict: Verdict, event: Event, policy: Policy): Room.RoomState | Room.Refusal {
     const { proposal, state } = this.current = verdict
     this.results = []
-    const next = developmentOf(this.game)
+    // Only the trials for a log have a recorder. Others must not repeat what the rules have logged.
+    const next = (this.recorder && developmentOf(this.game))
       ?.trying(proposal, state, event, Room.apply.bind(null, this.rules, state, event, proposal.reign))
       ?? Room.apply(this.rules, state, event, proposal.reign)
     if (typeof next !== "string" && policy.hasVerdicts && next.suspended === undefined) {

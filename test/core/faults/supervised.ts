@@ -5,6 +5,7 @@ import { type Dependencies, type Halt, Supervisor } from "../../../src/core/faul
 import type { Failure } from "../../../src/core/faults/Trial.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { Sequencer } from "../../../src/core/sequencer/Sequencer.ts"
+import { rulesOf } from "../../../src/core/updates/RulesId.ts"
 import { type AnyGame, emit } from "../../../src/games/index.ts"
 import { RoomSnapshot } from "../../../src/protocol/Event.ts"
 import { exactGuard } from "../../../src/protocol/Validation.ts"
@@ -18,6 +19,7 @@ const isSnapshot = exactGuard(RoomSnapshot)
 export const supervisorOf = (game: AnyGame, changes: Partial<Dependencies> = {}) =>
   new Supervisor(game, {
     self: reign.host,
+    rules: rulesOf(game),
     hasOperator: false,
     isStored: true,
     nowMs: () => 0,

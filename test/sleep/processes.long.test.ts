@@ -142,11 +142,19 @@ test("a match outlives kill -9 and an update, and its deadline fires once", asyn
   const third = await start(2)
   const [back, later] = [await join(third, 2, "ann", "späť"), await join(third, 2, "ann", "other")]
   assert.deepEqual([back.seat, back.view, later.view.moves], [2, { version: 2, moves: 1, fired: 1 }, 1])
-  assert.deepEqual([notified(), files().filter((name) => name.includes(".v1.")).length], [["späť"], 2])
+  assert.deepEqual(notified(), ["späť"])
   for (const room of [back, later]) room.close()
   await asleep(third)
   const woken = await join(third, 2, "ann", "other")
   woken.close()
+  await third.kill()
+
+  const undone = await start(1)
+  for (const name of ["späť", "other"]) {
+    const room = await join(undone, 1, "ann", name)
+    assert.include(room.view, { version: 1, moves: 1 })
+    room.close()
+  }
 })
 
 test("a server warns of matches that it cannot keep, and sets another cluster's aside", async () => {

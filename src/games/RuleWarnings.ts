@@ -1,14 +1,30 @@
 /**
  * Warns about mistakes in rules that break nothing at once. A rule that reads a clock or `Math.random` works on one node,
  * and only shows as jitter under prediction, or as a desync when a second node joins. A rule may also read them just to
- * log or to measure, so these are not errors.
+ * log or to measure, so these are not errors. `Math.sin` and its like show only when two JavaScript engines meet.
  */
 // oxlint-disable no-restricted-globals -- They are watched here, not read.
 import { commandsOf } from "../core/Commands.ts"
+import * as Maths from "../core/Maths.ts"
 import type { AnyGame } from "./Game.ts"
 import { framesOf, type Rule, wrapRules } from "./Mutations.ts"
 
-const useTicks = "Count ticks in the state instead."
+const differs = "Nodes and predicting clients each get a different result."
+const useTicks = `${differs} Count ticks in the state instead.`
+
+/** The functions whose precision the language leaves to each engine. */
+const inexact =
+  "acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot log log10 log1p log2 pow sin sinh tan tanh"
+    .split(" ")
+
+const adviceOn = (name: string): string =>
+  `Its last digits differ between JavaScript engines, so nodes can drift apart. ${
+    name in Maths
+      ? `Use Maths.${name} from hostless/games`
+      : name === "hypot"
+      ? "Use Math.sqrt(x * x + y * y)"
+      : "Use a table, or compute it with Maths from hostless/games"
+  } instead.`
 
 /** An interrupted rule skips `finally`, so its traps are still set when the next rule runs. */
 const restores: Array<() => void> = []
@@ -17,7 +33,7 @@ const removeTraps = (): void => {
   while (restores.length > 0) restores.pop()!()
 }
 
-/** Returns a function that runs a rule, and calls `onCall` whenever that uses a clock or `Math.random`. */
+/** Returns a function that runs a rule, and calls `onCall` whenever that uses a clock, `Math.random` or inexact maths. */
 const trapping = (onCall: (source: string, advice: string) => void): (run: () => unknown) => unknown => {
   const calls = (source: string, advice: string): ProxyHandler<Rule> => ({
     apply: (original, self, given) => {
@@ -32,14 +48,16 @@ const trapping = (onCall: (source: string, advice: string) => void): (run: () =>
     }
   }
   const [random, date, uptime] = [
-    calls("Math.random()", "Keep a generator from Random.make(seed) in the state instead."),
+    calls("Math.random()", `${differs} Keep a generator from Random.make(seed) in the state instead.`),
     calls("Date.now()", useTicks),
     calls("performance.now()", useTicks)
   ]
+  const maths = inexact.map((name) => [Math, name, calls(`Math.${name}()`, adviceOn(name))] as const)
   return (run) => {
     removeTraps()
     // They are looked up for each call, because a test may have replaced them since the last.
     const traps: ReadonlyArray<readonly [object, string, ProxyHandler<never>]> = [
+      ...maths,
       [Math, "random", random],
       [Date, "now", date],
       [performance, "now", uptime],
@@ -72,7 +90,7 @@ export const warning = (game: AnyGame, warn: (message: string) => void): AnyGame
       note(`${name} calls ${source}`, () => {
         // The first four frames are this function, `note`, `onCall` and the trap.
         const line = framesOf(new Error())[4] ?? "at an unknown line"
-        return `, ${line}. Nodes and predicting clients each get a different result. ${advice}`
+        return `, ${line}. ${advice}`
       })
     )
     return (...given) => {

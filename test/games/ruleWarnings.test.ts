@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { afterEach, assert, it, vi } from "vitest"
-import { announce, type AnyGame, define, Gather, Pong } from "../../src/games/index.ts"
+import { announce, type AnyGame, define, Gather, Maths, Pong } from "../../src/games/index.ts"
 import { testRoom } from "../../src/testkit/index.ts"
 
 afterEach(() => vi.restoreAllMocks())
@@ -34,6 +34,9 @@ it.each(
   [
     ["step", "Math.random()", () => Math.random()],
     ["initial", "Math.random()", () => Math.random()],
+    ["step", "Math.sin()", () => Math.sin(1)],
+    ["join", "Math.pow()", () => Math.pow(2, 0.3)],
+    ["step", "Math.log2()", () => Math.log2(3)],
     ["join", "Date.now()", () => Date.now()],
     ["step", "new Date()", () => new Date().getTime()],
     ["step", "performance.now()", () => performance.now()]
@@ -52,10 +55,13 @@ it("warns about a field that is set on the result of a command, because it is lo
 })
 
 it("leaves deterministic rules alone, and restores the globals even if a rule throws", () => {
-  const globals = () => [Math.random, Date, Date.now, performance.now]
+  const globals = () => [Math.random, Math.sin, Date, Date.now, performance.now]
   const before = globals()
   const dated = counter({ step: ({ n }) => announce({ n: new Date(n).getTime() + Date.UTC(1970, 0) }, "hit") })
-  for (const game of [Gather, Pong, dated]) assert.isEmpty(warningsOf(game))
+  const exact = counter({
+    step: () => ({ n: Maths.sin(9) + Maths.pow(2, 0.3) + Maths.exp(2) + Maths.atan2(1, Math.sqrt(2)) })
+  })
+  for (const game of [Gather, Pong, dated, exact]) assert.isEmpty(warningsOf(game))
   assert.throws(() => warningsOf(counter({ step: () => assert.fail("broken") })), "broken")
   assert.deepEqual(globals(), before)
 })

@@ -15,10 +15,16 @@ const headOf = (file) => {
   return proseOf(/^\/\*\*[^]*?\*\//.exec(source)?.[0] ?? "")
 }
 
+/** Effect's own manual describes what is re-exported from it. @param {ts.Symbol} symbol */
+const isOwn = ({ declarations = [] }) =>
+  !declarations.some((node) =>
+    ts.isExportSpecifier(node) && node.parent.parent.moduleSpecifier?.getText() === `"effect"`
+  )
+
 /** @param {ts.TypeChecker} checker @param {ts.SourceFile} file */
 const exportsOf = (checker, file) => {
   const module = checker.getSymbolAtLocation(file)
-  return (module === undefined ? [] : checker.getExportsOfModule(module)).map((symbol) => {
+  return (module === undefined ? [] : checker.getExportsOfModule(module)).filter(isOwn).map((symbol) => {
     const nodes = (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol).declarations
     if (nodes === undefined) throw new Error(`${file.fileName} exports ${symbol.name}, which dist does not declare.`)
     return { name: symbol.name, nodes }

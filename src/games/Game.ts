@@ -6,6 +6,7 @@ import type { SecretRandom } from "../core/SecretRandom.ts"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { AnyGame, Backend, Bot, Game, MatchRules, Migration } from "./Contract.ts"
+import { withDefaults } from "./Defaults.ts"
 import { check } from "./GameChecks.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
@@ -21,7 +22,7 @@ type Result<A, Hint> = NoInfer<A> | NoInfer<Hint>
 type Next<State, Hint, Commanded> = Result<State, Hint> | NoInfer<Commanded>
 
 /**
- * The argument of `define`: a `Game` whose types follow from its schemas, so that a mistake is reported where it is.
+ * The argument of `define`, with nothing left to a default: a `Game` whose types follow from its schemas, so that a mistake is reported where it is.
  * `Commanded` is what its rules may return besides a state. `define` sets it to the results of `emit` and the like.
  */
 export interface Definition<
@@ -161,6 +162,30 @@ type Optional =
   | "bot"
   | "match"
 
+/** The members that have a default, apart from `view`. */
+type Defaulted =
+  | "name"
+  | "version"
+  | "tickRate"
+  | "ordering"
+  | "seats"
+  | "Input"
+  | "join"
+  | "leave"
+  | "step"
+  | "outcome"
+
+/** A definition that may leave out the members that have a default. */
+type Abridged<Complete extends Record<Defaulted, unknown>, State, View> =
+  & Omit<Complete, Defaulted | "view" | "View">
+  & Partial<Pick<Complete, Defaulted>>
+  & Partial<Pick<Game<State, any, View>, "view" | "View">>
+
+/** Without `view`, clients see the state. `Given` is `never` if the caller has written out the type arguments. */
+type Shown<Given, State, View> = [Given] extends [never] ? View
+  : [Given & ("view" | "View")] extends [never] ? NoInfer<State>
+  : View
+
 /** `Version - 1`. It is `never` unless the version is a literal that the compiler can count up to. */
 type Previous<Version, Counted extends ReadonlyArray<0> = []> = number extends Version ? never
   : [...Counted, 0]["length"] extends Version ? Counted["length"]
@@ -189,35 +214,29 @@ type BackendOf<Given, Effect, Value, Data, Command, Summary> = [Given & keyof Ba
 export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)
 
 /**
- * Defines a game, inferring its types and validating it.
+ * Defines a game, inferring its types and validating it. Only `State` and `initial` are required.
+ *
+ * By default, a game is version 1 of "game", has 20 ticks per second and 8 seats, and takes no inputs. `join`, `leave` and
+ * `step` change nothing, `outcome` has no scores, and `view` shows the whole state. A game with secrets needs its own `view`.
  * @example
  * ```ts
- * import { Schema } from "effect"
- * import { define } from "hostless/games"
+ * import { define, Schema } from "hostless/games"
  *
  * const Clicks = define({
  *   name: "clicks",
- *   version: 1,
- *   tickRate: 20,
- *   ordering: "tick",
- *   seats: { min: 1, max: 8 },
  *   State: Schema.Int,
- *   Input: Schema.Literal("click"),
+ *   Action: Schema.Literal("click"),
  *   initial: () => 0,
- *   join: (total) => total,
- *   leave: (total) => total,
- *   step: (total, inputs) => total + inputs.length,
- *   view: (total) => total,
- *   outcome: () => ({ standings: [], winner: null, over: false })
+ *   onAction: (total) => total + 1
  * })
  * ```
  * @throws TypeError if the name, version, tick rate or seats are out of range, the initial state throws or does not
  * match `State`, `State` requires a value that is not plain data, `match` is combined with `ordering: "committed"`, or a
- * match has more players than seats. Also if a game with secrets has no `View`, or its view shows the secret generator.
+ * match has more players than seats. Also if a game with secrets lacks `view` or `View`, or its view shows the secret generator.
  */
 export const define = <
   State,
-  Input,
+  Input = null,
   View = any,
   Action = any,
   PrivateView = any,
@@ -233,29 +252,33 @@ export const define = <
   Summary = any
 >(
   definition:
-    & Definition<
+    & Abridged<
+      Definition<
+        State,
+        Input,
+        Shown<Given, State, View>,
+        Action,
+        PrivateView,
+        Options,
+        Hint,
+        Effect,
+        Value,
+        Data,
+        WithCommands<State, Effect, Event>,
+        Event,
+        Version,
+        Command,
+        Summary
+      >,
       State,
-      Input,
-      View,
-      Action,
-      PrivateView,
-      Options,
-      Hint,
-      Effect,
-      Value,
-      Data,
-      WithCommands<State, Effect, Event>,
-      Event,
-      Version,
-      Command,
-      Summary
+      View
     >
     & { readonly [Name in Given]?: unknown }
 ): Defined<
   Game<
     State,
     Input,
-    View,
+    Shown<Given, State, View>,
     Action,
     PrivateView,
     BackendOf<Given, Effect, Value, Data, Command, Summary>,
@@ -263,6 +286,7 @@ export const define = <
   >,
   Given
 > => {
-  check(definition as unknown as AnyGame)
-  return definition as never
+  const game = withDefaults(definition as unknown as Partial<AnyGame>)
+  check(game)
+  return game as never
 }

@@ -7,6 +7,7 @@ import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
 import type { AnyGame, PredictionOptions } from "./Contract.ts"
+import { defaults } from "./Defaults.ts"
 import { notPlainField } from "./PlainSchema.ts"
 
 const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
@@ -55,6 +56,9 @@ const checkInitial = (game: AnyGame): string | null => {
 const checkSecrets = (game: AnyGame): string | null => {
   if ((game.PrivateView === undefined) !== (game.privateView === undefined)) {
     return "PrivateView and privateView must be given together"
+  }
+  if (hasSecrets(game) && game.view === defaults.view) {
+    return "a game with secrets needs its own view, because the default shows the whole state to every client"
   }
   return hasSecrets(game) && game.View === undefined
     ? "a game with secrets needs a View schema, which lists what every client may see"
@@ -147,6 +151,10 @@ const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null =
 /** Returns the first problem, or null. */
 const problemOf = (game: AnyGame): string | null => {
   const { match, name, ordering, seats: { max, min }, tickRate, version } = game
+  if (game.State === undefined || game.initial === undefined) return "State and initial are required"
+  if ([game.State, game.Input, game.Action].some(Predicate.hasProperty("~effect/Schema/Schema"))) {
+    return `its schemas come from Effect 4. Import Schema from "hostless/games", or run "npm install effect@3"`
+  }
   if (!/^[a-z0-9-]{1,48}$/.test(name)) return "name must be 1 to 48 characters from a-z, 0-9 and -"
   if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `version is ${version}, but must be a positive integer`
   if (!isCountUpTo(tickRate, 240)) return `tickRate is ${tickRate}, but must be an integer from 1 to 240`

@@ -8,6 +8,7 @@
  * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
  * ```
  */
+export { Schema } from "effect"
 export {
   announce,
   closeRoom,

@@ -6,8 +6,7 @@ import { test } from "vitest"
 import { root } from "./commands.ts"
 import { projectWith } from "./gameFile.ts"
 
-const game = `import { Schema } from "effect"
-import { define, refuse } from "hostless/games"
+const game = `import { define, refuse, Schema } from "hostless/games"
 import { SeatId } from "hostless/protocol"
 import { testRoom } from "hostless/testkit"
 
@@ -48,6 +47,17 @@ export const turn: typeof Turn.Type = { seat: game.outcome(game.initial(1)).winn
 game.onAction(game.initial(1, game.match.defaults), { _tag: "pass" }, 1)
 game.bot.think({ phase: "bid" }, 1, null, Math.random)
 export const phase: "bid" | "play" = testRoom(game).view.phase
+
+const small = define({
+  State: Schema.Struct({ mood: Schema.Literal("calm", "wild") }),
+  initial: () => ({ mood: "calm" }),
+  bot: { start: 0, think: (view) => ({ input: null, memory: view.mood }) }
+})
+export const mood: "calm" | "wild" = testRoom(small).view.mood
+export const noInput: null = small.Input.Type
+
+// With explicit type arguments, the view is not assumed to be the state.
+define<number, null>({ State: Schema.Int, initial: () => 0, view: (n) => [n] }).view(0).length
 `
 
 /** Each replaces a piece of the game, and must give one short error on that line. */
@@ -57,6 +67,8 @@ const mistakes = {
   wrongOption: ["options.points })", "options.pionts })", /'pionts' does not exist/],
   wrongInput: ["way: \"left\" }, memory", "way: \"up\" }, memory", /"up"/],
   wrongMigration: ["turn: round, goal: 5", "turn: round", /'goal' is missing/],
+  wrongDefaultView: ["(small).view.mood", "(small).view.mode", /'mode' does not exist/],
+  wrongViewOfBot: ["memory: view.mood", "memory: view.mode", /'mode' does not exist/],
   misspeltRule: ["  leave:", "  awya: () => 1, leave:", /'awya' does not exist/]
 } as const
 

@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { type AnyGame, Gather, Pong, Raftian } from "../../src/games/index.ts"
+import { type AnyGame, define, Gather, Pong, Raftian, Schema } from "../../src/games/index.ts"
 import { misspellings } from "../../src/programs/rules/Misspellings.ts"
 
 it.each([
@@ -16,6 +16,14 @@ it.each([
   const game = { ...Raftian, [given]: true }
   assert.deepEqual(misspellings(game), [`"${given}" is ignored. Did you mean "${known}"?`])
 })
+
+it.each([["tickrate", "tickRate"], ["onJoin", "join"], ["veiw", "view"], ["steps", "step"], ["seat", "seats"]])(
+  "warns that %s leaves %s to its default",
+  (given, known) => {
+    const game = { ...define({ State: Schema.Int, View: Schema.Int, initial: () => 0 }), [given]: true }
+    assert.deepEqual(misspellings(game), [`"${given}" is ignored. Did you mean "${known}"?`])
+  }
+)
 
 it("warns about mistakes in match, and about true in place of predict", () => {
   const match = { ...Pong.match, latejoin: true, absence: "bot" }

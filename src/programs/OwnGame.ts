@@ -86,7 +86,7 @@ export const importOwn = async (file: string): Promise<Readonly<Record<string, u
 
 const megabytesMax = 64
 
-const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reloading.Loaded> => {
+export const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reloading.Loaded> => {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > megabytesMax * 2 ** 20) {
     throw new Error(`${file} is larger than ${megabytesMax} MB, the limit for a game's module.`)
   }

@@ -95,6 +95,7 @@ const floors = [
   ["clients"],
   ["screens", "sleeping"],
   ["port", "rooms"],
+  ["inspection"],
   ["engine", "page", "eventrelay", "meet"],
   ["cluster"],
   ["runner", "gateway"],

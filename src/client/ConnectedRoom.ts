@@ -359,7 +359,9 @@ export class ConnectedRoom implements Room {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
       if (this.opening.tab === null) this.passing.look()
     } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
-    else if (output._tag === "viewed") {
+    else if (output._tag === "passed" && output.message._tag === "room-placed") {
+      this.client.play.placed(output.message.isPaused)
+    } else if (output._tag === "viewed") {
       this.news.showing(this.opening.tab?.node.place.match ?? "")
       this.takeTurns(this.client.isReady)
     }

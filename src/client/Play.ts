@@ -76,6 +76,9 @@ export class Play {
   private pushedAtMs = -Infinity
   /** Whether the seat has gone away since it was granted. */
   private hasGoneAway = false
+  /** Whether the inspector has paused the room, and whether the next view is unrelated to the last. */
+  private isPaused = false
+  private willJump = false
 
   constructor(
     private tickRate: number,
@@ -110,9 +113,21 @@ export class Play {
     return this.scene?.game.ordering === "committed"
   }
 
-  /** Whether this is a replay. Replays pause and seek, so their views are drawn without smoothing. */
+  /** Whether this is a replay. */
   get isRecorded(): boolean {
     return this.seat === null && isShowing(this.shown?.view.room ?? null)
+  }
+
+  /** Replays and the inspector pause and seek, so their views are drawn as they are. */
+  private get isExact(): boolean {
+    return this.isRecorded || this.isPaused || this.willJump
+  }
+
+  /** The inspector has moved, paused or continued the room. The position has other held inputs, so this one is due again. */
+  placed(isPaused: boolean): void {
+    this.isPaused = isPaused
+    this.willJump = true
+    this.pushed = null
   }
 
   /** Sets the scene and returns the codec for its views. Nothing is smoothed or predicted before this call. */
@@ -140,6 +155,7 @@ export class Play {
   /** Resets everything for a different room. */
   enter(): void {
     this.shown = null
+    this.isPaused = false
     this.viewedAtMs = -Infinity
     this.unseat()
     this.smoothing = this.freshSmoothing()
@@ -147,6 +163,7 @@ export class Play {
 
   /** Resends pending inputs after a reconnect, possibly to a different node. */
   reconnected(): void {
+    if (this.isPaused) this.placed(false)
     if (this.ledger !== null) this.ledger = InputLedger.sendAgain(this.ledger)
   }
 
@@ -190,6 +207,12 @@ export class Play {
     const before = this.shown?.view
     this.shown = shown
     this.viewedAtMs = nowMs
+    if (this.willJump) {
+      this.willJump = false
+      this.smoothing = this.freshSmoothing()
+      this.prediction = this.freshPrediction()
+      this.restartPredictor()
+    }
     if (seat !== null && seat === this.seat) {
       this.hear(shown, nowMs)
       this.noteAbsence(before?.seats[seat]?.away, view.seats[seat]?.away)
@@ -247,9 +270,9 @@ export class Play {
   /** What to draw now, or null before the first view. */
   draw(nowMs: number): Drawn | null {
     if (this.shown === null) return null
-    if (this.isRecorded || this.predictor !== null) {
+    if (this.isExact || this.predictor !== null) {
       const view = this.shown.view.game
-      return (this.isRecorded ? null : this.predictor!.draw(nowMs)) ?? { view, points: this.scene?.track?.(view) ?? {} }
+      return (this.isExact ? null : this.predictor!.draw(nowMs)) ?? { view, points: this.scene?.track?.(view) ?? {} }
     }
     const others = this.smoothing.sample(nowMs)
     // Allow a view to be half a tick late before falling back on the extrapolated one.

@@ -186,6 +186,8 @@ export const apply = (
   const state = actions.reduce((now: Applying, action, index) => {
     const next = now.suspended !== undefined
       ? "The game is paused because of an error."
+      : now.paused !== undefined
+      ? "The game is paused in the inspector."
       : failed?.some(([at]) => at === index)
       ? "The game could not make this move."
       : after(rules, now, by, action)

@@ -13,14 +13,16 @@ import { mayPause } from "./Pauses.ts"
 import type { AnyRules } from "./Rules.ts"
 import { derive } from "./SecretRandom.ts"
 import { hasJoined } from "./Secrets.ts"
+import { isVacant } from "./timeline/Vacancies.ts"
 
 /** The game's state when a room opens, or before the players of match number `round` join. */
 export const initialGame = (
   rules: AnyRules,
-  { game, secret, seed }: Pick<RoomState, "secret" | "seed"> & Partial<Pick<RoomState, "game">>,
+  room: Pick<RoomState, "placed" | "secret" | "seed"> & Partial<Pick<RoomState, "game">>,
   options: unknown,
   round = 0
 ): unknown => {
+  const [{ game, secret }, { seed }] = [room, room.placed ?? room]
   const ownSeed = round === 0 ? seed : seedOf(seed, round)
   const generator = secret === undefined ? undefined : derive(secret, round)
   if (round > 0 && rules.onLobbyAction !== undefined) return rules.initial(ownSeed, options, generator, game)
@@ -60,27 +62,42 @@ const isLate = (rules: AnyRules, { match }: RoomState, seat: SeatId): boolean =>
 const joiningLate = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
   joining(rules, withMatch(rules, state, (match) => Match.joined(match, seat)), seat)
 
-/** In a game of matches, a new seat joins the game when the next match begins, unless it may join late. */
-export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
+/** Adds the player's seat, or replaces the vacant one with its number. */
+export const withRecord = (before: RoomState, event: EventOf<"seated">): RoomState => {
   const { account, aliases, current, node, profile, seat, tokenHash } = event
-  const state = {
+  const record = {
+    seat,
+    tokenHash,
+    ...(current !== undefined && { current }),
+    ...(account !== undefined && { account }),
+    ...(aliases !== undefined && { aliases }),
+    profile,
+    node,
+    awaySince: null,
+    lastInput: 0 as SeatRecord["lastInput"],
+    inputHash: 0
+  }
+  const vacant = vacantSeat(before, seat)
+  return {
     ...before,
     nextSeat: Math.min(Math.max(before.nextSeat, seat + 1), seatIdMax) as SeatId,
-    seats: [...before.seats, {
-      seat,
-      tokenHash,
-      ...(current !== undefined && { current }),
-      ...(account !== undefined && { account }),
-      ...(aliases !== undefined && { aliases }),
-      profile,
-      node,
-      awaySince: null,
-      lastInput: 0 as SeatRecord["lastInput"],
-      inputHash: 0
-    }]
+    seats: vacant ? before.seats.map((one) => one === vacant ? record : one) : [...before.seats, record]
   }
+}
+
+const vacantSeat = ({ seats }: RoomState, seat: SeatId): SeatRecord | undefined =>
+  seats.find((record) => record.seat === seat && isVacant(record))
+
+/** In a game of matches, a new seat joins the game when the next match begins, unless it may join late. */
+export const entering = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
   if (state.match === null) return joining(rules, state, seat)
   return isLate(rules, state, seat) ? joiningLate(rules, state, seat) : state
+}
+
+export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seated">): Applying => {
+  const [vacant, state] = [vacantSeat(before, event.seat), withRecord(before, event)]
+  if (vacant === undefined) return entering(rules, state, event.seat)
+  return vacant.awaySince === null ? state : back(rules, state, { ...event, _tag: "back" })
 }
 
 /** A seat that has not joined the game yet brings its account to `join`. */

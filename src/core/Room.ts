@@ -31,6 +31,7 @@ import type { AnyRules, SeatInput } from "./Rules.ts"
 import type { SeatedRules } from "./Seats.ts"
 import * as Secrets from "./Secrets.ts"
 import * as StateHash from "./StateHash.ts"
+import * as Placement from "./timeline/Placement.ts"
 
 export { initialGame } from "./Players.ts"
 export { view } from "./RoomViews.ts"
@@ -75,6 +76,7 @@ export const apply = (
     : event._tag !== "reigned"
   if (isIgnored) return { ...state, seq: event.seq }
   const next = RoomTime.prolonged(rules, applied(rules, state, event), event)
+  if (next.paused !== undefined) return next
   if (next.suspended !== undefined || event._tag === "finished") return next
   const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, state, next, event)
   return done.closing === true ? done : unlessClosed(Outbox.concluded(rules, state, done))
@@ -124,8 +126,13 @@ export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: 
 const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
   if (event._tag === "tick") return tick(rules, state, event)
   const next = { ...state, seq: event.seq }
-  const deferred = next.suspended && Suspended.deferred(next, next.suspended, event)
-  if (deferred) return deferred
+  const deferred = next.paused
+    ? Placement.deferred(next, next.paused, event)
+    : next.suspended && Suspended.deferred(next, next.suspended, event)
+  return deferred ?? dispatched(rules, next, event)
+}
+
+const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, EventOf<"tick">>): Applying => {
   switch (event._tag) {
     case "suspended":
       return Suspended.begun(next, event)
@@ -171,6 +178,11 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
       return next.time === undefined || event.countsPauses === undefined
         ? next
         : { ...next, time: Pauses.switched(next.time, event.countsPauses) }
+    case "placed":
+      return Placement.placed(next, event)
+    case "continued":
+      return Placement.continued(rules, next, event)
+    case "recalled":
     case "opened":
       return next
   }
@@ -295,12 +307,23 @@ const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): Applyi
   const seats = event.inputs.length === 0 ? (state.seats as Array<SeatRecord>) : [...state.seats]
   const inputs: Array<SeatInput<unknown>> = []
   for (const [seat, number, input] of event.inputs) {
-    if (number === bySubstitute && state.match?.substituted.includes(seat)) inputs.push({ seat, input })
+    if (number === bySubstitute && (state.placed || state.match?.substituted.includes(seat))) {
+      inputs.push({ seat, input })
+    }
     const at = seats.findIndex((record) => record.seat === seat)
     const record = seats[at]
     if (record === undefined || number !== record.lastInput + 1) continue
     seats[at] = { ...record, lastInput: number, inputHash: chainInput(record.inputHash, number, input) }
     if (state.moderation?.muted.includes(seat) !== true) inputs.push({ seat, input })
+  }
+  if (state.paused !== undefined) {
+    return {
+      ...state,
+      seq: event.seq,
+      clock: state.clock + 1 as Clock,
+      seats,
+      match: Placement.postponed(state.match, 1)
+    }
   }
   const steps = state.match === null && state.suspended === undefined && !isFinished(state)
   const game = steps ? rules.step(state.game, inputs) : state.game

@@ -29,8 +29,10 @@ export const sharedView = (rules: Pick<AnyRules, "hasSecrets" | "PrivateView" | 
   hasSecrets(rules) ? checked("view", "View", rules.View, rules.view(game)) : rules.view(game)
 
 /** Whether the seat has joined the current game state. In a game of matches, seats join when a match begins. */
-export const hasJoined = ({ match }: RoomState, seat: SeatId): boolean =>
-  match === null || (match.stage !== "starting" && match.players.includes(seat))
+export const hasJoined = ({ match, paused }: RoomState, seat: SeatId): boolean =>
+  match === null
+    ? paused?.newcomers.includes(seat) !== true
+    : match.stage !== "starting" && match.players.includes(seat)
 
 /** A seat's private view, or null if it has none. Throws if the game's `privateView` does, and `ViewMismatch`. */
 export const privateView = (

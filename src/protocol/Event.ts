@@ -16,6 +16,7 @@ import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
 import { MatchResult, Outbox, salt, Settlement } from "./Outbox.ts"
+import { Pause, Placement } from "./Placement.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { Fillings, MatchRequest } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
@@ -224,11 +225,38 @@ const Timed = Schema.TaggedStruct("timed", {
 /** The room moves to this version of the game. Its present rules apply nothing more. */
 const Sealed = Schema.TaggedStruct("sealed", { ...numbered, version: Count })
 
+/** A dev node pauses the room in this encoded position, which has the number `at` on its timeline. */
+const Placed = Schema.TaggedStruct("placed", {
+  ...numbered,
+  at: Seq,
+  position: bytesUpTo(bodyBytesMax),
+  /** Set if the position belongs to a new timeline. */
+  isNew: optional(Schema.Literal(true)),
+  /** For a position from another room: `[from, to]` for each player who keeps a seat. */
+  seats: optional(Schema.Array(Schema.Tuple(SeatId, SeatId)).pipe(Schema.maxItems(seatsMax)))
+})
+
+/** Ends that pause. `settled` has the known answers to the position's effects. */
+const Continued = Schema.TaggedStruct("continued", {
+  ...numbered,
+  atMs: Schema.Finite,
+  settled: Pause.fields.settled,
+  /** A timeline leaves the pause out, and has the paused room here instead, encoded without its game. */
+  room: optional(bytesUpTo(bodyBytesMax))
+})
+
+/** Carries the room's timeline to the dev nodes that lack it, and changes nothing. */
+const Recalled = Schema.TaggedStruct("recalled", {
+  ...numbered,
+  to: Schema.Array(PeerId),
+  timeline: bytesUpTo(bodyBytesMax)
+})
+
 /** `[seat, number, input]`: one applied input. */
 export const AppliedInput = Schema.Tuple(SeatId, InputNumber, Schema.Unknown)
 export type AppliedInput = typeof AppliedInput.Type
 
-/** The input number used for a substitute bot's inputs. A player's own inputs are numbered from 1. */
+/** The input number of a substitute bot or the inspector. A player's own inputs are numbered from 1. */
 export const bySubstitute = 0 as InputNumber
 
 /** One tick of the game, with the inputs applied in it, sorted by seat, then by number. */
@@ -266,7 +294,10 @@ export const Event = Schema.Union(
   Adopted,
   Commanded,
   Removed,
-  Finished
+  Finished,
+  Placed,
+  Continued,
+  Recalled
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -353,6 +384,9 @@ export const RoomSnapshot = Schema.Struct({
   /** Set once the backend has created or changed the room. Release 0.4.0 cannot run such a room. */
   backend: optional(BackendRecord),
   former: optional(FormerAccounts),
+  /** Only dev nodes set these. */
+  placed: optional(Placement),
+  paused: optional(Pause),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type

@@ -108,6 +108,8 @@ export const controls = {
   skip: Struct({ id }),
   /** Takes an action or an input. Fails as `refused` with the rules' reason. */
   act: Struct({ id, seat: Int, action: optional(Value), input: optional(Value) }),
+  /** Makes the seat of an absent player vacant. */
+  vacate: Struct({ id, seat: Int }),
   /** The timeline up to `current`, as the text of a recording. */
   save: Struct({ id }),
   /** Puts the room, which is opened if necessary, at the end of a recording. Its players get the recording's seats. */

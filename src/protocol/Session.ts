@@ -244,6 +244,9 @@ export const Refused = Schema.TaggedStruct("refused", {
   last: optional(Schema.NullOr(Action.Result))
 })
 
+/** A dev node has put the room into a position, or continues from one. It precedes the views that it concerns. */
+const RoomPlaced = Schema.TaggedStruct("room-placed", { isPaused: Schema.Boolean })
+
 /** The room is `suspended`, or its `view` fails. Null means that it works again. It precedes the views that it concerns. */
 const RoomFault = Schema.TaggedStruct("room-fault", {
   subscription: Subscription,
@@ -352,6 +355,7 @@ export const NodeMessage = Schema.Union(
   SignedIn,
   SignedOut,
   Found,
-  RoomFault
+  RoomFault,
+  RoomPlaced
 )
 export type NodeMessage = typeof NodeMessage.Type

@@ -227,6 +227,10 @@ export interface Client {
   readonly restart?: (room: RoomId) => Effect.Effect<void>
   /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */
   readonly isSealed?: (shown: ShownView) => boolean
+  /** Whether the inspector has moved or paused the room. @internal */
+  readonly placement?: (
+    shown: ShownView
+  ) => { readonly placed?: { readonly seq: number }; readonly paused?: object } | undefined
   /** Like `HeldSeat.action`, for a spectator with this name. */
   readonly spectatorAction?: (room: RoomId, name: string, action: unknown) => Effect.Effect<void, ActionError>
   /** Like `HeldSeat.relay`, for a spectator with this name. */

@@ -90,7 +90,9 @@ const refusable: ReadonlySet<Event["_tag"]> = new Set([
   "restarted",
   "commanded",
   "removed",
-  "finished"
+  "finished",
+  "placed",
+  "continued"
 ])
 
 /** How many errors of one batch enter the log. */

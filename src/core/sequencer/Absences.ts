@@ -1,7 +1,9 @@
 /** Decides when a missing player is marked away, and measures each absence for `Lifecycle`. */
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
+import { vacantNode } from "../../protocol/Placement.ts"
 import * as Timeouts from "../health/Timeouts.ts"
+import { isOpen } from "../Match.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import { seatExpiry, type SeatRules, type SeatTimes } from "./Lifecycle.ts"
 import type { OrderedRules } from "./Requests.ts"
@@ -85,6 +87,8 @@ export class Absences {
   }
 
   private ifMissing({ match }: RoomState, { node }: SeatRecord, nowMs: number): "away" | null {
+    // A vacant seat stays in its game, but must not hold up the next match.
+    if (node === vacantNode) return match !== null && isOpen(match) ? "away" : null
     const absence = this.nodes.get(node)
     if (absence === undefined) return null
     // A match waits for all its players, so give this one time to come back through another node first.

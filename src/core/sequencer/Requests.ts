@@ -17,6 +17,7 @@ import * as Outbox from "../Outbox.ts"
 import * as QuickMatch from "../QuickMatch.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import * as Seats from "../Seats.ts"
+import { claim } from "../timeline/Vacancies.ts"
 import { isInviter, reservesSeats } from "./Lifecycle.ts"
 
 /** A message about an existing room, other than inputs, without its address. */
@@ -52,6 +53,8 @@ export type Readers = "0.2.0" | "0.4.0" | "current"
 const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, readers: Readers): Decision => {
   const { account, alias, proof, tokenHash } = taker
   const isCurrent = readers === "current"
+  const claimed = state.placed && claim(state, taker)
+  if (claimed) return state.suspended === undefined ? [claimed] : []
   const back = Seats.back(state, taker, readers !== "0.2.0")
   if (back !== null) {
     const isMove = state.seats.some((one) => one.tokenHash === tokenHash && one.awaySince === null)
@@ -76,6 +79,7 @@ const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, readers
 const mustWait = (state: RoomState, from: PeerId, seat: SeatId): boolean => {
   const { match } = state
   if (seatOf(state, from, seat)?.awaySince !== null) return true
+  if (state.paused !== undefined) return false
   if (state.suspended !== undefined) return false
   return match !== null && Match.isOn(match) && match.stage !== "playing" && match.players.includes(seat)
 }

@@ -36,6 +36,8 @@ type FaultRequest = Extract<InputMessage, { readonly _tag: "halt" | "restart" }>
 const olderPeer = rejected("unsupported", "A backend can change rooms once all servers run hostless 0.5.0 or later.")
 const stranded = rejected("suspended", "The room's state does not fit these rules. Deploy rules that can migrate it.")
 
+const paused = rejected("conflict", "The room is paused in the inspector.")
+
 const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
 
 export class Sequencer {
@@ -85,6 +87,7 @@ export class Sequencer {
   catchUp(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
     if (state.time === undefined || state.closing === true || state.sealed !== undefined) return []
     if (state.suspended !== undefined || this.supervisor.isHeld(state)) return []
+    if (state.paused !== undefined) return []
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
     const countsPauses = Pauses.areCounted(this.game) && this.supervisor.olderPeers.size === 0
@@ -125,6 +128,7 @@ export class Sequencer {
     const { game, supervisor } = this
     if (supervisor.olderPeers.size > 0) return answering(olderPeer)
     const state = "seeds" in target ? null : target
+    if (state?.paused !== undefined) return answering(paused)
     if (state?.stranded !== undefined) return answering(stranded)
     if (state !== null && (state.sealed !== undefined || supervisor.isHeld(state))) return answering(busy)
     if (state?.ended === false) {
@@ -153,6 +157,10 @@ export class Sequencer {
     takesInputs = true
   ): ReadonlyArray<Room.Draft> {
     if (Outbox.isPaused(state) || state.sealed !== undefined) return []
+    if (state.paused !== undefined) {
+      const inputs = this.buffers.get(state.room)?.take(this.settings.inputsPerTick, undefined, state.clock + 1) ?? []
+      return [...this.absences.due(state, nowMs, true), { _tag: "tick", inputs }]
+    }
     const due = this.supervisor.due(state)
     if (due.length > 0) return due
     if (this.supervisor.isHeld(state)) return []

@@ -158,6 +158,7 @@ export const play = (
     let [thoughtAtMs, thoughtAtClock] = [-Infinity, -1]
     const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
     let actedAtMs = -Infinity
+    let placedAt: number | undefined
     const failure = (thrown: unknown) =>
       new BotFailedError({ detail: `The bot of ${name} failed: ${String(thrown)}`, thrown })
     const turn = yield* turnOf(held, failure)
@@ -185,6 +186,10 @@ export const play = (
         options.record?.({ _tag: "acknowledged", epoch: shown.epoch, seat, number, hash, verdict })
       }
       if (verdict === "disputed") yield* client.dispute(options.room, seat, `number ${number} with hash ${hash}`)
+      const { paused, placed } = client.placement?.(shown) ?? {}
+      // The bot's memory is of play that the inspector may have undone.
+      if (placed?.seq !== placedAt) [placedAt, memory, newest, coming] = [placed?.seq, bot.start, null, []]
+      if (paused !== undefined) return
       if (view.match !== null) {
         const due = Match.due(view.match, seat, true)
         if (due !== null && nowMs() - actedAtMs >= actEveryMs) {

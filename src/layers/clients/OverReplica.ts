@@ -159,6 +159,7 @@ export const make = Effect.fnUntraced(
         ),
       ...(replica.barred && { barred: replica.barred }),
       seatFinder,
+      placement: LocalView.stateOf,
       admitted: (shown) => LocalView.stateOf(shown)?.backend?.admitted,
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       ...(Secrets.hasSecrets(game) && { viewer }),

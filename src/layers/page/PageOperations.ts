@@ -24,6 +24,7 @@ import { Deployment } from "../../services/RuleErrors.ts"
 import type { Refusal, Servers } from "../../services/Servers.ts"
 import { Traces } from "../../services/Tracing.ts"
 import { VoterChanges } from "../../services/VoterChanges.ts"
+import * as InspectorCalls from "../inspection/InspectorCalls.ts"
 import * as BackendRoutes from "../rooms/BackendRoutes.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as Prometheus from "./Prometheus.ts"
@@ -221,7 +222,7 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     )
   const decided = decidedHere(socket)
   const backend = Option.getOrNull(yield* Effect.serviceOption(Rooms))
-  return BackendRoutes.make(socket, backend).pipe(
+  return BackendRoutes.make(socket, backend, yield* InspectorCalls.make(backend)).pipe(
     HttpRouter.get("/alive", Effect.succeed(alive)),
     HttpRouter.get("/api/status", statusFor),
     HttpRouter.get(

@@ -7,6 +7,7 @@ import * as HttpApiSchema from "@effect/platform/HttpApiSchema"
 import * as HttpApiSecurity from "@effect/platform/HttpApiSecurity"
 import * as OpenApi from "@effect/platform/OpenApi"
 import { Schema } from "effect"
+import { Inspection, InspectRequest } from "../../protocol/Inspection.ts"
 import { RoomStatus } from "../../protocol/Listing.ts"
 import { RoomOptions, Stage } from "../../protocol/Match.ts"
 import { optional } from "../../protocol/Optional.ts"
@@ -87,6 +88,11 @@ const endpoint = <Name extends CallName, A>(name: Name, result: Schema.Schema<A>
     .addSuccess(result)
     .annotate(OpenApi.Summary, summary)
 
+const inspect = HttpApiEndpoint.post("inspect", "/api/backend/inspect")
+  .setPayload(InspectRequest)
+  .addSuccess(Inspection)
+  .annotate(OpenApi.Summary, "Lists a room's recent events, and shows its state and views after one of them.")
+
 export const calls = HttpApiGroup.make("rooms", { topLevel: true })
   .add(endpoint("create", Changed, "Creates an unlisted room with seats for accounts. Its id is a UUID."))
   .add(endpoint("list", Page, "Lists one page of rooms. Pass its next as after to get the following page."))
@@ -103,6 +109,7 @@ export const calls = HttpApiGroup.make("rooms", { topLevel: true })
   .add(
     endpoint("recording", Struct({ file: Text }), "Returns a failure, or a room's recent play, as the text of a file.")
   )
+  .add(inspect)
   .middleware(BackendToken)
 
 const withoutErrors = HttpApi.make("hostless").add(calls).annotateContext(

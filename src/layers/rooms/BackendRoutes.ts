@@ -19,6 +19,9 @@ import { invalid } from "./Requests.ts"
 type Incoming = HttpServerRequest.HttpServerRequest
 type Answer = HttpServerResponse.HttpServerResponse
 
+/** The calls that are not methods of `Rooms`, by method and path. */
+export type OtherCalls = Readonly<Record<string, (request: Request) => Call<unknown>>>
+
 /** The largest state can be several times as long in JSON as in MessagePack. */
 const bodyBytesMax = 16 * 2 ** 20
 
@@ -44,34 +47,42 @@ const bodyOf = (request: Incoming): Call<Request> =>
     Effect.filterOrFail(Predicate.isRecord, () => invalid("body", "Expected a JSON object"))
   )
 
-const answer = Effect.fnUntraced(function*(rooms: RoomsService, request: Incoming) {
+const methodOf = (rooms: RoomsService, name: CallName): OtherCalls[string] => (body) =>
+  Effect.map(
+    invoke<Call<unknown>>(rooms, name, argumentsOf(name, body)),
+    (result) => returnsFile(name) ? { file: result } : result
+  )
+
+const answer = Effect.fnUntraced(function*(rooms: RoomsService, others: OtherCalls, request: Incoming) {
   // Most nodes never get here, so they need not load the definition.
   const { calls, openApi } = yield* Effect.promise(() => import("./BackendApi.ts"))
   const route = `${request.method} ${urlOf(request).pathname}`
   if (route === "GET /api/backend/openapi.json") return HttpServerResponse.unsafeJson(openApi())
-  const name: CallName | undefined = Object.values(calls.endpoints)
+  const name = Object.values(calls.endpoints)
     .find(({ method, path }) => `${method} ${path}` === route)?.name
-  if (name === undefined) {
+  const call = name === undefined || name === "inspect" ? others[route] : methodOf(rooms, name)
+  if (!call) {
     const names = Object.keys(calls.endpoints).join(", ")
     return responseOf(invalid("path", `Expected POST /api/backend/CALL, where CALL is one of ${names}`), 404)
   }
   if (Number(request.headers["content-length"]) > bodyBytesMax) {
     return responseOf(invalid("body", "is larger than 16 MiB"), 413)
   }
-  const args = argumentsOf(name, yield* bodyOf(request))
+  const body = yield* bodyOf(request)
   const { socket } = request.source as Partial<IncomingMessage>
   socket?.setTimeout(silentMsMax)
-  const result = yield* invoke<Call<unknown>>(rooms, name, args)
-  return HttpServerResponse.text(toJson(returnsFile(name) ? { file: result } : result), {
-    contentType: "application/json"
-  })
+  return HttpServerResponse.text(toJson(yield* call(body)), { contentType: "application/json" })
 }, Effect.catchAll((error) => Effect.succeed(responseOf(error))))
 
 /** Names the caller in the audit log. */
 export const callerOf = (socket: PageSocket, { headers, remoteAddress }: Incoming): string =>
   socket.visitor(Option.getOrElse(remoteAddress, () => ""), headers).name
 
-export const make = (socket: PageSocket, rooms: RoomsService | null): HttpRouter.HttpRouter => {
+export const make = (
+  socket: PageSocket,
+  rooms: RoomsService | null,
+  others: OtherCalls = {}
+): HttpRouter.HttpRouter => {
   const guarded = (request: Incoming): Effect.Effect<Answer> => {
     if (socket.backendToken === undefined || rooms === null) {
       return responseOf({ reason: "unauthorized", detail: isOff }, 404)
@@ -79,14 +90,11 @@ export const make = (socket: PageSocket, rooms: RoomsService | null): HttpRouter
     if (!hasBearerToken(request.headers, socket.backendToken)) {
       return responseOf({ reason: "unauthorized", detail: needsToken })
     }
-    return Effect.annotateLogs(answer(rooms, request), { by: "backend", address: callerOf(socket, request) })
+    return Effect.annotateLogs(answer(rooms, others, request), { by: "backend", address: callerOf(socket, request) })
   }
-  return HttpRouter.all(
-    HttpRouter.empty,
-    "/api/backend/*",
-    HttpServerRequest.HttpServerRequest.pipe(
-      Effect.flatMap(guarded),
-      Effect.map(HttpServerResponse.setHeader("cache-control", "no-store"))
-    )
+  const handler = HttpServerRequest.HttpServerRequest.pipe(
+    Effect.flatMap(guarded),
+    Effect.map(HttpServerResponse.setHeader("cache-control", "no-store"))
   )
+  return HttpRouter.empty.pipe(HttpRouter.all("/api/backend/*", handler), HttpRouter.all("/api/dev/*", handler))
 }

@@ -69,12 +69,15 @@ export const invalid = (field: string, problem: string): RoomsError =>
   new RoomsError({ reason: "invalid", field, detail: readable(`${field}: ${problem}`) })
 
 /** Unknown fields are errors, because a misspelt `dryRun` must not delete anything. */
-export const validate = (name: CallName, request: Request): Effect.Effect<void, RoomsError> => {
-  const problem = schemaProblem(requests[name], request, true)
+export const validateBy = (schema: Schema.Schema.AnyNoContext, request: Request): Effect.Effect<void, RoomsError> => {
+  const problem = schemaProblem(schema, request, true)
   if (problem === null) return Effect.void
   const [, field = "request", rest = problem] = /^(.+?): (.*)$/s.exec(problem) ?? []
   return invalid(field, rest)
 }
+
+export const validate = (name: CallName, request: Request): Effect.Effect<void, RoomsError> =>
+  validateBy(requests[name], request)
 
 const isName = Schema.is(RoomId)
 

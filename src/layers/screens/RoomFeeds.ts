@@ -33,6 +33,12 @@ const refusalOf = (client: Client, { access }: Screen, shown: ShownView): SeatEr
   return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
 }
 
+/** A client that does not know of faults is too old for this message too. */
+const sendPlacement = (client: Client, screen: Screen, shown: ShownView): void => {
+  const isPaused = client.placement?.(shown)?.paused !== undefined
+  if (screen.knowsFaults) screen.send(encode({ _tag: "room-placed", isPaused }))
+}
+
 const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
 
 /** `bar` must make the client stop watching its room. `admitted` is called when a client no longer `awaitsAdmission`. */
@@ -64,6 +70,9 @@ export const make = Effect.fnUntraced(
     }
 
     const show = (shown: ShownView, feed: RoomFeed): void => {
+      if (client.placement?.(shown)?.placed !== (feed.newest ? client.placement?.(feed.newest)?.placed : undefined)) {
+        for (const screen of screensOf(feed)) sendPlacement(client, screen, shown)
+      }
       const isNews = feed.newest === null || client.admitted?.(shown) !== client.admitted?.(feed.newest)
       if (!isNews) return feed.show(shown)
       const newcomers = screensOf(feed).filter((screen) => !turnsAway(screen, shown) && screen.awaitsAdmission)
@@ -127,6 +136,7 @@ export const make = Effect.fnUntraced(
         feeds.set(room, feed)
         run(FiberMap.run(feedFibers, room, watched("room feed", follow(room, feed))))
       }
+      if (feed.newest && client.placement?.(feed.newest)?.placed) sendPlacement(client, screen, feed.newest)
       const fault = faults.get(feed)
       if (fault && screen.knowsFaults) sendFault(screen, fault)
       if (screen.room === room) screen.resync()

@@ -94,6 +94,8 @@ export class Screen implements Watcher {
   token: string | null = null
   /** Null until the client sends an action. */
   actions: Actions | null = null
+  /** On a dev node, counts the bytes of the views that a player gets. */
+  onSent: ((room: string, seat: SeatId, bytes: number, nowMs: number) => void) | undefined
   invalidMessages = 0
   heardAtMs: number
   /** Whether the client has ever sent a valid message. */
@@ -293,6 +295,7 @@ export class Screen implements Watcher {
     const body = this.views.take(this.feed!, this.subscription, this.ackedSeat)
     if (body === null) return
     this.metrics.views.sent++
+    if (this.seating !== null) this.onSent?.(this.room!, this.seating.seat, body.length, this.now())
     if (this.socket.sendNewest !== null) this.socket.sendNewest(body)
     else if (this.pinged === null) this.socket.send(body)
     else this.socket.sendBoth!(body, this.takePong())

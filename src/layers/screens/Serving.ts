@@ -12,6 +12,7 @@ import { GameClient } from "../../services/GameClient.ts"
 import { errand, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
+import { DevHooks } from "../ticking/DevHooks.ts"
 import * as AddressQuotas from "./AddressQuotas.ts"
 import * as ClientMessages from "./ClientMessages.ts"
 import * as ClusterUpdates from "./ClusterUpdates.ts"
@@ -32,6 +33,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const clock = yield* Effect.clock
   const run = yield* runner("clients")
   const now = () => clock.unsafeCurrentTimeMillis()
+
+  const dev = yield* DevHooks
+  if (dev !== null) yield* dev.startClients
 
   const screens = new Set<Screen>()
   const admitted = new Set<Screen>()
@@ -78,6 +82,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       if (screen.room === null) return
       run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
     })
+    screen.onSent = dev?.sent
     screens.add(screen)
     metrics.screens(screens.size)
     welcomes.greet(screen)

@@ -18,6 +18,7 @@ import { Stalls } from "../../services/Stalls.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
 import { BackendHooks } from "./BackendHooks.ts"
+import { DevHooks } from "./DevHooks.ts"
 import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
 import { Hosting, type IsSure } from "./Hosting.ts"
@@ -143,6 +144,7 @@ export const layer = Layer.scoped(
     }]
     context.sleep = sleep && (yield* sleep(host))
     context.port = backend && (yield* backend.start(host))
+    yield* (yield* DevHooks)?.startHost(host) ?? Effect.void
     const onStanding = follow(context, syncing, stalls.lastEnd)
     const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 

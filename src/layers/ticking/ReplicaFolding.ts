@@ -24,6 +24,7 @@ import * as Supervision from "../faults/Supervision.ts"
 import { handleEach, queued } from "../queues/HandleEach.ts"
 import * as Deploying from "./Deploying.ts"
 import * as Desyncs from "./Desyncs.ts"
+import { DevHooks } from "./DevHooks.ts"
 import * as Following from "./Following.ts"
 import * as HostChanges from "./HostChanges.ts"
 import * as ReplicaJournal from "./ReplicaJournal.ts"
@@ -85,13 +86,14 @@ export const layer = Layer.scopedContext(
       interregna.folded(state.room, reign, state.clock, Number(clock.unsafeCurrentTimeNanos()) / 1e6, mayRest)
       reached.look(rooms)
     }
-    const undone = yield* UndonePlay.make(notices)
+    const [undone, dev] = [yield* UndonePlay.make(notices), yield* DevHooks]
     const { applier, olderPeers } = (yield* Supervision.ofNode).supervisor
     const folding: Folding = new Folding(
       game,
       guard(game.Input),
       {
         folded: (state, reign, event) => {
+          dev?.applied(state, event)
           stored.folded(state, event)
           folded(state, reign)
         },

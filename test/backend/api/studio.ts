@@ -72,7 +72,7 @@ type Studio = Awaited<ReturnType<typeof start>>
 export const checkAccess = async ({ node, owner }: Studio) => {
   const others = [{}, owner, bearer(owner["hostless-key"]), bearer(operatorToken), { "hostless-key": operatorToken }]
   const paths = Object.keys(openApi().paths)
-  assert.equal(paths.length, 11)
+  assert.equal(paths.length, 14)
   for (const path of [...paths, "/api/backend/openapi.json"]) {
     for (const headers of others) {
       const response = await fetch(node.url + path, { method: paths.includes(path) ? "POST" : "GET", headers })

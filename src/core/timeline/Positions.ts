@@ -1,0 +1,52 @@
+/** A room's state as the inspector shows it. */
+import type { Change, Position } from "../../protocol/Inspection.ts"
+import { attempt, Failed, RuleTimeout } from "../faults/TimeLimit.ts"
+import { pendingIn } from "../Outbox.ts"
+import type { AnyRules, RoomState } from "../Room.ts"
+import { privateView, sharedView } from "../Secrets.ts"
+import { firstDifferences } from "../StateHash.ts"
+import { describe } from "../text/Thrown.ts"
+import { isVacant } from "./Vacancies.ts"
+
+const changesMax = 200
+
+/** `looping` has the rules that do not return, and gains any that are found. Each call of one would stall the node. */
+export const positionOf = (rules: AnyRules, state: RoomState, looping: Set<string>): Position => {
+  const { clock, game, match, paused, seats, time } = state
+  const problems = new Set<string>()
+  const viewOf = (rule: string, compute: () => unknown): unknown => {
+    const view = looping.has(rule) ? new Failed("It does not return.") : attempt(compute)
+    if (!(view instanceof Failed)) return view ?? null
+    if (view.thrown instanceof RuleTimeout) looping.add(rule)
+    problems.add(`${rule} has failed: ${describe(view.thrown, 1)}`)
+    return null
+  }
+  return {
+    tick: clock,
+    stage: match?.stage ?? null,
+    state: game,
+    view: viewOf("view", () => sharedView(rules, game)),
+    seats: seats.map((record) => ({
+      seat: record.seat,
+      name: record.profile.name,
+      account: record.account?.id ?? null,
+      isBot: record.profile.bot === true,
+      isAway: record.awaySince !== null,
+      isVacant: isVacant(record),
+      privateView: rules.privateView ? viewOf("privateView", () => privateView(rules, state, record.seat)) : null
+    })),
+    effects: (paused?.waiting ?? pendingIn(state))
+      .map((one) => ({ key: one.key, ...one._tag === "effect" ? { effect: one.effect } : { result: one.result } })),
+    deadlineInMs: time?.deadlineMs == null ? null : Math.max(0, Math.round(time.deadlineMs - time.elapsedMs)),
+    problems: [...problems]
+  }
+}
+
+export const changesOf = (before: Position, after: Position): ReadonlyArray<Change> =>
+  (["state", "stage", "effects", "deadlineInMs", "seats", "view"] as const).flatMap((part) =>
+    firstDifferences(before[part], after[part], changesMax).map(({ a, b, path }) => ({
+      path: `${part}${path}`.split("/").map((key) => key.replaceAll("~1", "/").replaceAll("~0", "~")),
+      ...(a !== undefined && { before: a }),
+      ...(b !== undefined && { after: b })
+    }))
+  ).slice(0, changesMax)

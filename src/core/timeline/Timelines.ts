@@ -1,0 +1,82 @@
+/** Derives the timelines of a dev node's rooms from their logs. A timeline has neither the pauses nor the undone play. */
+import { roomsMax } from "../../protocol/Event.ts"
+import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
+import { decodeRecording, encodeRecording, type Recording } from "../../protocol/Recording.ts"
+import { setBounded } from "../BoundedMap.ts"
+import type { ReplayedRules } from "../recording/Cursor.ts"
+import type { Draft, Event, RoomState } from "../Room.ts"
+import { encodeState } from "../updates/StateRecords.ts"
+import { Timeline } from "./Timeline.ts"
+
+export interface NamedRules extends ReplayedRules {
+  readonly name: string
+  readonly version: number
+}
+
+/** A `recalled` event has to fit into one message. */
+const recalledBytesMax = 2 * 2 ** 20
+
+/** The room's number on its timeline. */
+export const currentOf = ({ paused, placed, seq }: RoomState): Seq =>
+  placed === undefined ? seq : placed.at + (paused === undefined ? seq - placed.seq : 0) as Seq
+
+const stored = (event: Event, before: RoomState): Event =>
+  event._tag === "continued"
+    ? { ...event, room: encodeState({ ...before, game: null }) }
+    : event._tag === "recalled"
+    ? { ...event, timeline: new Uint8Array() }
+    : event
+
+export class Timelines {
+  private readonly rooms = new Map<RoomId, { readonly timeline: Timeline; state: RoomState }>()
+
+  constructor(private readonly rules: NamedRules, private readonly self: PeerId) {}
+
+  /** Takes the room's latest state. If that has come from a snapshot, the timeline begins there. */
+  of(state: RoomState): Timeline {
+    const known = this.rooms.get(state.room)
+    return known?.state.seq === state.seq && known.state.seed === state.seed ? known.timeline : this.begin(state)
+  }
+
+  set(state: RoomState, timeline: Timeline): Timeline {
+    setBounded(this.rooms, state.room, { timeline, state }, roomsMax)
+    return timeline
+  }
+
+  /** Call it after each event of a room's log. */
+  applied(state: RoomState, event: Event): void {
+    const [known, at] = [this.rooms.get(state.room), currentOf(state)]
+    if (state.ended) return void this.rooms.delete(state.room)
+    if (event._tag === "opened") return this.begin(state, { from: null, events: [event] }).keep(state, at)
+    const recalled = event._tag === "recalled" && event.to.includes(this.self) && decodeRecording(event.timeline)
+    const follows = known?.state.seq === event.seq - 1 && known.state.seed === state.seed
+    const timeline = recalled ? this.begin(state, recalled) : follows && known.timeline
+    const needed = state.paused === undefined ? at - 1 : at
+    const isReplaced = event._tag === "placed" && event.isNew === true
+    if (!timeline || isReplaced || needed < timeline.first || needed > timeline.last) return void this.begin(state)
+    if (state.paused === undefined) {
+      timeline.cut(needed)
+      timeline.append(stored(event, known?.state ?? state), state)
+    } else if (recalled) timeline.keep(state, at)
+    this.rooms.get(state.room)!.state = state
+  }
+
+  /** The event that gives these nodes as much of the room's timeline as it can hold. */
+  recall(state: RoomState, to: ReadonlyArray<PeerId>): ReadonlyArray<Draft> {
+    const timeline = this.of(state)
+    for (let recording = timeline.recording(); to.length > 0;) {
+      const bytes = encodeRecording(recording)
+      if (bytes.length <= recalledBytesMax) return [{ _tag: "recalled", to, timeline: bytes }]
+      const from = timeline.halfway(recording.from?.seq ?? timeline.first)
+      if (from === undefined) break
+      recording = timeline.recording(timeline.last, from)
+    }
+    return []
+  }
+
+  private begin(state: RoomState, known?: Partial<Recording>): Timeline {
+    const [{ name: game, version }, from] = [this.rules, { ...state, seq: currentOf(state) }]
+    const recording = { game, version, room: state.room, atMs: 0, from, events: [], failure: null, ...known }
+    return this.set(state, new Timeline(this.rules, recording))
+  }
+}

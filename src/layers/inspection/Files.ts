@@ -1,0 +1,65 @@
+/** Saves a dev room's position, and loads a saved position or a failure into it. */
+import { Effect } from "effect"
+import { Cursor } from "../../core/recording/Cursor.ts"
+import { recordedFailure } from "../../core/recording/Failures.ts"
+import { Timeline } from "../../core/timeline/Timeline.ts"
+import { currentOf } from "../../core/timeline/Timelines.ts"
+import { pinned, unpinned } from "../../core/timeline/Travel.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Controlled, ControlRequest } from "../../protocol/Inspection.ts"
+import type { Recording } from "../../protocol/Recording.ts"
+import { readRecording, writeRecording } from "../../protocol/RecordingFile.ts"
+import type { RoomsError } from "../../services/RoomsError.ts"
+import { invalid } from "../rooms/Requests.ts"
+import type { DevHost } from "./DevHost.ts"
+import { failureOf, replay, stateAt } from "./Replaying.ts"
+import { misfitOf, rerunMoves } from "./Rerunning.ts"
+
+export const save = Effect.fnUntraced(function*(host: DevHost, room: RoomId) {
+  const [at, timeline] = [currentOf(yield* host.stateOf(room)), yield* host.timelineOf(room)]
+  const { game: { version }, wallMs } = host.context
+  const recording = { ...timeline.recording(at), version, atMs: Math.round(wallMs()) }
+  return { file: writeRecording(pinned(recording, yield* stateAt(host.quietly, timeline, at))) }
+})
+
+/** The file's timeline and its last state under the present rules. */
+const open = Effect.fnUntraced(function*(host: DevHost, file: Recording) {
+  const [{ context: { game }, quietly }, [recording, position]] = [host, unpinned(file)]
+  const { events, from, version } = recording
+  if (from === null && events.length === 0) {
+    const { failure } = new Cursor(game, recording).retry()
+    return yield* failure
+      ? failureOf(failure)
+      : invalid("file", "has no position, because its room failed to open. That is fixed")
+  }
+  const timeline = new Timeline(game, recording)
+  const edition = `was recorded with version ${version} of the game`
+  if (position !== null && misfitOf(game, position) === null) timeline.keep(position, timeline.last)
+  else {
+    const misfit = from === null || events[0]?._tag === "restarted" ? null : misfitOf(game, from)
+    if (misfit !== null) return yield* invalid("file", `${edition}, and its state does not fit these rules: ${misfit}`)
+    if (position !== null) return yield* rerunMoves(host, recording)
+  }
+  const notice = version === game.version ? null : `The file ${edition}, but this is version ${game.version}.`
+  return { ...yield* replay(quietly, timeline, timeline.last), timeline, notice }
+})
+
+export const load = Effect.fnUntraced(
+  function*(host: DevHost, room: RoomId, { file }: ControlRequest<"load">): Effect.fn.Return<Controlled, RoomsError> {
+    const [{ game }, recording] = [host.context, readRecording(file)]
+    if (typeof recording === "string") return yield* invalid("file", recording)
+    if (recording.game !== game.name) return yield* invalid("file", `belongs to ${recording.game}, not to ${game.name}`)
+    const { failure, state, timeline, ...opened } = yield* open(host, recording)
+    if (state === null) return yield* failureOf(failure!)
+    if ((state.match === null) !== (game.match === undefined)) {
+      return yield* invalid("file", `belongs to a game ${state.match === null ? "without" : "with"} matches`)
+    }
+    if (failure !== null) {
+      timeline.cut(state.seq)
+      timeline.failure = recordedFailure({ ...failure, result: "refused" })
+    }
+    yield* host.open(room)
+    const notice = failure ? `These rules fail before the end of the file, in ${failure.rule}.` : opened.notice
+    return { current: currentOf(yield* host.replace(room, timeline, state, true)), ...(notice && { notice }) }
+  }
+)

@@ -1,0 +1,132 @@
+/** Answers `inspect`: from a dev room's timeline, or on any other server from the room's recording. */
+import { Effect, JSONSchema, type Schema } from "effect"
+import { setBounded } from "../../core/BoundedMap.ts"
+import { revisionOf } from "../../core/faults/Revision.ts"
+import { RuleTimeout } from "../../core/faults/TimeLimit.ts"
+import { recordedFailure } from "../../core/recording/Failures.ts"
+import type { RoomState } from "../../core/Room.ts"
+import { entriesAround, entryOf } from "../../core/timeline/Entries.ts"
+import { changesOf, positionOf } from "../../core/timeline/Positions.ts"
+import { Timeline } from "../../core/timeline/Timeline.ts"
+import { currentOf } from "../../core/timeline/Timelines.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Inspection, InspectRequest } from "../../protocol/Inspection.ts"
+import type { RecordedFailure, Recording } from "../../protocol/Recording.ts"
+import { readRecording } from "../../protocol/RecordingFile.ts"
+import type { RoomsService } from "../../services/Rooms.ts"
+import { RoomsError } from "../../services/RoomsError.ts"
+import type { Call } from "../rooms/Queries.ts"
+import { roomOf } from "../rooms/Requests.ts"
+import type { DevHost } from "./DevHost.ts"
+import { failureOf, type Quietly, replay } from "./Replaying.ts"
+
+type Local = NonNullable<Inspection["failure"]>["local"]
+
+interface Source {
+  readonly timeline: Timeline
+  readonly failure: RecordedFailure | null
+  /** Set for a dev room. */
+  readonly live?: RoomState
+}
+
+export interface Surroundings {
+  readonly game: AnyGame
+  readonly rooms: Pick<RoomsService, "recording">
+  /** The dev node's host, or the reason why the controls do not work. */
+  readonly host: DevHost | string
+  readonly quietly: Quietly
+}
+
+const jsonSchemaOf = (schema: Schema.Schema.AnyNoContext | undefined): unknown => {
+  try {
+    return schema === undefined ? null : JSONSchema.make(schema)
+  } catch {
+    return {}
+  }
+}
+
+const statusOf = ({ failure, live }: Source): Inspection["status"] =>
+  live?.paused ? "paused" : (live ? live.suspended : failure?.result === "suspended") ? "suspended" : "playing"
+
+/** The page asks again and again, so nothing that may loop is run twice under the same rules. */
+export const make = ({ game, host, quietly, rooms }: Surroundings): (request: InspectRequest) => Call<Inspection> => {
+  const loops = new Map<string, Set<string>>()
+  const retried = new WeakMap<RecordedFailure, readonly [revision: string, local: Local]>()
+
+  const recordingOf = (room: RoomId, key?: string): Call<Recording> =>
+    Effect.flatMap(rooms.recording(room, key === undefined ? {} : { key }), (file) => {
+      const read = readRecording(file)
+      return typeof read === "string" ? new RoomsError({ reason: "unreadable", detail: read }) : Effect.succeed(read)
+    })
+
+  const sourceOf = Effect.fnUntraced(function*(room: RoomId, key?: string): Effect.fn.Return<Source, RoomsError> {
+    if (typeof host !== "string" && key === undefined) {
+      const [live, timeline] = [yield* host.stateOf(room), yield* host.timelineOf(room)]
+      return { live, timeline, failure: (live.suspended ? yield* recordingOf(room) : timeline).failure }
+    }
+    const recording = yield* recordingOf(room, key)
+    const { events, failure, from } = recording
+    if (from !== null || events.length > 0) return { timeline: new Timeline(game, recording), failure }
+    return yield* new RoomsError({ reason: "failed", detail: `The room has failed to open: ${failure!.message}` })
+  })
+
+  const localOf = Effect.fnUntraced(function*(timeline: Timeline, recorded: RecordedFailure) {
+    if (retried.get(recorded)?.[0] !== revisionOf(game)) {
+      const end = yield* replay(quietly, timeline, timeline.last)
+      const failure = end.failure ?? quietly(() => timeline.cursor(end.state, [], recorded).retry()).failure
+      const found = failure && recordedFailure({ ...failure, result: recorded.result })
+      retried.set(recorded, [revisionOf(game), found && { message: found.message, stack: found.stack }])
+    }
+    return retried.get(recorded)![1]
+  })
+
+  const show = Effect.fnUntraced(function*(room: RoomId, { failure, live, timeline }: Source, at: number) {
+    const key = `${room} ${revisionOf(game)}`
+    const looping = loops.get(key) ?? new Set<string>()
+    setBounded(loops, key, looping, roomsMax)
+    if (failure?.message.startsWith("RuleTimeout") && live?.paused === undefined) looping.add(failure.rule)
+    const reach = (goal: number) =>
+      Effect.tap(
+        replay(quietly, timeline, goal, () => looping.has("replay")),
+        ({ failure }) => failure?.thrown instanceof RuleTimeout && looping.add("replay")
+      )
+    const [before, after] = [at > timeline.first ? (yield* reach(at - 1)).state : null, yield* reach(at)]
+    if (after.state === null) return yield* failureOf(after.failure!)
+    const shown = (state: RoomState) => quietly(() => positionOf(game, state, looping))
+    const [position, { seq }] = [shown(after.state), after.state]
+    const cause = after.failure === null ? "A rule does not return." : failureOf(after.failure).detail
+    const problems = [...position.problems, ...seq < at ? [`The present rules cannot reach event ${at}. ${cause}`] : []]
+    const { seats } = live?.paused && currentOf(live) === at ? shown(live) : position
+    const changes = before?.seq === seq - 1 ? changesOf(shown(before), position) : []
+    return { at: seq, events: entriesAround(timeline, seq), position: { ...position, seats, problems }, changes }
+  })
+
+  return Effect.fnUntraced(function*({ at, id, recording }) {
+    const room = yield* roomOf(id)
+    const source = yield* sourceOf(room, recording)
+    const { failure, live, timeline, timeline: { first, last } } = source
+    const current = live === undefined ? last : currentOf(live)
+    const { Action, bot, Command, Input, name, tickRate, version } = game
+    const local = live && timeline.failure && { local: yield* localOf(timeline, timeline.failure) }
+    return {
+      id,
+      game: { name, version, tickRate, hasBot: bot !== undefined },
+      readOnly: typeof host === "string" ? host : live ? null : "Load this recording into a room to play on from it.",
+      status: statusOf(source),
+      first,
+      last,
+      current,
+      ...yield* show(room, source, Math.max(first, Math.min(last, at ?? current))),
+      failure: failure && {
+        rule: failure.rule,
+        event: failure.event && { ...entryOf(failure.event), at: last + 1 },
+        message: failure.message,
+        stack: failure.stack,
+        ...local
+      },
+      schemas: { action: jsonSchemaOf(Action), input: jsonSchemaOf(Input), command: jsonSchemaOf(Command) }
+    }
+  })
+}

@@ -13,7 +13,7 @@ import { fileURLToPath } from "node:url"
 
 const help = `Usage: node bin/build.js [--if-needed] [--to-play | --studies]
 
-Builds dist/ from src/: the library, the program, the browser client, the Worker for tabs and the lab.
+Builds dist/ from src/: the library, the program, the browser client, the Worker for tabs, the inspector and the lab.
 
   --if-needed  skip the build if no source has changed since the last one
   --to-play    build only what the built-in games need: not the library
@@ -43,6 +43,7 @@ const toPlay = (next) => [
     ? [
       bundle("browser client", "vite.config.ts", join(next, "web"), "--emptyOutDir", "false"),
       script("lab", "build-lab.js", join(next, "lab")),
+      script("inspector", "build-inspector.js", join(next, "inspector")),
       script("Worker", "build-tab.js", join(next, "tab"))
     ]
     : [])
@@ -57,6 +58,7 @@ const dist = {
     "src",
     "docs/tutorial",
     "docs/lab.md",
+    "docs/openapi.json",
     "package.json",
     "tsconfig.json",
     "tsconfig.build.json",

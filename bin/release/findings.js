@@ -17,6 +17,7 @@ export const ofChangelog = (changelog, version) => [
 const page =
   /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css|png)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
+const inspector = /^dist\/inspector\/(?:index\.html|main-\w{8}\.(?:js|css)|icon\.svg|licences\.md)$/
 const tab =
   /^dist\/tab\/(?:(?:ex|im)ports\.json|licences\.md|loading\.js|shell\.css|(?:node|qr|script)\/[\w-]+\.js|pictures\/[\w-]+\.(?:jpg|png))$/
 const program =
@@ -35,7 +36,7 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
     path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts"))
   /** @param {string} path */
   const belongs = (path) =>
-    path === "LICENSE" || page.test(path) || lab.test(path) || tab.test(path) || (directory === ""
+    path === "LICENSE" || [page, lab, inspector, tab].some((bundle) => bundle.test(path)) || (directory === ""
       ? tracked.has(path) || program.test(path) || isCompiled(path)
       : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz"
         || (path.startsWith("dist/web/shell/") && isCompiled(path)))

@@ -11,6 +11,7 @@ import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import { afterMatch } from "../layers/clients/LateJoin.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../layers/node/ProcessMetrics.ts"
+import { devVariable } from "../protocol/DevChannel.ts"
 import { mainRoom, type Profile, type SeatToken } from "../protocol/Ids.ts"
 import { GameClient } from "../services/GameClient.ts"
 import { JoinCommand } from "../services/JoinCommand.ts"
@@ -19,6 +20,7 @@ import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
 import { Replica } from "../services/Replica.ts"
 import * as Commentary from "./Commentary.ts"
+import type { DevNode } from "./dev/DevNode.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Introduction from "./Introduction.ts"
 import * as Invitations from "./Invitations.ts"
@@ -67,9 +69,14 @@ const options = {
   )
 }
 
-const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly game: Chosen | null }) =>
+interface Played extends Chosen {
+  readonly dev?: DevNode
+}
+
+const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly game: Played | null }) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
+    const dev = asked.game?.dev
     const site = yield* WebRtcOptions.siteOf(asked)
     const chosen = yield* WebRtcOptions.gameOf(site, asked.game)
     if (chosen === null) {
@@ -96,10 +103,11 @@ const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly ga
     const setup = { ...given, command: "play", gameArgument: given.file ?? given.game.name, address, privacy } as const
     // Other players see this command, so it leaves out where the game's file is on this machine.
     const gameArgument = given.file === undefined ? given.game.name : `./${basename(given.file)}`
-    yield* run(setup).pipe(
+    yield* run(setup, dev).pipe(
       // The bots leave and their log is closed before the node ends.
       Effect.scoped,
       Effect.provide(Layer.merge(node, ProcessMetrics.layer)),
+      Effect.provide(dev?.layer ?? Layer.empty),
       Effect.provide(hooks),
       Effect.provideService(JoinCommand, Introduction.joinCommand({ ...setup, gameArgument })),
       Effect.provideService(ProgramTimes, { loadMs }),
@@ -110,9 +118,20 @@ const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly ga
     )
   }).pipe(Effect.catchAll(ExitCode.complain))
 
+const isDevNode = (): boolean => process.connected === true && process.env[devVariable] !== undefined
+
+const devArgument: Args.Args<Played | null> = Args.mapEffect(
+  Args.text({ name: "file" }),
+  (file) =>
+    Effect.promise(() => import("./dev/DevNode.ts")).pipe(
+      Effect.flatMap(({ open }) => open(file)),
+      Effect.map((dev) => ({ file, game: dev.game, dev }))
+    )
+)
+
 /** Builds the command around the argument that supplies its game. */
 export const commandOf = (game: Args.Args<Chosen | null>) =>
-  Command.make("play", { ...options, game }, play).pipe(
+  Command.make("play", { ...options, game: isDevNode() ? devArgument : game }, play).pipe(
     Command.withDescription("Plays a game with everyone else who starts it on this network.")
   )
 
@@ -120,9 +139,14 @@ export const command = commandOf(Args.map(NodeOptions.gameIfAny("play"), (game) 
 
 const run = Effect.fnUntraced(
   function*(
-    given: Pick<Command.Command.ParseConfig<typeof options>, "bots" | "headless" | "botLog"> & Commentary.Setup
+    given: Pick<Command.Command.ParseConfig<typeof options>, "bots" | "headless" | "botLog"> & Commentary.Setup,
+    dev: DevNode | undefined
   ) {
     const record = Option.isSome(given.botLog) ? yield* openBotLog(given.botLog.value) : undefined
+    // A dev node reports its address over its channel.
+    if (dev !== undefined) {
+      return yield* NodeProgram.untilInterrupted(Effect.zipRight(dev.serve, startBots(given.bots, record, "dev")))
+    }
     yield* NodeProgram.showPage
     yield* Invitations.show(given.privacy, false)
     yield* Commentary.start(given)
@@ -154,8 +178,8 @@ const openBotLog = (file: string) =>
     Effect.map((handle) => (entry: BotsPlaying.BotRecord) => void writeSync(handle, `${JSON.stringify(entry)}\n`))
   )
 
-/** Seats the bots one at a time, so that each can choose a name that is not taken. */
-const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.BotOptions["record"]) {
+/** Seats the bots one at a time, so that each can choose a name that is not taken. Nodes with the same `owner` have the same bots. */
+const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.BotOptions["record"], owner?: string) {
   const replica = yield* Replica
   const { peerId } = yield* NodeIdentity
   const mine: Array<Profile> = []
@@ -167,12 +191,12 @@ const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.
     mine.push(profile)
     // Derived from the node's id so that a restarted node reclaims its bots' seats, and from a secret so that clients
     // cannot guess it.
-    const token = createHash("sha256").update(`${yield* Moderator} ${peerId} ${i}`).digest("hex").slice(
+    const token = createHash("sha256").update(`${yield* Moderator} ${owner ?? peerId} ${i}`).digest("hex").slice(
       0,
       32
     ) as SeatToken
     // Any replica can work out that token from the log, so it only names the seat.
-    const renewal = { next: yield* ModeratorKey.tokenFor(`bot ${peerId} ${i}`), earlier: [] }
+    const renewal = { next: yield* ModeratorKey.tokenFor(`bot ${owner ?? peerId} ${i}`), earlier: [] }
     const bot = Effect.retry(
       afterMatch(
         mainRoom,

@@ -7,8 +7,8 @@ const [Flag, List, Text] = [Schema.Boolean, Schema.Array, Schema.String]
 /** A process that has this environment variable and an IPC channel is a dev node. */
 export const devVariable = "HOSTLESS_DEV_NODE"
 
-/** An error in the developer's code. The frames name its source files. */
-const Problem = Struct({ message: Text, frames: List(Text) })
+/** An error in the developer's code. The frames name its source files, and `definition` is one for the rule's first line. */
+const Problem = Struct({ message: Text, frames: List(Text), definition: optional(Text) })
 export type Problem = typeof Problem.Type
 
 /** A room's timeline as the text of a recording, from which a new node can continue. */
@@ -31,13 +31,13 @@ export const Request = Union(
   TaggedStruct("switch", { heads: Heads }),
   /** Orders events again. The rooms wait while the code `isBroken`. */
   TaggedStruct("run", { isBroken: Flag }),
-  /** Reports a checkpoint of each room that has changed. */
+  /** Reports a checkpoint of each room. */
   TaggedStruct("save", {})
 )
 export type Request = typeof Request.Type
 
 const Answer = Union(
-  TaggedStruct("started", { url: Text }),
+  TaggedStruct("started", { url: Text, guestKey: Text }),
   /** `fixed` names the changed members that only a restart can apply. */
   TaggedStruct("prepared", { heads: Heads, fixed: List(Text) }),
   TaggedStruct("unloadable", Problem.fields),
@@ -48,7 +48,7 @@ export type Answer = typeof Answer.Type
 export const Report = Union(
   TaggedStruct("answer", { answer: Answer }),
   /** Sent several times a second. Only the host lists its rooms. */
-  TaggedStruct("heartbeat", { rooms: NullOr(List(Struct({ room: Text, isSuspended: Flag }))) }),
+  TaggedStruct("heartbeat", { rooms: List(Struct({ room: Text, isSuspended: Flag })) }),
   TaggedStruct("checkpoint", Checkpoint.fields),
   TaggedStruct("log", {
     text: Text,
@@ -61,14 +61,16 @@ export const Report = Union(
   }),
   /** Output that every node has, such as that of the module's top level. It is shown once for each save. */
   TaggedStruct("shared", { text: Text, isError: Flag }),
-  TaggedStruct("notice", { room: Text, text: Text }),
+  TaggedStruct("notice", { text: Text }),
   TaggedStruct("failure", {
     ...Problem.fields,
     room: Text,
     tick: Int,
     rule: Text,
     move: NullOr(Text),
-    result: Literal("refused", "suspended", "ended", "ignored")
+    result: Literal("refused", "suspended", "ended", "ignored"),
+    /** Whether it also concerns a page that opens later. */
+    isLasting: Flag
   })
 )
 export type Report = typeof Report.Type

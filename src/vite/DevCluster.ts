@@ -1,10 +1,11 @@
-/** The node processes of one dev server. */
-import { spawn } from "node:child_process"
+/** The node processes of one dev server, and the checkpoints of their rooms. */
 import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import type { AddressInfo } from "node:net"
-import { createInterface } from "node:readline"
 import * as Guarded from "../layers/sockets/Guarded.ts"
+import type { Answer, Checkpoint, Request } from "../protocol/DevChannel.ts"
+import { type DevOutput, LoadError } from "./DevOutput.ts"
+import { NodeProcess } from "./NodeProcess.ts"
 
 /** A node that the plugin has started. */
 export interface DevNode {
@@ -15,21 +16,24 @@ export interface DevNode {
 }
 
 export interface DevClusterOptions {
-  /** A script that runs the `hostless` command, and exits when its standard input closes. */
+  /** A script that runs the `hostless` command, and exits when its channel closes. */
   readonly launcher: string
   /** The arguments of every node. */
   readonly args: ReadonlyArray<string>
   /** The number of bots on the first node. */
   readonly bots: number
-  readonly backendToken: string | undefined
-  readonly log: (line: string) => void
-  /** Receives each line that a node writes to standard error. */
-  readonly warn: (line: string) => void
+  readonly backendToken: string
+  /** Whether a debugger may attach. */
+  readonly isDebugged: boolean
+  readonly output: DevOutput
+  /** Whether a save or a crash waits for the nodes. A stuck one is then killed. */
+  readonly isAwaited: () => boolean
 }
 
 interface Running extends DevNode {
+  readonly guestKey: string
   readonly link: string
-  readonly kill: () => Promise<void>
+  readonly process: NodeProcess
 }
 
 interface Status {
@@ -50,16 +54,11 @@ const freePort = async (): Promise<number> => {
   return port
 }
 
-/** Settings meant for the user's own nodes, such as a broker or peers, must not apply to these. */
-const environment = (): NodeJS.ProcessEnv => ({
-  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^GAME_/i.test(name))),
-  NODE_ENV: "development"
-})
-
 export class DevCluster {
   private running: ReadonlyArray<Running> = []
-  private readonly kills = new Set<() => Promise<void>>()
-  private readonly name = `dev-${randomBytes(4).toString("hex")}`
+  private readonly processes = new Set<NodeProcess>()
+  private readonly checkpoints = new Map<string, Checkpoint>()
+  private name = ""
   private started = 0
   private isClosed = false
 
@@ -69,69 +68,92 @@ export class DevCluster {
     return this.running.map(({ name, pid, url }) => ({ name, pid, url }))
   }
 
-  /** Starts a node, which dials the others because macOS has no broadcast on loopback. Rejects with its output. */
+  /** The nodes with their players' keys. */
+  get details(): ReadonlyArray<DevNode & { readonly guestKey: string }> {
+    return this.running
+  }
+
+  /**
+   * Starts a node, which dials the others because macOS has no broadcast on loopback. If there are none, it continues from
+   * the checkpoints. Resolves once it has the rooms.
+   */
   async start(): Promise<DevNode> {
     const port = await freePort()
     if (this.isClosed) throw new Error("The dev server has stopped.")
-    const { args, backendToken, bots, launcher, log, warn } = this.options
-    const name = `node-${++this.started}`
-    const own = ["--name", name, "--cluster", this.name, "--http-port", "0", "--link-port", `${port}`]
-    const others = this.running.length === 0
-      ? ["--bots", `${bots}`]
-      : ["--no-preempt", ...this.running.flatMap(({ link }) => ["--peer", link])]
-    const child = spawn(process.execPath, ["--enable-source-maps", launcher, ...args, ...own, ...others], {
-      env: { ...environment(), GAME_BACKEND_TOKEN: backendToken },
-      windowsHide: true
-    })
-    const exited = new Promise<void>((resolve) => child.once("close", () => resolve()).once("error", () => resolve()))
-    const kill = (): Promise<void> => {
-      child.kill("SIGKILL")
-      return exited
+    const { args, bots, isDebugged, launcher, output } = this.options
+    const [name, isFirst] = [`node-${++this.started}`, this.running.length === 0]
+    // The logs begin again. In a cluster of the same name, pages would take that for lost play.
+    if (isFirst) this.name = `dev-${randomBytes(4).toString("hex")}`
+    const flags = isDebugged ? [isFirst ? "--inspect" : "--inspect=0"] : []
+    const own = ["--name", name, "--cluster", this.name, "--http-port", "0", "--link-port", `${port}`, "--no-preempt"]
+    const others = isFirst ? ["--bots", `${bots}`] : this.running.flatMap(({ link }) => ["--peer", link])
+    const process = this.spawn(name, [...flags, launcher, ...args, ...own, ...others])
+    const answer = await process.ask({ _tag: "start", rooms: isFirst ? [...this.checkpoints.values()] : [] })
+    if (answer?._tag !== "started") {
+      await process.kill()
+      if (answer?._tag === "unloadable") throw new LoadError(answer)
+      throw new Error([`${name} could not start.`, ...process.lastLines].join("\n").trim())
     }
-    this.kills.add(kill)
-    let early: Array<string> | null = []
-    createInterface(child.stderr).on("line", (line) => early === null ? warn(line) : early.push(line))
-    void exited.then(() => {
-      this.kills.delete(kill)
-      this.running = this.running.filter((node) => node.name !== name)
-      if (early === null && !this.isClosed) log(`${name} has stopped`)
-    })
-    try {
-      const url = await new Promise<string>((resolve, reject) => {
-        createInterface(child.stdout).once("line", resolve)
-        void exited.then(() => reject(new Error(early?.join("\n").trim() || `${name} exited while starting.`)))
-      })
-      const node = { name, pid: child.pid!, url }
-      this.running = [...this.running, { ...node, link: `127.0.0.1:${port}`, kill }]
-      early.forEach(warn)
-      early = null
-      log(`${name} started (pid ${node.pid})`)
-      return node
-    } catch (error) {
-      await kill()
-      throw error
-    }
+    const node = { name, pid: process.pid, url: answer.url }
+    this.running = [...this.running, { ...node, guestKey: answer.guestKey, link: `127.0.0.1:${port}`, process }]
+    output.info(`${name} started (pid ${node.pid})`)
+    return node
+  }
+
+  /** The answers of the nodes that have not exited meanwhile. */
+  async ask(request: Request): Promise<ReadonlyArray<Answer>> {
+    const answers = await Promise.all(this.running.map(({ process }) => process.ask(request)))
+    return answers.filter((answer) => answer !== null)
+  }
+
+  async host(): Promise<DevNode | undefined> {
+    const { nodes } = this
+    if (nodes.length <= 1) return nodes[0]
+    const asked = nodes.map(async (node) => (await statusOf(node.url)).role === "host" ? node : Promise.reject(node))
+    return Promise.any(asked).catch(() => undefined)
   }
 
   /** Kills the named node without warning, or else the host. */
   async kill(name?: string): Promise<void> {
-    const { running } = this
-    const isChosen = await Promise.all(
-      running.map(async (node) =>
-        name === undefined ? (await statusOf(node.url).catch(() => null))?.role === "host" : node.name === name
-      )
-    )
-    const node = running[isChosen.indexOf(true)]
+    const chosen = name ?? (await this.host())?.name
+    const node = this.running.find((one) => one.name === chosen)
     if (node === undefined) throw new Error(name === undefined ? "No node is the host." : `${name} is not running.`)
-    await node.kill()
+    await node.process.kill()
   }
 
   async killAll(): Promise<void> {
-    await Promise.all([...this.kills].map((kill) => kill()))
+    await Promise.all([...this.processes].map((process) => process.kill()))
   }
 
   close(): Promise<void> {
     this.isClosed = true
     return this.killAll()
+  }
+
+  private spawn(name: string, args: ReadonlyArray<string>): NodeProcess {
+    const { checkpoints, options: { backendToken, isAwaited, output } } = this
+    const process: NodeProcess = new NodeProcess(name, args, backendToken, {
+      output: (line, isError) => output.print(line, isError),
+      report: (report) => {
+        if (report._tag === "checkpoint") return void checkpoints.set(report.room, report)
+        output.report(name, report)
+        if (report._tag !== "heartbeat" || report.rooms.length === 0) return
+        const open = new Set(report.rooms.map(({ room }) => room))
+        for (const room of checkpoints.keys()) if (!open.has(room)) checkpoints.delete(room)
+      },
+      stuck: (isNews) => {
+        if (isNews) output.print(`${name} is stuck or at a breakpoint. Saving the rules restarts it.`, true)
+        if (isAwaited()) void process.kill()
+      }
+    })
+    this.processes.add(process)
+    void process.exited.then(() => {
+      this.processes.delete(process)
+      if (!this.running.some((node) => node.name === name)) return
+      this.running = this.running.filter((node) => node.name !== name)
+      if (process.wasKilled || this.running.length > 0) output.info(`${name} has stopped`)
+      else output.fail(`${name} has stopped unexpectedly; see the terminal. Save the rules to start it again.`)
+    })
+    return process
   }
 }

@@ -1,14 +1,12 @@
-/** Keeps a dev server's nodes running the current rules, and shows their mistakes in the terminal and on the page. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+/** Keeps a dev server's nodes running the current code, and makes their rooms wait while it is broken. */
+import { randomBytes } from "node:crypto"
+import { mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { build, type ViteDevServer } from "vite"
+import { normalizePath, type ViteDevServer } from "vite"
+import { AppErrors } from "./AppErrors.ts"
 import { DevCluster, type DevNode } from "./DevCluster.ts"
-import { writeForNode } from "./Rules.ts"
-
-/** What a node reports if it cannot apply a change while it runs (see programs/rules/Reloading.ts and programs/Play.ts). */
-const needsRestart = /Restart to apply that|cannot continue the match in the main room/
-const hasReloaded = /Reloaded \S+ Play continues/
-const isMistake = /Cannot reload|\brules\b|\bschema\b/
+import { DevCompiler } from "./DevCompiler.ts"
+import { DevOutput, LoadError } from "./DevOutput.ts"
 
 interface DevSessionOptions {
   readonly nodes: number
@@ -19,127 +17,203 @@ interface DevSessionOptions {
   readonly hooks: string | null
 }
 
+/** Vite's plugins have seen a change by then. */
+const settledMs = 50
+
+/** Returns a function that runs tasks one after another. */
+const queue = () => {
+  let last: Promise<unknown> = Promise.resolve()
+  return <A>(task: () => A | Promise<A>): Promise<A> => last = last.then(task, task)
+}
+
 let sessions = 0
 
 export class DevSession {
   readonly cluster: DevCluster
-  /** The source files of the rules and of the server file. */
-  readonly sources: Set<string>
-  /** Shown to pages that open later, until the rules change. */
-  private mistake: string | null = null
-  private work: Promise<unknown> = Promise.resolve()
-  private isClosed = false
-  private isRestarting = false
+  /** The user's, or else a random one, which only the inspector's proxy gets. */
+  readonly backendToken: string
+  private readonly output: DevOutput
+  private readonly app: AppErrors
+  private readonly modules: ReadonlyArray<{ readonly compiler: DevCompiler; readonly file: string }>
   private readonly directory: string
-  private readonly rules: string
-  private readonly hooks: string
+  /** Compiling has its own queue, so that a save is noticed while a node is stuck. */
+  private readonly compiling = queue()
+  private readonly inTurn = queue()
+  private readonly written: Array<DevCompiler["role"]> = []
+  /** The modules whose latest code the nodes do not run yet. */
+  private readonly changed = new Set<DevCompiler["role"]>()
+  private readonly events: Array<readonly [event: string, file: string]> = []
+  private error: "compile" | "load" | null = null
+  private awaiting = 0
+  private updates = 0
+  private size: number
 
-  constructor(
-    private readonly server: ViteDevServer,
-    private readonly game: string,
-    private readonly options: DevSessionOptions
-  ) {
+  constructor(private readonly server: ViteDevServer, game: string, options: DevSessionOptions) {
+    const { backendToken = randomBytes(24).toString("hex"), bots, hooks, nodes, origins } = options
+    this.backendToken = backendToken
     // Inside the project, so that the rules find its packages.
     this.directory = join(server.config.root, "node_modules", ".hostless", `${process.pid}-${++sessions}`)
-    this.rules = join(this.directory, "game.mjs")
-    this.hooks = join(this.directory, "server.mjs")
-    this.sources = new Set([game, options.hooks ?? game])
-    const launcher = join(this.directory, "node.mjs")
+    const pathOf = (name: string): string => join(this.directory, `${name}.mjs`)
+    this.modules = [
+      { compiler: new DevCompiler(server, game, "rules"), file: pathOf("game") },
+      ...hooks === null ? [] : [{ compiler: new DevCompiler(server, hooks, "server"), file: pathOf("server") }]
+    ]
     mkdirSync(this.directory, { recursive: true })
-    // Standard input closes however the dev server ends, even by SIGKILL, so no node outlives it.
+    // The channel closes however the dev server ends, even by SIGKILL, so no node outlives it.
     writeFileSync(
-      launcher,
-      `process.stdin.once("end", () => process.exit()).resume().unref?.()\n`
+      pathOf("node"),
+      `process.once("disconnect", () => process.exit())\nif (!process.connected) process.exit()\nprocess.channel.unref()\n`
         + `await import(${JSON.stringify(new URL("../../program/hostless.js", import.meta.url).href)})\n`
     )
-    const origins = options.origins.flatMap((origin) => ["--allow-origin", origin])
-    const args = ["play", this.rules, "--headless", "--quiet", "--ip", "127.0.0.1", ...origins]
-    if (options.hooks !== null) args.push("--server", this.hooks)
-    const { backendToken, bots } = options
-    this.cluster = new DevCluster({ launcher, args, bots, backendToken, log: this.log, warn: this.warn })
-    server.ws.on("connection", () => this.showMistake())
+    const args = ["play", pathOf("game"), "--headless", "--quiet", "--ip", "127.0.0.1"]
+    args.push(...origins.flatMap((origin) => ["--allow-origin", origin]))
+    if (hooks !== null) args.push("--server", pathOf("server"))
+    this.size = nodes
+    this.app = new AppErrors(server)
+    const output = this.output = new DevOutput(server)
+    const isDebugged = /^(?:1|true)$/i.test(process.env["HOSTLESS_DEBUG"]?.trim() ?? "")
+    const isAwaited = (): boolean => this.awaiting > 0
+    this.cluster = new DevCluster({ launcher: pathOf("node"), args, bots, backendToken, isDebugged, output, isAwaited })
+    server.watcher.on("all", this.onFile)
+  }
+
+  /** The source files of the rules and of the server file. */
+  get sources(): ReadonlySet<string> {
+    return new Set(this.modules.flatMap(({ compiler }) => [...compiler.sources]))
   }
 
   /** The running nodes, once pending starts and restarts have finished. */
   async nodes(): Promise<ReadonlyArray<DevNode>> {
-    await this.work
-    return this.cluster.nodes
+    await this.compiling(() => {})
+    return this.inTurn(() => this.cluster.nodes)
   }
 
-  /** Compiles the rules, which running nodes then reload. Starts the nodes if none is running. */
-  update(): Promise<void> {
-    return this.inTurn(async () => {
-      this.mistake = null
-      const sources = await writeForNode({ build }, this.server.config, this.game, this.rules, "local")
-      for (const source of sources) this.sources.add(source)
-      const hasNewHooks = await this.compileHooks()
-      if (this.cluster.nodes.length === 0) await this.startAll(this.options.nodes)
-      else if (hasNewHooks) this.restart()
-    }).catch(this.fail)
+  /** Compiles the code, brings the nodes up to date or starts them, and reloads the pages. */
+  async update(isSaved = true): Promise<void> {
+    const { applying } = await this.compiling(async () => {
+      try {
+        const roles = await this.compile()
+        const isNeeded = isSaved || roles.length > 0 || this.error === "compile"
+        if (this.error === "compile") this.error = null
+        return { applying: isNeeded ? this.apply(roles) : null }
+      } catch (error) {
+        this.error = "compile"
+        this.output.fail(error)
+        return { applying: this.inTurn(() => this.run()) }
+      }
+    })
+    await applying
   }
 
   start(): Promise<DevNode> {
-    return this.inTurn(() => this.cluster.start())
+    return this.inTurn(async () => {
+      const node = await this.cluster.start()
+      await this.run()
+      return node
+    })
+  }
+
+  /** Kills the host and returns its name. If it was the only node, a new one continues its rooms. */
+  crash(): Promise<string> {
+    const { cluster } = this
+    return this.inTurn(async () => {
+      const host = await cluster.host()
+      if (host === undefined) throw new Error("No node is the host.")
+      if (cluster.nodes.length > 1) return cluster.kill(host.name).then(() => host.name)
+      this.awaiting++
+      await this.stopAll().finally(() => this.awaiting--)
+      this.output.reset()
+      await cluster.start()
+      await this.run()
+      return host.name
+    })
   }
 
   async close(): Promise<void> {
-    this.isClosed = true
+    this.output.isClosed = true
+    this.server.watcher.off("all", this.onFile)
     await this.cluster.close()
-    await this.work
+    await this.nodes()
     rmSync(this.directory, { recursive: true, force: true })
   }
 
-  /** Returns whether the server file has changed. It may hold connections, so nodes never reload it. */
-  private async compileHooks(): Promise<boolean> {
-    if (this.options.hooks === null) return false
-    const before = existsSync(this.hooks) ? readFileSync(this.hooks, "utf8") : null
-    const sources = await writeForNode({ build }, this.server.config, this.options.hooks, this.hooks, "local")
-    for (const source of sources) this.sources.add(source)
-    return readFileSync(this.hooks, "utf8") !== before
+  /** Returns the modules that have changed since all of them last compiled. */
+  private async compile(): Promise<ReadonlyArray<DevCompiler["role"]>> {
+    for (const { compiler, file } of this.modules) if (await compiler.write(file)) this.written.push(compiler.role)
+    return this.written.splice(0)
   }
 
-  private inTurn<A>(task: () => Promise<A>): Promise<A> {
-    const result = this.work.then(task)
-    this.work = result.catch(() => {})
-    return result
+  private apply(roles: ReadonlyArray<DevCompiler["role"]>): Promise<void> {
+    const { changed, cluster, output, server } = this
+    this.awaiting++
+    return this.inTurn(async () => {
+      this.size = cluster.nodes.length || this.size
+      const isFirst = this.updates++ === 0
+      for (const role of roles) changed.add(role)
+      if (this.error === "load") this.error = null
+      if (this.error === null) output.mended()
+      if (changed.size > 0) output.reset()
+      try {
+        await this.reload().finally(() => this.awaiting--)
+        while (cluster.nodes.length < this.size) await cluster.start()
+        changed.clear()
+        await this.run()
+        // The page predicts with the rules too. It gets its seat back after the reload.
+        if (!isFirst && this.error === null) server.ws.send({ type: "full-reload" })
+      } catch (error) {
+        this.error ??= "load"
+        output.fail(error)
+        await this.run()
+      }
+    })
   }
 
-  private async startAll(count: number): Promise<void> {
-    for (let started = 0; started < count; started++) await this.cluster.start()
+  /** Gives the running nodes the new code, or else stops them. */
+  private async reload(): Promise<void> {
+    const { changed, cluster, output } = this
+    const answers = changed.has("rules") ? await cluster.ask({ _tag: "prepare" }) : []
+    if (cluster.nodes.length === 0 || changed.size === 0) return
+    const problem = answers.find((answer) => answer._tag === "unloadable")
+    if (problem !== undefined) throw new LoadError(problem)
+    const prepared = answers.filter((answer) => answer._tag === "prepared")
+    const fixed = new Set(prepared.flatMap((answer) => answer.fixed))
+    // The server file may hold connections, so nodes never reload it.
+    if (changed.has("server")) fixed.add("the server file")
+    if (fixed.size > 0) {
+      output.info(`Restarting the nodes for the change of ${[...fixed].join(", ")}.`)
+      return this.stopAll()
+    }
+    await cluster.ask({ _tag: "switch", heads: prepared.flatMap(({ heads }) => heads) })
+    await this.run()
+    output.info("Reloaded the rules.")
   }
 
-  private restart(): void {
-    if (this.isRestarting) return
-    this.isRestarting = true
-    this.log("Running nodes cannot apply this change. Restarting them with a new room.")
-    this.inTurn(async () => {
-      const count = this.cluster.nodes.length
-      await this.cluster.killAll()
-      this.isRestarting = false
-      this.server.ws.send({ type: "full-reload" })
-      await this.startAll(count)
-    }).catch(this.fail)
+  private async stopAll(): Promise<void> {
+    await this.cluster.ask({ _tag: "save" })
+    await this.cluster.killAll()
   }
 
-  private readonly log = (line: string): void => this.server.config.logger.info(`[hostless] ${line}`)
-
-  private readonly warn = (line: string): void => {
-    const text = line.replace(/^hostless: /, "")
-    if (needsRestart.test(text)) this.restart()
-    else if (hasReloaded.test(text)) this.log("Reloaded the rules.")
-    else if (isMistake.test(text)) this.fail(text)
-    else this.server.config.logger.warn(`[hostless] ${text}`)
+  private async run(): Promise<void> {
+    await this.cluster.ask({ _tag: "run", isBroken: this.error !== null || this.app.files.length > 0 })
   }
 
-  private readonly fail = (error: unknown): void => {
-    if (this.isClosed) return
-    this.mistake = error instanceof Error ? error.message : String(error)
-    this.server.config.logger.error(`[hostless] ${this.mistake}`)
-    this.showMistake()
+  /** The plugin's `handleHotUpdate` covers changes to the sources. */
+  private readonly onFile = (event: string, file: string): void => {
+    if (event === "change" && this.sources.has(normalizePath(file))) return
+    if (this.events.push([event, file]) === 1) setTimeout(() => void this.onSettled(), settledMs).unref()
   }
 
-  private showMistake(): void {
-    if (this.mistake === null) return
-    this.server.ws.send({ type: "error", err: { message: this.mistake, stack: "", plugin: "hostless", id: this.game } })
+  private async onSettled(): Promise<void> {
+    const { app, modules, output } = this
+    const events = this.events.splice(0)
+    if (output.isClosed) return
+    if (modules.some(({ compiler }) => events.some((event) => compiler.isAffectedBy(...event)))) void this.update(false)
+    await this.inTurn(async () => {
+      const [before, { sources }] = [app.files.join(", "), this]
+      await app.check(events.map(([, file]) => normalizePath(file)).filter((file) => !sources.has(file)))
+      if (app.files.join(", ") === before) return
+      if (app.files.length > 0) output.info(`The rooms wait until you fix ${app.files.join(", ")}.`)
+      await this.run()
+    })
   }
 }

@@ -152,11 +152,9 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         })
       })
     },
-    handleHotUpdate: async ({ file, server }) => {
+    handleHotUpdate: async ({ file }) => {
       if (session === null || !session.sources.has(file)) return
       await session.update()
-      // The page predicts with the rules too. It gets its seat back after the reload.
-      server.ws.send({ type: "full-reload" })
       return []
     },
     writeBundle: async () => {

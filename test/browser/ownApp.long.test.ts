@@ -83,7 +83,7 @@ describe.skipIf(findChromium() === null)("an app of the developer's own", () => 
       writeFileSync(join(root, "game.ts"), readFileSync(join(root, "game.ts"), "utf8").replace(from, to))
     edit("version: 1", "version: 2")
     await sees(page, "connected to node-3")
-    await adds(page, "seat 1 has 1.")
+    await adds(page, "seat 1 has 3.")
     edit("tickRate: 10", "tickRate: 0")
     await sees(page, "tickRate is 0")
 

@@ -11,6 +11,9 @@ import { revisionOf } from "./Revision.ts"
 /** As many as can sleep. */
 const rememberedMax = 100_000
 
+/** Stands for the rule if a room waits for broken code. The rules have not failed there, so it is always retried. */
+const brokenCode = "import"
+
 export class Retries {
   /** The suspensions that this process has caused or has tried to end. */
   private readonly tried = new Map<
@@ -26,7 +29,7 @@ export class Retries {
   ) {}
 
   record({ room, suspended }: RoomState): void {
-    if (suspended === undefined || this.hasTried(room, suspended.atMs)) return
+    if (suspended === undefined || suspended.rule === brokenCode || this.hasTried(room, suspended.atMs)) return
     setBounded(
       this.tried,
       room,
@@ -38,7 +41,7 @@ export class Retries {
   /** While a developer's code is broken, the event that makes a running room wait for the next save. */
   whileBroken(state: RoomState): ReadonlyArray<Draft> | null {
     if (developmentOf(this.rules)?.status() !== "broken" || state.closing === true) return null
-    return [{ _tag: "suspended", atMs: Math.max(0, Math.round(this.wallMs())), rule: "import" }]
+    return [{ _tag: "suspended", atMs: Math.max(0, Math.round(this.wallMs())), rule: brokenCode }]
   }
 
   /** The event that a suspended room needs now, if any. */

@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from "node:util"
 import { stateOf } from "../../core/Commands.ts"
 import { fatal, sourceOf, withSource } from "../../core/faults/Revision.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
+import { shapeHash } from "../../core/Shape.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
 
@@ -21,7 +22,8 @@ const free = new Set(["State", "away", "back", "ahead", "prepare", "migrations"]
 /** A member with its functions reduced to their presence, since `following` calls their latest versions. */
 const outlineOf = (member: unknown, depthLeft = 2): unknown =>
   Schema.isSchema(member)
-    ? String(member.ast)
+    // The text of a schema with an identifier is only that name.
+    ? [String(member.ast), shapeHash([member])]
     : typeof member === "function"
     ? "function"
     : Predicate.isRecord(member) && depthLeft > 0
@@ -29,15 +31,20 @@ const outlineOf = (member: unknown, depthLeft = 2): unknown =>
     : member
 
 /** The changed members that nodes, rooms and pages depend on, so that only a restart can apply them. */
-const needingRestart = (before: AnyGame, after: AnyGame): ReadonlyArray<string> => {
-  const isFree = (name: string): boolean => free.has(name) || (name === "View" && !hasSecrets(before))
+export const needingRestart = (
+  before: AnyGame,
+  after: AnyGame,
+  alsoFixed: ReadonlyArray<string> = []
+): ReadonlyArray<string> => {
+  const isFree = (name: string): boolean =>
+    (free.has(name) && !alsoFixed.includes(name)) || (name === "View" && !hasSecrets(before))
   return Object.keys({ ...before, ...after }).sort().filter((name) =>
     !isFree(name) && !isDeepStrictEqual(outlineOf(Reflect.get(before, name)), outlineOf(Reflect.get(after, name)))
   )
 }
 
-/** A game that always delegates to the rules that `now` returns. */
-const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
+/** A game that always delegates to the rules that `now` returns. They throw a `misfit` for a state that no longer fits. */
+export const following = (first: AnyGame, now: () => AnyGame, misfit: (message: string) => Error): AnyGame => {
   let rules = first
   let hasReloaded = false
   let known = new WeakSet<object>()
@@ -48,7 +55,7 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
       known = new WeakSet()
     }
     if (hasReloaded && !(Predicate.isObject(state) && known.has(state)) && !Schema.is(rules.State)(state)) {
-      throw fatal("the game's file has changed, and the room's state does not match the new State schema")
+      throw misfit("the game's file has changed, and the room's state does not match the new State schema")
     }
     return state
   }
@@ -63,7 +70,7 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
     return remember(rule === undefined ? state : rule.call(now(), checked(state), ...rest))
   }
   const { bot, match, predict } = first
-  return {
+  const game: AnyGame = {
     // `away` and `back` are listed because a reload may add them.
     ...wrapRules({ ...first, away: (state) => state, back: (state) => state }, delegate),
     initial: (...given) => remember(now().initial(...given)),
@@ -77,6 +84,7 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
       }
     })
   }
+  return withSource(game, () => ({ digest: sourceOf(now())?.digest ?? "", State: now().State }))
 }
 
 /** Files that a game can import. Logs, data directories and editors' hidden files change in its directory too. */
@@ -131,5 +139,5 @@ export const follow = (
     }
   }
   directories.forEach(look)
-  return withSource(following(first, () => now), () => ({ digest: sourceOf(now)?.digest ?? "", State: now.State }))
+  return following(first, () => now, fatal)
 }

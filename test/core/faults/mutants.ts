@@ -4,6 +4,14 @@ import type { Scenario } from "./scenarios.ts"
 
 const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: string, from: string, to: string]> = [
   ["checking each state", "an invalid result is refused", "faults/Trial", "this.check(verdict, next)", ""],
+  ["waiting for a fix", "a room waits for broken code", "faults/Supervisor", "this.retries.whileBroken(state)", "null"],
+  [
+    "switching rules together",
+    "a room waits until all nodes have switched",
+    "faults/Supervisor",
+    "\"switching\"",
+    "null"
+  ],
   [
     "holding seats during a suspension",
     "a suspended room keeps its seats",

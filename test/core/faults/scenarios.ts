@@ -1,16 +1,29 @@
 /** The scenarios of `mutants.ts`. Each returns whether its promise holds. */
 import { Schema } from "effect"
 import { Applier } from "../../../src/core/faults/Applier.ts"
+import { type Development, withDevelopment } from "../../../src/core/faults/Development.ts"
 import { RuleTimeout } from "../../../src/core/faults/TimeLimit.ts"
 import { numbered } from "../../../src/core/Room.ts"
 import type { Play } from "../../mutation/Mutant.ts"
-import { fail, gameWith, Host, seated } from "./supervised.ts"
+import { fail, gameWith, Host, note, seated } from "./supervised.ts"
 
 const loop = (): never => {
   throw new RuleTimeout()
 }
 
+/** Whether a dev node's room stands still with this status, and continues afterwards. */
+const waitsWhile = (status: ReturnType<Development["status"]>): boolean => {
+  const hooks: Development = { status: () => status, trying: (...given) => given[3](), showing: fail, failed: fail }
+  const host = new Host(withDevelopment(gameWith({ step: note("step") }), hooks), seated())
+  const { game } = host.state
+  const hasWaited = host.tick(9).state.game === game && host.state.suspended?.atMs !== host.ms
+  status = "running"
+  return hasWaited && host.tick(2).state.game !== game
+}
+
 const scenarios = {
+  "a room waits for broken code": () => waitsWhile("broken"),
+  "a room waits until all nodes have switched": () => waitsWhile("switching"),
   "an invalid result is refused": () =>
     seated({ State: Schema.Array(Schema.String), onAction: () => [7] }).act("move")!.length === 1,
   "a suspended room keeps its seats": () => {

@@ -1,0 +1,169 @@
+/** Turns `hostless play` into a node of a dev server (see `protocol/DevChannel.ts`). */
+import { Effect, type Layer, type Queue, Schedule, Schema, type Scope } from "effect"
+import { type Development, withDevelopment } from "../../core/faults/Development.ts"
+import type { RoomState } from "../../core/Room.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { DevRooms } from "../../layers/inspection/DevRooms.ts"
+import type { Answer, Heads, Problem, Request } from "../../protocol/DevChannel.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { organ } from "../../services/Organs.ts"
+import { PageServer } from "../../services/PageServer.ts"
+import { Replica } from "../../services/Replica.ts"
+import * as RunningNodes from "../RunningNodes.ts"
+import * as Channel from "./Channel.ts"
+import * as Checkpoints from "./Checkpoints.ts"
+import { DevRules, type Edition, following, needingRestart } from "./DevRules.ts"
+import { moveOf, problemOf } from "./Problems.ts"
+import { RuleLogs } from "./RuleLogs.ts"
+
+const loadMsMax = 30_000
+const [startMsMax, catchUpMsMax] = [20_000, 1_000]
+const done: Answer = { _tag: "done" }
+
+const until = (holds: () => boolean, withinMs: number): Effect.Effect<void> =>
+  Effect.sync(holds).pipe(
+    Effect.repeat({ until: (isTrue) => isTrue, schedule: Schedule.spaced(5) }),
+    Effect.timeout(withinMs),
+    Effect.ignore
+  )
+
+const load = (rules: DevRules): Effect.Effect<Edition, Problem> =>
+  Effect.timeoutFail(Effect.tryPromise({ try: () => rules.load(), catch: problemOf }), {
+    duration: loadMsMax,
+    onTimeout: () => problemOf("The rules did not load within 30 s. Check their top-level await and prepare.")
+  })
+
+const fits = ({ game }: Edition, state: RoomState): boolean => Schema.is(game.State)(state.game)
+
+/** There are none until the node runs. */
+interface NodeRooms {
+  all: () => ReadonlyArray<RoomState>
+  hosted: () => ReadonlyArray<RoomState>
+}
+
+export class DevNode {
+  readonly game: AnyGame
+  /** Goes underneath the node's layers. */
+  readonly layer: Layer.Layer<never>
+  private readonly timelines: DevRooms
+  private readonly checkpoints: ReturnType<typeof Checkpoints.make>
+  private readonly needsRerun = Effect.unsafeMakeLatch()
+  /** The rooms that have been rerun since the last save. */
+  private readonly misfits = new Set<string>()
+  private status: ReturnType<Development["status"]> = "running"
+  private hasFailed = false
+  private current: Edition
+  private prepared: Edition
+
+  constructor(
+    private readonly rules: DevRules,
+    private readonly first: Edition,
+    logs: RuleLogs,
+    private readonly rooms: NodeRooms,
+    private readonly requests: Queue.Dequeue<Request>
+  ) {
+    const { quietly, showing, trying } = logs
+    this.current = this.prepared = first
+    this.timelines = new DevRooms({ quietly })
+    this.checkpoints = Checkpoints.make(this.timelines, () => rooms.hosted())
+    this.layer = this.timelines.layer
+    const hooks: Development = { status: () => this.status, trying, showing, failed: this.failed }
+    this.game = this.timelines.measured(withDevelopment(following(first.game, () => this.current.game), hooks))
+  }
+
+  /** Restores the rooms, and then answers the dev server until the scope closes. */
+  readonly serve: Effect.Effect<void, never, NodeIdentity | PageServer | Replica | Scope.Scope> = Effect.gen(
+    this,
+    function*() {
+      const [{ peerId }, { key, page }, replica] = [yield* NodeIdentity, yield* PageServer, yield* Replica]
+      const { checkpoints, needsRerun, requests, rooms } = this
+      rooms.all = () => Effect.runSync(replica.rooms).filter(({ ended }) => !ended)
+      yield* RunningNodes.register({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
+      const start = yield* requests
+      yield* until(() => rooms.all().length > 0 || this.hasFailed, startMsMax)
+      yield* this.answer(start)
+      rooms.hosted = () => rooms.all().filter(({ reign }) => reign.host === peerId)
+      const send = (answer: Answer): void => Channel.report({ _tag: "answer", answer })
+      send({ _tag: "started", url: page, guestKey: key })
+      const next = Effect.flatMap(requests, (request) => this.answer(request))
+      yield* organ("dev channel", Effect.forever(Effect.map(next, send)))
+      yield* organ("checkpoints", checkpoints.keepSaving)
+      yield* organ("reruns", Effect.forever(Effect.all([needsRerun.await, this.rerun, needsRerun.close])))
+    }
+  )
+
+  private answer(request: Request): Effect.Effect<Answer> {
+    switch (request._tag) {
+      case "start":
+        return Effect.as(Effect.forEach(request.rooms, this.checkpoints.restore), done)
+      case "prepare":
+        return Effect.catchAll(this.prepare, (problem) => Effect.succeed({ _tag: "unloadable", ...problem } as const))
+      case "switch":
+        return Effect.map(until(() => this.hasReached(request.heads), catchUpMsMax), () => {
+          this.current = this.prepared
+          this.misfits.clear()
+          return done
+        })
+      case "run":
+        return Effect.map(this.status === "switching" ? this.rerun : Effect.void, () => {
+          this.status = request.isBroken ? "broken" : "running"
+          return done
+        })
+      case "save":
+        return Effect.as(this.checkpoints.saveAll, done)
+    }
+  }
+
+  private readonly prepare: Effect.Effect<Answer, Problem> = Effect.gen(this, function*() {
+    const next = yield* load(this.rules)
+    this.prepared = next
+    this.status = "switching"
+    const heads = this.rooms.hosted().map(({ room, seq }) => ({ room, seq }))
+    const canContinue = this.checkpoints.arePossible() || this.rooms.all().every((state) => fits(next, state))
+    const fixed = [...needingRestart(this.first.game, next.game), ...canContinue ? [] : ["State"]]
+    return { _tag: "prepared", heads, fixed } as const
+  })
+
+  private hasReached(heads: Heads): boolean {
+    return this.rooms.all().every(({ room, seq }) => heads.every((head) => head.room !== room || head.seq <= seq))
+  }
+
+  private readonly rerun: Effect.Effect<void> = Effect.gen(this, function*() {
+    for (const { failure, notice, room } of yield* this.timelines.rerun) {
+      this.misfits.add(room)
+      const state = this.rooms.all().find((one) => one.room === room) ?? null
+      if (failure !== undefined) this.report({ ...failure, room, result: "suspended" }, state)
+      Channel.report({ _tag: "notice", text: notice })
+    }
+  })
+
+  /** The rules are not to blame for a state from before the last save. Such a room gets one rerun. */
+  private readonly failed: Development["failed"] = (failure, state) => {
+    this.hasFailed = true
+    if (state === null || this.current === this.first || fits(this.current, state)) return this.report(failure, state)
+    if (this.status !== "switching" && !this.misfits.has(state.room)) this.needsRerun.unsafeOpen()
+  }
+
+  private readonly report: Development["failed"] = ({ event, result, room, rule, thrown }, state) => {
+    const [tick, move] = [state?.clock ?? 0, event && moveOf(event)]
+    const isLasting = result !== "refused" || event?._tag === "seated" || event?._tag === "opened"
+    const problem = this.current.problemIn(rule, thrown)
+    Channel.report({ _tag: "failure", ...problem, room, tick, rule, move, result, isLasting })
+  }
+}
+
+/** Loads the rules. If that fails, reports the error and ends the process. */
+export const open = Effect.fnUntraced(function*(file: string) {
+  const rooms: NodeRooms = { all: () => [], hosted: () => [] }
+  const requests = yield* Channel.open(() =>
+    rooms.hosted().map(({ room, suspended }) => ({ room, isSuspended: suspended !== undefined }))
+  )
+  const logs = new RuleLogs(Channel.report, () => rooms.all())
+  const rules = new DevRules(file, logs)
+  const first = yield* Effect.catchAll(
+    load(rules),
+    (problem) =>
+      Effect.map(Channel.deliver({ _tag: "answer", answer: { _tag: "unloadable", ...problem } }), () => process.exit(1))
+  )
+  return new DevNode(rules, first, logs, rooms, requests)
+})

@@ -1,8 +1,11 @@
 /** Turns a rule's failure into the plain data that a recording holds. */
 import type { Event } from "../../protocol/Event.ts"
 import type { RecordedFailure } from "../../protocol/Recording.ts"
-import type { Failure } from "../faults/Trial.ts"
 import { describe } from "../text/Thrown.ts"
+
+export interface RawFailure extends Omit<RecordedFailure, "message" | "stack"> {
+  readonly thrown: unknown
+}
 
 const messageLengthMax = 1_000
 const frameLengthMax = 300
@@ -22,7 +25,7 @@ const framesOf = (thrown: unknown): ReadonlyArray<string> => {
   }
 }
 
-export const recordedFailure = ({ event, result, rule, thrown }: Omit<Failure, "room">): RecordedFailure => ({
+export const recordedFailure = ({ event, result, rule, thrown }: RawFailure): RecordedFailure => ({
   rule,
   event,
   message: cut(describe(thrown, 0), messageLengthMax),

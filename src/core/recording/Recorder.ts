@@ -3,8 +3,7 @@ import type { Event, EventOf, RoomSnapshot as RoomState } from "../../protocol/E
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { PackedRecording, RecordedFailure } from "../../protocol/Recording.ts"
 import { type Cause, recordingBytesMax } from "../../protocol/Suspension.ts"
-import type { Failure } from "../faults/Trial.ts"
-import { recordedFailure } from "./Failures.ts"
+import { type RawFailure, recordedFailure } from "./Failures.ts"
 import { SavedFailures } from "./SavedFailures.ts"
 import { bytesOf, fromStore, toStore } from "./Stored.ts"
 import { extended, type History, Tapes } from "./Tapes.ts"
@@ -55,7 +54,11 @@ export class Recorder {
   }
 
   /** The recording of a failure that has followed `state` and then `events`. */
-  ofFailure(failure: Failure, state: RoomState | null, events: ReadonlyArray<Event> = []): PackedRecording {
+  ofFailure(
+    failure: RawFailure & { readonly room: RoomId },
+    state: RoomState | null,
+    events: ReadonlyArray<Event> = []
+  ): PackedRecording {
     const history = extended(this.tapes.historyOf(state), events)
     const recording = this.recordingOf(failure.room, history, recordedFailure(failure))
     return this.beforeRetry(recording) ?? recording

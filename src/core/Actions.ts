@@ -179,7 +179,7 @@ export const storedReason = (reason: string): string => reason.slice(0, reasonLe
 /** The room after a batch. Throws if the game's rules do. */
 export const apply = (
   rules: AnyRules,
-  before: RoomState,
+  { retried: _retried, ...before }: RoomState,
   { actions, batch, by, failed, seq }: EventOf<"actions">
 ): Applying => {
   const refusals: Array<readonly [number, string]> = []

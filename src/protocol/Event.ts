@@ -379,6 +379,8 @@ export const RoomSnapshot = Schema.Struct({
   undo: optional(Undo),
   /** Set while the room waits for a fix of its rules. */
   suspended: optional(Suspension),
+  /** The recording of a suspension that has ended at this tick. It stays until the next action or suspension. */
+  retried: optional(Schema.Struct({ recording: Schema.Uint8ArrayFromSelf, clock: Clock })),
   /** How often the room's game has been started again after a failure. */
   restarts: optional(Count),
   /** Set once the backend has created or changed the room. Release 0.4.0 cannot run such a room. */

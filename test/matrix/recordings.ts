@@ -93,6 +93,9 @@ export const recordingStories = (chosen: ReadonlyArray<Way>): void => {
         await isSaved()
       }
       await deploy(stage, fixed)
+      if (mode.storage === "none" || mode.ordering === "committed") return
+      await until(stage, "the fixed room still has its file", async () => (await list()).length > 0)
+      isRegressionTest(await file((await list())[0]!.key), broken, fixed, all)
     }, empty))
 
   const deleting = chosen.filter((way) => modes[way].engine !== "tabs" && way !== "committed")

@@ -23,7 +23,10 @@ const absentIn = ({ seats }: RoomState): ReadonlyArray<SeatId> =>
   seats.flatMap(({ awaySince, seat }) => awaySince === null ? [] : seat)
 
 /** In a room that is suspended already, this only replaces the cause. */
-export const begun = (state: RoomState, { atMs, loopsIn, recording, rule }: EventOf<"suspended">): RoomState => {
+export const begun = (
+  { retried: _retried, ...state }: RoomState,
+  { atMs, loopsIn, recording, rule }: EventOf<"suspended">
+): RoomState => {
   const record = state.suspended ?? { atMs, clock: state.clock, absent: absentIn(state), leavers: [], answers: [] }
   return {
     ...state,
@@ -86,8 +89,12 @@ const lifted = ({ suspended, ...state }: RoomState, atMs: number): RoomState => 
 
 export const resumed = (rules: AnyRules, before: RoomState, { atMs, repair }: EventOf<"resumed">): Applying => {
   if (before.suspended === undefined) return before
-  const { absent, answers, leavers } = before.suspended
-  let state: Applying = lifted(repair ? withCall({ ...before, game: repair.game }, repair.call) : before, atMs)
+  const { absent, answers, leavers, recording } = before.suspended
+  const retried = recording && { retried: { recording, clock: before.clock } }
+  let state: Applying = lifted(
+    repair ? withCall({ ...before, game: repair.game }, repair.call) : { ...before, ...retried },
+    atMs
+  )
   for (const { answer, effect } of rules.onAnswer === undefined ? [] : answers) {
     state = unlessOver(rules, withResult(state, rules.onAnswer!(state.game, effect, answer)))
   }

@@ -6,17 +6,17 @@ import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
 import type { SavedFailure } from "../../protocol/SavedFailure.ts"
 import { idOfRoom } from "../../protocol/Unlisted.ts"
 import { summaryOf } from "./SavedFailures.ts"
-import { fromStore } from "./Stored.ts"
+import { readFrom } from "./Stored.ts"
 
 /** The recording that is saved with a suspended room, or the reason why it cannot be read. Null if there is none. */
 export const savedWith = (state: RoomState | null | undefined, key?: string): PackedRecording | string | null => {
-  if (state?.suspended?.recording === undefined) return null
-  const saved = fromStore(state.suspended.recording, state)
+  const saved = key === undefined && state?.suspended === undefined ? null : readFrom(state)
+  if (saved === null) return null
   return key === undefined || (typeof saved !== "string" && summaryOf(saved).key === key) ? saved : null
 }
 
 export const suspensionOf = (state: RoomState | null | undefined): ReadonlyArray<SavedFailure> => {
-  const saved = savedWith(state)
+  const saved = readFrom(state)
   // An import may have given the room another name.
   return saved === null || typeof saved === "string" ? [] : [{ ...summaryOf(saved), room: state!.room }]
 }

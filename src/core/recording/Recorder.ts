@@ -5,7 +5,7 @@ import type { PackedRecording, RecordedFailure } from "../../protocol/Recording.
 import { type Cause, recordingBytesMax } from "../../protocol/Suspension.ts"
 import { type RawFailure, recordedFailure } from "./Failures.ts"
 import { SavedFailures } from "./SavedFailures.ts"
-import { bytesOf, fromStore, toStore } from "./Stored.ts"
+import { bytesOf, readFrom, toStore } from "./Stored.ts"
 import { extended, type History, Tapes } from "./Tapes.ts"
 
 export interface Named {
@@ -15,7 +15,7 @@ export interface Named {
 
 /** The events that a retry logs by itself, or that its returning players cause. */
 const isRoutine = (event: Event | number): boolean =>
-  typeof event === "number" || ["reigned", "timed", "away", "back"].includes(event._tag) ||
+  typeof event === "number" || ["reigned", "timed", "away", "back", "settled"].includes(event._tag) ||
   (event._tag === "resumed" && event.repair === undefined)
 
 /** The batch as the host tried it when the action at `index` failed. */
@@ -50,6 +50,9 @@ export class Recorder {
         this.failures.save(this.recordingOf(after.room, history, failure), after, 0)
       }
     }
+    // The room will drop its recording soon, and the operator may not have seen it yet.
+    const ended = before?.suspended !== undefined && after.suspended === undefined ? readFrom(before) : null
+    if (ended !== null && typeof ended !== "string") this.failures.save({ ...ended, room: after.room }, before, 0)
     this.tapes.append(before, events, after)
   }
 
@@ -81,11 +84,9 @@ export class Recorder {
 
   /** Every new process retries a suspended room. If that only repeats the error, the moves that led to it are kept. */
   private beforeRetry({ events, failure, from, version }: PackedRecording): PackedRecording | null {
-    if (from?.suspended?.recording === undefined || failure!.result !== "suspended" || !events.every(isRoutine)) {
-      return null
-    }
-    const earlier = fromStore(from.suspended.recording, from)
-    if (typeof earlier === "string" || earlier.version !== version) return null
+    const hasPlayedOn = (from?.retried !== undefined && from.clock > from.retried.clock) || !events.every(isRoutine)
+    const earlier = hasPlayedOn || failure!.result !== "suspended" ? null : readFrom(from)
+    if (earlier === null || typeof earlier === "string" || earlier.version !== version) return null
     const isSame = earlier.failure!.rule === failure!.rule && earlier.failure!.message === failure!.message
     return isSame ? { ...earlier, failure: { ...failure!, event: earlier.failure!.event } } : null
   }

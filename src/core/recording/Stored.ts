@@ -22,7 +22,7 @@ const encoded = (value: unknown, bytesMax: number): Uint8Array | null => {
 }
 
 /** Without the room's earlier states and recording, which no rule reads. */
-export const bare = ({ undo: _undo, ...state }: RoomState): RoomState => {
+export const bare = ({ retried: _retried, undo: _undo, ...state }: RoomState): RoomState => {
   if (state.suspended === undefined) return state
   const { recording: _recording, ...suspended } = state.suspended
   return { ...state, suspended }
@@ -51,6 +51,9 @@ export const toStore = (recording: PackedRecording, state: RoomState, bytesMax: 
   }
 }
 
+/** A retry may succeed only because nobody is playing, so a room keeps its recording for a while longer. */
+const storedIn = ({ retried, suspended }: RoomState): Uint8Array | undefined => (suspended ?? retried)?.recording
+
 /** The recording in those bytes, or a sentence that says why it cannot be read. */
 export const fromStore = (bytes: Uint8Array, { game }: RoomState): PackedRecording | string => {
   const stored = readPacked(bytes)
@@ -62,4 +65,10 @@ export const fromStore = (bytes: Uint8Array, { game }: RoomState): PackedRecordi
   return gameHash === hash(game) && recording.from !== null
     ? { ...recording, from: { ...recording.from, game } }
     : "The room's recording needs the state that a migration has since replaced."
+}
+
+/** The same for the bytes that the room holds. Null if it has none. */
+export const readFrom = (state: RoomState | null | undefined): PackedRecording | string | null => {
+  const bytes = state && storedIn(state)
+  return bytes ? fromStore(bytes, state) : null
 }

@@ -120,6 +120,9 @@ export const checkBadInput = async ({ node, rooms }: Studio) => {
     ["import", { file: "x".repeat(17 * 2 ** 20) }, "body"],
     ["erase", { account: "" }, "account"],
     ["erase", { account: "cy", dry_run: true }, "dry_run"],
+    ["recordings", { id: "" }, "id"],
+    ["recording", { id: "nowhere" }, "id"],
+    ["recording", { ...room, key: "none" }, "key"],
     ["constructor", {}, "path"]
   ]
   for (const [call, given, field] of cases) {
@@ -138,6 +141,8 @@ export const checkCalls = async ({ file, node, rooms }: Studio) => {
   await Promise.all([..."abcdeabcde"].map((key) => rooms.send(id, { coins: 1 }, { key })))
   await assert.rejects(rooms.send(id, { coins: -1 }, { key: "f" }), { reason: "refused", message: "No debts." })
   await assert.rejects(rooms.send(id, { coins: 13 }, { key: "g" }), { reason: "failed" })
+  const { key } = (await rooms.recordings()).recordings[0]!
+  assert.equal(JSON.parse(await rooms.recording(id, { key })).failure.rule, "onCommand")
 
   const rules = (await import(pathToFileURL(file("game.mjs")).href)).default
   const ada = await connect({
@@ -158,6 +163,8 @@ export const checkCalls = async ({ file, node, rooms }: Studio) => {
     const transformClient = HttpClient.mapRequest(HttpClientRequest.bearerToken(token))
     const client = yield* HttpApiClient.make(api, { baseUrl: node.url, transformClient })
     yield* client.list({ payload: {} })
+    yield* client.recordings({ payload: {} })
+    yield* client.recording({ payload: { id } })
     yield* client.read({ payload: { id } })
     yield* client.read({ payload: { id, player: 1 } })
     yield* client.import({ payload: { ...yield* client.export({ payload: { id } }), id: uuidOf("copy") } })
@@ -166,6 +173,7 @@ export const checkCalls = async ({ file, node, rooms }: Studio) => {
     assert.equal((yield* client.erase({ payload: { ...seats[0], force: true } })).rooms.length, 12)
   }).pipe(Effect.provide(FetchHttpClient.layer), Effect.runPromise)
   await assert.rejects(rooms.read(id), { reason: "not-found" })
+  assert.deepEqual(await rooms.recordings(), { recordings: [] })
 
   const log = () => readFileSync(file("log"), "utf8")
   await eventually("the audit log", async () => log().includes("\"force\":true") || null)
@@ -194,6 +202,9 @@ export const checkCommands = async ({ env, file }: Studio) => {
       `send ${uuidOf("cli")} --command {"coins":3} --key order-1 --json`,
       /^0 {\s+"id": "636c69[-0]{30}",\s+"isRepeat": false/
     ],
+    [`send ${uuidOf("cli")} --command {"coins":13} --key order-2`, /^1 /],
+    [`recordings`, /^0 .*636c69[-0]{30} .* onCommand +Error: unlucky/s],
+    [`recording ${uuidOf("cli")} --out ${file("bug.hostless-recording")}`, /^0 Wrote/],
     [`list --account 17`, /^0 .*636c69[-0]{30} .* 17, list/s],
     [`read ${uuidOf("cli")} --seat 1`, /^0 .*"view": 3/s],
     [`resume ${uuidOf("cli")} --state {}`, /^1 hostless: Only a suspended/],

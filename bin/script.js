@@ -2,8 +2,10 @@
 export {
   ClientError,
   connect,
+  getRecording,
   host,
   listOwnRooms,
+  listRecordings,
   listSavedMatches,
   openSession,
   reloadForUpdate,

@@ -12,6 +12,7 @@
 export type { Explanation } from "../core/diagnosis/Explain.ts"
 export type { PredictionMeasures } from "../core/prediction/Predictor.ts"
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
+export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
 export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
 export { connect, type ConnectOptions } from "./connect.ts"
@@ -26,6 +27,7 @@ export {
 } from "./NetworkSimulator.ts"
 export { openSession, type SessionOptions } from "./openSession.ts"
 export type { Motion } from "./Play.ts"
+export { getRecording, listRecordings } from "./recordings.ts"
 export { type Reload, reloadForUpdate } from "./reloadForUpdate.ts"
 export type {
   ActionOf,

@@ -7,14 +7,15 @@ import module from "node:module"
 import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { runCached } from "./codeCache.js"
-import { gameFile, problemWith } from "./own.js"
+import { gameFile, problemWith, withGameInPlace } from "./own.js"
 import { runStudy, studyOf } from "./studies.js"
 import "./v8.js"
 
 /** @param {string} path */
 const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 
-const args = process.argv.slice(2)
+const args = withGameInPlace(process.argv.slice(2))
+process.argv = [...process.argv.slice(0, 2), ...args]
 /** `play` starts faster from cached code, which has no source map. */
 const isCached = args[0] === "play" && !process.sourceMapsEnabled
 

@@ -12,21 +12,55 @@ const version = (/** @type {string} */ directory) =>
 /** src/programs/Build.ts has the same list. */
 const usualFiles = ["./game.js", "./game.ts", "./src/game.js", "./src/game.ts"]
 
+/** The program's parser expects the game as the first argument of these commands, and as `--game` for the others. */
+const byArgument = new Set(["play", "build"])
+const byOption = new Set(["bench failover", "gateway", "load", "rehearse", "replay", "runner", "serve", "simulate"])
+
+/** @param {ReadonlyArray<string>} args */
+const split = (args) => {
+  const [first = "", second = ""] = args.map((arg) => arg.trim().toLowerCase())
+  const length = first === "bench" || first === "replay" ? 2 : 1
+  return {
+    command: first === "bench" ? `bench ${second}` : first,
+    head: args.slice(0, length),
+    words: args.slice(length).flatMap((word) => /^\s*--game(?:=(.*)|\s*$)/i.exec(word)?.with(0, "--game") ?? word)
+      .filter((word) => word !== undefined)
+  }
+}
+
 /**
- * The game file on a command line, or null: the first argument of `play` or `build`, or the value of `--game`, if it is a
- * path. `build` has defaults.
+ * Every command takes its game both as an argument and as `--game`. Returns the form that the command's parser expects.
+ * @param {ReadonlyArray<string>} args
+ * @returns {ReadonlyArray<string>}
+ */
+export const withGameInPlace = (args) => {
+  const { command, head, words } = split(args)
+  const option = words.indexOf("--game")
+  if (!byArgument.has(command) && (!byOption.has(command) || option !== -1)) return args
+  // A word that follows an option may be its value.
+  const at = option !== -1 ?
+    option + 1 :
+    words.findIndex((word, index) =>
+      /^[^-].*\.[cm]?[jt]sx?["']?$/.test(word.trim())
+        ? !/^\s*[-–—][^=]*$/.test(words[index - 1] ?? "")
+        : index === 0 && command !== "replay" && /^[a-z]+$/i.test(word.trim())
+    )
+  if (words[at]?.startsWith("-") ?? true) return args
+  const rest = words.filter((_, index) => index !== at && index !== option)
+  return [...head, ...byOption.has(command) ? ["--game"] : [], words[at], ...rest]
+}
+
+/**
+ * The game's file in the result of `withGameInPlace`, or null if the game is not a path. `build` has defaults.
  * @param {ReadonlyArray<string>} args
  */
 export const gameFile = (args) => {
-  const [first = "", ...rest] = args.map((arg) => arg.trim())
-  const command = first.toLowerCase()
-  const words = rest.flatMap((word) => word.startsWith("--game=") ? ["--game", word.slice("--game=".length)] : word)
+  const { command, words } = split(args.map((arg) => arg.trim()))
   const name = (command === "play"
     ? words[0]
     : command === "build"
     ? (words[0]?.startsWith("-") ?? true) ? usualFiles.find((file) => existsSync(file)) ?? words[0] : words[0]
-    : ["rehearse", "replay", "runner", "gateway", "serve", "simulate"].includes(command)
-        || (command === "bench" && words[0]?.toLowerCase() === "failover")
+    : byOption.has(command)
     ? words.find((_, at) => words[at - 1] === "--game")
     : "") ??
     ""
@@ -35,6 +69,23 @@ export const gameFile = (args) => {
   // A misplaced link or invitation is left to the program, whose errors hide secrets.
   const isLink = /:\/\/|[#@=]|[hp]1-\w{24}/i.test(path) && !existsSync(path) && !/\.[cm]?[jt]sx?$/.test(path)
   return !path.startsWith("-") && /[./\\]/.test(path) && !isLink ? resolve(path) : null
+}
+
+/**
+ * Says what to install if this module would import another major version of Effect. Otherwise null.
+ * @param {string} importer a path or a file URL
+ */
+export const effectProblem = (importer) => {
+  let found = ""
+  try {
+    found = module.createRequire(importer)("effect/package.json").version
+  } catch {
+    // The import reports a missing package.
+    return null
+  }
+  return found.startsWith("3.")
+    ? null
+    : `hostless needs Effect 3, but this project has ${found}. Run "npm install effect@3 @effect/platform-node@0.108".`
 }
 
 /** Why the game in this file cannot be run, or null. @param {string} file */
@@ -56,5 +107,5 @@ export const problemWith = (file) => {
   if (theirs !== ours) {
     return `This program is hostless ${ours}, but the game's project has ${theirs}. Run "npx hostless" in that project instead.`
   }
-  return null
+  return effectProblem(file)
 }

@@ -153,7 +153,7 @@ const problemOf = (game: AnyGame): string | null => {
   const { match, name, ordering, seats: { max, min }, tickRate, version } = game
   if (game.State === undefined || game.initial === undefined) return "State and initial are required"
   if ([game.State, game.Input, game.Action].some(Predicate.hasProperty("~effect/Schema/Schema"))) {
-    return `its schemas come from Effect 4. Import Schema from "hostless/games", or run "npm install effect@3"`
+    return `its schemas come from Effect 4, but hostless needs Effect 3. Run "npm install effect@3"`
   }
   if (!/^[a-z0-9-]{1,48}$/.test(name)) return "name must be 1 to 48 characters from a-z, 0-9 and -"
   if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `version is ${version}, but must be a positive integer`

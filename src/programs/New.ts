@@ -14,6 +14,7 @@ export class NewGameError extends Told<NewGameError>()("NewGameError", {}) {}
 
 /** Each is a directory of `program/templates`. */
 const templates = {
+  blank: "the smallest Vite app in TypeScript: start your own game here",
   cards: "a React app with hidden hands, a turn timer and chat: Crazy Eights with bluffing",
   arena: "a Vite app with a canvas, mouse and touch: a shooter for 16 players",
   duel: "a Vite app with rollback, sound and touch: a fighting game for two at 60 Hz",
@@ -26,7 +27,7 @@ type Template = keyof typeof templates
 const kinds = Object.keys(templates) as Array<Template>
 
 /** These bring their own web app. The others are scenes in the built-in page, and share the files in `all`. */
-const isApp = (template: Template): boolean => ["cards", "arena", "duel", "party"].includes(template)
+const isApp = (template: Template): boolean => ["blank", "cards", "arena", "duel", "party"].includes(template)
 
 /** The game's name in the templates. */
 const placeholder = "my-game"
@@ -134,5 +135,5 @@ export const command = Command.make("new", options, ({ name, template }) =>
     const play = isApp(chosen) ? "npm run dev" : "npm start"
     yield* Console.log(`Created ${basename(directory)}. Next steps:\n\n  cd ${given}\n  npm install\n  ${play}`)
   }).pipe(Effect.catchTags({ NewGameError: ExitCode.complain, QuitException: () => ExitCode.failed }))).pipe(
-    Command.withDescription("Creates a game project with rules, a page, a bot and tests.")
+    Command.withDescription("Creates a game project with rules, a page and tests.")
   )

@@ -9,7 +9,7 @@ import { desktop } from "./templateApp.ts"
 import { againstBots } from "./templateBots.ts"
 import { installTemplate, startDevServer } from "./templateProject.ts"
 
-test.each(["arena", "cards", "duel", "party"])("%s passes its tests and a simulation", async (template) => {
+test.each(["arena", "blank", "cards", "duel", "party"])("%s passes its tests and a simulation", async (template) => {
   const project = await installTemplate(template)
   assert.match(await complete(project, "npm", "test"), /[1-9]\d* passed/)
   await complete(project, "npm", "run", "simulate", "--", "--seed", "1", "--duration", "15s")
@@ -17,6 +17,18 @@ test.each(["arena", "cards", "duel", "party"])("%s passes its tests and a simula
 
 describe.skipIf(findChromium() === null)("npm run dev (skipped without Chromium)", () => {
   const { open } = browsing()
+
+  test("blank plays between two pages, and shows a refusal", async () => {
+    const url = await startDevServer("blank")
+    const [ada, bo] = [await open(url, desktop), await open(url, desktop)]
+    await press(ada.page, "Add 3")
+    await bo.page.getByText("3 of 21").waitFor()
+    await press(ada.page, "Add 1")
+    await ada.page.getByText("Wait for another player").waitFor()
+    await press(bo.page, "Add 2")
+    await ada.page.getByText("5 of 21").waitFor()
+    assert.deepEqual([...ada.errors, ...bo.errors], [])
+  })
 
   test.each(["arena", "cards"] as const)("%s plays against bots", async (template) => {
     const { errors, page } = await open(await startDevServer(template), desktop)

@@ -1,0 +1,18 @@
+import { connect } from "hostless/client"
+import game from "../game.ts"
+
+const [heading, status] = [document.querySelector("h1")!, document.querySelector("p")!]
+const showError = ({ message }: Error) => void (status.textContent = message)
+
+connect({ game }).then((room) => {
+  room.onError(showError)
+  room.onView(({ count, lastSeat }) => {
+    heading.textContent = count >= 21 ? `Player ${lastSeat} wins!` : `${count} of 21`
+    status.textContent = `You are player ${room.seat}.`
+  })
+  for (const add of [1, 2, 3] as const) {
+    const button = document.body.appendChild(document.createElement("button"))
+    button.textContent = `Add ${add}`
+    button.onclick = () => room.send({ add }).catch(showError)
+  }
+}, showError)

@@ -9,6 +9,7 @@ import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
 import { Told } from "../services/Told.ts"
 import { type FaultKind, faultKinds } from "../simulation/faults/Fault.ts"
+import { strictSchemasOf } from "../simulation/moves/GeneratedBot.ts"
 import * as Rollout from "../simulation/Rollout.ts"
 import { seedMax } from "../simulation/time/Chance.ts"
 import * as ExitCode from "./ExitCode.ts"
@@ -64,6 +65,16 @@ const options = {
     Options.text("upgrade"),
     "FILE",
     "a later version of the game, with which every machine restarts in the middle of each run"
+  ),
+  moves: OptionChecks.optional(
+    OptionChecks.integer("moves", 0, 1_000_000_000),
+    "N",
+    "the number of generated moves to try on your own rules before each run (default: 200000, or a few seconds' worth)"
+  ),
+  recordings: Options.text("recordings").pipe(
+    Options.withPseudoName("DIR"),
+    Options.withDescription("where to save the moves that make a rule fail (default: the current directory)"),
+    Options.withDefault(".")
   ),
   set: RoomSet.set,
   faults: OptionChecks.parsed("faults", `all, none, or some of ${faultKinds.join(",")}`, parseFaults).pipe(
@@ -165,10 +176,10 @@ const checkUpgrade = Effect.fnUntraced(function*(game: AnyGame, file: string) {
 const simulate = (given: Given) =>
   Effect.gen(function*() {
     const { file, game } = given.game
-    if (game.bot === undefined) {
-      return yield* new Broken({
-        detail: `Simulated players are bots, but ${game.name} has none. Add a bot to the game.`
-      })
+    for (const name of game.bot === undefined ? strictSchemasOf(game) : []) {
+      yield* Console.error(
+        `hostless: random values do not pass the filters of ${name}. Give them an "arbitrary" annotation, or add a bot.`
+      )
     }
     const upgrade = Option.getOrUndefined(given.upgrade)
     if (upgrade !== undefined) yield* checkUpgrade(game, upgrade)
@@ -243,6 +254,8 @@ const run = (
     const startedAt = yield* Clock.currentTimeMillis
     const jobs = Math.min(seeds, Option.getOrElse(given.jobs, availableParallelism))
     const workers = yield* Effect.replicateEffect(Workers.start(setup), jobs)
+    const search = setup.file !== undefined && !Option.contains(given.moves, 0) &&
+      { search: { movesMax: Option.getOrNull(given.moves), directory: given.recordings } }
     let totals = before
     const ahead = { next: before.runs, stop: false }
     /** Runs that finished before one with a lower seed. */
@@ -272,7 +285,7 @@ const run = (
         while (!ahead.stop && ahead.next < seeds) {
           const seed = firstSeed + BigInt(ahead.next++)
           const trace = seed === firstSeed ? Option.getOrNull(given.trace) : null
-          const answer = yield* worker.ask({ _tag: "run", seed: String(seed), trace }, (note) => {
+          const answer = yield* worker.ask({ _tag: "run", seed: String(seed), trace, ...search }, (note) => {
             // Later runs are counted by the progress bar.
             if (seed === firstSeed) process.stderr.write(process.stderr.isTTY ? `\r\x1b[2K${note}` : `${note}\n`)
           })
@@ -286,8 +299,8 @@ const run = (
     if (resume !== null && early.size === 0) yield* Totals.save(resume, totals)
 
     const first = totals.findings[0]
-    const explained = first === undefined ? null : yield* explain(workers[0]!, first.seed)
-    const neverFired = totals.runs >= (setup.every ? 1 : coverageRunsMin) && setup.only === null
+    const explained = first === undefined || first.shrunk ? null : yield* explain(workers[0]!, first.seed)
+    const neverFired = Totals.clusterRuns(totals) >= (setup.every ? 1 : coverageRunsMin) && setup.only === null
       ? setup.kinds.filter((kind) => (totals.fired[kind] ?? 0) === 0)
       : []
     return { setup, totals, speed: totals.simulatedMs / Math.max(1, totals.wallMs), neverFired, explained }

@@ -25,8 +25,6 @@ export const problemOf = (old: AnyGame, next: AnyGame): string | null =>
     ? `Version ${next.version} of ${next.name} has no migration from version ${old.version}. Add migrations[${old.version}].`
     : next.ordering !== old.ordering
     ? `A match cannot be migrated from the ordering "${old.ordering}" to "${next.ordering}".`
-    : next.bot === undefined
-    ? `Simulated players are bots, but version ${next.version} of ${next.name} has none. Add a bot to the game.`
     : null
 
 export const draw = (chance: Chance, machines: number, durationMs: number): ReadonlyArray<Restart> => {

@@ -5,6 +5,7 @@
 import { Duration, Effect, FiberRef } from "effect"
 import * as VirtualLan from "../layers/virtual/VirtualLan.ts"
 import type { FaultKind, PlannedFault } from "./faults/Fault.ts"
+import { withBot } from "./moves/GeneratedBot.ts"
 import * as Rollout from "./Rollout.ts"
 import { Run } from "./Run.ts"
 import type { Settings } from "./Settings.ts"
@@ -52,7 +53,8 @@ export interface Outcome {
  * if (violation !== null) throw violation
  * ```
  */
-export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write: null }): Outcome => {
+export const run = (given: Settings, tracing: TraceOptions = { kept: 0, write: null }): Outcome => {
+  const settings = { ...given, game: withBot(given.game), upgrade: given.upgrade && withBot(given.upgrade) }
   const problem = settings.upgrade === undefined ? null : Rollout.problemOf(settings.game, settings.upgrade)
   if (problem !== null) throw new RangeError(problem)
   const chance = new Chance(settings.seed)

@@ -74,8 +74,8 @@ test("simulate reports rules that are not deterministic, with a command that rep
   assert.match(stdout, /step gave two different values of state [^]*To reproduce: .*--game ["'].*my game\.mjs["']/)
 })
 
-test.each([["simulate"], ["bench", "failover"]])("%s explains that it needs a bot", async (...command) => {
-  const { code, stderr } = await run([...command, "--game", gameWith("bot: undefined")])
+test("bench failover explains that it needs a bot", async () => {
+  const { code, stderr } = await run(["bench", "failover", "--game", gameWith("bot: undefined")])
   assert.equal(code, 1)
   assert.match(stderr, /clicks has none\. Add a bot/)
 })

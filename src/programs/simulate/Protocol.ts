@@ -13,15 +13,33 @@ export interface Setup extends Omit<Simulation.Settings, "seed" | "game" | "upgr
   readonly upgrade?: string
 }
 
+/** For the search for failing rules, which only the user's own games get. */
+export interface SearchOptions {
+  /** Null for as many as a few seconds allow. */
+  readonly movesMax: number | null
+  /** Where recordings are saved. */
+  readonly directory: string
+}
+
+/** The moves that make a rule fail, as sentences. */
+export interface Shrunk {
+  readonly opening: string
+  readonly moves: ReadonlyArray<string>
+  /** A search of this many moves finds it again. */
+  readonly tried: number
+  /** The path of the file, or null if it could not be written. */
+  readonly recording: string | null
+}
+
 export type Task =
-  | { readonly _tag: "run"; readonly seed: string; readonly trace: string | null }
+  | { readonly _tag: "run"; readonly seed: string; readonly trace: string | null; readonly search?: SearchOptions }
   /** Shrinks a failing run and draws its last messages. */
   | { readonly _tag: "explain"; readonly seed: string }
 
 export interface Ran {
   readonly _tag: "ran"
   readonly seed: string
-  readonly finding: Pick<Violation, "promise" | "detail" | "atMs"> | null
+  readonly finding: Pick<Violation, "promise" | "detail" | "atMs"> & { readonly shrunk?: Shrunk } | null
   readonly fired: Partial<Record<FaultKind, number>>
   readonly simulatedMs: number
   readonly fingerprint: string

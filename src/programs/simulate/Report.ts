@@ -4,8 +4,8 @@ import { counted } from "../Figures.ts"
 import type { Ink } from "../Ink.ts"
 import { quoted } from "../List.ts"
 import * as Table from "../Table.ts"
-import type { Explained, Setup } from "./Protocol.ts"
-import type { Totals } from "./Totals.ts"
+import type { Explained, Setup, Shrunk } from "./Protocol.ts"
+import { clusterRuns, type Totals } from "./Totals.ts"
 
 export interface Report {
   readonly setup: Setup
@@ -53,10 +53,25 @@ const clusterOf = ({ nodes, players, transport }: Setup): string =>
     ? `${counted(nodes, "node")}${transport === "tcp" ? "" : " over UDP"}`
     : `${counted(nodes, "server")}${transport === "udp" ? "" : " over TCP"} and ${counted(players, "thin client")}`
 
+const movesShownMax = 30
+
+const movesOf = (report: Report, seed: string, { moves, opening, recording, tried }: Shrunk): ReadonlyArray<string> => [
+  "",
+  moves.length === 0 ? `It fails as ${opening}.` : `After ${opening}, it takes ${counted(moves.length, "move")}:`,
+  ...moves.length > movesShownMax ? ["  …"] : [],
+  ...moves.map((move, at) => `  ${at + 1}. ${move}`).slice(-movesShownMax),
+  "",
+  ...recording === null ? [] : [
+    `Saved as ${recording}`,
+    "Load it in the inspector, or pass its text to testRoom(game, { recording })."
+  ],
+  `To reproduce: ${commandOf(report, seed, null)} --moves ${tried}`
+]
+
 export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
-  const lines = [
+  const lines = totals.runs > 0 && clusterRuns(totals) === 0 ? [] : [
     `${counted(totals.runs, "run")} of ${clusterOf(setup)}${setup.private === true ? " in a private cluster" : ""}${
       setup.internet === true ? " over the internet" : ""
     } playing ${setup.game}${setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""}${
@@ -80,11 +95,12 @@ export const describe = (report: Report, ink: Ink): string => {
     ),
     ...(faults.length > 0 ? [""] : [])
   ]
-  for (const { atMs, detail, promise, seed } of totals.findings) {
+  for (const { atMs, detail, promise, seed, shrunk } of totals.findings) {
     const said = promises[promise as keyof typeof promises]
     lines.push(
       ink.bad(`seed ${seed}, after ${atMs.toFixed(1)} ms: promise ${promise} is broken (${said})`),
-      `  ${detail}`
+      `  ${detail}`,
+      ...shrunk ? movesOf(report, seed, shrunk) : []
     )
   }
   if (explained !== null) {

@@ -13,7 +13,16 @@ const Finding = Schema.Struct({
   seed: Schema.String,
   promise: Schema.String,
   detail: Schema.String,
-  atMs: Schema.Number
+  atMs: Schema.Number,
+  shrunk: Schema.optionalWith(
+    Schema.Struct({
+      opening: Schema.String,
+      moves: Schema.Array(Schema.String),
+      tried: Schema.Number,
+      recording: Schema.NullOr(Schema.String)
+    }),
+    { exact: true }
+  )
 })
 
 const Kept = Schema.Struct({
@@ -55,6 +64,9 @@ export const add = (totals: Totals, ran: Ran): Totals => {
     findings: ran.finding === null ? totals.findings : [...totals.findings, { seed: ran.seed, ...ran.finding }]
   }
 }
+
+/** A run in which generated moves make a rule fail ends before its cluster starts. */
+export const clusterRuns = ({ findings, runs }: Totals): number => runs - findings.filter(({ shrunk }) => shrunk).length
 
 /** Loads saved totals, or returns `fresh` if the file does not exist. Fails if they have a different setup. */
 export const load = (path: string, fresh: Totals): Effect.Effect<Totals, TotalsError> =>

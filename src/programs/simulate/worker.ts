@@ -15,6 +15,7 @@ import * as TimeSpaceDiagram from "../../simulation/TimeSpaceDiagram.ts"
 import { counted } from "../Figures.ts"
 import * as OwnGame from "../OwnGame.ts"
 import type { Answer, Explained, Ran, Setup, Task } from "./Protocol.ts"
+import * as RuleSearch from "./RuleSearch.ts"
 
 const setup: Setup = JSON.parse(process.argv[2]!)
 // Standard output carries the results, so whatever a game logs goes to standard error.
@@ -58,7 +59,9 @@ const writer = (path: string | null) => {
   }
 }
 
-const run = (seed: string, settings: Simulation.Settings, trace: string | null): Ran => {
+const run = ({ search, seed, trace }: Extract<Task, { _tag: "run" }>, settings: Simulation.Settings): Ran => {
+  const failure = search && RuleSearch.run(settings, search, (note) => send({ _tag: "progress", note }))
+  if (failure) return { _tag: "ran", seed, finding: failure, fired: {}, simulatedMs: 0, fingerprint: "" }
   const { close, write } = writer(trace)
   let dueMs = firstProgressMs
   const progress = (nowMs: number): void => {
@@ -110,7 +113,7 @@ const serve = ([game, upgrade]: readonly [AnyGame, AnyGame | undefined]): void =
     const task: Task = JSON.parse(line)
     try {
       const settings: Simulation.Settings = { ...setup, seed: BigInt(task.seed), game, upgrade }
-      send(task._tag === "run" ? run(task.seed, settings, task.trace) : explain(task.seed, settings))
+      send(task._tag === "run" ? run(task, settings) : explain(task.seed, settings))
     } catch (error) {
       send({
         _tag: "broken",

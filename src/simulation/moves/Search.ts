@@ -1,0 +1,89 @@
+/** Searches for moves at which a rule fails. It needs no nodes, so it tries far more of them than a simulated cluster. */
+import { source } from "../../core/Random.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import { type BotTurn, generated, isPlaying, ofBots } from "./Choice.ts"
+import { Corpus } from "./Corpus.ts"
+import { idle, type Move } from "./Move.ts"
+import { below, pick, type Source } from "./Primitives.ts"
+import { type Finding, isOver, type Position, type Referee } from "./Referee.ts"
+import { Values } from "./Values.ts"
+
+export interface Options {
+  readonly seed: number
+  readonly movesMax: number
+  /** Null for the game's defaults. */
+  readonly room: RoomOptions | null
+  readonly hasTime: () => boolean
+}
+
+/** Consecutive moves in one style. `moves` are those that the bots have chosen but not made yet. */
+interface Walk extends BotTurn {
+  readonly position: Position
+  readonly movesLeft: number
+  readonly style: "generated" | "waiting" | "bots"
+}
+
+const batchSize = 250
+const walkMovesMax = 4_000
+
+class Walker {
+  private readonly corpus = new Corpus()
+  private readonly values: Values
+  private walk: Walk | null = null
+
+  constructor(private readonly referee: Referee, private readonly room: RoomOptions | null) {
+    this.values = new Values(referee.game)
+  }
+
+  step(random: Source): void {
+    const last = this.walk
+    const walk = last === null || last.movesLeft === 0 || isOver(last.position.state) ? this.begin(random) : last
+    const { memories, moves: [move, ...moves] } = walk.moves.length > 0 ? walk : this.choose(walk, random)
+    this.walk = { ...walk, memories, moves, movesLeft: walk.movesLeft - 1, position: this.after(walk.position, move!) }
+  }
+
+  private after(from: Position | null, move: Move): Position {
+    const position = this.referee.after(from, move)
+    if (position !== from && position.trail.length < walkMovesMax) this.corpus.add(position, from)
+    return position
+  }
+
+  private begin(random: Source): Walk {
+    const { bot, match, seats } = this.referee.game
+    const options = match === undefined ? null : this.room ?? match.defaults
+    const { max, min } = match?.players(options) ?? seats
+    const players = Math.min(max, min + below(random, random() < 0.9 ? 3 : 16))
+    const known = random() < 0.95 ? this.corpus.pick(random) : undefined
+    const position = known ?? this.after(null, { _tag: "open", seed: below(random, 2 ** 32), players, options })
+    const fresh = { position, moves: [], memories: new Map() }
+    if (this.walk === null && bot) return { ...fresh, style: "bots", movesLeft: walkMovesMax }
+    // Walks of 1 to 2 moves, of 2 to 4 and so on each get an equal share of all moves.
+    const movesLeft = Math.min(walkMovesMax, Math.floor(1 / random()))
+    const style = pick(random, ["generated", "generated", "waiting", bot ? "bots" : "generated"] as const)!
+    return { ...fresh, style, movesLeft }
+  }
+
+  private choose({ memories, position, style }: Walk, random: Source): BotTurn {
+    const { game } = this.referee
+    if (style === "generated" || !isPlaying(position) || (style === "waiting" && random() < 0.02)) {
+      return { memories, moves: [generated(game, this.values, position, random)] }
+    }
+    return style === "bots" ? ofBots(game, position, memories, random) : { memories, moves: [idle] }
+  }
+}
+
+/** Returns the first failure, and the number of moves up to it. The same seed tries the same moves. */
+export const search = (
+  referee: Referee,
+  { hasTime, movesMax, room, seed }: Options
+): { readonly finding: Finding | null; readonly tried: number } => {
+  const [walker, seeds] = [new Walker(referee, room), source(seed)]
+  let [finding, tried] = [null as Finding | null, 0]
+  while (finding === null && tried < movesMax && hasTime()) {
+    // Each step has a seed of its own, so it makes the same move again after an interruption.
+    const batch = Array.from({ length: Math.min(batchSize, movesMax - tried) }, () => below(seeds, 2 ** 32))
+    finding = referee.watch(batch.length, (at) => walker.step(source(batch[at]!)))
+    tried += batch.length
+  }
+  return { finding, tried }
+}

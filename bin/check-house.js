@@ -14,7 +14,7 @@ const help = `Usage: node bin/check-house.js [--root DIR]
 Checks the architecture rules that neither the compiler nor the linter enforces:
 
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
-              client may import protocol, core and games, react only games and client, and vite only layers;
+              client may import protocol, core and games, react only games and client, and vite protocol, core and layers;
               testkit may import protocol, core and games;
               server may import protocol, core, games and services, and is open to layers and programs;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
@@ -78,7 +78,7 @@ const mayImport = {
   worker: ["protocol", "core", "games", "webrtc", "services", "layers", "client"],
   react: ["games", "client"],
   testkit: ["protocol", "core", "games"],
-  vite: ["layers"],
+  vite: ["protocol", "core", "layers"],
   attach: ["protocol", "core", "games", "services", "server", "layers"],
   web: ["protocol", "core", "games", "webrtc", "services", "client"]
 }

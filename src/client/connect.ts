@@ -126,10 +126,20 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   if (typeof options.game?.view !== "function") {
     throw new ClientError("invalid", "connect() needs the game from define().")
   }
+  warnOfUnknown(options)
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
-  if (!import.meta.env?.PROD) warnOfUnknown(options)
+  if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return connectInFrame(options)
   await prepare(options.game)
   return withFaultNotice(await connectIn(options, await Opening.tabOfSite(options), systemClock))
+}
+
+/** The global `hostlessFrame`, which exists only in the inspector's frames. */
+export type FrameHook = (options: ConnectOptions, connect: (options: ConnectOptions) => Promise<Room>) => Promise<Room>
+
+export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>> => {
+  await prepare(options.game)
+  const hook: FrameHook = Reflect.get(globalThis, "hostlessFrame")
+  return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as Room<G>
 }
 
 const whyLate = ({ client: { cluster } }: ConnectedRoom): string =>

@@ -1,7 +1,7 @@
 /** Runs a node in this browser tab, and connects to it. */
 import type { AnyGame } from "../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
-import type { ConnectOptions } from "./connect.ts"
+import { connectInFrame, type ConnectOptions } from "./connect.ts"
 import type { Room } from "./Room.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
 import type { Absence, TabStatus } from "./tab/TabStatus.ts"
@@ -75,6 +75,8 @@ export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<
   if (globalThis.document === undefined) {
     throw new ClientError("invalid", "host() needs a browser. In Node, use LanNode or connect().")
   }
+  // @ts-expect-error As in `connect`. The inspector sees only the dev server's nodes, so its frames play there.
+  if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return connectInFrame(options)
   const folder = siteFolder()
   if (folder === null && options.worker === undefined) {
     throw new ClientError("invalid", "host() needs the worker option, unless \"hostless build\" has written the page.")

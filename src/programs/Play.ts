@@ -7,6 +7,7 @@ import { createHash } from "node:crypto"
 import { closeSync, openSync, writeSync } from "node:fs"
 import { basename } from "node:path"
 import * as BotProfiles from "../core/BotProfiles.ts"
+import * as FrameAccounts from "../layers/backend/FrameAccounts.ts"
 import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import { afterMatch } from "../layers/clients/LateJoin.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
@@ -108,6 +109,9 @@ const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly ga
       Effect.scoped,
       Effect.provide(Layer.merge(node, ProcessMetrics.layer)),
       Effect.provide(dev?.layer ?? Layer.empty),
+      Effect.provide(
+        dev && given.backendToken ? FrameAccounts.layer(given.backendToken, given.game.AccountData) : Layer.empty
+      ),
       Effect.provide(hooks),
       Effect.provideService(JoinCommand, Introduction.joinCommand({ ...setup, gameArgument })),
       Effect.provideService(ProgramTimes, { loadMs }),

@@ -8,6 +8,7 @@ CommandLine.runHostless({
   doctor: async () => (await import("./Doctor.ts")).command,
   drain: async () => (await import("./Cluster.ts")).drain,
   gateway: async () => (await import("./Cluster.ts")).gateway,
+  inspect: async () => (await import("./Inspect.ts")).command,
   join: async () => (await import("./Join.ts")).command,
   lab: async () => (await import("./Lab.ts")).lab,
   list: async () => (await import("./List.ts")).command,
@@ -33,6 +34,6 @@ CommandLine.runHostless({
   Make: ["new", "build"],
   Host: ["serve", "rehearse", "members", "meet", "relay", "lobby", "recover"],
   Cluster: ["runner", "gateway", "drain", "voters"],
-  Look: ["status", "doctor", "replay", "trace", "lab", "demo"],
+  Look: ["status", "inspect", "doctor", "replay", "trace", "lab", "demo"],
   Measure: ["bench", "simulate", "maelstrom"]
 })

@@ -31,7 +31,7 @@ export type About =
 /** `hostless inspect` has only `about`. */
 export interface LocalCalls {
   readonly about: (request: object) => About
-  /** Kills the host, once another node is ready to take over. */
+  /** Kills the host. If it was the only node, a new one continues its rooms. */
   readonly crash: (request: object) => { readonly killed: string }
   /** The first place in a dev node's stack that is in the project, or null. */
   readonly source: (request: { readonly stack: string }) => SourceExcerpt | null

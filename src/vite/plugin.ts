@@ -4,11 +4,11 @@ import type { IncomingMessage } from "node:http"
 import type { AddressInfo } from "node:net"
 import { resolve } from "node:path"
 import { build, loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
-import { isAtThisMachine } from "../layers/http/RequestChecks.ts"
-import * as BackendProxy from "./BackendProxy.ts"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
+import * as Inspector from "./Inspector.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
+import * as Routes from "./Routes.ts"
 import { writeForNode } from "./Rules.ts"
 
 /** The options of the Vite plugin. */
@@ -52,7 +52,6 @@ export interface HostlessApi {
   readonly kill: (name?: string) => Promise<void>
 }
 
-const listPath = "/@hostless/nodes"
 const tokenVariable = "GAME_BACKEND_TOKEN"
 
 const countOf = (name: string, value: number, least: number): number => {
@@ -68,7 +67,7 @@ const originsAt = (isHttps: boolean, socket: unknown): ReadonlyArray<string> => 
 
 /**
  * Runs nodes for the game on this machine while the dev server runs, and reloads their rules when the source changes. In
- * Vite's terminal, `n` starts another node and `k` kills the host.
+ * Vite's terminal, `n` starts another node and `k` kills the host. The inspector is at `/@hostless/inspector/`.
  */
 export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { readonly api: HostlessApi } => {
   let config: ResolvedConfig
@@ -97,7 +96,7 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
     config: (_, { command }) => ({
       resolve: { dedupe: ["effect"] },
       // Vite's client makes this a global, also in a page whose HTML a framework has written.
-      define: command === "serve" ? { hostlessNodeList: JSON.stringify(listPath) } : {}
+      define: command === "serve" ? { hostlessNodeList: JSON.stringify(Routes.listPath) } : {}
     }),
     configResolved: (resolved) => {
       config = resolved
@@ -137,21 +136,14 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         "listening",
         () => begin(originsAt(Boolean(config.server.https), server.httpServer?.address()))
       )
-      const nodesFor = (request: IncomingMessage): Promise<ReadonlyArray<DevNode>> => {
+      const sessionFor = (request: IncomingMessage): DevSession => {
         // In middleware mode, the first request reveals the server's port.
         if (session === null) begin(originsAt("encrypted" in request.socket, request.socket.address()))
-        return running().nodes()
+        return running()
       }
-      if (backendToken !== undefined) server.middlewares.use(BackendProxy.path, BackendProxy.make(nodesFor))
-      server.middlewares.use(listPath, (request, response) => {
-        // The list contains keys, and only this machine can reach the nodes.
-        const isLocal = isAtThisMachine(request.socket.remoteAddress ?? "", request.headers)
-        void Promise.resolve(isLocal ? nodesFor(request) : []).then((all) => {
-          response.writeHead(200, { "content-type": "application/json", "cache-control": "no-store" })
-          response.end(JSON.stringify(all.map(({ url }) => url)))
-        })
-      })
+      Routes.add(server, sessionFor, backendToken !== undefined)
     },
+    transform: Inspector.withFrameModule,
     handleHotUpdate: async ({ file }) => {
       if (session === null || !session.sources.has(file)) return
       await session.update()

@@ -8,6 +8,7 @@ import { mutants as faults } from "../core/faults/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as recordings } from "../core/recording/mutants.ts"
 import { mutants as evenings } from "../evenings/mutants.ts"
+import { mutants as inspector } from "../inspector/mutants.ts"
 import { mutants as internet } from "../internet/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as records } from "../layers/journal/mutants.ts"
@@ -68,6 +69,7 @@ const suites = {
   sleep,
   ledger,
   proxies,
+  inspector,
   webrtc,
   evenings
 }

@@ -8,6 +8,7 @@ import { play as faults } from "../core/faults/scenarios.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as recordings } from "../core/recording/scenarios.ts"
 import { play as evenings } from "../evenings/stories.ts"
+import { play as inspector } from "../inspector/strangers.ts"
 import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as records } from "../layers/journal/recordRules.ts"
@@ -78,6 +79,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   sleep,
   ledger,
   proxies,
+  inspector,
   webrtc,
   evenings
 }

@@ -108,6 +108,19 @@ export const isAtThisMachine = (remote: string, headers: IncomingHttpHeaders): b
 export const isRemoteOrigin = (origin: string): boolean =>
   !/^https?:\/\/(?:(?:[^/:]+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1\])(?::\d+)?$/.test(origin)
 
+/** HTTP/2 has no `Host` header. */
+const hostOf = (headers: IncomingHttpHeaders): string => String(headers.host ?? headers[":authority"]).toLowerCase()
+
+/** Whether no page of another origin has sent the request. A proxy may have moved the host into a header of its own. */
+export const isSameOrigin = (headers: IncomingHttpHeaders): boolean =>
+  headers.origin === undefined ||
+  [hostOf(headers), headers["x-forwarded-host"]].includes(headers.origin.toLowerCase().replace(/^https?:\/\//, ""))
+
+/** Like `isAtThisMachine`, for a server that has no list of its hosts with which to stop DNS rebinding. */
+export const isLocalUser = ({ headers, socket }: IncomingMessage): boolean =>
+  isLoopback(plain(socket.remoteAddress ?? "")) && !isForwarded(headers) && isSameOrigin(headers)
+  && !isRemoteOrigin(`http://${hostOf(headers)}`)
+
 /** Parses a request's path and query. A target such as `//:80` is treated as a path, never as a host. */
 export const urlOf = ({ url = "/" }: { readonly url?: string | undefined }): URL =>
   new URL(`http://page${url.startsWith("/") ? url : "/"}`)

@@ -16,7 +16,7 @@ import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
 import * as OwnBuild from "../assets/OwnBuild.ts"
 import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
-import { refuseUpgrade } from "../http/RequestChecks.ts"
+import { isForwarded, refuseUpgrade } from "../http/RequestChecks.ts"
 import * as WebSocketWriter from "../http/WebSocketWriter.ts"
 import { atOnce } from "../screens/Screen.ts"
 import * as PageInfo from "./PageInfo.ts"
@@ -52,7 +52,7 @@ const make = Effect.gen(function*() {
     sockets.handleUpgrade(request, duplex, head, (ws) => {
       const { send, sendBoth } = WebSocketWriter.make(ws, duplex)
       const screen = screens.attach({
-        isNearby: visitor.isHere && !socket.isProxied,
+        isNearby: visitor.isHere && !socket.isProxied && !isForwarded(request.headers),
         isOpen: () => ws.readyState === 1,
         bufferedBytes: () => ws.bufferedAmount,
         send,

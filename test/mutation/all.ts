@@ -26,6 +26,7 @@ import { mutants as searches } from "../matrix/searches/mutants.ts"
 import { mutants as seats } from "../matrix/seatMutants.ts"
 import { mutants as servers } from "../matrix/serverMutants.ts"
 import { mutants as durability } from "../matrix/syncMutants.ts"
+import { mutants as timelines } from "../matrix/timeline/mutants.ts"
 import { mutants as members } from "../members/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
 import { mutants as idle } from "../sharded/idle/mutants.ts"
@@ -58,6 +59,7 @@ const suites = {
   records,
   savedMatches,
   clocks,
+  timelines,
   deletions,
   admission,
   api,

@@ -26,6 +26,7 @@ import { play as seats } from "../matrix/seats.ts"
 import { play as servers } from "../matrix/servers/histories.ts"
 import { play as ledger } from "../matrix/stories.ts"
 import { play as durability } from "../matrix/syncStories.ts"
+import { play as timelines } from "../matrix/timeline/stories.ts"
 import { play as members } from "../members/scenarios.ts"
 import { play as privacy } from "../private/scenarios.ts"
 import { play as idle } from "../sharded/idle/play.ts"
@@ -68,6 +69,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   records,
   savedMatches,
   clocks,
+  timelines,
   deletions,
   admission,
   api,

@@ -77,6 +77,7 @@ export const seatExpiry = (
 ): "left" | "substituted" | null => {
   const { match, options, time } = state
   if (state.suspended !== undefined) return null
+  if (state.paused !== undefined) return null
   const isOver = (ms: number): boolean =>
     rules.lifetime === undefined ? hasLasted(ms) : seatEndMs(rules, state, seat) <= (time?.elapsedMs ?? 0)
   if (state.seats.some((record) => record.seat === seat && isUnclaimed(record)) && !isOver(reservedMs)) return null

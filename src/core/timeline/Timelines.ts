@@ -1,10 +1,11 @@
 /** Derives the timelines of a dev node's rooms from their logs. A timeline has neither the pauses nor the undone play. */
 import { roomsMax } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
-import { decodeRecording, encodeRecording, type Recording } from "../../protocol/Recording.ts"
+import { decodeRecording, type Recording } from "../../protocol/Recording.ts"
 import { setBounded } from "../BoundedMap.ts"
+import { attempt, Failed } from "../faults/TimeLimit.ts"
 import type { ReplayedRules } from "../recording/Cursor.ts"
-import type { Draft, Event, RoomState } from "../Room.ts"
+import { apply, type Event, type RoomState } from "../Room.ts"
 import { encodeState } from "../updates/StateRecords.ts"
 import { Timeline } from "./Timeline.ts"
 
@@ -12,9 +13,6 @@ export interface NamedRules extends ReplayedRules {
   readonly name: string
   readonly version: number
 }
-
-/** A `recalled` event has to fit into one message. */
-const recalledBytesMax = 2 * 2 ** 20
 
 /** The room's number on its timeline. */
 export const currentOf = ({ paused, placed, seq }: RoomState): Seq =>
@@ -50,28 +48,29 @@ export class Timelines {
     if (event._tag === "opened") return this.begin(state, { from: null, events: [event] }).keep(state, at)
     const recalled = event._tag === "recalled" && event.to.includes(this.self) && decodeRecording(event.timeline)
     const follows = known?.state.seq === event.seq - 1 && known.state.seed === state.seed
-    const timeline = recalled ? this.begin(state, recalled) : follows && known.timeline
+    // A timeline that goes back as far already has the states that really occurred.
+    const isNews = recalled &&
+      !(follows && known.timeline.first <= (recalled.from ?? recalled.events[0]!).seq &&
+        known.timeline.last > known.timeline.first)
+    const timeline = isNews ? this.begin(state, recalled) : follows && known.timeline
     const needed = state.paused === undefined ? at - 1 : at
     const isReplaced = event._tag === "placed" && event.isNew === true
     if (!timeline || isReplaced || needed < timeline.first || needed > timeline.last) return void this.begin(state)
     if (state.paused === undefined) {
       timeline.cut(needed)
       timeline.append(stored(event, known?.state ?? state), state)
-    } else if (recalled) timeline.keep(state, at)
+    } else if (isNews) timeline.keep(state, at)
     this.rooms.get(state.room)!.state = state
   }
 
-  /** The event that gives these nodes as much of the room's timeline as it can hold. */
-  recall(state: RoomState, to: ReadonlyArray<PeerId>): ReadonlyArray<Draft> {
-    const timeline = this.of(state)
-    for (let recording = timeline.recording(); to.length > 0;) {
-      const bytes = encodeRecording(recording)
-      if (bytes.length <= recalledBytesMax) return [{ _tag: "recalled", to, timeline: bytes }]
-      const from = timeline.halfway(recording.from?.seq ?? timeline.first)
-      if (from === undefined) break
-      recording = timeline.recording(timeline.last, from)
+  /** Like `applied` for the events of a committed verdict, which has only the last of their states. */
+  logged(before: RoomState | null, events: ReadonlyArray<Event>, after: RoomState): void {
+    let state = before
+    for (const event of events) {
+      const next = event.seq === after.seq ? after : attempt(() => apply(this.rules, state, event, after.reign))
+      if (typeof next === "string" || next instanceof Failed) return
+      this.applied(state = next, event)
     }
-    return []
   }
 
   private begin(state: RoomState, known?: Partial<Recording>): Timeline {

@@ -1,9 +1,9 @@
 /** The events with which a dev node's host moves a room along its timeline. */
 import type { EventOf, SeatRecord } from "../../protocol/Event.ts"
-import type { SeatId, Seq } from "../../protocol/Ids.ts"
+import type { PeerId, SeatId, Seq } from "../../protocol/Ids.ts"
 import type { Settlement } from "../../protocol/Outbox.ts"
-import type { Recording } from "../../protocol/Recording.ts"
-import type { Event, RoomState } from "../Room.ts"
+import { encodeRecording, type Recording } from "../../protocol/Recording.ts"
+import type { Draft, Event, RoomState } from "../Room.ts"
 import { decodeState, encodeState } from "../updates/StateRecords.ts"
 import type { Timeline } from "./Timeline.ts"
 import { currentOf } from "./Timelines.ts"
@@ -34,6 +34,21 @@ export const continuing = (
   const known = paused?.waiting.length ? [...paused.settled, ...timeline.recording().events.flatMap(settledIn)] : []
   const settled = paused?.waiting.flatMap(({ key }) => known.find((one) => one.key === key) ?? []) ?? []
   return { _tag: "continued", atMs, settled }
+}
+
+/** A `recalled` event has to fit into one message. */
+const recalledBytesMax = 2 * 2 ** 20
+
+/** The event that gives these nodes as much of a timeline as it can hold. */
+export const recalling = (timeline: Timeline, to: ReadonlyArray<PeerId>): ReadonlyArray<Draft> => {
+  if (to.length === 0) return []
+  for (let recording = timeline.recording();;) {
+    const bytes = encodeRecording(recording)
+    if (bytes.length <= recalledBytesMax) return [{ _tag: "recalled", to, timeline: bytes }]
+    const from = timeline.halfway(recording.from?.seq ?? timeline.first)
+    if (from === undefined) return []
+    recording = timeline.recording(timeline.last, from)
+  }
 }
 
 const isAlike = (a: SeatRecord, b: SeatRecord): boolean => a.profile.bot === b.profile.bot

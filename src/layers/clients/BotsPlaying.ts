@@ -211,10 +211,7 @@ export const play = (
       while (coming.length > 0 && now - coming[0]!.atMs >= lateMs) newest = coming.shift()!
       if (inputs?.ledger == null || newest === null) return Effect.void
       const { seat } = inputs
-      if (
-        turn.mayThink(newest.seq) &&
-        (isCommitted || now - thoughtAtMs >= thinkEveryMs)
-      ) {
+      if (turn.mayThink(newest.seq) && (isCommitted || now - thoughtAtMs >= thinkEveryMs)) {
         thoughtAtMs = now
         let thought: ReturnType<typeof bot.think>
         try {

@@ -19,6 +19,7 @@ import { RaftGroup } from "../../services/RaftGroup.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { report } from "../ticking/ChangeReport.ts"
+import { DevHooks } from "../ticking/DevHooks.ts"
 import { freshSeeds } from "../ticking/Seeds.ts"
 import * as Succession from "../ticking/Succession.ts"
 import { ClientRequests } from "./ClientRequests.ts"
@@ -219,6 +220,20 @@ export const layer = Layer.scoped(
       group.now()?.log.lag ?? Effect.succeed(new Map())
     )
     const followers = Effect.map(lag, inStep)
+
+    const dev = yield* DevHooks
+    if (dev !== null) {
+      rooms.watch({ logged: dev.logged })
+      yield* dev.startLeader({
+        context: { game, self, nowMs, wallMs: () => clock.unsafeCurrentTimeMillis() },
+        present: rooms.present,
+        isHost: () => election.now().role === "host",
+        orders: vetting.orders = new Map(),
+        wake: work.open,
+        followers,
+        submit
+      })
+    }
 
     const heirs = Effect.map(followers, (peers) => peers.filter((peer) => group.now()?.voters.includes(peer)))
     yield* startHousekeeping(housekeeping, vetting, heirs, queue, work, nowMs)

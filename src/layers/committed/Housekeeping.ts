@@ -8,6 +8,7 @@ import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
 import { emptyKeptMs, isAbandoned, keepsAllSeats, seatExpiry, type SeatRules } from "../../core/sequencer/Lifecycle.ts"
 import type { Wish, WishOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import { vacantNode } from "../../protocol/Placement.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 
@@ -92,6 +93,7 @@ export class Housekeeping {
         if (awaySince === null) nodes.set(node, (nodes.get(node) ?? new Set<RoomId>()).add(room))
       }
     }
+    nodes.delete(vacantNode)
     return [...nodes].filter(([node]) => {
       const missing = node === self ? null : hasOtherRules(node) ? "gone" : missingBy(health.get(node))
       return missing !== null && age(`absent ${node}`) >= absentAfterMs(missing)

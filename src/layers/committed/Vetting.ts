@@ -22,6 +22,7 @@ import { type Event, roomsMax } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { guard } from "../../protocol/Validation.ts"
+import type { Order } from "../ticking/DevHooks.ts"
 import { Renewals } from "./Renewals.ts"
 import type { RoomsService } from "./Rooms.ts"
 
@@ -38,6 +39,7 @@ interface Decision extends Judgement {
   readonly change: Change | null
   /** Empty if the state does not follow from events alone. */
   readonly events: ReadonlyArray<Event>
+  readonly order?: Order
 }
 
 /** A command takes no more rooms beyond either limit, so that a leader with many rooms keeps responding. */
@@ -46,7 +48,8 @@ const [verdictsMax, stateBytesMax] = [64, 512 * 1024]
 const eventBytesMax = 16 * 1024
 
 /** A suspended room has its recording in its state. */
-const eventsOf = ({ events, state }: Decision): Pick<RoomVerdict, "events"> => {
+const eventsOf = ({ events, state }: Decision, areAllWanted: boolean): Pick<RoomVerdict, "events"> => {
+  if (areAllWanted) return { events: encodeBody(events, "msgpack") }
   const bytes = events.length > 0 && state?.suspended === undefined && encodeBody(events, "msgpack")
   return bytes && bytes.length <= eventBytesMax ? { events: bytes } : {}
 }
@@ -63,6 +66,8 @@ const isSettled = ({ backlog, behind }: RecordedRooms, room: RoomId): boolean =>
   backlog.of(room).length === 0 && !behind.has(room)
 
 export class Vetting {
+  /** Set on a dev node, whose verdicts also carry all their events, for its timelines. */
+  orders: Map<RoomId, Order> | null = null
   /** When this process began to run its present rules, in milliseconds since 1970. */
   private started: { readonly revision: string; readonly atMs: number }
   /** The decisions in the command in flight. They are reported only if their verdict counts. */
@@ -90,6 +95,7 @@ export class Vetting {
         if (node !== group.self || decision === undefined) return
         this.unreported.delete(room)
         for (const trial of decision.trials) supervisor.record(trial)
+        decision.order?.committed(decision.trials[0]!)
         if (decision.change !== null) group.changed(decision.change)
       }
     })
@@ -101,7 +107,7 @@ export class Vetting {
     if (log === null || !this.group.isLeader()) return false
     const { earlier, isClosed, records } = log
     if (records === null) return earlier!.isKnown && (isClosed || this.group.maySwitch())
-    return this.isHost(records) && records.behind.size + records.backlog.rooms.length > 0
+    return this.isHost(records) && records.behind.size + records.backlog.rooms.length + (this.orders?.size ?? 0) > 0
   }
 
   /** Whether requests have to wait for the first leader, or for the switch to the present format. */
@@ -137,7 +143,7 @@ export class Vetting {
     let bytes = 0
     this.unreported.clear()
     for (const room of this.roomsToJudge(log, wishes).slice(0, verdictsMax)) {
-      const decision = this.decisionOn(log, room, wishes)
+      const decision = this.ordered(log, room) ?? this.decisionOn(log, room, wishes)
       const [{ change, outcomes, state, trials }, base] = [decision, log.stored.get(room)?.bytes]
       const halt = trials.length === 0 ? null : this.ifLooping(trials.at(-1)!)
       if (halt !== null) return { ...command, wishes: [...wishes, halt] }
@@ -148,7 +154,7 @@ export class Vetting {
         room,
         asOf: log.backlog.position,
         outcomes,
-        ...(record && { record, ...eventsOf(decision) }),
+        ...(record && { record, ...eventsOf(decision, this.orders !== null) }),
         ...end,
         ...problem
       })
@@ -185,9 +191,19 @@ export class Vetting {
     const own = wishes.flatMap((wish) => roomOf(wish) ?? [])
     const halted = new Set(wishes.filter(isSuspension).map(roomOf))
     const rooms = this.isHost(log)
-      ? [...backlog.rooms, ...own, ...behind]
+      ? [...backlog.rooms, ...own, ...behind, ...this.orders?.keys() ?? []]
       : own.filter((room) => isSettled(log, room))
     return [...new Set(rooms)].filter((room) => !halted.has(room))
+  }
+
+  private ordered(log: RecordedRooms, room: RoomId): Decision | null {
+    const order = this.orders?.get(room)
+    if (order === undefined || log.behind.has(room)) return null
+    this.orders!.delete(room)
+    const slot = log.slotOf(room)
+    if (slot.state?.seq !== order.seq) return null
+    const trial = this.trial.decide({ ...slot, drafts: order.drafts, reign: log.reign! }, this.supervisor.policy())
+    return { change: null, events: trial.events, order, outcomes: [], state: trial.state, trials: [trial] }
   }
 
   /** Any other node's request can void a verdict on new ones. A leader's duties must not depend on that. */

@@ -7,7 +7,7 @@ import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { stepped } from "../../core/timeline/Entries.ts"
 import { refusalsOf } from "../../core/timeline/Timeline.ts"
 import { currentOf } from "../../core/timeline/Timelines.ts"
-import { continuing, pausing, placing } from "../../core/timeline/Travel.ts"
+import { pausing, placing } from "../../core/timeline/Travel.ts"
 import { isVacant } from "../../core/timeline/Vacancies.ts"
 import { bySubstitute, type SeatRecord } from "../../protocol/Event.ts"
 import type { RoomId, Seq, TokenHash } from "../../protocol/Ids.ts"
@@ -30,14 +30,14 @@ const recordOf = ({ seats }: RoomState, seat: number): Call<SeatRecord> =>
   )
 
 export const pause = (host: DevHost, room: RoomId): Call<RoomState> =>
-  host.change(room, (state, order) => order(state.paused ? [] : [pausing(state)]))
+  host.change(room, (state) => state.paused ? [] : [pausing(state)])
 
 export const seek = Effect.fnUntraced(function*(host: DevHost, room: RoomId, { at }: { readonly at: number }) {
-  const timeline = yield* host.timelineOf(room)
+  const [, timeline] = yield* host.find(room)
   const { first, last } = timeline
   if (at < first || at > last) return yield* invalid("at", `Expected a number from ${first} to ${last}`)
   const position = yield* stateAt(host.quietly, timeline, at)
-  return yield* host.change(room, (_, order) => order([placing(position)]))
+  return yield* host.change(room, () => [placing(position)])
 })
 
 interface Addition {
@@ -50,24 +50,27 @@ interface Addition {
 const add = (host: DevHost, room: RoomId, plan: (state: RoomState) => Call<Addition>): Call<RoomState> =>
   host.change(
     room,
-    Effect.fnUntraced(function*(state, order) {
-      const [{ atMs = host.context.wallMs(), drafts }, timeline] = [yield* plan(state), host.timelines.of(state)]
-      const all = [...state.paused ? [] : [pausing(state)], continuing(state, timeline, atMs), ...drafts]
+    Effect.fnUntraced(function*(state, timeline) {
+      const { atMs, drafts } = yield* plan(state)
+      const first = [...state.paused ? [] : [pausing(state)], ...host.continuing(state, timeline, atMs)]
+      const all = [...first, ...drafts, ...host.tickAfter(drafts[0])]
       const events = all.map((draft, index) => numbered(draft, { seq: state.seq + index as Seq }))
       const tried = host.quietly(() => timeline.cursor(state, events).at(Infinity))
       if (tried.failure !== null) return yield* failureOf(tried.failure)
       const [refusal] = events.flatMap((event) => refusalsOf(tried.state!, event))
       if (refusal !== undefined) return yield* new RoomsError({ reason: "refused", detail: refusal[1] })
-      const next = yield* order(all)
-      return state.paused && !next.ended ? yield* order([pausing(next)]) : next
+      return state.paused ? [...all, pausing(tried.state!)] : all
     })
   )
 
 export const step = Effect.fnUntraced(function*(host: DevHost, room: RoomId, request: ControlRequest<"step">) {
   const { by = 1, unit = "event" } = request
-  const [at, timeline] = [currentOf(yield* pause(host, room)), yield* host.timelineOf(room)]
+  const [at, [, timeline]] = [currentOf(yield* pause(host, room)), yield* host.find(room)]
   if (by <= 0 || at < timeline.last) return yield* seek(host, room, { at: stepped(timeline, at, by, unit) })
   const event = timeline.failure?.event
+  if (!event && host.context.game.ordering === "committed") {
+    return yield* conflict("A committed game advances only with a move.")
+  }
   if (!event) return yield* add(host, room, () => Effect.succeed({ drafts: [{ _tag: "tick", inputs: [] }] }))
   // The event belongs to another room's log, whose inputs, receipts and effects must not enter this one.
   const before = yield* stateAt(host.quietly, timeline, at)
@@ -113,13 +116,12 @@ export const act = (host: DevHost, room: RoomId, request: ControlRequest<"act">)
 export const vacate = (host: DevHost, room: RoomId, request: ControlRequest<"vacate">): Call<RoomState> =>
   host.change(
     room,
-    Effect.fnUntraced(function*(state, order) {
+    Effect.fnUntraced(function*(state, timeline) {
       const record = yield* recordOf(state, request.seat)
       if (record.awaySince === null && !isVacant(record)) {
         return yield* conflict("This seat's player is still connected.")
       }
       const seats = state.seats.filter((one) => one !== record).map(({ seat }) => [seat, seat] as const)
-      const resume = state.paused ? [] : [continuing(state, host.timelines.of(state), host.context.wallMs())]
-      return yield* order([{ ...pausing(state), seats }, ...resume])
+      return [{ ...pausing(state), seats }, ...state.paused ? [] : host.continuing(state, timeline)]
     })
   )

@@ -1,5 +1,5 @@
 /** Everything that the inspector adds to a dev node. Give the node `measured(game)`, and provide it with `layer`. */
-import { Context, Deferred, Effect, Layer } from "effect"
+import { Context, Deferred, Effect, Layer, type Scope } from "effect"
 import * as BotProfiles from "../../core/BotProfiles.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { Meters } from "../../core/timeline/Meters.ts"
@@ -18,6 +18,7 @@ import { roomOf } from "../rooms/Requests.ts"
 import { DevHooks } from "../ticking/DevHooks.ts"
 import { act, pause, seek, skip, step, vacate } from "./Controls.ts"
 import { DevHost } from "./DevHost.ts"
+import { type Engine, ofHost, ofLeader } from "./Engines.ts"
 import { load, save } from "./Files.ts"
 import type { Quietly } from "./Replaying.ts"
 import { misfitOf, type Rerun, rerun } from "./Rerunning.ts"
@@ -32,15 +33,13 @@ const informEveryMs = 20
 /** A suspended room lets a bot wait for its seat. */
 const botSeatedWithinMs = 2_000
 
-const committed = "A committed game can be inspected, but not paused or rewound. " +
-  "Give it ordering: \"tick\" while you debug it, or load its recording with testRoom."
-
 export class CurrentDevRooms extends Context.Reference<CurrentDevRooms>()("hostless/CurrentDevRooms", {
   defaultValue: (): DevRooms | null => null
 }) {}
 
 export class DevRooms {
-  private started: DevHost | null = null
+  /** Null until the node has started. */
+  host: DevHost | null = null
   private runBot: (bot: Effect.Effect<unknown, never, CurrentGame | GameClient>) => unknown = () => {}
   private isQuiet = false
   private readonly meters = new Meters()
@@ -52,19 +51,18 @@ export class DevRooms {
   readonly layer: Layer.Layer<never> = Layer.merge(
     Layer.succeed(CurrentDevRooms, this),
     Layer.succeed(DevHooks, {
-      startHost: (host) => {
-        this.started = new DevHost(host, this.quietly)
-        return Effect.asVoid(organ("timeline sender", every(informEveryMs, this.started.inform)))
-      },
+      startHost: (host) => this.start(ofHost(host)),
+      startLeader: (leader) => this.start(ofLeader(leader)),
       startClients: Effect.map(runner<CurrentGame | GameClient>("inspector's bots"), (run) => void (this.runBot = run)),
-      applied: (state, event) => this.started?.timelines.applied(state, event),
+      applied: (state, event) => this.host?.timelines.applied(state, event),
+      logged: (...logged) => this.quietly(() => this.host?.timelines.logged(...logged)),
       sent: (...sent) => this.meters.sent(...sent)
     })
   )
 
-  /** The host's steps, or the reason why this node has none. */
-  get host(): DevHost | string {
-    return this.started ?? committed
+  private start(engine: Engine): Effect.Effect<void, never, Scope.Scope> {
+    this.host = new DevHost(engine, this.quietly)
+    return Effect.asVoid(organ("timeline sender", every(informEveryMs, this.host.inform)))
   }
 
   readonly quietly: Quietly = (run) => {
@@ -78,7 +76,7 @@ export class DevRooms {
 
   measured(game: AnyGame): AnyGame {
     const timed = (name: string, rule: Rule): Rule => (...given) => {
-      const nowMs = this.isQuiet ? undefined : this.started?.context.nowMs
+      const nowMs = this.isQuiet ? undefined : this.host?.context.nowMs
       if (nowMs === undefined) return rule(...given)
       const [sinceMs, result] = [nowMs(), rule(...given)]
       this.meters.called(name, nowMs() - sinceMs)
@@ -89,12 +87,12 @@ export class DevRooms {
 
   /** Run it after every change of the rules. The host reruns the rooms whose states do not fit them. */
   readonly rerun: Effect.Effect<ReadonlyArray<Rerun>> = this.inTurn(Effect.suspend(() => {
-    const host = this.started
+    const { host } = this
     this.meters.forgetRules()
-    if (host === null || host.context.hosting === null) return Effect.succeed([])
-    const { game, store } = host.context
+    if (host === null || !host.engine.isHost()) return Effect.succeed([])
+    const { context: { game }, ids, stateOf } = host.engine
     return Effect.forEach(
-      store.ids().filter((room) => misfitOf(game, store.get(room)!.state) !== null),
+      ids().filter((room) => misfitOf(game, stateOf(room)!) !== null),
       (room) =>
         Effect.catchAll(
           rerun(host, room),
@@ -106,7 +104,7 @@ export class DevRooms {
   control<Name extends ControlName>(name: Name, request: ControlRequest<Name>): Call<ControlAnswer<Name>> {
     return this.inTurn(Effect.gen(this, function*() {
       const { host } = this
-      if (typeof host === "string") return yield* new RoomsError({ reason: "unsupported", detail: host })
+      if (host === null) return yield* new RoomsError({ reason: "unavailable", detail: "This node is still starting." })
       const answer = yield* this.controls[name](host, yield* roomOf(request.id), request)
       return ("lineage" in answer ? { current: currentOf(answer) } : answer) as ControlAnswer<Name>
     }))
@@ -114,7 +112,7 @@ export class DevRooms {
 
   private readonly bot: Control<"bot"> = (host, room, { level = "medium" }) =>
     Effect.gen(this, function*() {
-      const [state, token] = [yield* host.stateOf(room), yield* BotsPlaying.freshToken]
+      const [[state], token] = [yield* host.find(room), yield* BotsPlaying.freshToken]
       const profile = BotProfiles.choose(token, state.seats.map((record) => record.profile))
       const seated = yield* Deferred.make<void, RoomsError>()
       const record = (): void => Deferred.unsafeDone(seated, Effect.void)
@@ -126,7 +124,7 @@ export class DevRooms {
     })
 
   private readonly measure: Control<"measure"> = (host, room) =>
-    Effect.map(host.stateOf(room), ({ seats }) => {
+    Effect.map(host.find(room), ([{ seats }]) => {
       const own = seats.flatMap(({ node, seat }) => node === host.context.self ? seat : [])
       return this.meters.read(room, own, host.context.wallMs())
     })

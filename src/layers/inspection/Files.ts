@@ -16,7 +16,8 @@ import { failureOf, replay, stateAt } from "./Replaying.ts"
 import { misfitOf, rerunMoves } from "./Rerunning.ts"
 
 export const save = Effect.fnUntraced(function*(host: DevHost, room: RoomId) {
-  const [at, timeline] = [currentOf(yield* host.stateOf(room)), yield* host.timelineOf(room)]
+  const [state, timeline] = yield* host.find(room)
+  const at = currentOf(state)
   const { game: { version }, wallMs } = host.context
   const recording = { ...timeline.recording(at), version, atMs: Math.round(wallMs()) }
   return { file: writeRecording(pinned(recording, yield* stateAt(host.quietly, timeline, at))) }

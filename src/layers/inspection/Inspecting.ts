@@ -34,10 +34,13 @@ interface Source {
 export interface Surroundings {
   readonly game: AnyGame
   readonly rooms: Pick<RoomsService, "recording">
-  /** The dev node's host, or the reason why the controls do not work. */
-  readonly host: DevHost | string
+  /** Null on a live server. */
+  readonly host: DevHost | null
   readonly quietly: Quietly
 }
+
+export const isLive =
+  "A live room cannot be paused, rewound or played from the inspector. Open its recording on a dev server."
 
 const jsonSchemaOf = (schema: Schema.Schema.AnyNoContext | undefined): unknown => {
   try {
@@ -62,8 +65,8 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
     })
 
   const sourceOf = Effect.fnUntraced(function*(room: RoomId, key?: string): Effect.fn.Return<Source, RoomsError> {
-    if (typeof host !== "string" && key === undefined) {
-      const [live, timeline] = [yield* host.stateOf(room), yield* host.timelineOf(room)]
+    if (host !== null && key === undefined) {
+      const [live, timeline] = yield* host.find(room)
       return { live, timeline, failure: (live.suspended ? yield* recordingOf(room) : timeline).failure }
     }
     const recording = yield* recordingOf(room, key)
@@ -113,7 +116,7 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
     return {
       id,
       game: { name, version, tickRate, hasBot: bot !== undefined },
-      readOnly: typeof host === "string" ? host : live ? null : "Load this recording into a room to play on from it.",
+      readOnly: host === null ? isLive : live ? null : "Load this recording into a room to play on from it.",
       status: statusOf(source),
       first,
       last,

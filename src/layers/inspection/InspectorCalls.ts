@@ -10,8 +10,6 @@ import { validateBy } from "../rooms/Requests.ts"
 import { CurrentDevRooms } from "./DevRooms.ts"
 import * as Inspecting from "./Inspecting.ts"
 
-const isLive = "A live room cannot be paused, rewound or played from the inspector. Open its recording on a dev server."
-
 const checked =
   (schema: Schema.Schema.AnyNoContext, call: (request: never) => Call<unknown>): OtherCalls[string] => (request) =>
     Effect.flatMap(validateBy(schema, request), () => call(request as never))
@@ -23,12 +21,12 @@ export const make = Effect.fnUntraced(
     const inspect = Inspecting.make({
       game,
       rooms,
-      host: dev?.host ?? isLive,
+      host: dev?.host ?? null,
       quietly: dev?.quietly ?? ((run) => run())
     })
     const control = (name: ControlName): OtherCalls[string] =>
       dev === null
-        ? () => new RoomsError({ reason: "unsupported", detail: isLive })
+        ? () => new RoomsError({ reason: "unsupported", detail: Inspecting.isLive })
         : checked(controls[name], (request) => dev.control(name, request))
     return {
       "POST /api/backend/inspect": checked(InspectRequest, inspect),

@@ -54,7 +54,7 @@ const restarting = (recording: Recording, state: RoomState, atMs: number): Recor
 
 export const rerun = Effect.fnUntraced(function*(host: DevHost, room: RoomId): Effect.fn.Return<Rerun, RoomsError> {
   const { game, wallMs } = host.context
-  const [before, old] = [yield* host.stateOf(room), yield* host.timelineOf(room)]
+  const [before, old] = yield* host.find(room)
   const recording = old.recording(currentOf(before))
   const { events: [event], from } = recording
   const hasStart = from === null || event?._tag === "restarted" || misfitOf(game, from) === null

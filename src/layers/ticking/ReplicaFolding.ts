@@ -86,7 +86,7 @@ export const layer = Layer.scopedContext(
       interregna.folded(state.room, reign, state.clock, Number(clock.unsafeCurrentTimeNanos()) / 1e6, mayRest)
       reached.look(rooms)
     }
-    const [undone, dev] = [yield* UndonePlay.make(notices), yield* DevHooks]
+    const [undone, dev, inspector] = [yield* UndonePlay.make(notices), yield* DevHooks, yield* Inspector]
     const { applier, olderPeers } = (yield* Supervision.ofNode).supervisor
     const folding: Folding = new Folding(
       game,
@@ -118,7 +118,6 @@ export const layer = Layer.scopedContext(
     const stored = yield* ReplicaJournal.make(folding, undone, deploying.deploy)
     const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
-    const inspector = yield* Inspector
     const follow = Following.make({
       game,
       election,

@@ -1,0 +1,118 @@
+/** The node's side of the inspector, behind real clients. */
+import assert from "node:assert/strict"
+import { describe, it, vi } from "vitest"
+import cards from "../../program/templates/cards/game.ts"
+import duel from "../../program/templates/duel/game.ts"
+import type { Room } from "../../src/client/index.ts"
+import { devStory, Inspector } from "./timeline/devServer.ts"
+import { committedNotes, counting, noted, notes, shows, stories } from "./timeline/stories.ts"
+import { story } from "./ways.ts"
+
+// A template is a package of its own, with no hostless installed.
+vi.mock("hostless/games", () => import("../../src/games/index.ts"))
+
+describe("a dev server", () => {
+  for (const [name, tell] of Object.entries(stories)) it(name, () => tell())
+
+  it("rewinds five moves of cards for three players, who play on differently", () =>
+    devStory(cards, null, async ({ control, running, world }) => {
+      const rooms: Array<Room<typeof cards>> = []
+      for (const name of ["Ada", "Bo", "Cy"]) rooms.push(await running.join(name) as never)
+      for (const room of rooms) {
+        room.onRollback(() => world.log("story: rollback"))
+        room.setReady()
+      }
+      await world.sleep(4_000)
+      const hands = () => rooms.map(({ privateView }) => privateView!.hand)
+      const onTurn = () => rooms.find(({ seat, view }) => view.turn === seat)!
+      const seen = []
+      for (let move = 0; move < 7; move++) {
+        seen.push(hands())
+        await onTurn().send({ _tag: "draw" })
+        await world.sleep(200)
+      }
+      await control("step", { by: -5, unit: "move" })
+      assert.deepEqual(hands(), seen[2])
+      await control("play")
+      await onTurn().send({ _tag: "claim", card: onTurn().privateView!.hand[0]!, suit: "♠" })
+      await world.sleep(200)
+      for (const { view } of rooms) assert.deepEqual([view.top, view.moves.length], ["8♠", 3])
+      assert.notEqual((await control("measure")).players.length, 0)
+    }))
+
+  it("rewinds duel against a bot, and predicts nothing while it is paused", () =>
+    devStory(duel, null, async ({ control, inspect, running, world }) => {
+      const ada = await running.join("Ada") as unknown as Room<typeof duel>
+      await control("bot")
+      await assert.rejects(control("bot"), /Cannot add a bot/)
+      ada.setReady()
+      while (ada.view.phase !== "fight") await world.sleep(200)
+      const walk = async (move: -1 | 1): Promise<number> => {
+        ada.setInput({ move, jump: false, block: false, quick: false, heavy: false })
+        for (let frame = 0; frame < 20; frame++) await world.sleep(16).then(ada.frame)
+        return ada.frame().view.fighters[1]!.x
+      }
+      await walk(1)
+      const { at, position } = await inspect()
+      await walk(1)
+      await control("seek", { at })
+      const x = await walk(-1)
+      assert.deepEqual([ada.view, ada.frame().view], [position.view, position.view])
+      await control("play")
+      assert.ok(ada.view.fighters[1]!.x < x)
+      assert.ok(await walk(-1) < x && ada.frame().view.tick > ada.view.tick)
+    }))
+})
+
+describe("a dev server of a committed game", () => {
+  for (const [name, tell] of Object.entries(stories)) {
+    if (!/deadline|undone/.test(name)) it(name, () => tell(committedNotes))
+  }
+})
+
+describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (way) => {
+  it("is inspected there, and opened, fixed and played on at a dev server", async () => {
+    let file = ""
+    const game = way === "committed" ? committedNotes : notes
+    const hooks = {
+      onAuth: ({ token }: { token: string | null }) => ({ id: token! }),
+      onEffect: () => new Promise(() => {})
+    }
+    await story(way, game, hooks, async (running, world) => {
+      const { control, inspect } = new Inspector(running, world)
+      const [first, bo, cy] = [await running.join("Ada"), await running.join("Bo"), await running.join("Cy")]
+      first.leave()
+      await bo.send("a")
+      await cy.send("$")
+      await assert.rejects(bo.send("bug"))
+      await world.sleep(1_500)
+      const { events, position, readOnly } = await inspect()
+      assert.deepEqual([position.view, position.effects.length], [bo.view, 1])
+      assert.match(readOnly!, /live room/)
+      const earlier = await inspect({ at: events.find(({ isMove }) => isMove)!.at })
+      assert.deepEqual(earlier.changes[0], { path: ["state", "log", "0"], after: "2a" })
+      await assert.rejects(control("pause"), /unsupported: A live room/)
+      await assert.rejects(inspect({ id: "nowhere" }), /not-found/)
+      const { key } = (await running.backend().recordings()).recordings[0]!
+      assert.deepEqual((await inspect({ recording: key })).failure?.event?.detail, ["bug"])
+      file = await running.backend().recording("table", { key })
+    }, { limitMs: 60_000 })
+
+    await devStory(game, counting(), async ({ control, inspect, running, world }, edit) => {
+      const di = await running.join("Di")
+      await control("load", { file })
+      const ed = await running.join("Ed")
+      assert.deepEqual([di, ed].map(({ privateView, seat }) => [seat, privateView]), [[2, "2"], [3, "3"]])
+      assert.match((await inspect()).failure!.local!.stack, /onAction/)
+      await assert.rejects(control("step"), /planted/)
+      await edit({ ...notes, onAction: (state, action, seat) => noted(state, `${seat}${action}`) })
+      assert.equal((await inspect()).failure!.local, null)
+      await control("step")
+      await control("play")
+      await di.send("b")
+      di.setInput("i")
+      await world.sleep(500)
+      shows([di, ed], "2a 3$ 2bug unpaid 2b 2i")
+    })
+  })
+})

@@ -31,6 +31,7 @@ const sidebars = {
       "server-file",
       "backend",
       "attach",
+      "compiling",
       "ship-a-game",
       "updates"
     ),

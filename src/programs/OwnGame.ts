@@ -75,7 +75,7 @@ const loadFailure = (file: string, error: unknown): string => {
 /** Imports another module of the user's, compiled like the rules. Rejects with a message for the user. */
 export const importOwn = async (file: string): Promise<Readonly<Record<string, unknown>>> => {
   try {
-    const { module } = await Compiled.of(resolve(file))
+    const { module } = await Compiled.of(resolve(file), "server")
     if (module !== resolve(file)) process.setSourceMapsEnabled(true)
     return await import(pathToFileURL(module).href)
   } catch (error) {

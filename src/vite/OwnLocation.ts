@@ -55,7 +55,7 @@ const resolve = (specifier) => import.meta.resolve(locate(specifier))
 export const ${ownMeta} = { url, filename, dirname: /* @__PURE__ */ dirname(filename), resolve }
 export const ${ownImport} = (specifier, options) => import(/* @vite-ignore */ locate(specifier), options)`
 
-export const ownLocation: Vite.Plugin = {
+export const ownLocation = (fileOf: (id: string) => string): Vite.Plugin => ({
   name: "hostless:own-location",
   enforce: "post",
   resolveId: (id) => id.startsWith(prefix) ? { id, moduleSideEffects: false } : null,
@@ -69,10 +69,10 @@ export const ownLocation: Vite.Plugin = {
       (all, { end, start, text }) => all.slice(0, start) + text.padEnd(end - start) + all.slice(end),
       code
     )
-    const location = prefix + Buffer.from(pathToFileURL(id.replace(/\?.*/, "")).href).toString("hex")
+    const location = prefix + Buffer.from(pathToFileURL(fileOf(id)).href).toString("hex")
     return { code: `${edited}\nimport { ${ownMeta}, ${ownImport} } from ${JSON.stringify(location)}`, map: null }
   }
-}
+})
 
 /** Node loads the project's CommonJS modules from where they are, with their own `__dirname` and `require`. */
 export const commonJsInPlace: Vite.Plugin = {

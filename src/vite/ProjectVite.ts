@@ -36,6 +36,17 @@ export const find = (file: string): Project => {
 /** Commands run the rules as `vite build` compiles them for the page. */
 export const modeOf = (env: NodeJS.ProcessEnv): string => env["HOSTLESS_MODE"] || "production"
 
+export const isReadOnly = (error: unknown): boolean =>
+  /^(?:EACCES|EPERM|EROFS)$/.test((error as NodeJS.ErrnoException).code ?? "")
+
+/** Vite's usual loader writes a temporary file. */
+const configOf = (vite: typeof Vite, mode: string): Promise<Vite.ResolvedConfig> =>
+  vite.resolveConfig({ mode, logLevel: "silent" }, "build", mode).catch((error: unknown) => {
+    if (!isReadOnly(error)) throw error
+    return vite.resolveConfig({ mode, logLevel: "silent", configLoader: "runner" }, "build", mode)
+      .catch(() => Promise.reject(error))
+  })
+
 /** Loads Vite and the project's config. Vite resolves paths against the working directory, so `use` runs in the project. */
 export const using = async <A>(
   project: Project,
@@ -52,7 +63,7 @@ export const using = async <A>(
     const vite: typeof Vite = await import(/* @vite-ignore */ pathToFileURL(project.vite).href)
     const major = parseInt(vite.version)
     if (!(major >= 5)) throw new Error(`hostless needs Vite 5 or newer, but the project has Vite ${major || "2"}.`)
-    return await use(vite, await vite.resolveConfig({ mode, logLevel: "warn" }, "build", mode))
+    return await use(vite, await configOf(vite, mode))
   } finally {
     process.chdir(directory)
     if (NODE_ENV === undefined) delete process.env["NODE_ENV"]

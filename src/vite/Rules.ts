@@ -1,99 +1,129 @@
-/**
- * The one place where a game's rules are compiled, for the dev server and for every command. They get the app's aliases,
- * `define`, environment and transforms, so that a node and a page run the same code.
- */
-import { mkdirSync, renameSync, writeFileSync } from "node:fs"
-import { basename, dirname, isAbsolute } from "node:path"
+/** Compiles the rules or a server file into one module, for a node or for a browser. */
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs"
+import { isBuiltin } from "node:module"
+import { basename, dirname, isAbsolute, resolve } from "node:path"
 import type * as Vite from "vite"
+import * as BuildPipeline from "./BuildPipeline.ts"
+import { constantsOf, environmentDefaults, type Role } from "./Constants.ts"
 import { commonJsInPlace, ownLocation } from "./OwnLocation.ts"
 import { hashing, withHashes } from "./SourceHashes.ts"
 
 /** The first line of a compiled module, which is never compiled again. */
 export const compiledMark = "// Game rules, compiled by hostless.\n"
 
-/** The project's own plugins, without the hooks with which a framework takes over a build. */
-const transformsOf = ({ plugins }: Vite.ResolvedConfig): Array<Vite.Plugin> =>
-  plugins.filter(({ name }) => !/^(?:vite:|builtin:|native:|alias$|commonjs|hostless)/.test(name))
-    .map(({ enforce, load, name, resolveId, transform }) =>
-      ({ enforce, load, name, resolveId, transform }) as Vite.Plugin
-    )
-
-const constantsOf = (config: Vite.ResolvedConfig): Record<string, unknown> => {
-  const env = Object.entries({ ...config.env, SSR: false })
-    .map(([name, value]) => [`import.meta.env.${name}`, JSON.stringify(value)])
-  return { ...Object.fromEntries(env), ...config.define }
+/** A module that imports only packages. */
+export interface NodeModule {
+  readonly code: string
+  /** Its paths are absolute, so the module can be written anywhere in the project. */
+  readonly map: string | null
+  /** The files that it was made from, and those that plugins watch for it. */
+  readonly sources: ReadonlyArray<string>
 }
 
-const compile = async (
-  vite: Pick<typeof Vite, "build">,
+/** A `portable` module does not depend on the project's sources, and has no source map. */
+type Kind = "local" | "portable"
+
+export const buildForNode = (input: string, kind: Kind): Vite.BuildOptions => ({
+  ssr: true,
+  target: "node20",
+  sourcemap: kind === "local" && "hidden",
+  rollupOptions: { input, preserveEntrySignatures: "strict", output: { format: "es", inlineDynamicImports: true } }
+})
+
+/** A server file gets Node's modules, and not the packages that stand in for them in the page. */
+export const realBuiltins: Vite.Plugin = {
+  name: "hostless:real-builtins",
+  enforce: "pre",
+  resolveId: {
+    order: "pre",
+    async handler(id, importer) {
+      if (!isBuiltin(id)) return null
+      // An alias such as "constants" may also name a part of the project.
+      const found = id.startsWith("node:") ? null : await this.resolve(id, importer).catch(() => null)
+      const isOwn = found !== null && isAbsolute(found.id) && !found.id.includes("/node_modules/")
+      return isOwn ? found : { id, external: true }
+    }
+  }
+}
+
+export const fileOf = (id: string): string => id.replace(/\?.*/, "")
+
+/** Completes the bundler's chunk. `sourceOf` gives the file of a module in its source map. */
+export const finish = (
+  { code, map }: Vite.Rollup.OutputChunk,
   config: Vite.ResolvedConfig,
-  { build, plugins = [] }: Vite.InlineConfig
-): Promise<Vite.Rollup.OutputChunk> => {
-  const { envDir, envPrefix, esbuild, json, mode, resolve: { alias, extensions }, root } = config
-  const { output } = await vite.build({
-    configFile: false,
-    logLevel: "silent",
-    publicDir: false,
-    root,
-    mode,
-    envDir,
-    envPrefix,
-    esbuild,
-    json,
-    resolve: { alias, extensions },
-    define: constantsOf(config),
-    plugins: [...transformsOf(config), ...plugins],
-    // Listed because Vite would bundle a linked package.
-    ssr: { external: ["hostless", "effect"] },
-    build: { write: false, modulePreload: false, ...build }
-  } as Vite.InlineConfig) as Vite.Rollup.RollupOutput
-  return output[0]
+  role: Role,
+  sourceOf = fileOf
+): Omit<NodeModule, "sources"> => {
+  const header = compiledMark + (role === "server" ? `${environmentDefaults(config, code)}\n` : "")
+  return {
+    code: header + code.replace(/^#!.*/, ""),
+    map: map && JSON.stringify({
+      version: map.version,
+      names: map.names,
+      sources: map.sources.map((source) => sourceOf(resolve(BuildPipeline.outDirOf(config), source))),
+      sourcesContent: map.sourcesContent,
+      mappings: header.replace(/[^\n]*\n/g, ";") + map.mappings
+    })
+  }
 }
 
-/** Several processes may write the same file at once. */
-export const writeWhole = (file: string, text: string): void => {
+export const forNode = async (
+  vite: BuildPipeline.Bundler,
+  config: Vite.ResolvedConfig,
+  file: string,
+  kind: Kind,
+  role: Role = "rules"
+): Promise<NodeModule> => {
+  const [hashes, used] = [new Set<string>(), [] as Array<string>]
+  const plugins: ReadonlyArray<Vite.Plugin> = [
+    {
+      name: "hostless:sources",
+      buildEnd() {
+        // Rolldown does not list watched files.
+        used.push(...this.getModuleIds(), ...this.getWatchFiles?.() ?? [])
+      }
+    },
+    hashing(file, constantsOf(config, role), hashes),
+    ...kind === "local" ? [ownLocation(fileOf), commonJsInPlace] : [],
+    ...role === "server" ? [realBuiltins] : []
+  ]
+  const chunk = await BuildPipeline.run(vite, config, { role, plugins, build: buildForNode(file, kind) })
+  const { code, map } = finish(chunk, config, role)
+  return { code: withHashes(code, hashes), map, sources: [...new Set(used.map(fileOf).filter((id) => isAbsolute(id)))] }
+}
+
+/** Several processes may write the same file at once, and the disk may be read-only. */
+const writeWhole = (file: string, text: string): void => {
+  if (existsSync(file) && readFileSync(file, "utf8") === text) return
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(`${file}.${process.pid}`, text)
   renameSync(`${file}.${process.pid}`, file)
 }
 
-/**
- * Writes the rules to `output` as one module for Node, which imports only packages. Returns the files that it used. A
- * `portable` module does not depend on the project's sources, and has no source map.
- */
+export const write = (output: string, { code, map }: NodeModule): void => {
+  if (map !== null) writeWhole(`${output}.map`, map)
+  writeWhole(output, map === null ? code : `${code}//# sourceMappingURL=${basename(output)}.map\n`)
+}
+
 export const writeForNode = async (
-  vite: Pick<typeof Vite, "build">,
+  vite: BuildPipeline.Bundler,
   config: Vite.ResolvedConfig,
   game: string,
   output: string,
-  kind: "local" | "portable"
-): Promise<ReadonlyArray<string>> => {
-  const hashes = new Set<string>()
-  const { code, map, moduleIds } = await compile(vite, config, {
-    plugins: [hashing(game, constantsOf(config), hashes), ...kind === "local" ? [ownLocation, commonJsInPlace] : []],
-    build: {
-      ssr: game,
-      target: "node20",
-      sourcemap: kind === "local" && "hidden",
-      outDir: dirname(output),
-      rollupOptions: { output: { format: "es", inlineDynamicImports: true } }
-    }
-  })
-  // A semicolon stands for the line of the mark.
-  if (map !== null) writeWhole(`${output}.map`, JSON.stringify({ ...map, mappings: `;${map.mappings}` }))
-  const link = map === null ? "" : `//# sourceMappingURL=${basename(output)}.map\n`
-  writeWhole(output, withHashes(compiledMark + code, hashes) + link)
-  return moduleIds.map((id) => id.replace(/\?.*/, "")).filter((id) => isAbsolute(id))
-}
+  kind: Kind
+): Promise<void> => write(output, await forNode(vite, config, game, kind))
 
 /** The rules as one module for browsers, with all their packages except `libraries`, which maps those to URLs. */
 export const forBrowser = async (
-  vite: Pick<typeof Vite, "build">,
+  vite: BuildPipeline.Bundler,
   config: Vite.ResolvedConfig,
   game: string,
   libraries: Readonly<Record<string, string>>
 ): Promise<string> => {
-  const { code } = await compile(vite, config, {
+  const { code } = await BuildPipeline.run(vite, config, {
+    role: "rules",
+    plugins: [],
     build: {
       target: browsers,
       rollupOptions: {

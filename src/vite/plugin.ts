@@ -3,13 +3,13 @@ import { existsSync } from "node:fs"
 import type { IncomingMessage } from "node:http"
 import type { AddressInfo } from "node:net"
 import { resolve } from "node:path"
-import { build, loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
+import { loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
 import * as Inspector from "./Inspector.ts"
+import * as Outputs from "./Outputs.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
 import * as Routes from "./Routes.ts"
-import { writeForNode } from "./Rules.ts"
 
 /** The options of the Vite plugin. */
 export interface HostlessOptions {
@@ -149,10 +149,6 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       await session.update()
       return []
     },
-    writeBundle: async () => {
-      for (const [source, output] of [[game, options.rulesOutput], [hooks, options.serverOutput]]) {
-        if (source && output) await writeForNode({ build }, config, source, resolve(config.root, output), "portable")
-      }
-    }
+    ...Outputs.hooks(options, () => config)
   }
 }

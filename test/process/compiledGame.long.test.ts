@@ -51,6 +51,23 @@ test("simulate compiles again when the mode or a variable of the config changes,
   }
 })
 
+test("each start sees a file that only a glob or the config reads", async () => {
+  const levels = `Object.keys(import.meta.glob("./levels/*.json")).length`
+  const project = projectWith({
+    ...files,
+    "vite.config.ts": `import { readFileSync } from "node:fs"
+      ${files["vite.config.ts"].replace("process.env.FLAVOUR", `readFileSync("flavour", "utf8")`)}`,
+    "src/game.ts": files["src/game.ts"].replace("import.meta.env.VITE_WORD", levels),
+    "src/levels/1.json": "1"
+  }, "vite")
+  for (const [level, flavour] of [[2, "mild"], [3, "hot"]] as const) {
+    writeFileSync(join(project, `src/levels/${level}.json`), "1")
+    writeFileSync(join(project, "flavour"), flavour)
+    const { stderr, stdout } = await run([...simulate, join(project, "src/game.ts")])
+    assert.match(stdout, new RegExp(`playing json-raw-plugin-${flavour}-${level}`), stderr)
+  }
+})
+
 test("build writes rules that a server runs without Vite or the source", async () => {
   const [project, rules] = [projectWith(files, "vite"), join(projectWith({}), "rules.mjs")]
   const file = join(project, "src/game.ts")

@@ -1,15 +1,17 @@
 /** Turns a game's file into a module that Node can import. Plain JavaScript in a project without Vite stays as it is. */
 import { spawn } from "node:child_process"
 import { once } from "node:events"
+import { readdirSync, rmSync, statSync } from "node:fs"
 import { basename, dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { stripVTControlCharacters } from "node:util"
+import type { Role } from "../../vite/Constants.ts"
 import * as ProjectVite from "../../vite/ProjectVite.ts"
-import { compiledMark } from "../../vite/Rules.ts"
+import { compiledMark, type NodeModule, write } from "../../vite/Rules.ts"
 import * as ChildNode from "../ChildNode.ts"
-import { version } from "../Version.ts"
+import type { Answer } from "./compiler.ts"
 import * as RulesModules from "./RulesModules.ts"
-import { hashOf, type Inputs, stampOf, textOf } from "./Stamp.ts"
+import { hashOf, textOf } from "./Stamp.ts"
 
 export interface Compiled {
   readonly module: string
@@ -21,51 +23,63 @@ export interface Compiled {
 
 const compiler = fileURLToPath(new URL("./compiler.cjs", import.meta.url))
 
-const recordOf = (module: string): Inputs & { readonly stamp: string | null } | null => {
+const compile = async (file: string, role: Role): Promise<NodeModule> => {
+  // Standard output may be a command's result, so whatever the config prints goes to standard error.
+  const child = spawn(process.execPath, ChildNode.argsOf(compiler, file, role), { stdio: ["ignore", 2, 2, "ipc"] })
+  let answer = { message: "Vite has exited." } as Answer
+  child.on("message", (received: Answer) => answer = received)
+  await once(child, "close")
+  if ("module" in answer) return answer.module
+  const message = `Cannot compile ${basename(file)}. ${stripVTControlCharacters(answer.message)}`
+  throw Object.assign(new Error(message), { code: answer.code })
+}
+
+const versionsKept = 16
+
+const removeOldest = (directory: string): void => {
+  const ageOf = (path: string): number => -(statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0)
   try {
-    return JSON.parse(Buffer.from(textOf(`${module}.json`)!, "latin1").toString())
+    const paths = readdirSync(directory).map((name) => join(directory, name)).sort((a, b) => ageOf(a) - ageOf(b))
+    for (const path of paths.slice(versionsKept)) rmSync(path, { recursive: true, force: true })
   } catch {
-    return null
+    // The directory is new or read-only.
   }
 }
 
-const compile = async (file: string, module: string): Promise<void> => {
-  // Standard output may be a command's result, so whatever the config prints goes to standard error.
-  const child = spawn(process.execPath, ChildNode.argsOf(compiler, file, module), { stdio: ["ignore", 2, 2, "ipc"] })
-  let failure = { message: "Vite has exited." }
-  child.on("message", (told: typeof failure) => failure = told)
-  const [code] = await once(child, "close")
-  if (code === 0) return
-  const message = `Cannot compile ${basename(file)}. ${stripVTControlCharacters(failure.message)}`
-  throw Object.assign(new Error(), failure, { message })
+/** A reload overwrites the process's module, by which `RulesModules` notices it. */
+const modules = new Map<string, string>()
+
+/** The path depends on the content, since processes with different environments may share the project. */
+const store = (project: string, file: string, role: Role, compiled: NodeModule): string => {
+  const directory = join(project, "node_modules", ".hostless", hashOf([file, role]))
+  const module = modules.get(directory) ?? join(directory, hashOf([compiled.code, compiled.map]), "game.mjs")
+  modules.set(directory, module)
+  removeOldest(directory)
+  write(module, compiled)
+  return module
 }
 
-/** `file` is an absolute path. The result is kept in the project's node_modules until one of its inputs changes. */
-export const of = async (file: string): Promise<Compiled> => {
+/** `file` is an absolute path. It is compiled every time, because a config and its plugins can read anything. */
+export const of = async (file: string, role: Role = "rules"): Promise<Compiled> => {
   const itself = { module: file, directories: [dirname(file)] }
   const project = ProjectVite.find(file)
   if (project.vite === null || !/\.[cm]?[jt]sx?$/.test(file) || textOf(file)?.startsWith(compiledMark)) return itself
   if (!project.hasConfig && await RulesModules.isPlain(file)) return itself
-  const mode = ProjectVite.modeOf(process.env)
-  const name = hashOf([file, mode, version])
-  const module = join(project.directory, "node_modules", ".hostless", name, "game.mjs")
-  const before = recordOf(module)
   try {
-    if (before === null || before.stamp !== stampOf(before, process.env)) await compile(file, module)
+    const compiled = await compile(file, role)
+    const files = compiled.sources.filter((one) => !one.includes("node_modules"))
+    return {
+      module: store(project.directory, file, role, compiled),
+      sources: files.filter((one) => /\.[cm]?[jt]sx?$/.test(one)),
+      directories: [...new Set([dirname(file), project.directory, ...files.map(dirname)])]
+    }
   } catch (error) {
-    const isReadOnly = /^(?:EACCES|EPERM|EROFS)$/.test((error as NodeJS.ErrnoException).code ?? "")
-    if (isReadOnly && await RulesModules.isPlain(file)) return itself
-    throw error
-  }
-  const { files } = recordOf(module)!
-  const hasEnv = files.some((one) => basename(one).startsWith(`.env.${mode}`) && textOf(one) !== null)
-  if (mode !== "production" && !hasEnv) {
-    console.error(`hostless: HOSTLESS_MODE is ${mode}, but there is no .env.${mode}.`)
-  }
-  const directories = files.map(dirname).filter((one) => !one.includes("node_modules"))
-  return {
-    module,
-    sources: files.filter((one) => /\.[cm]?[jt]sx?$/.test(one) && !one.includes("node_modules")),
-    directories: [...new Set([dirname(file), ...directories])]
+    if (!ProjectVite.isReadOnly(error)) throw error
+    const problem = `Cannot write to the project to compile ${basename(file)} (${(error as Error).message}).`
+    if (!await RulesModules.isPlain(file)) {
+      throw new Error(`${problem} Deploy the file from the plugin's ${role}Output instead.`, { cause: error })
+    }
+    console.error(`hostless: ${problem} It runs without the project's Vite config.`)
+    return itself
   }
 }

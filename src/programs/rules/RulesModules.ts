@@ -52,7 +52,7 @@ export const isPlain = async (file: string): Promise<boolean> => {
   const paths = new Set([file])
   for (const path of paths) {
     const text = /\.[cm]?js$/.test(path) ? await readFile(path, "utf8").catch(() => null) : null
-    if (text === null || text.includes("import.meta.env")) return false
+    if (text === null || /import\.meta\.(?:env|glob)/.test(text)) return false
     // Node reports a syntax error better.
     for (const { a: attributes, n: name = "" } of Option.getOrNull(Option.liftThrowable(parse)(text))?.[0] ?? []) {
       if (/^\.\.?\//.test(name) && attributes === -1) paths.add(join(path, "..", name))

@@ -4,7 +4,7 @@ import { Console } from "node:console"
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { Writable } from "node:stream"
-import { RuleTimeout } from "../../core/faults/TimeLimit.ts"
+import { install, RuleTimeout } from "../../core/faults/TimeLimit.ts"
 import { recordedFailure } from "../../core/recording/Failures.ts"
 import * as RuleTimeouts from "../../layers/node/RuleTimeouts.ts"
 import { mainRoom } from "../../protocol/Ids.ts"
@@ -20,6 +20,7 @@ import type { Ran, SearchOptions } from "./Protocol.ts"
 
 const usualMovesMax = 200_000
 const shrinkMsMax = 15_000
+const loopLimitMs = 40
 
 /** Counts CPU time, so that a busy machine finds as much as an idle one. */
 const within = (ms: number): () => boolean => {
@@ -73,20 +74,30 @@ const contained = <A>(run: () => A): A => {
   }
 }
 
+/** Every try that loops uses up its time limit, so only the result gets the usual one. */
+const shrunk = (referee: Referee, first: Finding): Finding | null => {
+  const run = () => shrink(referee, first, within(shrinkMsMax))
+  if (!(first.thrown instanceof RuleTimeout)) return contained(run)
+  const uninstall = install({ ...RuleTimeouts.make(loopLimitMs), batch: () => {} })
+  const { moves } = contained(run) ?? first
+  uninstall()
+  return contained(() => referee.replay(moves)) ?? first
+}
+
 export const run = (
   { durationMs, game, room, seed }: Settings,
   { directory, movesMax }: SearchOptions,
   note: (text: string) => void
 ): Ran["finding"] => {
   const referee = new Referee(game, Date.now())
-  const hasTime = within(movesMax === null ? Math.max(2_000, durationMs / 12) : Infinity)
+  const hasTime = within(movesMax === null ? Math.max(2_000, durationMs / 10) : Infinity)
   const options = { seed: Number(BigInt.asUintN(32, seed)), movesMax: movesMax ?? usualMovesMax, room, hasTime }
   const { finding: first, tried } = contained(() => search(referee, options))
   if (first === null) {
     note(`seed ${seed}: no rule failed in ${counted(tried, "generated move")}`)
     return null
   }
-  const finding = contained(() => shrink(referee, first, within(shrinkMsMax)))
+  const finding = shrunk(referee, first)
   const failure = recordedFailure({ ...finding ?? first, result: resultOf(finding ?? first) })
   const detail = [`${failure.rule} threw ${failure.message}`, .../at .*:\d+:\d+.*/.exec(failure.stack) ?? []].join(", ")
   if (finding === null) {

@@ -18,6 +18,7 @@ export interface Options {
 
 /** Consecutive moves in one style. `moves` are those that the bots have chosen but not made yet. */
 interface Walk extends BotTurn {
+  readonly number: number
   readonly position: Position
   readonly movesLeft: number
   readonly style: "generated" | "waiting" | "bots"
@@ -25,6 +26,8 @@ interface Walk extends BotTurn {
 
 const batchSize = 250
 const walkMovesMax = 4_000
+/** After this many walks, the bots play one long game. Its positions are then starting points for the others. */
+const walksBeforeBots = 100
 
 class Walker {
   private readonly corpus = new Corpus()
@@ -55,8 +58,8 @@ class Walker {
     const players = Math.min(max, min + below(random, random() < 0.9 ? 3 : 16))
     const known = random() < 0.95 ? this.corpus.pick(random) : undefined
     const position = known ?? this.after(null, { _tag: "open", seed: below(random, 2 ** 32), players, options })
-    const fresh = { position, moves: [], memories: new Map() }
-    if (this.walk === null && bot) return { ...fresh, style: "bots", movesLeft: walkMovesMax }
+    const fresh = { number: (this.walk?.number ?? 0) + 1, position, moves: [], memories: new Map() }
+    if (fresh.number === walksBeforeBots && bot) return { ...fresh, style: "bots", movesLeft: walkMovesMax }
     // Walks of 1 to 2 moves, of 2 to 4 and so on each get an equal share of all moves.
     const movesLeft = Math.min(walkMovesMax, Math.floor(1 / random()))
     const style = pick(random, ["generated", "generated", "waiting", bot ? "bots" : "generated"] as const)!

@@ -72,10 +72,10 @@ export const gameFile = (args) => {
 }
 
 /**
- * Says what to install if this module would import another major version of Effect. Otherwise null.
- * @param {string} importer a path or a file URL
+ * Says what to install if this file would import another major version of Effect. Otherwise null.
+ * @param {string} importer
  */
-export const effectProblem = (importer) => {
+const effectProblem = (importer) => {
   let found = ""
   try {
     found = module.createRequire(importer)("effect/package.json").version

@@ -15,6 +15,7 @@ const sidebars = {
     "Play": guide("overview", "getting-started", "inviting-players"),
     "Build a game": guide(
       "write-your-own-game",
+      "reference",
       "from-scratch",
       "coming-from",
       "features",

@@ -191,13 +191,15 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     const names = succeed(directory, "tar", ["-tf", "hostless.tgz"]).trim().split("\n").map((path) =>
       path.slice("package/".length)
     )
-    for (const needed of ["package.json", "README.md", "LICENSE"]) expect(names).toContain(needed)
+    for (const needed of ["package.json", "README.md", "LICENSE", "llms.txt", "docs/reference.md"]) {
+      expect(names).toContain(needed)
+    }
     for (const path of Object.values<string>(manifest.exports)) {
       expect(names).toContain(path.slice(2))
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|README\.md|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|program\/.*)$/
+      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!images).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])

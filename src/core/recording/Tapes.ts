@@ -3,8 +3,8 @@
  * It has two halves, and drops the older one when the newer one is full.
  */
 import type { Event, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
-import { appendEvent, isEmptyTick, type PackedRecording } from "../../protocol/Recording.ts"
-import { weightOfEvent } from "../codec/Weight.ts"
+import { appendEvent, type PackedRecording } from "../../protocol/Recording.ts"
+import { Stretch } from "./Stretch.ts"
 
 export type History = Pick<PackedRecording, "events" | "from">
 
@@ -13,19 +13,11 @@ const weightMax = 24 * 1024
 /** Ticks without inputs take no memory, but take time to run again. A half has 1,024, or more if they change nothing. */
 const [busyTickWeight, idleTickWeight] = [weightMax / 1_024, 1]
 
-interface Half {
-  readonly from: RoomState | null
-  readonly events: Array<Event | number>
-  weight: number
-}
-
 interface Tape {
-  older: Half | null
-  newer: Half
+  older: Stretch | null
+  newer: Stretch
   last: RoomState | null
 }
-
-const halfFrom = (from: RoomState | null): Half => ({ from, events: [], weight: 0 })
 
 export const extended = ({ events, from }: History, more: ReadonlyArray<Event>): History => {
   const all = [...events]
@@ -41,19 +33,16 @@ export class Tapes {
   /** These events have led from `before` to `after`. If the tape does not end at `before`, it begins again there. */
   append(before: RoomState | null, events: ReadonlyArray<Event>, after: RoomState): void {
     const known = this.endingAt(before)
-    const tape = known ?? { older: null, newer: halfFrom(before), last: null }
+    const tape = known ?? { older: null, newer: new Stretch(before), last: null }
     if (known === null || after.lineage !== before!.lineage) this.tapes.set(after.lineage, tape)
     tape.last = after
     const { newer } = tape
     const tickWeight = after.game === before?.game ? idleTickWeight : busyTickWeight
-    for (const event of events) {
-      appendEvent(newer.events, event)
-      newer.weight += isEmptyTick(event) ? tickWeight : weightOfEvent(event)
-    }
+    for (const event of events) newer.add(event, tickWeight)
     if (newer.weight < weightMax && after.suspended === undefined) return
     // A suspended room has saved its history. One large event, such as an import, must not stay in memory.
     tape.older = after.suspended === undefined && newer.weight < 2 * weightMax ? newer : null
-    tape.newer = halfFrom(after)
+    tape.newer = new Stretch(after)
   }
 
   /** Like `append`, for events that may never enter the log. */
@@ -66,7 +55,7 @@ export class Tapes {
     const [tape, branch] = [this.endingAt(state), state && this.branches.get(state)]
     if (branch) return extended(this.historyOf(branch[0]), branch[1])
     if (tape === null) return { from: state, events: [] }
-    return { from: (tape.older ?? tape.newer).from, events: [...tape.older?.events ?? [], ...tape.newer.events] }
+    return { from: (tape.older ?? tape.newer).from, events: [...tape.older?.events() ?? [], ...tape.newer.events()] }
   }
 
   private endingAt(state: RoomState | null): Tape | null {

@@ -26,6 +26,14 @@ it("the cursor gives the state after any event, in any order, and stops where ot
   ])
 })
 
+it("a recording has the log's ticks, with and without inputs", () => {
+  const host = seated({}, 2)
+  const ticks = [[], [[1, 1, null], [2, 1, null]], [], [], [[1, 2, null]], [[2, 2, null]], []]
+  const logged = ticks.flatMap((inputs) => host.order({ _tag: "tick", inputs }).events)
+  const { events } = readRecording(textOf(host.supervisor.recorder.recent(host.state))) as Recording
+  assert.deepEqual(events.slice(-ticks.length), logged)
+})
+
 it("an action fails again after the earlier ones of its batch, in a follower's file too", () => {
   const rules = {
     onAction: (notes: Notes, action: string) => action === "b" && notes.includes("a") ? fail() : [...notes, action]

@@ -60,7 +60,7 @@ export const PlayerFrame = ({ app, frame: { player, report }, frames, inspection
           title={`The app of ${player.name}`}
           src={app}
           data-hostless={JSON.stringify(player)}
-          style={{ width: `${100 / zoom}%`, height: `${100 / zoom}%`, scale: String(zoom) }}
+          style={{ width: `${100 / zoom}%`, height: `${100 / zoom}%`, transform: `scale(${zoom})` }}
         />
       </div>
     </section>

@@ -66,9 +66,9 @@ const sidebars = {
     "Contribute": [
       "project/contributing.md",
       ...guide(
-        ...["index", "modules", "walks", "rooms", "updates", "tabs", "webrtc", "servers", "cluster"].map((name) =>
-          `architecture/${name}`
-        )
+        ...["index", "modules", "walks", "rooms", "timelines", "updates", "tabs", "webrtc", "servers", "cluster"].map((
+          name
+        ) => `architecture/${name}`)
       ),
       "guide/architecture/",
       ...guide("wire", "how-it-is-tested", "release"),

@@ -61,6 +61,16 @@ describe("a dev server", () => {
       await control("play")
       assert.ok(ada.view.fighters[1]!.x < x)
       assert.ok(await walk(-1) < x && ada.frame().view.tick > ada.view.tick)
+
+      const { file } = await control("save")
+      running.close("Ada")
+      running.kill(...running.nodes)
+      await running.start("A")
+      await running.settle()
+      await control("load", { file })
+      await control("play")
+      await world.sleep(2_000)
+      assert.deepEqual((await inspect()).position.seats.map(({ isVacant }) => isVacant), [true, false])
     }))
 })
 

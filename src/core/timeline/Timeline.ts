@@ -9,6 +9,7 @@ import { withFailed } from "../Actions.ts"
 import { weightOf, weightOfEvent } from "../codec/Weight.ts"
 import { Cursor, type Position, type ReplayedRules } from "../recording/Cursor.ts"
 import type { Event, RoomState } from "../Room.ts"
+import { firstDifferences } from "../StateHash.ts"
 
 export type Failure = NonNullable<Position["failure"]>
 
@@ -58,11 +59,11 @@ export class Timeline {
     return this.newest.find(({ seq }) => seq === at) ?? this.states.findLast(({ seq }) => seq <= at) ?? this.from
   }
 
-  /** Brings `nearest(at)` a little closer, and no further than the next batch of actions. */
-  advance(at: number): Failure | null {
+  /** Brings `nearest(at)` closer by up to `countMax` events, and no further than the next batch of actions. */
+  advance(at: number, countMax: number): Failure | null {
     const from = this.nearest(at)
     const start = from === null ? 0 : this.countAt(from.seq)
-    const some = this.events.slice(start, Math.min(start + 4 * kept.everyTicks, this.countAt(at)))
+    const some = this.events.slice(start, Math.min(start + countMax, this.countAt(at)))
     const events = some.slice(0, some.findIndex(({ _tag }) => _tag === "actions") + 1 || undefined)
     const { count, failure, state } = this.cursor(from, events.map(this.sifted)).at(Infinity)
     if (count > 0) this.keep(state!, events[count - 1]!.seq)
@@ -94,6 +95,13 @@ export class Timeline {
     if (event._tag !== "tick" && before !== undefined) this.keep(before, before.seq)
     if (event._tag !== "tick" || seq % kept.everyTicks === 0) this.keep(state, seq)
     if ((this.weight += weightOfEvent(event)) > eventsWeightMax) this.halve()
+  }
+
+  /** Takes over what has been computed for an earlier recording, if this one merely continues it. */
+  inherit({ events, from, refusals, states }: Timeline): void {
+    if (firstDifferences([from, events], [this.from, this.events.slice(0, events.length)], 1).length > 0) return
+    this.states = [...states]
+    for (const [at, reasons] of refusals) this.refusals.set(at, reasons)
   }
 
   /** Discards the events after `at`. */

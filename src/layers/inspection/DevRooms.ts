@@ -4,6 +4,7 @@ import * as BotProfiles from "../../core/BotProfiles.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { Meters } from "../../core/timeline/Meters.ts"
 import { currentOf } from "../../core/timeline/Timelines.ts"
+import { isVacant } from "../../core/timeline/Vacancies.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Rule, wrapRules } from "../../games/Mutations.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -32,6 +33,9 @@ type Control<Name extends ControlName> = (
 const informEveryMs = 20
 /** A suspended room lets a bot wait for its seat. */
 const botSeatedWithinMs = 2_000
+
+/** After a restart, the bots of the dev server return to their seats within this time. */
+const botsReturnWithinMs = 2_000
 
 export class CurrentDevRooms extends Context.Reference<CurrentDevRooms>()("hostless/CurrentDevRooms", {
   defaultValue: (): DevRooms | null => null
@@ -123,6 +127,16 @@ export class DevRooms {
       return yield* Effect.as(Effect.timeoutOption(seated, botSeatedWithinMs), state)
     })
 
+  /** Gives each vacant seat of a bot a new one, for which the game would otherwise wait. */
+  private refill(host: DevHost, room: RoomId): Effect.Effect<void> {
+    const fill = Effect.flatMap(host.find(room), ([{ paused, seats, suspended }]) =>
+      Effect.forEach(
+        (paused ?? suspended) ? [] : seats.filter((record) => record.profile.bot && isVacant(record)),
+        () => this.bot(host, room, { id: room })
+      ))
+    return Effect.ignore(Effect.delay(this.inTurn(fill), botsReturnWithinMs))
+  }
+
   private readonly measure: Control<"measure"> = (host, room) =>
     Effect.map(host.find(room), ([{ seats }]) => {
       const own = seats.flatMap(({ node, seat }) => node === host.context.self ? seat : [])
@@ -131,7 +145,7 @@ export class DevRooms {
 
   private readonly controls: { readonly [Name in ControlName]: Control<Name> } = {
     pause,
-    play: (host, room) => host.play(room),
+    play: (host, room) => Effect.tap(host.play(room), () => void this.runBot(this.refill(host, room))),
     seek,
     step,
     skip,

@@ -56,6 +56,8 @@ const statusOf = ({ failure, live }: Source): Inspection["status"] =>
 /** The page asks again and again, so nothing that may loop is run twice under the same rules. */
 export const make = ({ game, host, quietly, rooms }: Surroundings): (request: InspectRequest) => Call<Inspection> => {
   const loops = new Map<string, Set<string>>()
+  /** Weak, because it must not keep an erased room in memory. */
+  let latest: WeakRef<Timeline> | undefined
   const retried = new WeakMap<RecordedFailure, readonly [revision: string, local: Local]>()
 
   const recordingOf = (room: RoomId, key?: string): Call<Recording> =>
@@ -71,8 +73,13 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
     }
     const recording = yield* recordingOf(room, key)
     const { events, failure, from } = recording
-    if (from !== null || events.length > 0) return { timeline: new Timeline(game, recording), failure }
-    return yield* new RoomsError({ reason: "failed", detail: `The room has failed to open: ${failure!.message}` })
+    if (from === null && events.length === 0) {
+      return yield* new RoomsError({ reason: "failed", detail: `The room has failed to open: ${failure!.message}` })
+    }
+    const [timeline, earlier] = [new Timeline(game, recording), latest?.deref()]
+    if (earlier !== undefined) timeline.inherit(earlier)
+    latest = new WeakRef(timeline)
+    return { timeline, failure }
   })
 
   const localOf = Effect.fnUntraced(function*(timeline: Timeline, recorded: RecordedFailure) {

@@ -15,6 +15,7 @@ export interface Reached {
 }
 
 const turnNs = 5_000_000n
+const eventsAtOnceMax = 256
 
 export const failureOf = ({ rule, thrown }: Failure): RoomsError =>
   new RoomsError({ reason: "failed", detail: `${rule} has failed: ${describe(thrown, 1)}` })
@@ -27,10 +28,13 @@ export const replay = Effect.fnUntraced(function*(
   stops: (state: RoomState) => boolean = () => false
 ): Effect.fn.Return<Reached> {
   const clock = yield* Effect.clock
+  let count = 1
   for (let sinceNs = clock.unsafeCurrentTimeNanos();;) {
     const state = timeline.nearest(at)
     if (state !== null && (state.seq >= Math.min(at, timeline.last) || stops(state))) return { state, failure: null }
-    const failure = quietly(() => timeline.advance(at))
+    const [beganNs, failure] = [clock.unsafeCurrentTimeNanos(), quietly(() => timeline.advance(at, count))]
+    const isQuick = clock.unsafeCurrentTimeNanos() - beganNs < turnNs
+    count = isQuick ? Math.min(2 * count, eventsAtOnceMax) : Math.ceil(count / 2)
     if (failure !== null) return { state: timeline.nearest(at), failure }
     if (clock.unsafeCurrentTimeNanos() - sinceNs < turnNs) continue
     yield* Effect.sleep(1)

@@ -55,7 +55,8 @@ type Edit = (game: AnyGame) => Promise<string>
 export const devStory = (
   first: AnyGame,
   hooks: ServerHooks | null,
-  tell: (inspector: Inspector, edit: Edit) => Promise<void>
+  tell: (inspector: Inspector, edit: Edit) => Promise<void>,
+  seed = 1
 ): Promise<void> =>
   story("LAN", first, null, async (_, world, logs) => {
     let [now, edits] = [first, 0]
@@ -91,4 +92,4 @@ export const devStory = (
     })
     const complaint = logs.find((line) => /disputes|desync|differs|rollback/i.test(line))
     if (complaint !== undefined) throw new Error(`diverged: ${complaint}`)
-  }, { nodes: [], limitMs: 90_000 })
+  }, { nodes: [], limitMs: 90_000, seed })

@@ -46,6 +46,7 @@ const sidebars = {
     "Operate": guide(
       "guarantees",
       "performance",
+      "load-testing",
       "latency",
       "internet",
       "operations",

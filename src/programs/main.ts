@@ -12,6 +12,7 @@ CommandLine.runHostless({
   join: async () => (await import("./Join.ts")).command,
   lab: async () => (await import("./Lab.ts")).lab,
   list: async () => (await import("./List.ts")).command,
+  load: async () => (await import("./Load.ts")).command,
   lobby: async () => (await import("./Lobby.ts")).command,
   maelstrom: async () => (await import("./Bench.ts")).maelstrom,
   meet: async () => (await import("./Meet.ts")).command,
@@ -35,5 +36,5 @@ CommandLine.runHostless({
   Host: ["serve", "rehearse", "members", "meet", "relay", "lobby", "recover"],
   Cluster: ["runner", "gateway", "drain", "voters"],
   Look: ["status", "inspect", "doctor", "replay", "trace", "lab", "demo"],
-  Measure: ["bench", "simulate", "maelstrom"]
+  Measure: ["bench", "load", "simulate", "maelstrom"]
 })

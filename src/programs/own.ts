@@ -8,6 +8,7 @@ CommandLine.runHostless({
     Command.withSubcommands(Command.make("bench"), [(await import("./bench/Failover.ts")).commandOf(OwnGame.option)]),
   build: async () => (await import("./Build.ts")).ownCommand,
   gateway: async () => (await import("./Cluster.ts")).gateway,
+  load: async () => (await import("./Load.ts")).commandOf(OwnGame.option),
   play: async () => (await import("./Play.ts")).commandOf(OwnGame.argument),
   rehearse: async () => (await import("./Rehearse.ts")).command,
   replay: async () => (await import("./Replay.ts")).command,

@@ -3,11 +3,14 @@ import { once } from "node:events"
 import { expect, onTestFinished, test, vi } from "vitest"
 import WebSocket from "ws"
 import { devProject, rules, soon } from "./devProject.ts"
+import { eventually } from "./nodes.ts"
 
 type Project = Awaited<ReturnType<typeof devProject>>
 type Player = Awaited<ReturnType<Project["player"]>>
 
 const field = "State: Schema.Struct({ words, round: Schema.Int }), initial: () => ({ words: [], round: 1 }),"
+
+const hooks = "export default { onError: () => {} }"
 
 const isAt = (room: Player, node: string) =>
   soon(node, () => room.connection.node === node && room.connection.status === "connected")
@@ -20,10 +23,12 @@ const plays = async (room: Player, word: string, words: ReadonlyArray<string>): 
   expect(room.view.words).toEqual(words)
 }
 
-const call = async ({ url }: Project, name: string, body: object): Promise<void> => {
+const call = async ({ url }: Project, name: string, body: object): Promise<string> => {
   const request = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) }
   const response = await fetch(`${url}@hostless/inspector/api/${name}`, request)
-  expect(response.status, await response.text()).toBe(200)
+  const text = await response.text()
+  expect(response.status, text).toBe(200)
+  return text
 }
 
 test("several nodes log once, rerun without effects, and take a later node", async () => {
@@ -32,22 +37,27 @@ test("several nodes log once, rerun without effects, and take a later node", asy
     onAction: (s, word, seat) => (console.log("played", word), word === "${refused}" ? refuse("No.") : emit(say(s, word, seat), word)),`
   const dev = await devProject({
     "game.ts": rules(members(""), "console.log('top level')"),
-    "server.js": "export default { onEffect: () => void console.log('handled') }"
+    "server.js": "export default { onEffect: () => void console.log('onEffect ran') }"
   }, { nodes: 2, server: "server.js" })
   const [ada, bo] = [await dev.player(), await dev.player(1)]
   await ada.send("a")
   await bo.send("b")
   await plays(ada, "c", ["1a", "2b", "1c"])
-  await soon("the effects and the view", () => dev.lines("handled").length === 3 && dev.lines("1c.").length)
+  await soon("the effects and the view", () => dev.lines("onEffect ran").length === 3 && dev.lines("1c.").length)
   await call(dev, "backend/inspect", { id: "main", at: 5 })
   expect(["top level", "seen 1a,2b,1c."].map((text) => dev.lines(text).length)).toEqual([1, 1])
   await dev.save(rules(members("c") + field))
   await dev.api.start()
   await dev.api.kill()
   await plays(bo, "d", ["1a", "2b", "2d"])
-  await soon("the effect", () => dev.lines("handled").length >= 4)
-  expect(["played", "handled", "Reran 2 of 3", "diverged"].map((text) => dev.lines(text).length)).toEqual([4, 4, 1, 0])
-  expect(dev.errors).toEqual([])
+  await soon("the effect", () => dev.lines("onEffect ran").length >= 4)
+  expect(["played", "onEffect ran", "Reran 2 of 3", "diverged"].map((text) => dev.lines(text).length)).toEqual([
+    4,
+    4,
+    1,
+    0
+  ])
+  expect([...dev.errors, ...dev.lines("Date.now")]).toEqual([])
 })
 
 test("stuck code keeps the position", async () => {
@@ -71,22 +81,25 @@ test("stuck code keeps the position", async () => {
 
 test("seats, bots and the past survive a crash of the only node and a broken server file", async () => {
   const bot = "bot: { think: () => ({ input: null, memory: null }), start: null },"
-  const dev = await devProject({ "game.ts": rules(bot), "server.js": "export default {}" }, {
+  const dev = await devProject({ "game.ts": rules(bot), "server.js": hooks }, {
     bots: 1,
     server: "server.js"
   })
   const ada = await dev.player()
-  await soon("the bot", () => ada.players.length === 2)
+  await call(dev, "dev/bot", { id: "main" })
+  await soon("the bots", () => ada.players.length === 3)
   const { seat } = ada
   await ada.send("a")
   await call(dev, "local/crash", {})
   await isAt(ada, "node-2")
   expect(await dev.save("export default missing", "server.js")).toMatchObject({ type: "error" })
-  await dev.save("export default {}", "server.js")
+  await dev.save(hooks, "server.js")
   await isAt(ada, "node-4")
   await dev.save(rules(bot + field))
   await plays(ada, "b", [`${seat}a`, `${seat}b`])
-  expect([ada.players.length, dev.lines("cannot play")]).toEqual([2, []])
+  expect([ada.players.length, dev.lines("cannot play")]).toEqual([3, []])
+  const hasAbsence = async () => /"is(?:Vacant|Away)":true/.test(await call(dev, "backend/inspect", { id: "main" }))
+  await eventually("both bots", async () => await hasAbsence() ? null : true)
 })
 
 test("a room waits for a failing step, a failing rerun and a typo in the app", async () => {
@@ -108,7 +121,7 @@ test("a room waits for a failing step, a failing rerun and a typo in the app", a
   await isAt(ada, "node-2")
 })
 
-test("a committed game waits for a typo, and begins again with a new field", async () => {
+test("a committed game waits for a typo, and survives a new field and a restart", async () => {
   const committed = "ordering: 'committed', onAction: (s, word, seat) => (console.log('played'), say(s, word, seat)),"
   const dev = await devProject({ "game.ts": rules(committed) })
   const ada = await dev.player()
@@ -119,7 +132,11 @@ test("a committed game waits for a typo, and begins again with a new field", asy
   await isAt(ada, "node-1")
   await plays(ada, "b", ["1a", "1b"])
   await dev.save(rules(committed + field))
-  expect([(await dev.player()).view.round, dev.lines("played").length, dev.errors.length]).toEqual([1, 2, 1])
+  await plays(ada, "c", ["1a", "1b", "1c"])
+  await dev.save(rules(`${committed + field} tickRate: 20`))
+  await isAt(ada, "node-2")
+  await plays(ada, "d", ["1a", "1b", "1c", "1d"])
+  expect([ada.view.round, dev.lines("played").length, dev.errors.length]).toEqual([1, 4, 1])
 })
 
 test("a debugger stops in a saved rule for longer than a rule may take", async () => {
@@ -144,4 +161,25 @@ test("a debugger stops in a saved rule for longer than a rule may take", async (
   send("Debugger.resume")
   await move
   expect([heard.split("Debugger.paused").length - 1, dev.errors]).toEqual([1, []])
+})
+
+test("a match continues after a typo whose fix needs a restart, and logs the inspector's moves", async () => {
+  const match = `onAction: (s, word, seat) => (console.log("played", word), say(s, word, seat)),
+    match: { Options: Schema.Struct({}), defaults: {}, players: () => ({ min: 2, max: 2 }), absence: () => "forfeit" },`
+  const dev = await devProject({ "game.ts": rules(match) })
+  const [ada, bo] = [await dev.player(), await dev.player()]
+  const isPlaying = () => soon("the match", () => bo.match?.stage === "playing")
+  for (const room of [ada, bo]) room.setReady(true)
+  await isPlaying()
+  await call(dev, "dev/act", { id: "main", seat: 1, action: "a" })
+  await call(dev, "dev/step", { id: "main", by: -1, unit: "move" })
+  await call(dev, "dev/step", { id: "main", by: 1, unit: "move" })
+  await call(dev, "dev/play", { id: "main" })
+  await dev.save(rules("(("))
+  await waits(ada)
+  await dev.save(rules(`${match + field} Action: Schema.NonEmptyString`))
+  await isAt(bo, "node-2")
+  await isPlaying()
+  await plays(bo, "b", ["1a", "2b"])
+  expect([dev.lines("played a").length, dev.errors.length]).toEqual([1, 1])
 })

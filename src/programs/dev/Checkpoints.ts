@@ -16,8 +16,6 @@ const isSame = (a: RoomState | undefined, b: RoomState): boolean =>
 export const make = (rooms: DevRooms, hosted: () => ReadonlyArray<RoomState>) => {
   let saved = new Map<string, RoomState>()
   let costMs = 0
-  /** A committed game has no timelines. */
-  const arePossible = (): boolean => typeof rooms.host !== "string"
 
   const saveRoom = ({ paused, room }: RoomState): Effect.Effect<void> =>
     rooms.control("save", { id: room }).pipe(
@@ -31,7 +29,7 @@ export const make = (rooms: DevRooms, hosted: () => ReadonlyArray<RoomState>) =>
     )
 
   const saveChanged = Effect.gen(function*() {
-    const [before, states, since] = [saved, arePossible() ? hosted() : [], process.cpuUsage()]
+    const [before, states, since] = [saved, hosted(), process.cpuUsage()]
     saved = new Map(states.map((state) => [state.room, state]))
     yield* Effect.forEach(states.filter((state) => !isSame(before.get(state.room), state)), saveRoom)
     costMs = process.cpuUsage(since).user / 1_000
@@ -52,7 +50,6 @@ export const make = (rooms: DevRooms, hosted: () => ReadonlyArray<RoomState>) =>
   )
 
   return {
-    arePossible,
     restore,
     saveAll: Effect.suspend(() => Effect.forEach(hosted(), saveRoom, { discard: true })),
     keepSaving: Effect.forever(

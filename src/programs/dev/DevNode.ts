@@ -38,6 +38,8 @@ const fits = ({ game }: Edition, state: RoomState): boolean => Schema.is(game.St
 /** There are none until the node runs. */
 interface NodeRooms {
   all: () => ReadonlyArray<RoomState>
+  /** Like `all`, for use inside a rule, which would be blamed for the clock that Effect's runtime reads. */
+  known: () => ReadonlyArray<RoomState>
   hosted: () => ReadonlyArray<RoomState>
 }
 
@@ -77,7 +79,9 @@ export class DevNode {
     function*() {
       const [{ peerId }, { key, page }, replica] = [yield* NodeIdentity, yield* PageServer, yield* Replica]
       const { checkpoints, needsRerun, requests, rooms } = this
-      rooms.all = () => Effect.runSync(replica.rooms).filter(({ ended }) => !ended)
+      let listed: ReadonlyArray<RoomState> = []
+      rooms.all = () => listed = Effect.runSync(replica.rooms).filter(({ ended }) => !ended)
+      rooms.known = () => listed.flatMap(({ room }) => replica.now(room) ?? [])
       yield* RunningNodes.register({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
       const start = yield* requests
       yield* until(() => rooms.all().length > 0 || this.hasFailed, startMsMax)
@@ -119,9 +123,7 @@ export class DevNode {
     this.prepared = next
     this.status = "switching"
     const heads = this.rooms.hosted().map(({ room, seq }) => ({ room, seq }))
-    const canContinue = this.checkpoints.arePossible() || this.rooms.all().every((state) => fits(next, state))
-    const fixed = [...needingRestart(this.first.game, next.game), ...canContinue ? [] : ["State"]]
-    return { _tag: "prepared", heads, fixed } as const
+    return { _tag: "prepared", heads, fixed: needingRestart(this.first.game, next.game) } as const
   })
 
   private hasReached(heads: Heads): boolean {
@@ -154,11 +156,11 @@ export class DevNode {
 
 /** Loads the rules. If that fails, reports the error and ends the process. */
 export const open = Effect.fnUntraced(function*(file: string) {
-  const rooms: NodeRooms = { all: () => [], hosted: () => [] }
+  const rooms: NodeRooms = { all: () => [], known: () => [], hosted: () => [] }
   const requests = yield* Channel.open(() =>
     rooms.hosted().map(({ room, suspended }) => ({ room, isSuspended: suspended !== undefined }))
   )
-  const logs = new RuleLogs(Channel.report, () => rooms.all())
+  const logs = new RuleLogs(Channel.report, () => rooms.known())
   const rules = new DevRules(file, logs)
   const first = yield* Effect.catchAll(
     load(rules),

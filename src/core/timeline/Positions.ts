@@ -1,14 +1,11 @@
 /** A room's state as the inspector shows it. */
-import type { Change, Position } from "../../protocol/Inspection.ts"
+import type { Position } from "../../protocol/Inspection.ts"
 import { attempt, Failed, RuleTimeout } from "../faults/TimeLimit.ts"
 import { pendingIn } from "../Outbox.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
 import { privateView, sharedView } from "../Secrets.ts"
-import { firstDifferences } from "../StateHash.ts"
 import { describe } from "../text/Thrown.ts"
 import { isVacant } from "./Vacancies.ts"
-
-const changesMax = 200
 
 /** `looping` has the rules that do not return, and gains any that are found. Each call of one would stall the node. */
 export const positionOf = (rules: AnyRules, state: RoomState, looping: Set<string>): Position => {
@@ -41,12 +38,3 @@ export const positionOf = (rules: AnyRules, state: RoomState, looping: Set<strin
     problems: [...problems]
   }
 }
-
-export const changesOf = (before: Position, after: Position): ReadonlyArray<Change> =>
-  (["state", "stage", "effects", "deadlineInMs", "seats", "view"] as const).flatMap((part) =>
-    firstDifferences(before[part], after[part], changesMax).map(({ a, b, path }) => ({
-      path: `${part}${path}`.split("/").map((key) => key.replaceAll("~1", "/").replaceAll("~0", "~")),
-      ...(a !== undefined && { before: a }),
-      ...(b !== undefined && { after: b })
-    }))
-  ).slice(0, changesMax)

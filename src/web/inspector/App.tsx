@@ -3,6 +3,7 @@ import type { Inspection } from "../../protocol/Inspection.ts"
 import type { About } from "../../protocol/InspectorServer.ts"
 import { backend, control } from "./Calls.ts"
 import { DevTools } from "./DevTools.tsx"
+import { closeOverlays } from "./frames/Overlays.ts"
 import { Stage } from "./frames/Stage.tsx"
 import { useFrames } from "./frames/useFrames.ts"
 import { useAttempt } from "./Notices.tsx"
@@ -30,6 +31,7 @@ const Inspector = ({ about }: { about: About }): ReactNode => {
       const { notice } = await control("load", { id, file: await file })
       const { position } = await backend<Inspection>("inspect", { id })
       frames.fill(id, position.seats.filter(({ isVacant }) => isVacant).length)
+      closeOverlays()
       setLoads((count) => count + 1)
       location.hash = linkTo({ room: id })
       return notice ?? "Loaded the file. The room is paused at its last event."

@@ -1,5 +1,5 @@
 /** A form for each call of the rooms API. */
-import { type ReactNode, useState } from "react"
+import { type MouseEvent, type ReactNode, useState } from "react"
 import type { Inspection } from "../../../protocol/Inspection.ts"
 import { download } from "../../diagram/download.ts"
 import { backend, type CallFailure, saveRecording } from "../Calls.ts"
@@ -29,6 +29,11 @@ interface Props {
 type Fields = Readonly<Record<string, unknown>>
 
 const newKey = (): string => `console-${crypto.getRandomValues(new BigUint64Array(1))[0].toString(36)}`
+
+/** A call can return between the two clicks, and the second would then send the command again under a new key. */
+const ignoreDoubleClick = (event: MouseEvent): void => {
+  if (event.detail > 1) event.preventDefault()
+}
 
 const CallForm = (
   { call: { name, request }, command, room, server }: Props & { command?: JsonSchema | null | undefined }
@@ -76,7 +81,11 @@ const CallForm = (
         onChange={setValue}
         onSubmit={() => phase === "editing" && (warning === null ? call() : setPhase("confirming"))}
       >
-        <button className={warning === null ? "primary" : "danger"} aria-disabled={phase === "calling"}>
+        <button
+          className={warning === null ? "primary" : "danger"}
+          aria-disabled={phase === "calling"}
+          onClick={ignoreDoubleClick}
+        >
           Call {name}
         </button>
       </Form>

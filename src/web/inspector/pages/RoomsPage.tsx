@@ -25,7 +25,7 @@ const Row = ({ room: { deadlineAtMs, id, players, stage, status } }: { room: Roo
       ).join(", ")}
       {players.length > playersMax && ` and ${players.length - playersMax} more`}
     </td>
-    <td>{deadlineAtMs !== null && date(deadlineAtMs)}</td>
+    <td>{deadlineAtMs !== null && `Due ${date(deadlineAtMs)}`}</td>
   </tr>
 )
 

@@ -1,19 +1,36 @@
 import { type KeyboardEvent, memo, type ReactNode } from "react"
 import type { Entry, Position } from "../../../protocol/Inspection.ts"
-import { count, preview } from "../values/Text.ts"
-import { Tree } from "../values/Tree.tsx"
-import { Problem } from "../Widgets.tsx"
+import { preview } from "../values/Text.ts"
 import type { RoomProps } from "./useRoom.ts"
 
-/** The node reports no more changes than this. */
-const changesMax = 200
+/** No more of a tick's inputs fit into a row. */
+const inputsMax = 8
+
+/** Plainer words for some of the log's tags. */
+const kinds: Readonly<Record<string, string>> = {
+  acted: "lobby",
+  actions: "action",
+  commanded: "command",
+  placed: "paused",
+  reigned: "new host",
+  seated: "joined",
+  settled: "effect",
+  timed: "clock"
+}
+
+export const kindOf = ({ kind }: Entry): string => kinds[kind] ?? kind
 
 export const nameOf = ({ seats }: Position, seat: number): string =>
   seats.find((one) => one.seat === seat)?.name ?? `Seat ${seat}`
 
-const detailOf = ({ detail }: Entry): unknown => Array.isArray(detail) && detail.length === 1 ? detail[0] : detail
+export const detailOf = ({ detail }: Entry): unknown =>
+  Array.isArray(detail) && detail.length === 1 ? detail[0] : detail
 
 export const describe = (entry: Entry, position: Position): string => {
+  if (entry.kind === "tick" && Array.isArray(entry.detail)) {
+    return entry.detail.slice(0, inputsMax).map(({ input, seat }) => `${nameOf(position, seat)} ${preview(input)}`)
+      .join(", ")
+  }
   const [name, detail] = [entry.seat === null ? "" : nameOf(position, entry.seat), detailOf(entry)]
   return detail === null || detail === name ? name : `${name} ${preview(detail)}`.trim()
 }
@@ -78,7 +95,7 @@ export const Events = ({ room: { inspection, isControlled, run, select, selected
             <Row
               key={event.at}
               at={event.at}
-              kind={event.refusals.length > 0 ? "refused" : event.kind}
+              kind={event.refusals.length > 0 ? "refused" : kindOf(event)}
               text={describe(event, position)}
               isShown={index === shown}
               isLater={event.at > current}
@@ -86,37 +103,6 @@ export const Events = ({ room: { inspection, isControlled, run, select, selected
           ))}
         </div>
       )}
-    </section>
-  )
-}
-
-export const Changes = ({ room: { inspection: { at, changes, events, position } } }: RoomProps): ReactNode => {
-  const event = events.find((one) => one.at === at)
-  /** A path has a seat's index, which is easily mistaken for its number. */
-  const titleOf = (path: ReadonlyArray<string>): string => {
-    const seat = path[0] === "seats" ? position.seats[Number(path[1])]?.seat : undefined
-    return (seat === undefined ? path : [`(seat ${seat})`, ...path.slice(2)]).join(".")
-  }
-  return (
-    <section className="panel">
-      <header>
-        <h3>What event {count(at)} changed</h3>
-      </header>
-      <div role="group" aria-label="Changes" tabIndex={0}>
-        {event && event.detail !== null && <Tree label="Event" value={{ [event.kind]: detailOf(event) }} />}
-        <Problem text={event?.refusals.map((reason) => `Refused: ${reason}`).join("\n")} />
-        <ul className="changes">
-          {changes.map(({ after, before, path }) => (
-            <li key={JSON.stringify(path)}>
-              <span className="key">{titleOf(path)}</span> {before !== undefined && <del>{preview(before, 200)}</del>}
-              {" "}
-              {after !== undefined && <ins>{preview(after, 200)}</ins>}
-            </li>
-          ))}
-        </ul>
-        {changes.length === 0 && <p className="empty">No changes.</p>}
-        {changes.length >= changesMax && <p className="empty">Only the first {changesMax} changes are shown.</p>}
-      </div>
     </section>
   )
 }

@@ -6,7 +6,7 @@ import { useAttempt } from "../Notices.tsx"
 import { linkTo } from "../Route.ts"
 import { useAnswer } from "../useAnswer.ts"
 import { Problem } from "../Widgets.tsx"
-import { describe } from "./Events.tsx"
+import { describe, kindOf } from "./Events.tsx"
 import type { RoomProps } from "./useRoom.ts"
 
 const Source = ({ stack }: { stack: string }): ReactNode => {
@@ -50,12 +50,12 @@ export const Failure = (
         <pre>{isFixed && "The error was: "}{message}</pre>
         {event && (
           <p>
-            At event {event.at}: <code>{event.kind} {describe(event, position)}</code>
+            At event {event.at}: <code>{kindOf(event)} {describe(event, position)}</code>
           </p>
         )}
         {stack !== "" && (
-          <details open={!isDev}>
-            <summary>Stack trace</summary>
+          <details>
+            <summary>Stack trace {!isDev && <code className="muted">{stack.trim().split("\n")[0]}</code>}</summary>
             <pre>{stack}</pre>
           </details>
         )}

@@ -7,7 +7,8 @@ import type { Room, RoomProps } from "./useRoom.ts"
 
 const changedBelow = ({ inspection }: Room, ...prefix: ReadonlyArray<string>): ReadonlyArray<ReadonlyArray<string>> =>
   inspection.changes.filter(({ path }) => prefix.every((key, at) => path[at] === key))
-    .map(({ path }) => path.slice(prefix.length))
+    // Another item may now have the index of a removed one, so only its parents are highlighted.
+    .map(({ after, path }) => (after === undefined ? [...path.slice(0, -1), ""] : path).slice(prefix.length))
 
 export const State = ({ room }: RoomProps): ReactNode => {
   const { state } = room.inspection.position

@@ -14,6 +14,8 @@ export const Summary = ({ recording, room }: RoomProps & { recording: string | u
       `${id}-${current}`,
       room.isControlled ? (await control("save", { id })).file : await fetchRecording(id, recording)
     )
+  // A live room is inspected through its recording, which does not show whether it is asleep or over.
+  const badge = recording !== undefined ? "recording" : room.isControlled || status !== "playing" ? status : null
   const facts = {
     Game: `${game.name} v${game.version}`,
     Stage: stage,
@@ -23,7 +25,7 @@ export const Summary = ({ recording, room }: RoomProps & { recording: string | u
   return (
     <header className="summary row">
       <h2>{id}</h2>
-      <Badge text={recording === undefined ? status : "recording"} />
+      {badge !== null && <Badge text={badge} />}
       {recording !== undefined && <a href={linkTo({ room: id })}>Back to the room</a>}
       <dl className="row">
         {Object.entries(facts).map(([name, text]) =>

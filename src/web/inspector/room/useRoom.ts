@@ -1,6 +1,7 @@
 import { useRef, useState } from "react"
 import type { ControlName, ControlRequest, Inspection } from "../../../protocol/Inspection.ts"
 import { type CallFailure, control } from "../Calls.ts"
+import { closeOverlays } from "../frames/Overlays.ts"
 import { useAttempt } from "../Notices.tsx"
 import { useAnswer } from "../useAnswer.ts"
 
@@ -52,6 +53,7 @@ export const useRoom = (
     const turn: Promise<void> = queue.current.then(async () => {
       // Dragging the slider asks for positions faster than the node can reach them.
       if (name === "seek" && lastSeek.current !== turn) return
+      if (name === "seek" || name === "step") closeOverlays()
       await attempt(async () => (await control(name, { ...request, id } as ControlRequest<typeof name>)).notice)
       select(undefined)
       refresh()

@@ -8,6 +8,7 @@ import { history } from "../../src/simulation/BotMatch.ts"
 import { Lan, Run, sleep, temporaryDirectory } from "../process/nodes.ts"
 import { browsing, join, until } from "./browsing.ts"
 import { launch } from "./chromium.ts"
+import * as Inspector from "./inspector.ts"
 import { arrived, startLab } from "./labPage.ts"
 import { phoneSize, playParty, tvSize } from "./partyTemplate.ts"
 import { clickVisibly, record } from "./recording.ts"
@@ -42,6 +43,16 @@ const scenes: Record<string, readonly [address: () => Promise<string>, pose: (pa
 
 describe("illustrations", () => {
   const { open } = browsing()
+  it("docs/images/inspector.png", async ({ task }) => {
+    const { page } = await open(await Inspector.inspectTemplate("cards"), { ...Inspector.desktop, colorScheme: "dark" })
+    await Inspector.drawCards(await Inspector.startMatch(page, ["Ada", "Bo", "Cleo"]), 9)
+    for (let moves = 5; moves > 0; moves--) await Inspector.press(page, "Previous move")
+    await page.locator(".later").nth(4).waitFor()
+    await page.getByRole("treeitem", { name: "hands:" }).click()
+    await sleep(2_000)
+    await page.screenshot({ path: task.name })
+  })
+
   it.each(Object.entries(scenes))("%s", async (path, [address, pose]) => {
     const { errors, page } = await open(await address(), { viewport: { width: 1280, height: 800 } })
     await pose(page)

@@ -23,9 +23,12 @@ const edits = {
 
 export type AppTemplate = keyof typeof edits
 
-/** Returns the directory of the installed project. */
-export const installScripted = async (template: AppTemplate): Promise<string> => {
-  const project = await installTemplate(template)
+/** Edits the template's project, and returns its directory. */
+export const script = (template: AppTemplate, project: string): string => {
   for (const [file, from, to] of edits[template]) edit(join(project, file), from, to)
   return project
 }
+
+/** Returns the directory of the installed project. */
+export const installScripted = async (template: AppTemplate): Promise<string> =>
+  script(template, await installTemplate(template))

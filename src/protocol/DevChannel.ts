@@ -37,7 +37,7 @@ export const Request = Union(
 export type Request = typeof Request.Type
 
 const Answer = Union(
-  TaggedStruct("started", { url: Text, guestKey: Text }),
+  TaggedStruct("started", { url: Text, guestKey: Text, needsMajority: Flag }),
   /** `fixed` names the changed members that only a restart can apply. */
   TaggedStruct("prepared", { heads: Heads, fixed: List(Text) }),
   TaggedStruct("unloadable", Problem.fields),

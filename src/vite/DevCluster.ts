@@ -55,6 +55,8 @@ const freePort = async (): Promise<number> => {
 }
 
 export class DevCluster {
+  /** Whether the game is a committed one. */
+  needsMajority = false
   private running: ReadonlyArray<Running> = []
   private readonly processes = new Set<NodeProcess>()
   private readonly checkpoints = new Map<string, Checkpoint>()
@@ -94,6 +96,7 @@ export class DevCluster {
       if (answer?._tag === "unloadable") throw new LoadError(answer)
       throw new Error([`${name} could not start.`, ...process.lastLines].join("\n").trim())
     }
+    this.needsMajority = answer.needsMajority
     const node = { name, pid: process.pid, url: answer.url }
     this.running = [...this.running, { ...node, guestKey: answer.guestKey, link: `127.0.0.1:${port}`, process }]
     output.info(`${name} started (pid ${node.pid})`)

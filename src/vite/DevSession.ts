@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto"
 import { mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
+import { setTimeout as sleep } from "node:timers/promises"
 import { normalizePath, type ViteDevServer } from "vite"
 import { AppErrors } from "./AppErrors.ts"
 import { DevCluster, type DevNode } from "./DevCluster.ts"
@@ -19,6 +20,8 @@ interface DevSessionOptions {
 
 /** Vite's plugins have seen a change by then. */
 const settledMs = 50
+/** A host sends its timelines to a new follower well within this time. */
+const timelinesSentMs = 300
 
 /** Returns a function that runs tasks one after another. */
 const queue = () => {
@@ -113,18 +116,29 @@ export class DevSession {
     })
   }
 
-  /** Kills the host and returns its name. If it was the only node, a new one continues its rooms. */
+  /** Kills the host and returns its name. If it is the only node, another is started to take over. */
   crash(): Promise<string> {
     const { cluster } = this
     return this.inTurn(async () => {
-      const host = await cluster.host()
+      const [host, size] = [await cluster.host(), cluster.nodes.length]
       if (host === undefined) throw new Error("No node is the host.")
-      if (cluster.nodes.length > 1) return cluster.kill(host.name).then(() => host.name)
       this.awaiting++
-      await this.stopAll().finally(() => this.awaiting--)
-      this.output.reset()
-      await cluster.start()
-      await this.run()
+      await cluster.ask({ _tag: "save" }).finally(() => this.awaiting--)
+      if (cluster.nodes.length === 0 || (cluster.needsMajority && size < 3)) {
+        await cluster.killAll()
+        this.output.reset()
+        while (cluster.nodes.length < size) await cluster.start()
+        await this.run()
+        // An open page would take the new logs for lost play.
+        this.server.ws.send({ type: "full-reload" })
+        return host.name
+      }
+      if (size === 1) {
+        await cluster.start()
+        await sleep(timelinesSentMs)
+        await this.run()
+      }
+      if (cluster.nodes.some(({ name }) => name === host.name)) await cluster.kill(host.name)
       return host.name
     })
   }
@@ -181,16 +195,12 @@ export class DevSession {
     if (changed.has("server")) fixed.add("the server file")
     if (fixed.size > 0) {
       output.info(`Restarting the nodes for the change of ${[...fixed].join(", ")}.`)
-      return this.stopAll()
+      await cluster.ask({ _tag: "save" })
+      return cluster.killAll()
     }
     await cluster.ask({ _tag: "switch", heads: prepared.flatMap(({ heads }) => heads) })
     await this.run()
     output.info("Reloaded the rules.")
-  }
-
-  private async stopAll(): Promise<void> {
-    await this.cluster.ask({ _tag: "save" })
-    await this.cluster.killAll()
   }
 
   private async run(): Promise<void> {

@@ -2,11 +2,12 @@
 import { Effect, type Layer, type Queue, Schedule, Schema, type Scope } from "effect"
 import { type Development, withDevelopment } from "../../core/faults/Development.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { isVacant } from "../../core/timeline/Vacancies.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { DevRooms } from "../../layers/inspection/DevRooms.ts"
 import type { Answer, Heads, Problem, Request } from "../../protocol/DevChannel.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { organ } from "../../services/Organs.ts"
+import { every, organ } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as RunningNodes from "../RunningNodes.ts"
@@ -16,6 +17,7 @@ import { DevRules, type Edition, following, needingRestart } from "./DevRules.ts
 import { moveOf, problemOf } from "./Problems.ts"
 import { RuleLogs } from "./RuleLogs.ts"
 
+const botsEveryMs = 500
 const loadMsMax = 30_000
 const [startMsMax, catchUpMsMax] = [20_000, 1_000]
 const done: Answer = { _tag: "done" }
@@ -88,10 +90,11 @@ export class DevNode {
       yield* this.answer(start)
       rooms.hosted = () => rooms.all().filter(({ reign }) => reign.host === peerId)
       const send = (answer: Answer): void => Channel.report({ _tag: "answer", answer })
-      send({ _tag: "started", url: page, guestKey: key })
+      send({ _tag: "started", url: page, guestKey: key, needsMajority: this.game.ordering === "committed" })
       const next = Effect.flatMap(requests, (request) => this.answer(request))
       yield* organ("dev channel", Effect.forever(Effect.map(next, send)))
       yield* organ("checkpoints", checkpoints.keepSaving)
+      yield* organ("orphaned bots", every(botsEveryMs, Effect.suspend(() => this.replaceBots())))
       yield* organ("reruns", Effect.forever(Effect.all([needsRerun.await, this.rerun, needsRerun.close])))
     }
   )
@@ -125,6 +128,21 @@ export class DevNode {
     const heads = this.rooms.hosted().map(({ room, seq }) => ({ room, seq }))
     return { _tag: "prepared", heads, fixed: needingRestart(this.first.game, next.game) } as const
   })
+
+  /** Bots die with their node, so the host plays on in their seats. */
+  private replaceBots(): Effect.Effect<void> {
+    const { rooms, timelines } = this
+    const playing = rooms.hosted().filter(({ paused, suspended }) => (paused ?? suspended) === undefined)
+    const orphans = playing.flatMap(({ reign, room, seats }) =>
+      seats.filter((one) => one.profile.bot && one.awaySince !== null && one.node !== reign.host && !isVacant(one))
+        .map(({ seat }) => ({ id: room, seat }))
+    )
+    return Effect.forEach(orphans, (orphan) =>
+      timelines.control("vacate", orphan).pipe(
+        Effect.zipRight(timelines.control("bot", orphan)),
+        Effect.catchAll(({ detail }) => Channel.deliver({ _tag: "notice", text: detail }))
+      ), { discard: true })
+  }
 
   private hasReached(heads: Heads): boolean {
     return this.rooms.all().every(({ room, seq }) => heads.every((head) => head.room !== room || head.seq <= seq))

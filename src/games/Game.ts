@@ -175,11 +175,18 @@ type Defaulted =
   | "step"
   | "outcome"
 
+/**
+ * The rules that were `Given` count as required, because the compiler points into a function only if it is not optional.
+ * `Given` is every member if the definition has one that is unknown.
+ */
+type Written<Given> = [keyof Game] extends [Given] ? never : Given & ("join" | "leave" | "step" | "outcome")
+
 /** A definition that may leave out the members that have a default. */
-type Abridged<Complete extends Record<Defaulted, unknown>, State, View> =
+type Abridged<Complete extends Record<Defaulted, unknown>, Given, State, View> =
   & Omit<Complete, Defaulted | "view" | "View">
   & Partial<Pick<Complete, Defaulted>>
   & Partial<Pick<Game<State, any, View>, "view" | "View">>
+  & Pick<Complete, Written<Given>>
 
 /** Without `view`, clients see the state. `Given` is `never` if the caller has written out the type arguments. */
 type Shown<Given, State, View> = [Given] extends [never] ? View
@@ -270,6 +277,7 @@ export const define = <
         Command,
         Summary
       >,
+      Given,
       State,
       View
     >

@@ -122,7 +122,7 @@ it("reports no moves that fail only once", () => {
 })
 
 it("finds nothing in the built-in games", () => {
-  for (const game of Object.values(games)) assert.isNull(found(game, 1, 6_000))
+  for (const game of Object.values(games)) assert.isNull(found(game, 1, often(2_000, 20_000)))
 })
 
 it("draws valid values from every kind of schema", () => {

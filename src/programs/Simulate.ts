@@ -69,7 +69,7 @@ const options = {
   moves: OptionChecks.optional(
     OptionChecks.integer("moves", 0, 1_000_000_000),
     "N",
-    "the number of generated moves to try on your own rules before each run (default: 200000, or a few seconds' worth)"
+    "the number of generated moves to try on your own rules before each run (default: a few seconds' worth, or 0 if the game has a bot)"
   ),
   recordings: Options.text("recordings").pipe(
     Options.withPseudoName("DIR"),
@@ -254,7 +254,12 @@ const run = (
     const startedAt = yield* Clock.currentTimeMillis
     const jobs = Math.min(seeds, Option.getOrElse(given.jobs, availableParallelism))
     const workers = yield* Effect.replicateEffect(Workers.start(setup), jobs)
-    const search = setup.file !== undefined && !Option.contains(given.moves, 0) &&
+    // Rules may throw at an illegal move, and released games that do so pass with their bots.
+    const isLeftToBot = given.game.game.bot !== undefined && Option.isNone(given.moves)
+    if (setup.file !== undefined && isLeftToBot) {
+      yield* Console.error("The game's bot plays. To try generated moves too, add --moves 50000.")
+    }
+    const search = setup.file !== undefined && !isLeftToBot && !Option.contains(given.moves, 0) &&
       { search: { movesMax: Option.getOrNull(given.moves), directory: given.recordings } }
     let totals = before
     const ahead = { next: before.runs, stop: false }

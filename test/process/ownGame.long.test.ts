@@ -74,6 +74,28 @@ test("simulate reports rules that are not deterministic, with a command that rep
   assert.match(stdout, /step gave two different values of state [^]*To reproduce: .*--game ["'].*my game\.mjs["']/)
 })
 
+test("simulate generates moves for a game with a bot only on request", async () => {
+  const file = gameWith(`Action: Schema.Null, onAction: () => { throw new Error("illegal") }`)
+  const args = [
+    "simulate",
+    file,
+    "--seed",
+    "1",
+    "--nodes",
+    "1",
+    "--duration",
+    "2s",
+    "--faults",
+    "none",
+    "--mode",
+    "safety"
+  ]
+  assert.equal((await run(args)).code, 0)
+  const { code, stdout } = await run([...args, "--moves", "100", "--recordings", join(file, "..")])
+  assert.equal(code, 1)
+  assert.match(stdout, /onAction threw Error: illegal/)
+})
+
 test("bench failover explains that it needs a bot", async () => {
   const { code, stderr } = await run(["bench", "failover", "--game", gameWith("bot: undefined")])
   assert.equal(code, 1)

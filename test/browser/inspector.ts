@@ -4,7 +4,7 @@ import type { FrameLocator, Locator, Page } from "playwright-core"
 import { onTestFinished } from "vitest"
 import { eventually, node, Run } from "../process/nodes.ts"
 import { comes } from "./browsing.ts"
-import { script } from "./scriptedTemplates.ts"
+import { type AppTemplate, script } from "./scriptedTemplates.ts"
 import { copyTemplate } from "./templatePages.ts"
 import { crash } from "./templateProject.ts"
 
@@ -21,7 +21,7 @@ export const startInspector = (project: string): Promise<string> => {
   return eventually("the inspector's link", async () => /http:\S+inspector\S*/.exec(vite.stdout)?.[0] ?? null)
 }
 
-export const inspectTemplate = (template: "cards" | "duel"): Promise<string> =>
+export const inspectTemplate = (template: AppTemplate): Promise<string> =>
   startInspector(script(template, copyTemplate(template)))
 
 /** Seats each player in a frame, and starts the match. */

@@ -36,6 +36,41 @@ describe.skipIf(findChromium() === null)("rewinding in the inspector (skipped wi
     expect(await page.locator("iframe").count()).toBe(3)
   })
 
+  test("another dev server opens a saved position with a frame for each seat", async () => {
+    const { page } = await open(await inspectTemplate("cards"), desktop)
+    const [, hands] = await drawCards(await startMatch(page, ["Ada", "Bo"]), 1)
+    const [saved] = await Promise.all([page.waitForEvent("download"), press(page, "Save the position")])
+    const file = await saved.path()
+    await page.close()
+    const { page: other } = await open(await inspectTemplate("cards"), desktop)
+    await other.getByLabel("Load a file").setInputFiles(file)
+    await other.getByText("Vacant seats: 2").waitFor()
+    for (const [at, hand] of hands.entries()) {
+      const frame = other.locator("iframe").nth(at).contentFrame()
+      await frame.getByRole("textbox", { name: "Your name" }).fill(`Tester ${at}`)
+      await press(frame, "Play")
+      await comes("a saved hand on another dev server", async () => isDeepStrictEqual(await handsIn([frame]), [hand]))
+    }
+  })
+
+  test("party opens a room of its own, in which the inspector takes back a player's choice", async () => {
+    const { page } = await open(await inspectTemplate("party"), desktop)
+    const [tv, phone] = [0, 1].map((at) => page.locator("iframe").nth(at).contentFrame())
+    await press(tv, "Start a game on this TV")
+    const room = await page.getByRole("heading", { name: "code--" }).textContent()
+    await press(page, "Add a player")
+    await phone.getByRole("textbox", { name: "Room code" }).fill(room!.slice("code--".length))
+    await phone.getByRole("textbox", { name: "Your name" }).fill("Ada")
+    await press(phone, "Join")
+    await press(phone, "1")
+    await tv.getByText("1 round ·").waitFor()
+    await page.getByRole("option", { name: "joined Ada" }).click()
+    await press(page, "Rewind to here")
+    await tv.getByText(/\d rounds ·/).waitFor()
+    await page.getByRole("tab", { name: "Send" }).click()
+    await page.screenshot({ path: "test-results/inspector-party.png" })
+  })
+
   test("duel takes back a hit in both frames, and the fight continues", async () => {
     const { page } = await open(await inspectTemplate("duel"), desktop)
     const frames = await startMatch(page, ["Ada", "Bo"])

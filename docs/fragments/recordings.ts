@@ -1,14 +1,14 @@
 import { getRecording, listRecordings, type Room } from "hostless/client"
 import { Gather as game } from "hostless/games"
 import { testRoom } from "hostless/testkit"
-import { readFileSync } from "node:fs"
 import { test } from "node:test"
 
 declare const room: Room
 declare const link: HTMLAnchorElement
 
-test("the last card can be played", () => {
-  testRoom(game, { recording: readFileSync("bug.hostless-recording") })
+test("the last card can be played", async () => {
+  const file = await import("./bug.hostless-recording?raw")
+  testRoom(game, { recording: file.default })
 })
 
 const [latest] = await listRecordings(room)

@@ -6,6 +6,7 @@ const showError = ({ message }: Error) => void (status.textContent = message)
 
 connect({ game }).then((room) => {
   room.onError(showError)
+  room.subscribe(({ connection }) => document.querySelector("output")!.value = connection.fault?.message ?? "")
   room.onView(({ count, lastSeat }) => {
     heading.textContent = count >= 21 ? `Player ${lastSeat} wins!` : `${count} of 21`
     status.textContent = `You are player ${room.seat}.`

@@ -20,8 +20,11 @@ const kinds: Readonly<Record<string, string>> = {
 
 export const kindOf = ({ kind }: Entry): string => kinds[kind] ?? kind
 
-export const nameOf = ({ seats }: Position, seat: number): string =>
-  seats.find((one) => one.seat === seat)?.name ?? `Seat ${seat}`
+export const nameOf = ({ seats }: Position, seat: number): string => {
+  const name = seats.find((one) => one.seat === seat)?.name
+  if (name === undefined) return `Seat ${seat}`
+  return seats.some((one) => one.seat !== seat && one.name === name) ? `${name} (seat ${seat})` : name
+}
 
 export const detailOf = ({ detail }: Entry): unknown =>
   Array.isArray(detail) && detail.length === 1 ? detail[0] : detail

@@ -11,6 +11,8 @@ export interface Result {
   readonly room: string
   readonly outcome: "unchanged" | "updated" | "undone" | "aside" | "failed"
   readonly problem?: string
+  /** The rule that has suspended the room. The new rules would retry it. */
+  readonly suspendedBy?: string
 }
 
 export type Judge = (state: RoomState) => Result
@@ -22,13 +24,14 @@ export const judgeOf = (game: AnyGame, atMs: number): Judge => {
   const rules = rulesOf(game)
   return (state) => {
     const [{ room }, change] = [state, Change.decide(game, state, { rules, atMs, mayUndo: () => true })]
+    const suspension = state.suspended && { suspendedBy: state.suspended.rule }
     if (change !== null) {
       return change._tag === "stranded"
         ? failed(room, change.problem)
-        : { room, outcome: change._tag }
+        : { room, outcome: change._tag, ...suspension }
     }
     const loaded = load(game, state)
-    return loaded._tag === "blocked" ? failed(room, loaded.reason) : { room, outcome: "unchanged" }
+    return loaded._tag === "blocked" ? failed(room, loaded.reason) : { room, outcome: "unchanged", ...suspension }
   }
 }
 
@@ -44,6 +47,13 @@ export const describe = ({ name, version }: AnyGame, rooms: ReadonlyArray<Result
   [
     ...rooms.flatMap(({ problem, room }) => problem === undefined ? [] : readable(`${room}: ${problem}`)),
     ...rooms.flatMap(({ outcome, room }) => outcome === "aside" ? readable(`${room}: would be set aside.`) : []),
+    ...rooms.flatMap(({ room, suspendedBy }) =>
+      suspendedBy === undefined
+        ? []
+        : readable(
+          `${room}: is suspended, because ${suspendedBy} has failed. It continues only if these rules fix that.`
+        )
+    ),
     `With version ${version} of ${name}:`,
     ...Object.entries(wording).flatMap(([outcome, words]) => {
       const { length } = rooms.filter((one) => one.outcome === outcome)

@@ -6,7 +6,7 @@ import type { AnyGame } from "../../../src/games/Game.ts"
 import type { Disk } from "../../../src/layers/journal/Disk.ts"
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import * as SleeperFile from "../../../src/layers/sleeping/SleeperFile.ts"
-import { judgeOf } from "../../../src/programs/rehearsal/Report.ts"
+import { describe, judgeOf } from "../../../src/programs/rehearsal/Report.ts"
 import { rehearse } from "../../../src/programs/rehearsal/TickingRooms.ts"
 import { RoomId, type Seq } from "../../../src/protocol/Ids.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
@@ -42,6 +42,14 @@ it("judges each room's latest state, and writes nothing", () => {
   assert.equal(outcomes(disks, v1), "awake unchanged, woken unchanged, asleep unchanged")
   assert.throws(() => outcomes(disks, { ...v2, migrations: {} }), /No migration connects/)
   assert.deepEqual(Object.values(disks).map(({ files }) => files), before)
+})
+
+it("lists a suspended room", () => {
+  const suspended = { atMs: 0, clock: main.clock, rule: "step", absent: [], leavers: [], answers: [] }
+  for (const game of [v1, v2]) {
+    const rooms = [room("well", 1), { ...room("stuck", 1), suspended }].map(judgeOf(game, 0))
+    assert.match(describe(game, rooms), /^stuck: is suspended, because step has failed.*\nWith version/)
+  }
 })
 
 it("lists damaged files", () => {

@@ -33,6 +33,8 @@ export interface RoomContext {
   readonly isThere: (gateway: PeerId) => boolean
   /** @internal */
   readonly membership?: { readonly isAwaited: (nowMs: number) => boolean }
+  /** When the last gateway went away. @internal */
+  readonly outage?: { atMs: number }
   readonly supervisor: Supervisor
   readonly counters: InputCounters & { inputsApplied: number }
   /** @internal */
@@ -192,11 +194,15 @@ export class HostedRoom {
     if (decision.length > 0 && this.order(decision).isSeatRefused) return faultRefusal
   }
 
-  /** An upgrade counts as a restart. The log gives the time since then, except in a committed game. */
+  /**
+   * The loss of the last gateway counts as a restart, and so does an upgrade. The log gives the time since an upgrade,
+   * except in a committed game.
+   */
   private keepsSeats(nowMs: number): boolean {
     const { context: { config, game }, restoredAtSeq, state: { migrated, seq } } = this
     // Absent players may be waiting at the successor's gateway.
     if (this.context.membership?.isAwaited(nowMs)) return true
+    if (keepsAllSeats(game, config, nowMs - (this.context.outage?.atMs ?? -Infinity))) return true
     const events = seq - Math.max(restoredAtSeq ?? -Infinity, migrated?.seq ?? -Infinity)
     return keepsAllSeats(game, config, Math.max(nowMs - this.hostedAtMs, events * 1_000 / game.tickRate))
   }

@@ -101,6 +101,7 @@ const makeContext = Effect.fnUntraced(
         post.health
       ),
       gateways: new Set<PeerId>(),
+      outage: { atMs: -Infinity },
       reigned: (state, reign, cause) => ({ _tag: "reigned", reign, cause, ...saltOf(game, handler, state) }),
       waitsForJournal: journalSync === "ack" || game.ordering === "committed",
       counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
@@ -153,6 +154,7 @@ const listen = Effect.fnUntraced(
     yield* post.watch((peer, isFresh) => {
       post.spread()
       if (isFresh) shards.relinked(peer)
+      if (gateways.has(peer) && ![...gateways].some(context.isThere)) context.outage!.atMs = post.nowMs()
       if (!post.health.has(peer)) {
         gateways.delete(peer)
         shards.unlinked(peer)

@@ -15,7 +15,7 @@ const blocks = documents.flatMap((document) =>
 
 /** `npm run types` checks both folders. */
 const examples = filesBelow(root, "docs/examples")
-const fragments = filesBelow(root, "docs/fragments")
+const fragments = filesBelow(root, "docs/fragments").filter((path) => !path.endsWith(".d.ts"))
 
 test("every block of code is type-checked or run", () => {
   // test/browser/templateScripts.long.test.ts runs the templates. The docs quote them whole, or from one level of indentation.

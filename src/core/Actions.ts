@@ -79,7 +79,11 @@ export const sendable = (
     : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
 }
 
-const isAction = ({ Action }: AnyRules, action: unknown): boolean => Action !== undefined && fitsExactly(Action, action)
+/** It becomes part of the room's state, so it must not change. */
+export const notAnAction = "The action does not match the game's Action schema."
+
+export const isAction = ({ Action }: AnyRules, action: unknown): boolean =>
+  Action !== undefined && fitsExactly(Action, action)
 
 const isInLobby = ({ onLobbyAction }: AnyRules, { match }: RoomState): boolean =>
   onLobbyAction !== undefined && match !== null && !Match.isOn(match)
@@ -92,7 +96,7 @@ const attempt = (
   action: unknown
 ): unknown => {
   const { game, match, moderation, seats } = state
-  if (!isAction(rules, action)) return refuse("The action does not match the game's Action schema.")
+  if (!isAction(rules, action)) return refuse(notAnAction)
   if (isFinished(state)) return refuse("The match is over.")
   if (state.commands?.some(({ _tag }) => _tag === "close")) return refuse("The room is closed.")
   const watching = (name: string): unknown =>

@@ -1,6 +1,7 @@
 /** Mistakes in a game's rules are reported with their field, value or line. */
 import { Effect, Either, Logger, Option, Schema } from "effect"
 import { assert, describe, it } from "vitest"
+import { type Development, withDevelopment } from "../../src/core/faults/Development.ts"
 import type { RoomState } from "../../src/core/Room.ts"
 import { type AnyGame, define, games, setDeadline } from "../../src/games/index.ts"
 import { contentCheck } from "../../src/games/StateProblems.ts"
@@ -99,6 +100,19 @@ describe("a host", () => {
     const rooms = [roomOf(new Uint8Array(320 * 1024))]
     logsOf(Schema.Any.pipe(Schema.filter(() => ++checks > 0)), 30, () => rooms)
     assert.isAtMost(checks, 6)
+  })
+
+  it("does not take a reloaded schema for a mutation", () => {
+    let edition = 0
+    const State = Schema.Any.pipe(Schema.filter((state) => state.edition === edition))
+    assert.isEmpty(logsOf(State, 3, () => [roomOf({ edition: ++edition })]))
+  })
+
+  it.each([["switching", 0], ["running", 1]])("that is %s its dev rules reports %d misfits", (status, count) => {
+    const game = withDevelopment(tally, { status: () => status } as Development)
+    const lines: Array<string> = []
+    Effect.runSync(logTo(lines)(StateAudit.make(game, true)([roomOf({})])))
+    assert.lengthOf(lines, count)
   })
 
   it("notices that an earlier state has changed", () => {

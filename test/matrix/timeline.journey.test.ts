@@ -1,4 +1,5 @@
 /** The node's side of the inspector, behind real clients. */
+import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { describe, it, vi } from "vitest"
 import cards from "../../program/templates/cards/game.ts"
@@ -13,6 +14,31 @@ vi.mock("hostless/games", () => import("../../src/games/index.ts"))
 
 describe("a dev server", () => {
   for (const [name, tell] of Object.entries(stories)) it(name, () => tell())
+
+  it("shows a suspended room without filling the log", () =>
+    devStory(notes, null, async ({ inspect, running, world }, edit, logs) => {
+      await running.join("Ada")
+      await edit({ ...notes, step: () => assert.fail("planted") })
+      await world.sleep(1_000)
+      const { failure, status } = await inspect()
+      assert.deepEqual([status, failure?.rule], ["suspended", "step"])
+      assert.doesNotMatch(logs.join(), /backend call/)
+    }))
+
+  it("warns of a file's actions that no longer fit", async () => {
+    let file = ""
+    await devStory(notes, null, async ({ running }) => {
+      const ada = await running.join("Ada")
+      for (const action of "ab") await ada.send(action)
+      await assert.rejects(ada.send("bug"))
+      const { key } = (await running.backend().recordings()).recordings[0]!
+      file = await running.backend().recording("table", { key })
+    })
+    await devStory({ ...notes, Action: Schema.Literal("b") }, null, async ({ control, inspect }) => {
+      assert.match((await control("load", { file })).notice!, /refuses 2 of the file's actions/)
+      assert.match((await inspect()).failure!.event!.refusals.join(), /Action schema/)
+    })
+  })
 
   it("rewinds five moves of cards for three players, who play on differently", () =>
     devStory(cards, null, async ({ control, running, world }) => {
@@ -88,7 +114,7 @@ describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (
       onAuth: ({ token }: { token: string | null }) => ({ id: token! }),
       onEffect: () => new Promise(() => {})
     }
-    await story(way, game, hooks, async (running, world) => {
+    await story(way, game, hooks, async (running, world, logs) => {
       const { control, inspect } = new Inspector(running, world)
       const [first, bo, cy] = [await running.join("Ada"), await running.join("Bo"), await running.join("Cy")]
       first.leave()
@@ -98,6 +124,7 @@ describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (
       await world.sleep(1_500)
       const { events, position, readOnly } = await inspect()
       assert.deepEqual([position.view, position.effects.length], [bo.view, 1])
+      assert.match(logs.join(), /backend call.*call=recording/)
       assert.match(readOnly!, /live room/)
       const earlier = await inspect({ at: events.find(({ isMove }) => isMove)!.at })
       assert.deepEqual(earlier.changes[0], { path: ["state", "log", "0"], after: "2a" })
@@ -110,7 +137,7 @@ describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (
 
     await devStory(game, counting(), async ({ control, inspect, running, world }, edit) => {
       const di = await running.join("Di")
-      await control("load", { file })
+      assert.equal((await control("load", { file })).notice, undefined)
       const ed = await running.join("Ed")
       assert.deepEqual([di, ed].map(({ privateView, seat }) => [seat, privateView]), [[2, "2"], [3, "3"]])
       assert.match((await inspect()).failure!.local!.stack, /onAction/)

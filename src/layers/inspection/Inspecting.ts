@@ -1,5 +1,5 @@
 /** Answers `inspect`: from a dev room's timeline, or on any other server from the room's recording. */
-import { Effect, JSONSchema, type Schema } from "effect"
+import { Effect, identity, JSONSchema, Logger, LogLevel, type Schema } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
 import { revisionOf } from "../../core/faults/Revision.ts"
 import { RuleTimeout } from "../../core/faults/TimeLimit.ts"
@@ -7,6 +7,7 @@ import { recordedFailure } from "../../core/recording/Failures.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { changesOf } from "../../core/timeline/Changes.ts"
 import { entriesAround, entryOf } from "../../core/timeline/Entries.ts"
+import { misfitsIn } from "../../core/timeline/Misfits.ts"
 import { positionOf } from "../../core/timeline/Positions.ts"
 import { Timeline } from "../../core/timeline/Timeline.ts"
 import { currentOf } from "../../core/timeline/Timelines.ts"
@@ -61,8 +62,13 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
   let latest: WeakRef<Timeline> | undefined
   const retried = new WeakMap<RecordedFailure, readonly [revision: string, local: Local]>()
 
+  /** A dev server's page polls, so the audit log would fill the developer's terminal. */
+  const logging: (call: Call<string>) => Call<string> = host === null
+    ? identity
+    : Logger.withMinimumLogLevel(LogLevel.Error)
+
   const recordingOf = (room: RoomId, key?: string): Call<Recording> =>
-    Effect.flatMap(rooms.recording(room, key === undefined ? {} : { key }), (file) => {
+    Effect.flatMap(logging(rooms.recording(room, key === undefined ? {} : { key })), (file) => {
       const read = readRecording(file)
       return typeof read === "string" ? new RoomsError({ reason: "unreadable", detail: read }) : Effect.succeed(read)
     })
@@ -132,7 +138,7 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
       ...yield* show(room, source, Math.max(first, Math.min(last, at ?? current))),
       failure: failure && {
         rule: failure.rule,
-        event: failure.event && { ...entryOf(failure.event), at: last + 1 },
+        event: failure.event && { ...entryOf(failure.event, misfitsIn(game, failure.event)), at: last + 1 },
         message: failure.message,
         stack: failure.stack,
         ...local

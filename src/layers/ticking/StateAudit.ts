@@ -1,5 +1,7 @@
 /** Logs mistakes in a game's state before they split a cluster, and the reason why a snapshot was refused. */
 import { Effect } from "effect"
+import { developmentOf } from "../../core/faults/Development.ts"
+import { findNotPlain } from "../../core/Plain.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { hash } from "../../core/StateHash.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -57,7 +59,8 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
     last = null
     if (checked === null) return Effect.void
     const { state } = checked
-    if (problemOf(state.game) === null && hash(state.game) === checked.hash) return Effect.void
+    // The schema says nothing here, because a dev node may have a new one by now.
+    if (findNotPlain(state.game) === null && hash(state.game) === checked.hash) return Effect.void
     return once(state, [
       "mutated",
       `The rules mutated the state of room "${state.room}" in place, so clients may miss changes. `
@@ -82,6 +85,7 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
 
   return (rooms: ReadonlyArray<RoomState>): Effect.Effect<void> =>
     Effect.suspend(() => {
+      if (developmentOf(game)?.status() === "switching") return Effect.void
       budgetBytes = Math.min(budgetBytes + bytesPerCall, bytesPerCall)
       if (budgetBytes <= 0) return Effect.void
       if (logged.size > 0) {

@@ -55,7 +55,7 @@ type Edit = (game: AnyGame) => Promise<string>
 export const devStory = (
   first: AnyGame,
   hooks: ServerHooks | null,
-  tell: (inspector: Inspector, edit: Edit) => Promise<void>,
+  tell: (inspector: Inspector, edit: Edit, logs: ReadonlyArray<string>) => Promise<void>,
   seed = 1
 ): Promise<void> =>
   story("LAN", first, null, async (_, world, logs) => {
@@ -89,7 +89,7 @@ export const devStory = (
       const reruns = await promise(world, Effect.forEach(running.nodes, (node) => devs.get(node)!.rerun))
       await world.sleep(250)
       return reruns.flat().find(({ room }) => room === roomName)?.notice ?? ""
-    })
+    }, logs)
     const complaint = logs.find((line) => /disputes|desync|differs|rollback/i.test(line))
     if (complaint !== undefined) throw new Error(`diverged: ${complaint}`)
   }, { nodes: [], limitMs: 90_000, seed })

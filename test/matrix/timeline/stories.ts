@@ -221,7 +221,7 @@ export const stories = {
       running.close("Ada", "Bo")
       await running.start("A")
       await edit({ ...notes, onAction: (state, action, seat) => noted(state, `${action}${seat}`) })
-      await assert.rejects(control("load", { file: file.slice(9) }), /invalid: file.*not a recording/)
+      await assert.rejects(control("load", { file: file.slice(9) }), /invalid: The file is not a recording/)
       await control("load", { file })
       await control("play")
       const bo = await running.join("Bo")

@@ -53,6 +53,7 @@ export const Failure = (
             At event {event.at}: <code>{kindOf(event)} {describe(event, position)}</code>
           </p>
         )}
+        {event?.refusals[0] && <p className="problem">{event.refusals[0]} It does not reach your rules.</p>}
         {stack !== "" && (
           <details>
             <summary>Stack trace {!isDev && <code className="muted">{stack.trim().split("\n")[0]}</code>}</summary>

@@ -1,6 +1,7 @@
 /** Runs the file of a recording under the rules that are being tested. */
 import { Cursor } from "../core/recording/Cursor.ts"
 import type { RoomState } from "../core/Room.ts"
+import { misfitsIn } from "../core/timeline/Misfits.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { migrate, migratesFrom } from "../games/Migrate.ts"
 import { readRecording } from "../protocol/RecordingFile.ts"
@@ -29,5 +30,9 @@ export const replayed = (game: AnyGame, file: string | Uint8Array): RoomState =>
   const from = recording.from && fitted(game, recording.version, recording.from)
   const { failure, state } = new Cursor(game, { ...recording, from }).retry()
   if (failure !== null) throw failure.thrown
+  // Earlier misfits prove nothing, because any client can put one into a room's log.
+  if (misfitsIn(game, recording.failure?.event).length > 0) {
+    throw new TypeError("The action that failed no longer matches the Action schema, so the recording tests nothing.")
+  }
   return state!
 }

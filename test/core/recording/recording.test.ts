@@ -65,6 +65,7 @@ it("testRoom migrates a recording, and says why it cannot use a file", () => {
   assert.deepEqual(load(file, { version: 2, migrations: { 1: () => ["new"] } })().state, ["new", "move"])
   assert.throws(load(file, { name: "chess" }), "of notes, not of chess")
   assert.throws(load(file, { State: Schema.Int }), "does not match the State schema")
+  assert.throws(load(file, { Action: Schema.Int }), "no longer matches the Action schema")
   assert.throws(load("bug.hostless-recording"), "not its path")
   assert.throws(load(file.slice(0, -20)), "incomplete")
   assert.throws(load(file.replace(/(?<="recording": ".{8}).{4}/, "AAAA")), "checksum")

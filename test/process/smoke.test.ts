@@ -47,14 +47,15 @@ test("two nodes play, and one continues when the other is killed", async () => {
   assert.equal(unexpectedOutput(others[0]!), "")
 })
 
-/** A project with the docs' game in it. */
+/** A project with the docs' game in it. It imports the whole library, so that the program's own copy cannot serve it. */
 const projectOf = async (directory: string): Promise<string> => {
   mkdirSync(join(directory, "node_modules"))
   symlinkSync(root, join(directory, "node_modules", "hostless"))
   symlinkSync(join(root, "node_modules", "effect"), join(directory, "node_modules", "effect"))
   const source = join(root, "docs", "examples", "own-game.ts")
   const file = join(directory, "game.mjs")
-  writeFileSync(file, (await transformWithEsbuild(readFileSync(source, "utf8"), source)).code)
+  const { code } = await transformWithEsbuild(readFileSync(source, "utf8"), source)
+  writeFileSync(file, `import "hostless"\n${code}`)
   return file
 }
 

@@ -70,6 +70,7 @@ test("stuck code keeps the position", async () => {
   expect(dev.errors[0]).toMatch(/RuleTimeout[^]*seat 1 sent 'loop'[^]*game.ts:12:/)
   expect(dev.lines("again")).toHaveLength(500)
   await dev.save(rules())
+  await isAt(ada, "node-1")
   await plays(ada, "b", ["1a", "1b"])
 
   dev.write("game.ts", rules("", "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100_000)"))

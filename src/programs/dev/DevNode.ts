@@ -122,6 +122,8 @@ export class DevNode {
   }
 
   private readonly prepare: Effect.Effect<Answer, Problem> = Effect.gen(this, function*() {
+    // The new code may never return.
+    yield* this.checkpoints.saveAll
     const next = yield* load(this.rules)
     this.prepared = next
     this.status = "switching"

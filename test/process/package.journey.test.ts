@@ -153,7 +153,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     const script = `import game from "./misuse.js"; try { game.join() } catch ({ stack }) { console.log(stack) }`
     expect(framesIn(succeed(project, process.execPath, ["--input-type=module", "--eval", script]))).toMatchObject([
       { name: "check", code: expect.stringMatching(/^if \(problem !== null\) throw new TypeError/) },
-      { name: "define", code: "check(definition);" }
+      { name: "define", code: "check(game);" }
     ])
   })
 
@@ -199,7 +199,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!images).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|program\/.*)$/
+      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!images).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/program\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])

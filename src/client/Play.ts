@@ -20,9 +20,15 @@ import type { SharedView } from "../protocol/View.ts"
 export const waitingAfterMs = 400
 
 /** How the moving objects of a game are interpolated and predicted. */
-export interface Motion<View> {
+// oxlint-disable-next-line typescript/no-explicit-any -- most games have no private view
+export interface Motion<View, PrivateView = any> {
   /** Returns the positions of the moving objects, by name. Name each player's object by its seat number. */
   readonly track?: ((view: View) => Points) | undefined
+  /**
+   * Like `track`, for the objects in the player's private view. The game's `predictPrivate` predicts the player's own
+   * objects, whose names are the seat number, or begin with it and a colon. An object with a new name is not smoothed.
+   */
+  readonly trackPrivate?: ((privateView: PrivateView, seat: number) => Points) | undefined
   /**
    * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones. In a game with
    * `prediction`, all are.

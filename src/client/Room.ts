@@ -124,13 +124,16 @@ export interface ConnectionState {
 }
 
 /** Everything needed to draw one frame. */
-export interface Frame<View> {
+// oxlint-disable-next-line typescript/no-explicit-any -- most games have no private view
+export interface Frame<View, PrivateView = any> {
   /**
    * The latest view, extrapolated with the game's `ahead`. With `track` and `predict`, the local seat is predicted. With
    * `prediction`, it is the view of the predicted state, which includes the player's pending inputs and actions.
    */
   readonly view: View
-  /** Where to draw the objects returned by `track`. They are interpolated, and corrections fade out. */
+  /** The local seat's private view, or null. With `trackPrivate` and the game's `predictPrivate`, it is predicted. */
+  readonly privateView?: PrivateView | null
+  /** Where to draw the objects of `track` and `trackPrivate`. They are interpolated, and corrections fade out. */
   readonly points: Points
   /** Set in a game with `prediction`, except in a replay. */
   readonly prediction?: PredictionMeasures | undefined
@@ -230,9 +233,9 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   /** Calls the listener now, and whenever the view or the private view changes. */
   onView(listener: (view: ViewOf<G>) => void): () => void
   /** Calls the listener on each animation frame, or about 60 times a second outside a browser. */
-  onFrame(listener: (frame: Frame<ViewOf<G>>) => void): () => void
+  onFrame(listener: (frame: Frame<ViewOf<G>, PrivateViewOf<G>>) => void): () => void
   /** The frame to draw now, for apps with their own render loop. */
-  frame(): Frame<ViewOf<G>>
+  frame(): Frame<ViewOf<G>, PrivateViewOf<G>>
   /**
    * Calls the listener with each event that the rules `announce` from now on, once and in order, when the host has
    * confirmed it. The room's first listeners also get the events of the last two seconds since it was entered.

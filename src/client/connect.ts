@@ -6,7 +6,7 @@ import { ClientError } from "./ClientError.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
 import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
-import type { JoinOptions, Room, ViewOf } from "./Room.ts"
+import type { JoinOptions, PrivateViewOf, Room, ViewOf } from "./Room.ts"
 import { notSaved } from "./saved/MatchIndex.ts"
 import type { Token } from "./SignIn.ts"
 import { withFaultNotice } from "./tab/SiteFolder.ts"
@@ -15,7 +15,9 @@ import type { Transport } from "./Transport.ts"
 import type { WebOptions } from "./WebTransport.ts"
 
 /** The options of `connect`. Only `game` is required. */
-export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions, WebOptions, Motion<ViewOf<G>> {
+export interface ConnectOptions<G extends AnyGame = AnyGame>
+  extends JoinOptions, WebOptions, Motion<ViewOf<G>, NonNullable<PrivateViewOf<G>>>
+{
   /** The game's definition, the same one that the nodes run. */
   readonly game: G
   /**
@@ -94,6 +96,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   timeoutMs: true,
   token: true,
   track: true,
+  trackPrivate: true,
   transport: true,
   unlisted: true,
   url: true,

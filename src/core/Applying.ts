@@ -12,8 +12,8 @@ export interface Applying extends RoomState {
 /** Takes a rule's result. Its commands are carried out once the event has been applied. */
 export const withResult = (state: Applying, result: unknown): Applying => {
   const commands = commandsOf(result)
-  if (commands === noCommands) return { ...state, game: result }
   const game = stateOf(result)
+  if (commands === noCommands) return { ...state, game }
   if (game === undefined || reasonOf(game) !== null) {
     throw new TypeError("emit, setDeadline and the other commands take the next state as their first argument.")
   }

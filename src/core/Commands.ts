@@ -1,6 +1,7 @@
 /** What a rule can ask of its room. It stays pure: it returns the commands together with its next state. */
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
+import { ruleReturns } from "./RuleReturns.ts"
 
 export type Command<Effect = unknown, Event = unknown> =
   | { readonly _tag: "emit"; readonly effect: Effect }
@@ -25,16 +26,21 @@ export const noCommands: ReadonlyArray<never> = []
 export const commandsOf = (result: unknown): ReadonlyArray<Command> =>
   (result as Partial<WithCommands<unknown>> | null)?.[commandsKey]?.[1] ?? noCommands
 
-/** The state in a rule's result. */
-export const stateOf = (result: unknown): unknown =>
+const unwrapped = (result: unknown): unknown =>
   commandsOf(result) === noCommands ? result : (result as WithCommands<unknown>)[commandsKey][0]
+
+/** Takes the state from the result of a rule that has returned. From now on it is immutable. */
+export const stateOf = (result: unknown): unknown => {
+  ruleReturns.count++
+  return unwrapped(result)
+}
 
 type Commanded<Given, Effect = never, Event = never> = Given extends
   WithCommands<infer State, infer Effects, infer Events> ? WithCommands<State, Effects | Effect, Events | Event>
   : WithCommands<Given, Effect, Event>
 
 const including = (given: unknown, more: ReadonlyArray<Command>): never =>
-  ({ [commandsKey]: [stateOf(given), [...commandsOf(given), ...more]] }) as never
+  ({ [commandsKey]: [unwrapped(given), [...commandsOf(given), ...more]] }) as never
 
 /**
  * Sends effects to the server file's `onEffect`. They must match the game's `Effect` schema.

@@ -170,6 +170,20 @@ export interface Game<
    */
   readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
   /**
+   * Like `predict`, for a player whose own object is in the private view: advances that view by one tick, after applying
+   * `inputs`. Only clients call it, and only with the option `trackPrivate`. `view` is the latest shared view.
+   * @example
+   * ```ts
+   * predictPrivate: (seen, _seat, inputs) => ({ ...seen, me: move(inputs.reduce(steer, seen.me)) })
+   * ```
+   */
+  readonly predictPrivate?: (
+    privateView: NoInfer<PrivateView>,
+    seat: SeatId,
+    inputs: ReadonlyArray<NoInfer<Input>>,
+    view: NoInfer<View>
+  ) => NoInfer<PrivateView>
+  /**
    * Shows the player's own action at once, before the host has applied it: returns the views as they will probably be.
    * It is called again for every new view until the action is confirmed or refused, so it must be pure. To show nothing
    * yet, return the same view.

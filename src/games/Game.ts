@@ -130,6 +130,13 @@ export interface Definition<
   readonly onDeadline?: (state: NoInfer<State>) => Next<State, Hint, Commanded>
   /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
   readonly onWake?: (state: NoInfer<State>, sleptMs: number) => Next<State, Hint, Commanded>
+  /** Like `predict`, for a player whose own object is in the private view. `view` is the latest shared view. */
+  readonly predictPrivate?: (
+    privateView: NoInfer<PrivateView>,
+    seat: SeatId,
+    inputs: ReadonlyArray<NoInfer<Input>>,
+    view: NoInfer<View>
+  ) => Result<PrivateView, Hint>
   /** Shows the player's own action at once: returns the views as they will probably be once the host has applied it. */
   readonly predictAction?: (
     view: NoInfer<View>,
@@ -158,6 +165,7 @@ type Optional =
   | "privateView"
   | "predict"
   | "predictAction"
+  | "predictPrivate"
   | "ahead"
   | "bot"
   | "match"

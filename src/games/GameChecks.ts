@@ -57,6 +57,11 @@ const checkSecrets = (game: AnyGame): string | null => {
   if ((game.PrivateView === undefined) !== (game.privateView === undefined)) {
     return "PrivateView and privateView must be given together"
   }
+  if (game.predictPrivate !== undefined) {
+    if (typeof game.predictPrivate !== "function") return "predictPrivate must be a function"
+    if (game.privateView === undefined) return "predictPrivate requires privateView"
+    if (game.ordering === "committed") return `predictPrivate runs ahead of a clock, so it needs ordering: "tick"`
+  }
   if (hasSecrets(game) && game.view === defaults.view) {
     return "a game with secrets needs its own view, because the default shows the whole state to every client"
   }

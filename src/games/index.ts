@@ -68,6 +68,7 @@ export type { RaftianCity, RaftianInput, RaftianPhase, RaftianState, RaftianView
 export type { RaftianHappening, RaftianPerson } from "./raftian/Schemas.ts"
 export * as Random from "./Random.ts"
 export * as SecretRandom from "./SecretRandom.ts"
+export * as Spatial from "./Spatial.ts"
 
 import type { AnyGame } from "./Game.ts"
 import { Gather } from "./Gather.ts"

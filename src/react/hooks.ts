@@ -11,6 +11,7 @@ import type {
   EventOptions,
   Frame,
   HostChange,
+  PrivateViewOf,
   Rollback,
   Room,
   RoomState,
@@ -192,7 +193,10 @@ export const useHostChange = <G extends AnyGame>(room: WatchedRoom<G>): HostChan
 }
 
 /** Calls `draw` on each animation frame, without rendering the component. */
-export const useFrame = <G extends AnyGame>(room: BasicRoom<G>, draw: (frame: Frame<ViewOf<G>>) => void): void => {
+export const useFrame = <G extends AnyGame>(
+  room: BasicRoom<G>,
+  draw: (frame: Frame<ViewOf<G>, PrivateViewOf<G>>) => void
+): void => {
   const latest = useLatest(draw)
   useEffect(() => room.onFrame((frame) => latest.current(frame)), [latest, room])
 }

@@ -16,9 +16,9 @@ export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 
 /**
  * The parts of a game that a scene needs. Pass a complete `Game`, or just `{ name }`. Without `View`, the page
- * takes `View` and `ahead` from the rules if the node was started with a game file.
+ * takes the schemas, `ahead` and `predictPrivate` from the rules if the node was started with a game file.
  */
-export interface PlayedGame<Input = any, View = any> {
+export interface PlayedGame<Input = any, View = any, PrivateView = any> {
   readonly name: string
   /** Ticks per second. The node's value takes precedence. */
   readonly tickRate?: number
@@ -34,6 +34,15 @@ export interface PlayedGame<Input = any, View = any> {
   readonly ahead?: (view: View) => View
   /** Enables client-side prediction for the local player. See `Game.predict`. */
   readonly predict?: (view: View, seat: any, inputs: ReadonlyArray<Input>) => View
+  /** A game with private views needs this schema together with `View`. See `Game.PrivateView`. */
+  readonly PrivateView?: Schema.Schema<PrivateView>
+  /** Predicts the local player in the private view. See `Game.predictPrivate`. */
+  readonly predictPrivate?: (
+    privateView: PrivateView,
+    seat: any,
+    inputs: ReadonlyArray<Input>,
+    view: View
+  ) => PrivateView
 }
 
 /** A player's public details. */
@@ -153,10 +162,12 @@ export interface Stage<Input = any> {
 }
 
 /** Everything a scene needs to draw one frame. */
-export interface Frame<View = any> {
+export interface Frame<View = any, PrivateView = any> {
   /** The latest view, extrapolated with the game's `ahead` and with the local seat predicted. */
   readonly view: View
-  /** Where to draw the objects returned by `track`. Remote objects are smoothed and the local seat is predicted. */
+  /** The local seat's private view, or null. With `trackPrivate` and the game's `predictPrivate`, it is predicted. */
+  readonly privateView?: PrivateView | null
+  /** Where to draw the tracked objects. Remote objects are smoothed and the local seat is predicted. */
   readonly points: Points
   readonly players: ReadonlyMap<number, ScenePlayer>
   readonly seat: number | null
@@ -182,9 +193,9 @@ export interface Frame<View = any> {
   readonly passedMs: number
 }
 
-export interface MountedScene<View = any> {
+export interface MountedScene<View = any, PrivateView = any> {
   /** Called once per drawn frame, before Phaser draws. */
-  readonly update: (frame: Frame<View>) => void
+  readonly update: (frame: Frame<View, PrivateView>) => void
   /** Called when the parent element's size changes. */
   readonly resize?: (width: number, height: number) => void
   readonly destroy: () => void
@@ -194,8 +205,8 @@ export interface MountedScene<View = any> {
 export type Told<A, View> = A | ((view: View) => A)
 
 /** Describes a scene's game to the page, independently of how it is drawn. */
-export interface SceneDescription<Input = any, View = any> {
-  readonly game: PlayedGame<Input, View>
+export interface SceneDescription<Input = any, View = any, PrivateView = any> {
+  readonly game: PlayedGame<Input, View, PrivateView>
   /**
    * The field's width divided by its height. The page reserves space of this shape.
    * @default 3 / 2
@@ -216,6 +227,11 @@ export interface SceneDescription<Input = any, View = any> {
    * nothing is tracked.
    */
   readonly track?: (view: View) => { readonly [name: string]: Point }
+  /**
+   * Like `track`, for the objects in the player's private view. The names of the player's own objects are the seat number,
+   * or begin with it and a colon.
+   */
+  readonly trackPrivate?: (privateView: NonNullable<PrivateView>, seat: number) => Points
   /**
    * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones. Use
    * `everything` so that, for example, a ball and the paddle that hits it are shown at the same moment.
@@ -241,8 +257,10 @@ export interface SceneDescription<Input = any, View = any> {
   readonly goal?: Told<string, View>
 }
 
-export interface SceneModule<Input = any, View = any> extends SceneDescription<Input, View> {
-  readonly mount: (stage: Stage<Input>) => MountedScene<View>
+export interface SceneModule<Input = any, View = any, PrivateView = any>
+  extends SceneDescription<Input, View, PrivateView>
+{
+  readonly mount: (stage: Stage<Input>) => MountedScene<View, PrivateView>
 }
 
 /**
@@ -259,4 +277,6 @@ export interface SceneModule<Input = any, View = any> extends SceneDescription<I
  * })
  * ```
  */
-export const defineScene = <Input, View>(scene: SceneModule<Input, View>): SceneModule<Input, View> => scene
+export const defineScene = <Input, View, PrivateView = any>(
+  scene: SceneModule<Input, View, PrivateView>
+): SceneModule<Input, View, PrivateView> => scene

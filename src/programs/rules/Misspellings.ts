@@ -31,6 +31,7 @@ const optional: ReadonlyArray<keyof AnyGame> = [
   "predict",
   "predictAction",
   "prediction",
+  "predictPrivate",
   "prepare",
   "PrivateView",
   "privateView",

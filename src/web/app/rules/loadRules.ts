@@ -17,7 +17,7 @@ const importRules = async (name: string, path: string): Promise<AnyGame> => {
   const game = [module["default"], ...Object.values(module)]
     .find((one) => one?.name === name && typeof one.step === "function")
   if (game === undefined) throw new Error(`The module does not export the game "${name}".`)
-  if (game.ahead !== undefined || game.predict !== undefined) await game.prepare?.()
+  if (game.ahead ?? game.predict ?? game.predictPrivate) await game.prepare?.()
   return game
 }
 

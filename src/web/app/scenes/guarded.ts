@@ -13,7 +13,7 @@ export const guarded = (scene: SceneModule, fail: (error: unknown) => void): Sce
       return neutral
     }
   }
-  const { aspect, goal, keys, scoreMax, standings, track, winner } = scene
+  const { aspect, goal, keys, scoreMax, standings, track, trackPrivate, winner } = scene
   return {
     ...scene,
     game: scene.game,
@@ -23,6 +23,7 @@ export const guarded = (scene: SceneModule, fail: (error: unknown) => void): Sce
     ...(typeof scoreMax === "function" && { scoreMax: safe(scoreMax, null) }),
     ...(standings && { standings: safe(standings.bind(scene), []) }),
     ...(track && { track: safe(track, {}) }),
+    ...(trackPrivate && { trackPrivate: safe(trackPrivate, {}) }),
     ...(winner && { winner: safe(winner.bind(scene), null) }),
     mount: safe((stage) => {
       const mounted = scene.mount(stage)

@@ -16,6 +16,7 @@ import { type Applying, around, withResult } from "./Applying.ts"
 import { isFinished } from "./backend/Record.ts"
 import { check, fitsExactly } from "./ClientValues.ts"
 import * as Match from "./Match.ts"
+import { called } from "./prediction/Trail.ts"
 import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
 
 /** Limits the size of a room's state: its receipts hold at most this many reasons in all. */
@@ -113,7 +114,7 @@ const attempt = (
     return rules.onLobbyAction!(game, action, by, { seats: seats.map(({ seat }) => seat), options: state.options! })
   }
   const plays = match === null || (match.stage === "playing" && match.players.includes(by))
-  return plays ? rules.onAction!(game, action, by) : watching(record.profile.name)
+  return plays ? called(rules, "onAction", game, action, by) : watching(record.profile.name)
 }
 
 /** Ends a match that the game's new state has decided. */

@@ -10,6 +10,7 @@ import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
 import { mayPause } from "./Pauses.ts"
+import { called } from "./prediction/Trail.ts"
 import type { AnyRules } from "./Rules.ts"
 import { derive } from "./SecretRandom.ts"
 import { hasJoined } from "./Secrets.ts"
@@ -42,6 +43,9 @@ const withSeat = (
   return rule === undefined ? next : withResult(next, rule(state.game, seat))
 }
 
+const presenceRule = (rules: AnyRules, rule: "away" | "back"): AnyRules["away"] =>
+  rules[rule] && ((game, seat) => called(rules, rule, game, seat))
+
 const withMatch = (
   rules: AnyRules,
   state: Applying,
@@ -52,7 +56,9 @@ export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applyin
   const { account, profile } = state.seats.findLast((record) => record.seat === seat)!
   return withResult(
     state,
-    account === undefined ? rules.join(state.game, seat, profile) : rules.join(state.game, seat, profile, account)
+    account === undefined
+      ? called(rules, "join", state.game, seat, profile)
+      : rules.join(state.game, seat, profile, account)
   )
 }
 
@@ -120,7 +126,7 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
 export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
   withMatch(
     rules,
-    withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock }), rules.away),
+    withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock }), presenceRule(rules, "away")),
     (match, context) => Match.away(match, seat, context, mayPause(rules, state, seat))
   )
 
@@ -144,7 +150,7 @@ export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">):
     state,
     seat,
     (record) => returned(record, event),
-    isUnknown || joins || event.isMove ? undefined : rules.back
+    isUnknown || joins || event.isMove ? undefined : presenceRule(rules, "back")
   )
   return joins
     ? joiningLate(rules, next, seat)
@@ -156,7 +162,7 @@ export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying 
   const seats = state.seats.filter((record) => record.seat !== seat)
   const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
   const next = plays
-    ? withResult({ ...Outbox.leaving(state, seat), seats }, rules.leave(state.game, seat))
+    ? withResult({ ...Outbox.leaving(state, seat), seats }, called(rules, "leave", state.game, seat))
     : { ...state, seats }
   return withMatch(rules, next, (match, context) => Match.left(match, seat, rules.outcome(next.game).over, context))
 }
@@ -188,7 +194,7 @@ export const moderated = (rules: AnyRules, state: Applying, measure: Measure): A
     case "mute":
       // The game treats a muted player as away. A player who really is away is left as is.
       return state.seats.some(({ awaySince, seat }) => seat === measure.seat && awaySince === null)
-        ? withSeat(next, measure.seat, (record) => record, measure.on ? rules.away : rules.back)
+        ? withSeat(next, measure.seat, (record) => record, presenceRule(rules, measure.on ? "away" : "back"))
         : next
     case "rename":
       return withSeat(

@@ -17,8 +17,18 @@ export const savedWith = (state: RoomState | null | undefined, key?: string): Pa
 
 export const suspensionOf = (state: RoomState | null | undefined): ReadonlyArray<SavedFailure> => {
   const saved = readFrom(state)
+  if (saved === null) return []
+  const { room, suspended } = state!
   // An import may have given the room another name.
-  return saved === null || typeof saved === "string" ? [] : [{ ...summaryOf(saved), room: state!.room }]
+  if (typeof saved !== "string") return [{ ...summaryOf(saved), room }]
+  const { atMs = 0, rule = "unknown" } = suspended ?? {}
+  return [{ key: "unreadable", room, rule, message: saved, stack: "", result: "suspended", atMs, count: 0 }]
+}
+
+/** Why the room's own recording cannot be read, if so. A key that was not found may be its key. */
+export const whyUnreadable = (state: RoomState | null | undefined): string | null => {
+  const saved = readFrom(state)
+  return typeof saved === "string" ? saved : null
 }
 
 /** Every suspended room, and the first recording of each other error that the nodes have. Newest first. */

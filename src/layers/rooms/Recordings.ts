@@ -1,6 +1,6 @@
 /** The calls for recordings. A suspended room holds its own, and the nodes keep the others in memory. */
 import { Clock, Effect } from "effect"
-import { fileOf, listOf, savedWith, suspensionOf } from "../../core/recording/Finding.ts"
+import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/recording/Finding.ts"
 import { failuresMax } from "../../core/recording/SavedFailures.ts"
 import { bare } from "../../core/recording/Stored.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -46,7 +46,8 @@ const withKey = Effect.fnUntraced(function*({ port }: Backend, room: RoomId, key
   if (saved !== null) return saved
   const [first] = [...yield* port.failures({ room, key })].sort((a, b) => a.atMs - b.atMs)
   if (first !== undefined) return first.recording
-  yield* found
+  const problem = whyUnreadable((yield* found)?.state)
+  if (problem !== null) return problem
   const detail = `Room "${idOfRoom(room)}" has no recording with that key.`
   return yield* new RoomsError({ reason: "not-found", field: "key", detail })
 })

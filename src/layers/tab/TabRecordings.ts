@@ -1,6 +1,6 @@
 /** Gives a tab's own page the recordings of its rooms. The tab's node holds their whole state anyway. */
 import { Context, Effect, Layer } from "effect"
-import { fileOf, listOf, savedWith, suspensionOf } from "../../core/recording/Finding.ts"
+import { fileOf, listOf, savedWith, suspensionOf, whyUnreadable } from "../../core/recording/Finding.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
 import { Replica } from "../../services/Replica.ts"
@@ -27,7 +27,9 @@ export const layer = Layer.scoped(
             : fileOf(recorder.recent(state))
         }
         const [kept] = recorder.failures.find({ room, key })
-        return kept === undefined ? "This tab has no recording with that key." : fileOf(kept.recording)
+        return kept === undefined
+          ? whyUnreadable(state) ?? "This tab has no recording with that key."
+          : fileOf(kept.recording)
       }
     }))
 )

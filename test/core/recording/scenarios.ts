@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import { weightOf } from "../../../src/core/codec/Weight.ts"
 import { RuleTimeout } from "../../../src/core/faults/TimeLimit.ts"
-import { fileOf, savedWith } from "../../../src/core/recording/Finding.ts"
+import { fileOf, savedWith, suspensionOf, whyUnreadable } from "../../../src/core/recording/Finding.ts"
 import type { RoomState } from "../../../src/core/Room.ts"
 import { bodyBytesMax, encodeBody } from "../../../src/protocol/Frame.ts"
 import type { PackedRecording } from "../../../src/protocol/Recording.ts"
@@ -51,6 +51,19 @@ export const scenarios = {
     assert.ok(encodeBody(host.state, "msgpack").length < bodyBytesMax)
     assert.throws(() => testRoom(gameWith(rules), { recording }), /a typo/)
     assert.match(savedWith({ ...host.state, game: [] }) as string, /migration/)
+  },
+
+  "a recording that cannot be read is listed with the reason": () => {
+    const host = seated({ onAction, step })
+    host.act("arm")
+    const { state } = host.tick()
+    const damaged = { ...state, suspended: { ...state.suspended!, recording: Uint8Array.of(1, 2, 3) } }
+    assert.equal(whyUnreadable(state), null)
+    assert.match(whyUnreadable(damaged)!, /cannot be decoded/)
+    assert.deepEqual(suspensionOf(damaged).map(({ message, rule }) => [rule, message]), [[
+      "step",
+      whyUnreadable(damaged)
+    ]])
   },
 
   "rooms that fail in the same tick do not overflow its message": () => {

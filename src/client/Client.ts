@@ -78,7 +78,7 @@ export class Client {
     readonly clock: Clock,
     token: Token = null,
     versionOf?: Session.Options["versionOf"],
-    sender = randomToken()
+    { roomList, sender = randomToken() }: Pick<Session.Options, "roomList" | "sender"> = {}
   ) {
     this.session = Session.initial({
       version: protocolVersion,
@@ -86,6 +86,7 @@ export class Client {
       isView,
       foresees: true,
       faults: true,
+      roomList,
       sender
     })
     this.connection = new Connection({

@@ -38,6 +38,7 @@ export interface Setup
 {
   readonly spectate?: boolean | "if-full" | undefined
   readonly keepSeat?: boolean | undefined
+  readonly roomList?: boolean | "lobby" | undefined
 }
 
 export class ConnectedRoom implements Room {
@@ -85,7 +86,8 @@ export class ConnectedRoom implements Room {
       { read: () => tokens().read(), write: (chain) => tokens().write(chain) },
       clock,
       setup.token,
-      (name) => name === game?.name ? game.version : undefined
+      (name) => name === game?.name ? game.version : undefined,
+      { roomList: setup.roomList }
     )
     if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined, setup.keepSeat)

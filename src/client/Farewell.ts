@@ -46,7 +46,7 @@ export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, t
       clock,
       token,
       undefined,
-      options.sender
+      { sender: options.sender }
     )
     client.connection.slackMs = old.connection.slackMs
     enter()

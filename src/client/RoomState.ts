@@ -9,6 +9,25 @@ import type { NodeInTab } from "./tab/NodeInTab.ts"
 /** Keeps the identity of small, plain values that have not changed. */
 const stable = <A>(before: A | undefined, now: A): A => JSON.stringify(before) === JSON.stringify(now) ? before! : now
 
+const sourcesOf = new WeakMap<object, ReadonlyArray<unknown>>()
+
+/** The same for a long list, which is not computed again for each view while its sources stay the same. */
+const derived = <A extends object>(before: A | undefined, sources: ReadonlyArray<unknown>, compute: () => A): A => {
+  if (before !== undefined && sourcesOf.get(before)?.every((one, at) => one === sources[at])) return before
+  const now = stable(before, compute())
+  sourcesOf.set(now, sources)
+  return now
+}
+
+const roomsOf = ({ cluster }: Client): RoomState["rooms"] =>
+  (cluster?.rooms ?? []).map(({ options, players, room: id, seatsMax, stage }) => ({
+    id,
+    players,
+    seatsMax,
+    stage,
+    options
+  }))
+
 const playersOf = ({ view: { match, seats } }: ReceivedView, own: number | null): ReadonlyArray<Player> =>
   Object.entries(seats).map(([key, { away, profile: { bot = false, color, name } }]) => {
     const seat = Number(key)
@@ -96,17 +115,14 @@ export const stateOf = (
   // A node takes orders only from its owner, whose URL is on loopback.
   const mayDecide = around.tab !== undefined ||
     /^https?:\/\/(?:localhost|127\.|\[::1)/.test(client.connection.endpoint?.link ?? "")
-  const rooms = (cluster?.rooms ?? []).map(({ options, players, room, seatsMax, stage }) => (
-    { id: room as string, players, seatsMax, stage, options }
-  ))
   return {
     id: shown.view.room,
     view: shown.view.game,
     privateView: seat === null ? null : shown.own?.privateView ?? null,
     seat,
-    players: stable(before?.players, playersOf(shown, seat)),
+    players: derived(before?.players, [shown.view.seats, shown.view.match?.ready, seat], () => playersOf(shown, seat)),
     match: stable(before?.match, matchOf(shown, client)),
-    rooms: stable(before?.rooms, rooms),
+    rooms: derived(before?.rooms, [cluster?.rooms], () => roomsOf(client)),
     connection: stable(before?.connection, connectionOf(client, shown.epoch, around)),
     moderation: stable(before?.moderation, {
       isModerator: mayDecide &&

@@ -31,6 +31,12 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
    * @default false
    */
   readonly spectate?: boolean | "if-full" | undefined
+  /**
+   * With false, `room.rooms` has only this client's room, which saves traffic on a busy server. With `lobby`, that is so only
+   * while the player has a seat in a drop-in game or in a match that is under way.
+   * @default true
+   */
+  readonly roomList?: boolean | "lobby" | undefined
   /** Continues the match with this `id` from `listSavedMatches`. It overrides the other ways to choose a room. */
   readonly resume?: string | undefined
   /**
@@ -89,6 +95,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   quickMatch: true,
   resume: true,
   room: true,
+  roomList: true,
   signal: true,
   snapBeyond: true,
   spectate: true,
@@ -204,6 +211,9 @@ export const connectIn = async <G extends AnyGame>(
   tab: Opening.Tab | null,
   clock: Clock
 ): Promise<Room<G>> => {
+  if (![undefined, true, false, "lobby"].includes(options.roomList)) {
+    throw new ClientError("invalid", "roomList must be true, false or \"lobby\".")
+  }
   const { autoJoin = true, resume, spectate } = options
   if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
     throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")

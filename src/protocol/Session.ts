@@ -114,6 +114,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   pingsInInputs: optional(Schema.Boolean),
   /** The node understands `Retry.isLeaving`. */
   lateLeaves: optional(Schema.Literal(true)),
+  /** The node understands `list-rooms`. */
+  listsChanges: optional(Schema.Literal(true)),
   /** Whether the game has a bot. */
   hasBots: optional(Schema.Boolean),
   /** Whether a node needs an invitation to join the cluster. */
@@ -173,9 +175,17 @@ export const Cluster = Schema.TaggedStruct("cluster", {
 })
 export type Cluster = typeof Cluster.Type
 
-/**
- * Sent periodically in place of `cluster` when only round-trip times have changed, since a server's room list is long.
- */
+/** The changes to the connection's previous `cluster`, for a client that has sent `list-rooms`. */
+const Changes = Schema.TaggedStruct("changes", {
+  details: optional(Cluster.omit("_tag", "log", "rooms")),
+  log: optional(Cluster.fields.log),
+  /** The new list, in order: runs of the old one as `[from, count]`, old rooms with other players, and whole rooms. */
+  rooms: Schema.Array(
+    Schema.Union(Schema.Tuple(Count, Count), Schema.Struct({ at: Count, players: Count }), RoomSummary)
+  )
+})
+
+/** Sent periodically, because round-trip times do not count as changes. */
 export const RoundTrips = Schema.TaggedStruct("round-trips", { host: Cluster.fields.host, nodes: Cluster.fields.nodes })
 
 /** The client has been seated. Its next input's number follows the seat's `acks` entry in the view. */
@@ -343,6 +353,7 @@ export const NodeMessage = Schema.Union(
   Snapshot,
   Pong,
   Cluster,
+  Changes,
   RoundTrips,
   Welcome,
   Seated,

@@ -128,6 +128,10 @@ const Find = Schema.TaggedStruct("find", {
 /** Gives up a game whose rules have failed, for a new one. Repeated until the `room-fault` is over. */
 const Restart = Schema.TaggedStruct("restart", {})
 
+/** Asks for `changes` in place of `cluster`. `wish` is the option `roomList` of `connect`. */
+const ListRooms = Schema.TaggedStruct("list-rooms", { wish: Schema.Literal(true, false, "lobby") })
+export type RoomListWish = boolean | "lobby"
+
 export const ScreenMessage = Schema.Union(
   Inputs,
   Ping,
@@ -140,6 +144,7 @@ export const ScreenMessage = Schema.Union(
   SendActions,
   SignIn,
   Find,
-  Restart
+  Restart,
+  ListRooms
 )
 export type ScreenMessage = typeof ScreenMessage.Type

@@ -38,6 +38,8 @@ export interface Options {
   readonly foresees?: boolean | undefined
   /** Whether the client stays in a suspended room. @default false */
   readonly faults?: boolean | undefined
+  /** See the option of `connect`. @default true */
+  readonly roomList?: boolean | "lobby" | undefined
   /** A fresh random secret that identifies this session's actions. A session without one cannot send actions. */
   readonly sender?: SeatToken | undefined
 }
@@ -167,7 +169,18 @@ export type Input =
 /** The node's messages that the session passes on to the user interface. */
 export type Passed = Exclude<
   NodeMessage,
-  { readonly _tag: "snapshot" | "delta" | "seated" | "refused" | "lost" | "welcome" | "round-trips" | "action-result" }
+  {
+    readonly _tag:
+      | "snapshot"
+      | "delta"
+      | "seated"
+      | "refused"
+      | "lost"
+      | "welcome"
+      | "round-trips"
+      | "changes"
+      | "action-result"
+  }
 >
 
 type Refused = Extract<NodeMessage, { readonly _tag: "refused" }>

@@ -10,6 +10,7 @@ import * as ActionQueue from "./ActionQueue.ts"
 import * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
 import * as Positions from "./Positions.ts"
+import * as RoomChanges from "./RoomChanges.ts"
 import { type Input, missingMs, type Output, type Player, releaseAtMs, type Seat, seatIn, type State } from "./State.ts"
 import { mismatchOf } from "./Versions.ts"
 import * as Views from "./Views.ts"
@@ -68,6 +69,10 @@ class Draft {
 
   resendActions(): void {
     this.set({ actions: ActionQueue.sendAgain(this.state.actions) })
+  }
+
+  listRooms(): void {
+    this.out({ _tag: "send", message: { _tag: "list-rooms", wish: this.state.options.roomList ?? true } })
   }
 
   resync(): void {
@@ -183,6 +188,8 @@ const receive = (draft: Draft, message: FromNode): void => {
     case "round-trips":
       if (cluster !== null) receive(draft, { ...cluster, host: message.host, nodes: message.nodes })
       return
+    case "changes":
+      return changed(draft, message)
     case "cluster":
       draft.set({ cluster: message, viewedIn: draft.state.viewedIn ?? message.clusterId })
       compareClusters(draft)
@@ -191,6 +198,14 @@ const receive = (draft: Draft, message: FromNode): void => {
     default:
       draft.out({ _tag: "passed", message })
   }
+}
+
+const changed = (draft: Draft, message: Message<"changes">): void => {
+  const { cluster } = draft.state
+  const rooms = cluster && RoomChanges.apply(cluster.rooms, message.rooms)
+  if (cluster === null || rooms === null) return draft.listRooms()
+  const { details = cluster, log = cluster.log } = message
+  receive(draft, { ...details, _tag: "cluster", log, rooms })
 }
 
 /** If each room has its own host, presents the host of the client's room as the cluster's. */
@@ -221,6 +236,7 @@ const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
   // Subscriptions from before this welcome are now stale.
   draft.set({ node: node.deploy ? { ...node, gameVersion: ours! } : node, since: subscription + 1 })
   draft.out({ _tag: "welcomed", node })
+  if (node.listsChanges) draft.listRooms()
   draft.resendActions()
   draft.join()
 }

@@ -43,6 +43,7 @@ const costs: { readonly [tag: string]: number } = {
   open: 24,
   "add-bot": 24,
   restart: 24,
+  "list-rooms": 24,
   resync: 8,
   act: 8,
   actions: 2
@@ -151,6 +152,7 @@ export const make = Effect.fnUntraced(function*(
         return feeds.restart(screen)
       case "sign-in":
       case "find":
+      case "list-rooms":
         return
     }
   }

@@ -106,7 +106,7 @@ export class Screen implements Watcher {
   private askedAtMs: number | null = null
 
   private busySinceMs: number | null = null
-  private cluster: Uint8Array | null = null
+  private cluster: (() => Uint8Array) | null = null
   /** The ping whose pong waits for the next view, and when it arrived. */
   private pinged: { readonly at: number; readonly sinceMs: number } | null = null
   /** The parts of the last audited view that the audit depends on. */
@@ -147,9 +147,14 @@ export class Screen implements Watcher {
     if (this.isOpen && !this.closeIfSlow()) this.socket.send(body)
   }
 
-  /** Sends the latest view of the cluster, replacing any older one that is still unsent. */
-  sendCluster(body: Uint8Array): void {
-    this.cluster = body
+  /** Sends a periodic message, which must not overtake a view of the cluster that is waiting. */
+  sendUnlessBusy(body: Uint8Array): void {
+    if (this.cluster === null) this.send(body)
+  }
+
+  /** Sends the latest view of the cluster, replacing any older one that is still unsent. `take` is called as it is sent. */
+  sendCluster(take: () => Uint8Array): void {
+    this.cluster = take
     this.flush()
   }
 
@@ -287,7 +292,7 @@ export class Screen implements Watcher {
     if (!this.isOpen || this.closeIfSlow()) return
     const busy = this.busySinceMs !== null
     if (this.cluster !== null && !busy) {
-      this.socket.send(this.cluster)
+      this.socket.send(this.cluster())
       this.cluster = null
     }
     if (!this.isDue) return

@@ -48,9 +48,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     ScreenNotices.notifyBarred(client, screen, error)
     feeds.unwatch(screen)
     seats.release(screen)
-  }, cluster.entered)
+  }, cluster.update)
   const admit = (screen: Screen): void => {
-    if (!admitted.has(screen)) cluster.greet(screen)
+    if (!admitted.has(screen)) cluster.update(screen)
     admitted.add(screen)
   }
   const expel = (screen: Screen): void => {
@@ -61,11 +61,12 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const gate = yield* makeGate({ quotas, admit, expel })
   const entered = (screen: Screen): void => {
     gate.entered(screen)
-    cluster.entered(screen)
+    cluster.update(screen)
   }
   const welcomes = yield* Welcomes.make(keptMs, gate.offers)
   const pass: Gate["pass"] = (screen, message, handle) => {
-    if (!welcomes.turnsAway(screen, message)) gate.pass(screen, message, handle)
+    if (message._tag === "list-rooms") cluster.subscribe(screen, message.wish)
+    else if (!welcomes.turnsAway(screen, message)) gate.pass(screen, message, handle)
   }
   const receive = yield* ClientMessages.make(feeds, seats, quotas, { ...gate, entered, pass }, metrics, now)
   const welcomeAgain = (screen: Screen): void => {

@@ -42,6 +42,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
       seatKeptMs: keptMs,
       ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
       lateLeaves: true,
+      listsChanges: true,
       pingsInInputs: true,
       hasBots: game.bot !== undefined,
       isPrivate: invitation !== undefined,

@@ -1,0 +1,40 @@
+/** Describes a room list by its changes from the previous one. A room's clock is not a change. */
+import type { NodeMessage, RoomSummary } from "../../protocol/Session.ts"
+import { isSame } from "../prediction/Same.ts"
+
+type Rooms = ReadonlyArray<RoomSummary>
+type Parts = Extract<NodeMessage, { readonly _tag: "changes" }>["rooms"]
+
+export const between = (before: Rooms, after: Rooms): Parts => {
+  const places = new Map(before.map(({ room }, at) => [room, at]))
+  const parts: Array<Parts[number]> = []
+  let run: [from: number, count: number] | null = null
+  for (const room of after) {
+    const at = places.get(room.room) ?? -1
+    const old = before[at]
+    const { clock, players } = room
+    if (old === undefined || !isSame({ ...old, clock, players }, room)) parts.push(room)
+    else if (old.players !== players) parts.push({ at, players })
+    else if (run !== null && run === parts.at(-1) && run[0] + run[1] === at) run[1]++
+    else parts.push(run = [at, 1])
+  }
+  return parts
+}
+
+/** Null if the parts do not fit this list. */
+export const apply = (before: Rooms, parts: Parts): Rooms | null => {
+  const after: Array<RoomSummary> = []
+  let left = before.length
+  for (const part of parts) {
+    if ("room" in part) {
+      after.push(part)
+      continue
+    }
+    const [from, count] = "players" in part ? [part.at, 1] : part
+    left -= count
+    if (left < 0 || from + count > before.length) return null
+    if ("players" in part) after.push({ ...before[from]!, players: part.players })
+    else for (let at = from; at < from + count; at++) after.push(before[at]!)
+  }
+  return after
+}

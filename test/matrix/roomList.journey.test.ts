@@ -1,0 +1,24 @@
+import { assert, it } from "vitest"
+import { notebook } from "../actions/notebook.ts"
+import { story } from "./ways.ts"
+
+const listOf = ({ rooms }) =>
+  Object.fromEntries(rooms.filter(({ players }) => players > 0).map(({ id, players }) => [id, players]))
+
+it.each(["servers", "committed", "runners", "tabs"] as const)(
+  "the room list follows each client's wish, through a failover (%s)",
+  (way) =>
+    story(way, notebook(way === "committed" ? way : "tick"), null, async (running, world) => {
+      const ada = await running.join("Ada", { room: "a" })
+      const bo = await running.join("Bo", { room: "b", roomList: false })
+      const cy = await running.join("Cy", { room: "b", roomList: "lobby" })
+      await world.sleep(2_500)
+      assert.deepEqual([ada, bo, cy].map(listOf), [{ a: 1, b: 2 }, { b: 2 }, { b: 2 }])
+      await running.killHost("b")
+      await Promise.all([bo.join({ room: "a" }), cy.watch("a")])
+      await world.sleep(2_000)
+      await ada.join({ room: "c" })
+      await world.sleep(4_000)
+      assert.deepEqual([ada, bo, cy].map(listOf), [{ a: 1, c: 1 }, { a: 1 }, { a: 1, c: 1 }])
+    }, { limitMs: 60_000 })
+)

@@ -10,6 +10,7 @@
  * with `===`, so −0 equals 0.
  */
 
+import type { Edition } from "../protocol/Edition.ts"
 import { isContainer, own, sameBytes } from "./StateHash.ts"
 
 /**
@@ -59,7 +60,7 @@ const isRefusedKey = (key: string): boolean => key === "__proto__" || key === "c
  * shares parts of `next` by reference.
  * @throws TypeError if a changed key is `__proto__`, `constructor` or `prototype`, which receivers reject.
  */
-export const diff = (base: unknown, next: unknown): Patch => {
+export const diff = (base: unknown, next: unknown, _edition: Edition = 1): Patch => {
   const patch = between(base, next)
   // `??` would be wrong here, because null is a valid patch.
   return patch === undefined ? empty : patch

@@ -3,7 +3,7 @@
  * messages are bodies without the length.
  *
  * A body's first byte gives its format: 0 is MessagePack, 1 is JSON (for debugging), 2 is an encrypted record (in
- * private clusters), 3 and 7 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
+ * private clusters), 3 and 7 to 9 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
  * frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
 import { unpack } from "./Msgpack.ts"

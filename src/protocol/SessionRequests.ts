@@ -18,6 +18,9 @@ const NamedRoom: typeof RoomId = RoomId.from.pipe(Schema.filter(isNormalised), S
  */
 const views = optional(Schema.Int)
 
+/** The latest edition of the view encoding that the client reads. Clients before 0.5.0 read only the first. */
+const edition = optional(Schema.Int)
+
 /** A client's first message. With a null `seat`, the client is a spectator. */
 export const Join = Schema.TaggedStruct("join", {
   version: Schema.Int,
@@ -38,6 +41,7 @@ export const Join = Schema.TaggedStruct("join", {
   /** If the tokens are those of a guest's seat, the client's account adopts it. */
   keepsSeat: optional(Schema.Literal(true)),
   views,
+  edition,
   /**
    * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a
    * heartbeat.
@@ -57,7 +61,7 @@ export const Inputs = Schema.TaggedStruct("inputs", {
 })
 
 /** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
-export const Resync = Schema.TaggedStruct("resync", { views })
+export const Resync = Schema.TaggedStruct("resync", { views, edition })
 
 /** The player gives up the seat. */
 export const Leave = Schema.TaggedStruct("leave", {})

@@ -4,8 +4,9 @@
  * its base view (0 for a full view). The rest is written by `core/codec`.
  *
  * If the client's own part of the view has changed (see `OwnView`), the body starts with another format byte, the
- * length of that part and its bits.
+ * length of that part and its bits. The second edition has its own pair of format bytes.
  */
+import type { Edition } from "./Edition.ts"
 import { formatOwnView, formatView, withNumber } from "./Frame.ts"
 import { countMax, type InputNumber, type SeatId } from "./Ids.ts"
 import { bodyReader } from "./Reading.ts"
@@ -29,7 +30,18 @@ export interface ViewBits {
   readonly bits: Uint8Array
   /** The client's own part, as a delta against that of the base. Missing if it is unchanged, or null in a full view. */
   readonly own?: Uint8Array
+  /** The edition of the encoding of `bits` and `own`. Missing for the first. */
+  readonly edition?: Edition
 }
+
+const formatEdits = 8
+const formatOwnEdits = 9
+
+const hasOwn = (body: Uint8Array): boolean => body[0] === formatOwnView || body[0] === formatOwnEdits
+
+/** Whether a body is a packed view, as opposed to MessagePack. */
+export const isPackedView = (body: Uint8Array): boolean =>
+  body[0] === formatEdits || body[0] === formatView || hasOwn(body)
 
 /** A delta's base must be one of this many most recent views. */
 export const basesMax = 64
@@ -41,8 +53,8 @@ export const basesMax = 64
 export const heartbeatMs = 100
 
 /** Encodes the format byte followed by `values` as varints. */
-const headOf = (values: ReadonlyArray<number>): ReadonlyArray<number> => {
-  const bytes = [formatView]
+const headOf = (format: number, values: ReadonlyArray<number>): ReadonlyArray<number> => {
+  const bytes = [format]
   for (let rest of values) {
     for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push(rest % 128 + 128)
     bytes.push(rest)
@@ -63,22 +75,27 @@ const joined = (head: ReadonlyArray<number>, rest: Uint8Array, from: number): Ui
 
 /** Encodes the part of the body that is the same for all clients. */
 export const encodeView = (
-  { base, bits, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack" | "own">
-): Uint8Array => joined(headOf([epoch, number, base === null ? 0 : number - base]), bits, 0)
+  { base, bits, edition, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack" | "own">
+): Uint8Array =>
+  joined(headOf(edition === 2 ? formatEdits : formatView, [epoch, number, base === null ? 0 : number - base]), bits, 0)
 
 /**
  * Adds one client's subscription and ack to a shared body. `body` comes from `encodeView`, or is MessagePack suitable
  * for `withNumber` and already contains the acks of all seats.
  */
 export const forSubscription = (body: Uint8Array, subscription: number, ack: Ack = null): Uint8Array =>
-  body[0] === formatView
-    ? joined(headOf([subscription, ...acked(ack)]), body, 1)
+  isPackedView(body)
+    ? joined(headOf(body[0]!, [subscription, ...acked(ack)]), body, 1)
     : withNumber(body, "subscription", subscription)
 
 /** Adds a client's own part to a packed body from `forSubscription`. */
 export const withOwn = (body: Uint8Array, own: Uint8Array): Uint8Array => {
-  const widened = joined([...headOf([own.length]), ...own], body, 1)
-  widened[0] = formatOwnView
+  const head = headOf(body[0] === formatEdits ? formatOwnEdits : formatOwnView, [own.length])
+  const widened = new Uint8Array(head.length + own.length + body.length - 1)
+  // The body goes in first, so that its format byte is overwritten.
+  widened.set(body, head.length + own.length - 1)
+  widened.set(own, head.length)
+  for (let at = 0; at < head.length; at++) widened[at] = head[at]!
   return widened
 }
 
@@ -95,7 +112,7 @@ const readView = (body: Uint8Array): ViewBits | null => {
     }
     return Infinity
   }
-  const ownBytes = body[0] === formatOwnView ? next() : 0
+  const ownBytes = hasOwn(body) ? next() : 0
   const ownAt = at
   at += ownBytes
   const [subscription, seat] = [next(), next()]
@@ -117,6 +134,7 @@ const readView = (body: Uint8Array): ViewBits | null => {
     number,
     base: back === 0 ? null : number - back,
     bits: body.subarray(at),
+    ...(body[0]! >= formatEdits && { edition: 2 as const }),
     ...(ownBytes > 0 && { own: body.subarray(ownAt, ownAt + ownBytes) })
   }
 }
@@ -127,4 +145,4 @@ const readMessage = bodyReader(NodeMessage)
 export type FromNode = NodeMessage | ViewBits
 
 export const readFromNode = (body: Uint8Array): FromNode | null =>
-  body[0] === formatView || body[0] === formatOwnView ? readView(body) : readMessage(body)
+  isPackedView(body) ? readView(body) : readMessage(body)

@@ -2,10 +2,10 @@
 import * as Chunks from "../core/udp/Chunks.ts"
 import * as Packet from "../core/udp/Packet.ts"
 import type { Delivery } from "../layers/virtual/VirtualNetwork.ts"
-import { formatSealed, formatView, FrameError, lengthBytes } from "../protocol/Frame.ts"
+import { formatSealed, FrameError, lengthBytes } from "../protocol/Frame.ts"
 import { decodeLinkBody } from "../protocol/LinkBody.ts"
 import { toJson } from "../protocol/PlainData.ts"
-import { readFromNode } from "../protocol/ViewBits.ts"
+import { isPackedView, readFromNode } from "../protocol/ViewBits.ts"
 
 export const wordsOf = ({ bytes, kind }: Delivery): string => {
   if (kind === "link") return `link ${datagram(bytes)}`
@@ -16,7 +16,7 @@ const undecodable = ({ length }: Uint8Array): string => `(${length} undecodable 
 
 const body = (bytes: Uint8Array): string | null => {
   if (bytes[0] === formatSealed) return `(${bytes.length} encrypted bytes)`
-  if (bytes[0] === formatView) {
+  if (isPackedView(bytes)) {
     const view = readFromNode(bytes)
     if (view?._tag !== "view") return null
     return `view ${view.number}${

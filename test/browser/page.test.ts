@@ -4,8 +4,8 @@ import type { BrowserContextOptions, Page, Route } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Gather } from "../../src/games/Gather.ts"
 import type { GatherState, GatherView } from "../../src/games/gather/Schemas.ts"
-import { formatView } from "../../src/protocol/Frame.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
+import { isPackedView } from "../../src/protocol/ViewBits.ts"
 import { keyOf } from "../layers/screens/screenClient.ts"
 import { often, slow } from "../setup/often.ts"
 import { browsing, comes, isDrawn, isNear, join, known, tokenOf, until } from "./browsing.ts"
@@ -255,7 +255,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     let isDropping = false
     await page.routeWebSocket(/./, (socket) => {
       socket.connectToServer().onMessage((body) => {
-        if (isDropping && body[0] === formatView) isDropping = false
+        if (isDropping && isPackedView(body)) isDropping = false
         else socket.send(body)
       })
     })

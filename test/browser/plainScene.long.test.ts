@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { appendFileSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
-import { formatView } from "../../src/protocol/Frame.ts"
+import { isPackedView } from "../../src/protocol/ViewBits.ts"
 import { root } from "../process/commands.ts"
 import { relaxed } from "../process/machine.ts"
 import { Lan, temporaryDirectory } from "../process/nodes.ts"
@@ -68,14 +68,14 @@ describe.skipIf(findChromium() === null)("a plain scene (skipped without Chromiu
       frames.length = 0
       await comes("100 ticks to be drawn", async () => await tick() > first + 100)
       const sizes = frames.map(({ length }) => length).sort((a, b) => a - b)
-      return { bytes: sizes[sizes.length >> 1]!, binary: frames.filter(([format]) => format === formatView).length }
+      return { bytes: sizes[sizes.length >> 1]!, binary: frames.filter(isPackedView).length }
     }
     return { errors, frames, observe, page, project, warnings }
   }
 
   test("receives binary views until the rules change, and MessagePack afterwards", async () => {
     const { errors, frames, observe, page, project, warnings } = await start()
-    await comes("a binary view", () => frames.some(([format]) => format === formatView))
+    await comes("a binary view", () => frames.some(isPackedView))
     const withRules = await observe()
     // Without `ahead`, each of the 200 changing numbers would take at least a bit.
     assert.ok(withRules.binary > 0 && withRules.bytes < 200 / 8, JSON.stringify(withRules))

@@ -2,6 +2,7 @@
  * Reads and writes bit streams, least significant bit first, padded to a whole byte at the end of a message. A writer
  * reuses one growing buffer for all messages. A reader never reads past the end.
  */
+import type { Edition } from "../../protocol/Edition.ts"
 import { bodyBytesMax } from "../../protocol/Frame.ts"
 
 /** The last four numeric deltas in a message, initially zeros. Moving objects tend to repeat a few step sizes. */
@@ -40,6 +41,8 @@ export class BitWriter {
   /** The current depth in a recursive schema. */
   depth = 0
   readonly steps = new Steps()
+  /** @internal */
+  edition: Edition = 1
 
   clear(): void {
     this.at = 0
@@ -104,6 +107,8 @@ export class BitReader {
   /** The current depth in a recursive schema. */
   depth = 0
   readonly steps = new Steps()
+  /** @internal */
+  edition: Edition = 1
 
   constructor(private readonly bytes: Uint8Array) {}
 
@@ -141,3 +146,10 @@ export const readAll = <A>(bytes: Uint8Array, read: (from: BitReader) => A): A |
     return thrown instanceof Unreadable ? thrown : new Unreadable(String(thrown))
   }
 }
+
+/** `readAll` for a message in the given edition. */
+export const readEdition = <A>(edition: Edition, bytes: Uint8Array, read: (from: BitReader) => A): A | Unreadable =>
+  readAll(bytes, (from) => {
+    from.edition = edition
+    return read(from)
+  })

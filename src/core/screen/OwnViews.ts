@@ -2,9 +2,10 @@
  * In a game with secrets, adds one client's own part to each shared message. Both parts are deltas against the same
  * base and travel together, so they always show the same event, also on a transport that loses messages.
  */
-import { formatView, withField } from "../../protocol/Frame.ts"
+import type { Edition } from "../../protocol/Edition.ts"
+import { withField } from "../../protocol/Frame.ts"
 import type { OwnView } from "../../protocol/View.ts"
-import { forSubscription, withOwn } from "../../protocol/ViewBits.ts"
+import { forSubscription, isPackedView, withOwn } from "../../protocol/ViewBits.ts"
 import { BitWriter } from "../codec/Bits.ts"
 import { diff } from "../Delta.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
@@ -31,15 +32,16 @@ export class OwnViews {
   }
 
   /** Completes `body`, which is the feed's latest view as a delta against `base`, or in full if that is null. */
-  add(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number): Uint8Array {
+  add(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number, edition: Edition): Uint8Array {
     const head = feed.head!
     if (!this.sent.has(head)) this.sent.set(head, this.viewer?.(head.shown) ?? null)
     const own = this.latest = this.sent.get(head) ?? null
     const before = (base && this.sent.get(base)) ?? null
     if (own === before) return body
     try {
-      if (body[0] !== formatView) return withField(body, "own", base === null ? own : diff(before, own))
+      if (!isPackedView(body)) return withField(body, "own", base === null ? own : diff(before, own, edition))
       out.clear()
+      out.edition = edition
       return feed.codec.own!.write(out, own, before) ? withOwn(body, out.taken()) : body
     } catch {
       // As for the shared view, a snapshot can hold what no delta can express.

@@ -2,6 +2,7 @@
  * Distributes one room's views to all its clients. A view is encoded once per base that clients hold, and they nearly
  * always hold the same one.
  */
+import { type Edition, latestEdition } from "../../protocol/Edition.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { type Ack, basesMax, encodeView, forSubscription, heartbeatMs } from "../../protocol/ViewBits.ts"
@@ -20,9 +21,11 @@ export interface Watcher {
  */
 interface Encoded {
   readonly number: number
-  asBits: Uint8Array | null | undefined
-  asMsgpack: Uint8Array | null | undefined
+  /** Indexed by `formOf`. */
+  readonly messages: Array<Uint8Array | null | undefined>
 }
+
+const formOf = (asBits: boolean, edition: Edition): number => (latestEdition - edition) * 2 + (asBits ? 0 : 1)
 
 /** A view that clients may hold as the base of deltas. */
 export interface Base {
@@ -59,6 +62,8 @@ export class RoomFeed {
   private news: Base | null = null
   /** The number of the last view that `newsNumber` has examined. */
   private judged = 0
+  /** The edition of the last packed message, which the next one probably needs too. */
+  private edition = latestEdition
   /** The last result of `addressed` without an ack. Most clients of a room can share it. */
   private shared: { readonly message: Uint8Array; readonly subscription: number; readonly body: Uint8Array } | null =
     null
@@ -102,10 +107,12 @@ export class RoomFeed {
    * The message that takes a client from `base` (null for none) to the latest view, without the subscription number.
    * `asBits` selects the packed format. Returns null before the first view.
    */
-  message(base: Base | null, asBits: boolean): Uint8Array | null {
+  message(base: Base | null, asBits: boolean, edition: Edition = 1): Uint8Array | null {
     if (this.head === null) return null
+    if (asBits) this.edition = edition
     const isNear = base !== null && this.number - base.number <= (asBits ? basesMax : 1)
-    return (isNear ? this.once(base, asBits) : null) ?? this.once(null, asBits) ?? this.once(null, false)
+    return (isNear ? this.once(base, asBits, edition) : null) ?? this.once(null, asBits, edition) ??
+      this.once(null, false, edition)
   }
 
   /** Completes a result of `message` for one client. */
@@ -119,7 +126,7 @@ export class RoomFeed {
 
   /** Whether a result of `message` is a delta against this base, as opposed to a full view. */
   isDelta(message: Uint8Array, { encoded }: Base): boolean {
-    return encoded?.asBits === message || encoded?.asMsgpack === message
+    return encoded !== null && encoded.messages.includes(message)
   }
 
   /**
@@ -137,34 +144,38 @@ export class RoomFeed {
     if (!sameAcks(before.view.acks, view.acks)) return true
     if (mayWait) return false
     try {
-      if (!this.write(view, since, true)) return false
+      if (!this.write(view, since, this.edition, true)) return false
       // Cache the bits, because nearly all clients hold this base and will need them next.
-      const { number } = this
+      const { edition, number } = this
       this.counts.encoded++
-      since.encoded = {
+      since.encoded = { number, messages: [undefined] }
+      since.encoded.messages[formOf(true, edition)] = encodeView({
+        edition,
+        epoch,
         number,
-        asBits: encodeView({ epoch, number, base: since.number, bits: out.taken() }),
-        asMsgpack: undefined
-      }
+        base: since.number,
+        bits: out.taken()
+      })
       return true
     } catch {
       return true
     }
   }
 
-  private once(base: Base | null, asBits: boolean): Uint8Array | null {
+  private once(base: Base | null, asBits: boolean, edition: Edition): Uint8Array | null {
     const { number } = this
     const from = base ?? this.nothing
-    if (from.encoded?.number !== number) from.encoded = { number, asBits: undefined, asMsgpack: undefined }
-    const { encoded } = from
-    const form = asBits ? "asBits" : "asMsgpack"
-    const known = encoded[form]
-    return known === undefined ? encoded[form] = this.encode(base, asBits) : known
+    if (from.encoded?.number !== number) from.encoded = { number, messages: [undefined] }
+    const { messages } = from.encoded
+    const form = formOf(asBits, edition)
+    const known = messages[form]
+    return known === undefined ? messages[form] = this.encode(base, asBits, edition) : known
   }
 
   /** Writes the view to `out`. Returns false if it matches the extrapolation. */
-  private write(view: RoomView, base: Base | null, onlyIfNews = false): boolean {
+  private write(view: RoomView, base: Base | null, edition: Edition, onlyIfNews = false): boolean {
     out.clear()
+    out.edition = edition
     if (base === null) return this.codec.write(out, view)
     base.writer ??= this.codec.writerFrom(base.view)
     return base.writer(out, view, onlyIfNews)
@@ -174,7 +185,7 @@ export class RoomFeed {
    * Returns null if the view cannot be encoded this way: no patch can express it, or it does not match the game's
    * schema.
    */
-  private encode(from: Base | null, asBits: boolean): Uint8Array | null {
+  private encode(from: Base | null, asBits: boolean, edition: Edition): Uint8Array | null {
     const { number, shown: { epoch }, view } = this.head!
     const base = from?.number ?? null
     this.counts.encoded++
@@ -183,12 +194,12 @@ export class RoomFeed {
         return encodeBody(
           from === null
             ? { _tag: "snapshot", epoch, number, view }
-            : { _tag: "delta", epoch, base, number, patch: diff(from.view, view) },
+            : { _tag: "delta", epoch, base, number, patch: diff(from.view, view, edition) },
           "msgpack"
         )
       }
-      this.write(view, from)
-      return encodeView({ epoch, number, base, bits: out.taken() })
+      this.write(view, from, edition)
+      return encodeView({ edition, epoch, number, base, bits: out.taken() })
     } catch {
       return null
     }

@@ -2,6 +2,7 @@
  * The step function of a client's session: it takes an input and returns the next state and actions. It has no clock or
  * I/O.
  */
+import { latestEdition } from "../../protocol/Edition.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
@@ -17,7 +18,10 @@ import * as Views from "./Views.ts"
 
 type Message<Tag extends NodeMessage["_tag"]> = Extract<NodeMessage, { readonly _tag: Tag }>
 
-const codecField = (codec: State["codec"]): { readonly views?: number } => codec === null ? {} : { views: codec.hash }
+const codecField = (codec: State["codec"]): { readonly views?: number; readonly edition: number } => ({
+  ...(codec !== null && { views: codec.hash }),
+  edition: latestEdition
+})
 
 /** Accumulates the state and outputs of one step. */
 class Draft {

@@ -1,4 +1,5 @@
 /** Tracks which of a room's views one client has been sent, and produces its next message. */
+import type { Edition } from "../../protocol/Edition.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import { type Ack, basesMax } from "../../protocol/ViewBits.ts"
 import { OwnViews } from "./OwnViews.ts"
@@ -7,6 +8,8 @@ import type { Base, RoomFeed } from "./RoomFeed.ts"
 export class ViewSender {
   /** Whether the client accepts packed views. */
   readsBits = false
+  /** The edition of the encoding, for both packed views and patches. */
+  edition: Edition = 1
   /** Whether the client extrapolates with the game's `ahead` between views. */
   foresees = false
   /** The client's own part of each view, in a game with secrets. */
@@ -63,12 +66,12 @@ export class ViewSender {
   /** Returns the message for the feed's latest view and records it as sent. Null if there is no view. */
   take(feed: RoomFeed, subscription: number, seat: SeatId | null): Uint8Array | null {
     const { head } = feed
-    const message = feed.message(this.base, this.readsBits)
+    const message = feed.message(this.base, this.readsBits, this.edition)
     if (head === null || message === null) return null
     const ack = feed.codec.tellsAcks ? "same" : this.acknowledge(head, seat)
     const shared = feed.addressed(message, subscription, ack)
     const base = this.base !== null && feed.isDelta(message, this.base) ? this.base : null
-    const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription)
+    const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription, this.edition)
     this.number = head.number
     this.hasMissedEnd = false
     this.seat = seat

@@ -13,7 +13,7 @@ import { equals } from "../../protocol/Reign.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { OwnView, type RoomView, type SharedView } from "../../protocol/View.ts"
 import { type Ack, basesMax, type ViewBits } from "../../protocol/ViewBits.ts"
-import { readAll, Unreadable } from "../codec/Bits.ts"
+import { readEdition, Unreadable } from "../codec/Bits.ts"
 import { apply, isPatch } from "../Delta.ts"
 import type { ViewReader } from "./ViewCodec.ts"
 
@@ -202,7 +202,7 @@ const viewOf = (message: ViewMessage, before: RoomView | null, { codec, isView }
     case "view": {
       if (codec === null) return null
       const base = message.base === null ? undefined : before!
-      const view = readAll(message.bits, (from) => codec.read(from, base))
+      const view = readEdition(message.edition ?? 1, message.bits, (from) => codec.read(from, base))
       return view instanceof Unreadable ? null : { ...view, acks: acksOf(message.ack, view, before) }
     }
   }
@@ -222,7 +222,7 @@ const ownOf = (message: ViewMessage, before: OwnView | null, { codec }: Reader):
       return isOwnView(own) ? own : undefined
     }
     case "view": {
-      const own = readAll(message.own, (from) => codec?.own?.read(from, before))
+      const own = readEdition(message.edition ?? 1, message.own, (from) => codec?.own?.read(from, before))
       return own instanceof Unreadable ? undefined : own
     }
   }

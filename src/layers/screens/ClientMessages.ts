@@ -4,6 +4,7 @@ import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { loggable } from "../../core/text/Thrown.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
+import { editionFor } from "../../protocol/Edition.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -106,6 +107,7 @@ export const make = Effect.fnUntraced(function*(
     if (version !== protocolVersion) return screen.send(otherVersion(join))
     screen.subscription = subscription
     screen.views.readsBits = views === feeds.codec.hash
+    screen.views.edition = editionFor(join.edition)
     // Replays cannot be predicted: they may pause or change speed at any time.
     screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.knowsFaults = join.faults === true
@@ -135,6 +137,7 @@ export const make = Effect.fnUntraced(function*(
         return answerPing(screen, message)
       case "resync":
         screen.views.readsBits = message.views === feeds.codec.hash
+        screen.views.edition = editionFor(message.edition)
         return screen.resync()
       case "join":
         return join(screen, message)

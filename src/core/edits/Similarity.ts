@@ -1,0 +1,52 @@
+/** Compares values by their contents. Only the first few entries and levels count, so that large values cost no more. */
+
+type Fields = { readonly [field: string]: unknown }
+
+const entriesMax = 16
+const levelsMax = 3
+
+export const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null
+
+const isIndexed = (value: unknown): value is ArrayLike<unknown> => Array.isArray(value) || value instanceof Uint8Array
+
+const indexes = Array.from({ length: entriesMax }, (_, at) => at)
+
+/** The first few keys or indexes of a value. */
+export const fieldsOf = (value: object): ReadonlyArray<string | number> => {
+  if (isIndexed(value)) return indexes.slice(0, value.length)
+  const keys = Object.keys(value)
+  return keys.length > entriesMax ? keys.slice(0, entriesMax) : keys
+}
+
+const mix = (hash: number, word: number): number => Math.imul(hash ^ hash >>> 15 ^ word, 0x9e3779b1) + 1 | 0
+
+/** A number that is the same for copies of a value, and seldom for other values. */
+export const fingerprint = (value: unknown, levels = levelsMax): number => {
+  if (typeof value === "number") return mix(mix(1, value), value % 1 * 2 ** 30) >> 1
+  let hash = value ? 2 : 3
+  if (typeof value === "string") {
+    for (let at = 0; at < value.length; at += 1 + (value.length >> 6)) hash = mix(hash, value.charCodeAt(at))
+  } else if (isObject(value) && levels > 0) {
+    for (const field of fieldsOf(value)) hash = mix(hash, fingerprint(value[field], levels - 1))
+  }
+  return hash >> 1
+}
+
+/**
+ * Negative unless `after` is much closer to `before` than `other` is. Comparing with another entry of the same list
+ * makes the result independent of the game's units.
+ */
+export const likeness = (before: unknown, after: unknown, other: unknown, levels = levelsMax): number => {
+  if (before === after) return before === other ? 0 : 2
+  if (typeof before === "number" && typeof after === "number" && typeof other === "number" && before !== other) {
+    const ratio = Math.abs((other - before) / (after - before))
+    return ratio > 32 ? 3 : ratio > 4 ? 1 : -2
+  }
+  if (!isObject(before) || !isObject(after)) return before === other ? -1 : -2
+  if (levels === 0) return 0
+  let sum = 0
+  for (const field of fieldsOf(before)) {
+    sum += likeness(before[field], after[field], isObject(other) ? other[field] : undefined, levels - 1)
+  }
+  return sum
+}

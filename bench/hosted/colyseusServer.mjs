@@ -2,7 +2,8 @@
 import { Room, Server } from "@colyseus/core"
 import { schema, t } from "@colyseus/schema"
 import { WebSocketTransport } from "@colyseus/ws-transport"
-import { Match, serve } from "./rooms.mjs"
+import { serve } from "./loop.mjs"
+import { hz, Match } from "./rooms.mjs"
 
 const place = () => t.quantized({ min: 0, max: 2_048 })
 const Thing = schema({ x: place(), y: place(), score: t.uint8(), applied: t.uint16() }, "Thing")
@@ -60,4 +61,4 @@ const shared = redis && {
 const server = new Server({ transport, greet: false, ...shared })
 server.define("played", Played)
 await server.listen(port, "127.0.0.1")
-serve(transport.server.address().port, () => rooms.forEach((room) => room.step()), rooms)
+serve(transport.server.address().port, hz, () => rooms.forEach((room) => room.step()), rooms)

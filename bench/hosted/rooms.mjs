@@ -1,9 +1,9 @@
-/** The game rules and tick loop that the other servers share with hostless, so that only the hosting differs. */
+/** The game rules that the other servers share with hostless, so that only the hosting differs. */
 import { games } from "../../dist/games/index.js"
 
 const game = games[process.argv[2]]
 const seats = Number(process.argv[3])
-const periodMs = 1_000 / Number(process.argv[4])
+export const hz = Number(process.argv[4])
 
 export class Match {
   state = game.initial(1, game.name === "pong" ? { seats, points: 99 } : undefined)
@@ -36,23 +36,4 @@ export class Match {
     if (ball) place(seats + 1, ball.x, ball.y, 0)
     else gatherables.forEach(({ x, y }, at) => place(seats + 1 + at, x, y, 0))
   }
-}
-
-/** Ticks forever, and answers the benchmark (src/programs/bench/hosted/Others.ts). */
-export const serve = (port, tick, rooms) => {
-  const lateMs = []
-  let due = performance.now()
-  const next = (last) => {
-    const now = performance.now()
-    lateMs.push(Math.abs(now - last - periodMs))
-    tick()
-    due = Math.max(due + periodMs, now - 8 * periodMs)
-    setTimeout(next, Math.max(0, due - performance.now()), now)
-  }
-  next(due)
-  process.stdin.on("end", () => process.exit()).on("data", () => {
-    console.log(
-      JSON.stringify({ port, rooms: rooms?.size, lateMs: lateMs.splice(0), rssMb: process.memoryUsage.rss() / 1e6 })
-    )
-  })
 }

@@ -1,6 +1,7 @@
 /** A minimal server that sends every tick, with 16-bit positions encoded once per room. */
 import { WebSocketServer } from "ws"
-import { Match, serve } from "./rooms.mjs"
+import { serve } from "./loop.mjs"
+import { hz, Match } from "./rooms.mjs"
 
 const rooms = new Map()
 const server = new WebSocketServer({ host: "127.0.0.1", port: 0 })
@@ -27,4 +28,4 @@ const tick = ({ match, sockets }) => {
   for (const socket of sockets) socket.send(view)
 }
 
-server.on("listening", () => serve(server.address().port, () => rooms.forEach(tick)))
+server.on("listening", () => serve(server.address().port, hz, () => rooms.forEach(tick)))

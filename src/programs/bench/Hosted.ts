@@ -16,21 +16,31 @@ import * as Hostless from "./hosted/Hostless.ts"
 import { measure, type Measured } from "./hosted/Measuring.ts"
 import * as Others from "./hosted/Others.ts"
 import { BenchError } from "./NodeProcess.ts"
+import * as Rows from "./world/Rows.ts"
+import * as World from "./world/World.ts"
+
+const [usualRooms, usualHz] = [28, 60]
 
 const options = {
-  game: Options.choice("game", ["gather", "pong"] as const).pipe(
-    Options.withDescription("the game (default: gather)"),
+  game: Options.choice("game", ["gather", "pong", "world"] as const).pipe(
+    Options.withDescription("the game; world is one large room, and needs a clone (default: gather)"),
     Options.withDefault("gather" as const)
   ),
-  rooms: OptionChecks.count("rooms", 1, 1_000, 28, "number of rooms"),
+  rows: OptionChecks.optional(
+    Options.text("rows"),
+    "LIST",
+    "the rows of the world to run, such as near-2000-100, or near for all that start so (default: every row)"
+  ),
+  rooms: OptionChecks.count("rooms", 1, 1_000, usualRooms, "number of rooms"),
   players: OptionChecks.optional(
     OptionChecks.integer("players", 1, 16),
     "N",
     "players per room (default: 8, or 4 for pong)"
   ),
-  hz: OptionChecks.count("hz", 1, 240, 60, "ticks per second"),
+  hz: OptionChecks.count("hz", 1, 240, usualHz, "ticks per second"),
   inputsPerSecond: OptionChecks.count("inputs-per-second", 1, 60, 2, "direction changes per player and second"),
   seconds: OptionChecks.count("seconds", 1, 3_600, 15, "length of the measurement"),
+  warmUp: OptionChecks.count("warm-up", 1, 3_600, 25, "seconds of play before the measurement"),
   beside: OptionChecks.optional(
     Options.text("beside"),
     "LIST",
@@ -40,24 +50,41 @@ const options = {
   chart: OptionChecks.optional(Options.text("chart"), "FILE", "writes the report as an SVG chart"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
-type Given = Command.Command.ParseConfig<typeof options>
+type Given = Command.Command.ParseConfig<typeof options> & Pick<Load, "game">
 
 const chartFile: OutputFile.Kind = { kind: "a chart", option: "--chart", startsLike: (start) => start.includes("<svg") }
 
 export const command = Command.make(
   "hosted",
   options,
-  (given) =>
-    Effect.transposeMapOption(given.chart, (file) => OutputFile.check(file, chartFile)).pipe(
-      Effect.mapError((detail) => new BenchError({ detail })),
-      Effect.zipRight(Effect.scoped(run(given))),
-      Effect.tap(Figures.printReport(given, describe, () => true)),
-      Effect.flatMap((report) => Option.isNone(given.chart) ? Effect.void : draw(given.chart.value, report)),
-      Effect.catchTag("BenchError", ExitCode.complain)
-    )
-).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms for browsers."))
+  ({ game, ...given }) =>
+    Effect.catchTag(game === "world" ? world(given) : manyRooms({ ...given, game }), "BenchError", ExitCode.complain)
+).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms, or a large world, for browsers."))
+
+const world = Effect.fnUntraced(function*(given: Omit<Given, "game">) {
+  if (
+    Option.isSome(given.players) || Option.isSome(given.chart) || given.rooms !== usualRooms || given.hz !== usualHz
+  ) {
+    return yield* new BenchError({ detail: "The world takes --rows, but not --rooms, --players, --hz or --chart." })
+  }
+  if (Option.exists(given.beside, (name) => name !== "colyseus")) {
+    return yield* new BenchError({ detail: "For the world, --beside takes only colyseus." })
+  }
+  const rows = yield* Rows.select(Option.getOrUndefined(given.rows))
+  const report = yield* World.run(rows, { ...given, warmUpSeconds: given.warmUp }, Option.isSome(given.beside))
+  yield* Figures.printReport(given, World.describe, () => true)(report)
+})
+
+const manyRooms = (given: Given) =>
+  Effect.transposeMapOption(given.chart, (file) => OutputFile.check(file, chartFile)).pipe(
+    Effect.mapError((detail) => new BenchError({ detail })),
+    Effect.zipRight(Effect.scoped(run(given))),
+    Effect.tap(Figures.printReport(given, describe, () => true)),
+    Effect.flatMap((report) => Option.isNone(given.chart) ? Effect.void : draw(given.chart.value, report))
+  )
 
 const checked = Effect.fnUntraced(function*({ beside, game, hz, inputsPerSecond, rooms, seconds, ...given }: Given) {
+  if (Option.isSome(given.rows)) return yield* new BenchError({ detail: "--rows needs --game world." })
   const { seatsMax, seatsMin } = pongRules
   const players = Option.getOrElse(given.players, () => game === "pong" ? seatsMax : 8)
   if (game === "pong" && (players < seatsMin || players > seatsMax)) {
@@ -69,7 +96,10 @@ const checked = Effect.fnUntraced(function*({ beside, game, hz, inputsPerSecond,
     return yield* new BenchError({ detail: `--beside takes ${Others.names.join(", ")} or both, separated by a comma.` })
   }
   yield* Effect.forEach(others, Others.find)
-  return { load: { game, rooms, players, hz, inputsPerSecond, seconds } satisfies Load, others }
+  return {
+    load: { game, rooms, players, hz, inputsPerSecond, seconds, warmUpSeconds: given.warmUp } satisfies Load,
+    others
+  }
 })
 
 /** The round with the median CPU time. */

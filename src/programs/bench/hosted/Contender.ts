@@ -11,6 +11,7 @@ export interface Load {
   readonly hz: number
   readonly inputsPerSecond: number
   readonly seconds: number
+  readonly warmUpSeconds: number
 }
 
 /** Callbacks for a player's connection. */

@@ -7,6 +7,7 @@ import { type ViewCodec, viewCodec } from "../../../core/screen/ViewCodec.ts"
 import * as Views from "../../../core/screen/Views.ts"
 import { games } from "../../../games/index.ts"
 import { protocolVersion } from "../../../protocol/Discovery.ts"
+import { latestEdition } from "../../../protocol/Edition.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import type { Epoch, InputNumber, SeatId } from "../../../protocol/Ids.ts"
 import type { ScreenMessage } from "../../../protocol/Session.ts"
@@ -51,7 +52,9 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
           profile: { name: `Ada ${player}`, color: "#3355aa" }
         }
         post({ _tag: "open", room, options: game === "pong" ? { seats: players, points: 99, absence: "bot" } : {} })
-        post({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, views: codec.hash, foresees: true })
+        post({ _tag: "list-rooms", wish: true })
+        const reads = { views: codec.hash, edition: latestEdition, foresees: true } as const
+        post({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, ...reads })
         const timer = setInterval(() => post(pings.periodic(performance.now())), pingEveryMs)
         socket.on("close", () => clearInterval(timer))
       }).on("message", (data: Buffer) => {

@@ -6,8 +6,6 @@ import { BenchError } from "../NodeProcess.ts"
 import type { Contender, Load, Player } from "./Contender.ts"
 import * as Lateness from "./Lateness.ts"
 
-/** Enough time for the matches to start and the hot code to be compiled. */
-const warmUpMs = 25_000
 /** The number of players that join concurrently. */
 const seatsAtOnce = 32
 
@@ -81,7 +79,7 @@ export const measure = Effect.fnUntraced(function*({ connect, health, pid }: Con
   const seated = yield* Effect.forEach(Array(count).keys(), seat, { concurrency: seatsAtOnce })
   const ends = seated.map(({ player, sentAtMs }) => keepTurning(player, load, sentAtMs))
   yield* Effect.addFinalizer(() => Effect.sync(() => ends.forEach((end) => end())))
-  yield* Effect.sleep(warmUpMs)
+  yield* Effect.sleep(load.warmUpSeconds * 1_000)
 
   // The first answer is slow, and would distort the measurement.
   yield* Effect.all([health, Effect.sleep(200), health, waited])

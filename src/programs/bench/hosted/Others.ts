@@ -17,7 +17,7 @@ interface Players {
   readonly playersAt: (port: number) => Contender["connect"]
 }
 
-interface Answer {
+export interface Answer {
   readonly port: number
   readonly lateMs: ReadonlyArray<number>
   readonly rssMb: number

@@ -25,6 +25,7 @@ import * as Nonces from "./Nonces.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Pauses from "./Pauses.ts"
 import * as Players from "./Players.ts"
+import { called } from "./prediction/Trail.ts"
 import * as QuickMatch from "./QuickMatch.ts"
 import * as RoomTime from "./RoomTime.ts"
 import type { AnyRules, SeatInput } from "./Rules.ts"
@@ -326,7 +327,7 @@ const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): Applyi
     }
   }
   const steps = state.match === null && state.suspended === undefined && !isFinished(state)
-  const game = steps ? rules.step(state.game, inputs) : state.game
+  const game = steps ? called(rules, "step", state.game, inputs) : state.game
   const next = { ...state, seq: event.seq, clock: state.clock + 1 as RoomState["clock"], seats, game }
   if (next.suspended !== undefined) return next
   if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
@@ -346,7 +347,7 @@ const tickMatch = (
     return { ...state, match: inputs.reduce((now, { input, seat }) => Match.hold(now, seat, input), match) }
   }
   const still = match.held.length === 0 ? match : { ...match, held: [] }
-  const next = withResult(state, rules.step(state.game, played(match, inputs)))
+  const next = withResult(state, called(rules, "step", state.game, played(match, inputs)))
   const now = rules.outcome(next.game).over ? Match.over(still) : still
   return now === next.match ? next : { ...next, match: now }
 }

@@ -10,6 +10,7 @@ import { type Applying, withResult } from "./Applying.ts"
 import { isFinished } from "./backend/Record.ts"
 import { isOn } from "./Match.ts"
 import * as Pauses from "./Pauses.ts"
+import { called } from "./prediction/Trail.ts"
 import type { AnyRules } from "./Rules.ts"
 
 /** The longest lifetime, and the most distant deadline. */
@@ -42,7 +43,7 @@ const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
   const next = passed(state, sleptMs, Pauses.holdsDeadline(state))
   return rules.onWake === undefined || isFinished(state) || (state.match !== null && state.match.stage !== "playing")
     ? next
-    : unlessOver(rules, withResult(next, rules.onWake(state.game, sleptMs)))
+    : unlessOver(rules, withResult(next, called(rules, "onWake", state.game, sleptMs)))
 }
 
 /** Lets the event's time pass. Call it before the rules' commands are carried out. */
@@ -75,7 +76,7 @@ export const isDue = ({ deadlineMs, elapsedMs }: RoomTime): boolean =>
 export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
   if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "timed")) return state
   if (hasEnded(before, state)) return state
-  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), rules.onDeadline!(state.game)))
+  return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), called(rules, "onDeadline", state.game)))
 }
 
 /** A room wakes a little early and loses its seats just before it ends, and right clocks differ a little too. */

@@ -201,7 +201,8 @@ export class Client {
   /** How long the game has appeared to be stalled, judging by the last view. */
   silentMs(nowMs: number): number {
     const isHosted = this.link.standing._tag === "open" && this.cluster?.host != null
-    return this.play.isRecorded || (this.play.isCommitted && isHosted) ? 0 : nowMs - this.play.viewedAtMs
+    const mayRest = this.play.isCommitted || this.session.node?.idles === true
+    return this.play.isRecorded || (mayRest && isHosted) ? 0 : nowMs - this.play.viewedAtMs
   }
 
   /** Listeners may call back into the client, so outputs are queued to keep them in order. */
@@ -262,6 +263,7 @@ export class Client {
     if (message._tag === "cluster") this.cluster = message
     else if (message._tag === "signed-in" || message._tag === "signed-out") this.signIn.answered(message)
     else if (message._tag === "bot-refused") this.events.error(new ClientError("busy", message.detail))
+    else if (message._tag === "prompt") this.attendMatch()
     else if (message._tag === "pong") {
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)
@@ -283,11 +285,15 @@ export class Client {
   private flush(): void {
     const nowMs = this.clock.nowMs()
     this.play.flush(nowMs)
-    if (this.session.isWelcome && this.session.node!.tickRate < promptingTickRate) this.attendMatch()
+    const { isWelcome, node } = this.session
+    if (
+      isWelcome &&
+      (node!.idles || nowMs - this.play.viewedAtMs > 1_000 / promptingTickRate || node!.tickRate < promptingTickRate)
+    ) this.attendMatch()
     if ((Session.wakeAtMs(this.session) ?? Infinity) <= nowMs) this.put({ _tag: "wake" })
   }
 
-  /** Runs on each view rather than on a timer, because browsers throttle timers in hidden tabs. */
+  /** Runs on each view or prompt rather than on a timer, because browsers throttle timers in hidden tabs. */
   private attendMatch(): void {
     const { seat, shown } = this.play
     if (shown?.view.match == null) return

@@ -465,7 +465,12 @@ export class ConnectedRoom implements Room {
         tab: tab?.node
       }
       const confirmed = stateOf(before, client, this.shown, around)
-      const predicted = this.optimism?.views(this.shown, client.session.actions, confirmed.seat)
+      const predicted = this.optimism?.views(
+        this.shown,
+        client.session.actions,
+        confirmed.seat,
+        client.session.node?.idles
+      )
       const state = this.state = { ...confirmed, ...predicted }
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {

@@ -17,8 +17,13 @@ export class OptimisticViews {
   constructor(private readonly predictAction: NonNullable<AnyGame["predictAction"]>) {}
 
   /** Null if the confirmed views apply. `seat` is the player's seat in `shown`. */
-  views(shown: ReceivedView, queue: ActionQueue, seat: SeatId | null): Views | null {
-    const { actions, base: { own, view: { game, match } } } = this.pending = unconfirmed(this.pending, shown, queue)
+  views(shown: ReceivedView, queue: ActionQueue, seat: SeatId | null, idles?: boolean): Views | null {
+    const { actions, base: { own, view: { game, match } } } = this.pending = unconfirmed(
+      this.pending,
+      shown,
+      queue,
+      idles
+    )
     // Outside a match, actions go to other rules than `onAction`.
     const plays = seat !== null && (match === null || (match.stage === "playing" && match.players.includes(seat)))
     if (!plays || actions.length === 0) return this.last = null

@@ -11,6 +11,7 @@ import type { RoomTime } from "../protocol/RoomTime.ts"
 import { type Applying, around } from "./Applying.ts"
 import * as Match from "./Match.ts"
 import type { AnyRules } from "./Rules.ts"
+import { ticksOf } from "./Stepless.ts"
 
 const usualAllowanceMs = 30_000
 
@@ -32,11 +33,22 @@ const isPaused = ({ match }: RoomState): boolean => match?.stage === "frozen" ||
 
 export const holdsDeadline = (state: RoomState): boolean => state.time?.pauses !== undefined && isPaused(state)
 
-/** What the event costs a seat while the match is frozen. The countdown after a pause is paid for in advance. */
-const costMs = (rules: AnyRules, { match, seats }: RoomState, event: Event, seat: SeatId): number => {
-  if (event._tag === "away") return event.seat === seat ? 1_000 * Match.resumeSeconds : 0
+/** The seats that pay for each tick. Nobody does if all are away, which suggests an outage. */
+const payers = ({ match, seats }: RoomState): ReadonlyArray<SeatId> => {
   const isOutage = match!.awaited.length > 1 && seats.every(({ awaySince }) => awaySince !== null)
-  return event._tag === "tick" && !isOutage && match!.awaited.includes(seat) ? 1_000 / rules.tickRate : 0
+  return isOutage ? [] : match!.awaited
+}
+
+/** What is left of each allowance that is being spent. */
+export const allowancesLeftMs = ({ match }: AnyRules, state: RoomState): ReadonlyArray<number> =>
+  state.time?.pauses === undefined || state.match?.stage !== "frozen"
+    ? []
+    : payers(state).map((seat) => (match?.pauseAllowanceMs ?? usualAllowanceMs) - spentMs(state.time!, seat))
+
+/** What the event costs a seat while the match is frozen. The countdown after a pause is paid for in advance. */
+const costMs = (rules: AnyRules, state: RoomState, event: Event, seat: SeatId): number => {
+  if (event._tag === "away") return event.seat === seat ? 1_000 * Match.resumeSeconds : 0
+  return payers(state).includes(seat) ? ticksOf(event) * 1_000 / rules.tickRate : 0
 }
 
 /** Charges the absent players for the event, and ends a pause that none of them can afford. */

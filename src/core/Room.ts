@@ -126,6 +126,9 @@ export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: 
 
 const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
   if (event._tag === "tick") return tick(rules, state, event)
+  if (event._tag === "idled") {
+    return tick(rules, { ...state, clock: state.clock + event.ticks - 1 as Clock }, { seq: event.seq, inputs: [] })
+  }
   const next = { ...state, seq: event.seq }
   const deferred = next.paused
     ? Placement.deferred(next, next.paused, event)
@@ -133,7 +136,7 @@ const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
   return deferred ?? dispatched(rules, next, event)
 }
 
-const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, EventOf<"tick">>): Applying => {
+const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, EventOf<"tick" | "idled">>): Applying => {
   switch (event._tag) {
     case "suspended":
       return Suspended.begun(next, event)
@@ -304,7 +307,7 @@ export const standingsOf = <Standing>(
 
 // -------------------------------------------------------------------- ticks
 
-const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): Applying => {
+const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_tag">): Applying => {
   const seats = event.inputs.length === 0 ? (state.seats as Array<SeatRecord>) : [...state.seats]
   const inputs: Array<SeatInput<unknown>> = []
   for (const [seat, number, input] of event.inputs) {

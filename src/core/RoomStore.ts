@@ -29,11 +29,12 @@ export type StoredRoom = Readonly<Omit<Entry, "unshown">>
 /** The read-only part of the store. */
 export type HeldRooms = Pick<RoomStore, "get" | "head" | "heads" | "ids">
 
-export const headOf = ({ reign, room, seed, seq, why }: RoomState): Head => ({
+export const headOf = ({ clock, reign, room, seed, seq, why }: RoomState): Head => ({
   room,
   reign,
   seq,
   seed,
+  ...(clock > seq && { clock }),
   ...(why !== undefined && { why })
 })
 

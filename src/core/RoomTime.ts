@@ -12,6 +12,7 @@ import { isOn } from "./Match.ts"
 import * as Pauses from "./Pauses.ts"
 import { called } from "./prediction/Trail.ts"
 import type { AnyRules } from "./Rules.ts"
+import { ticksOf } from "./Stepless.ts"
 
 /** The longest lifetime, and the most distant deadline. */
 export const spanMaxMs = 366 * 24 * 60 * 60 * 1_000
@@ -49,7 +50,8 @@ const skipped = (rules: AnyRules, state: Applying, atMs: number): Applying => {
 /** Lets the event's time pass. Call it before the rules' commands are carried out. */
 export const advanced = (rules: AnyRules, before: RoomState, state: Applying, event: Event): Applying => {
   if (event._tag === "timed") return skipped(rules, state, event.atMs)
-  if (event._tag === "tick") return passed(state, 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
+  const ticks = ticksOf(event)
+  if (ticks > 0) return passed(state, ticks * 1_000 / rules.tickRate, Pauses.holdsDeadline(before))
   return state.match?.round === before.match?.round ? state : withTime(state, { deadlineMs: null })
 }
 
@@ -68,13 +70,15 @@ export const withDeadline = (rules: AnyRules, state: Applying, afterMs: number |
 const hasEnded = ({ match: before }: RoomState, { match }: RoomState): boolean =>
   before !== null && isOn(before) && !isOn(match!)
 
-/** Sums of tick periods are inexact, hence the margin. */
+/** Sums of tick periods are inexact. */
+export const dueMarginMs = 0.01
+
 export const isDue = ({ deadlineMs, elapsedMs }: RoomTime): boolean =>
-  deadlineMs !== null && deadlineMs <= elapsedMs + 0.01
+  deadlineMs !== null && deadlineMs <= elapsedMs + dueMarginMs
 
 /** Calls `onDeadline` if the event has brought its time. */
 export const fired = (rules: AnyRules, before: RoomState, state: RoomState, { _tag }: Event): Applying => {
-  if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "timed")) return state
+  if (!isDue(state.time!) || (_tag !== "tick" && _tag !== "idled" && _tag !== "timed")) return state
   if (hasEnded(before, state)) return state
   return unlessOver(rules, withResult(withTime(state, { deadlineMs: null }), called(rules, "onDeadline", state.game)))
 }

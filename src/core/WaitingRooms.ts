@@ -17,7 +17,7 @@ const [pairedMs, unpairedMs, yieldMs] = [500, 1_500, 3_000]
 /** A reservation that is older than this has probably been abandoned, and holds up no move. */
 const arrivalMs = 2_000
 /** A game with a lifetime keeps an absent player's seat for days, but the others wait only this long. */
-const stalledSeconds = 15
+export const stalledSeconds = 15
 const liveSeatMsMax = 60 * 60_000
 
 export interface Move {

@@ -1,5 +1,6 @@
 /** The members that `define` adds to a game that lacks them. Stored matches depend on them, so they never change. */
 import { Schema } from "effect"
+import { asStandIn } from "../core/Stepless.ts"
 import type { AnyGame, Outcome } from "./Contract.ts"
 
 const unchanged = (state: unknown): unknown => state
@@ -13,7 +14,7 @@ export const defaults = {
   Input: Schema.Null,
   join: unchanged,
   leave: unchanged,
-  step: unchanged,
+  step: /* @__PURE__ */ asStandIn((state: unknown): unknown => state, () => true),
   view: unchanged,
   outcome: (): Outcome => ({ standings: [], winner: null, over: false })
 } satisfies Partial<AnyGame>

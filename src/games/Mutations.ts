@@ -4,6 +4,7 @@
  */
 import { kindOf, stateDepthMax, statePath } from "../core/Plain.ts"
 import { firstDifferences, isContainer } from "../core/StateHash.ts"
+import { withMarkOf } from "../core/Stepless.ts"
 import type { AnyGame } from "./Game.ts"
 
 /** A rule that takes the state as its first argument. */
@@ -34,7 +35,7 @@ export const wrapRules = (game: AnyGame, wrap: (name: string, rule: Rule) => Rul
   ...Object.fromEntries(
     [...transitions, "view", "privateView", "outcome", ...game.Summary ? ["summary"] : []].flatMap((name) => {
       const rule: Rule | undefined = Reflect.get(game, name)
-      return rule === undefined ? [] : [[name, wrap(name, rule.bind(game))]]
+      return rule === undefined ? [] : [[name, withMarkOf(rule, wrap(name, rule.bind(game)))]]
     })
   )
 })

@@ -265,6 +265,9 @@ export const Tick = Schema.TaggedStruct("tick", {
   inputs: Schema.Array(AppliedInput).pipe(Schema.maxItems(inputsPerTickMax))
 })
 
+/** Stands for this many ticks without inputs, in a game without `step`. */
+const Idled = Schema.TaggedStruct("idled", { ...numbered, ticks: Count.pipe(Schema.positive()) })
+
 /** The room's last event. Without `why`, the room ended because it was empty. */
 export const Ended = Schema.TaggedStruct("ended", {
   ...numbered,
@@ -297,7 +300,8 @@ export const Event = Schema.Union(
   Finished,
   Placed,
   Continued,
-  Recalled
+  Recalled,
+  Idled
 )
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
@@ -405,6 +409,8 @@ export const Head = Schema.Struct({
   seed: optional(Schema.Int),
   ended: optional(Schema.Literal(true)),
   why: optional(EndReason),
+  /** Set if it exceeds `seq`, as in a room that has been idle. */
+  clock: optional(Clock),
   /** The nonce of `reign` in this log. */
   nonce,
   /** The log was restored from the journal at start-up and, as far as the node knows, has not advanced since. */

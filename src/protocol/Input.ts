@@ -79,6 +79,9 @@ const Halt = Schema.TaggedStruct("halt", { ...ofRoom, ...Attempt.fields, ...Caus
 /** A player gives up a game whose rules have failed. Repeated until the log shows it. */
 const Restart = Schema.TaggedStruct("restart", { ...ofRoom, ...Attempt.fields })
 
+/** A client of the sender would take an idle room for a stalled one. Repeated while it watches the room. */
+const KeepTicking = Schema.TaggedStruct("keep-ticking", ofRoom)
+
 export { SeatRefusal }
 
 export const SeatRefused = Schema.TaggedStruct("seat-refused", {
@@ -105,6 +108,7 @@ export const InputMessage = Schema.Union(
   Settle,
   FindMatch,
   Halt,
-  Restart
+  Restart,
+  KeepTicking
 )
 export type InputMessage = typeof InputMessage.Type

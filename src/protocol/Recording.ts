@@ -41,7 +41,8 @@ export interface Recording extends Omit<PackedRecording, "events" | "gameHash"> 
   readonly events: ReadonlyArray<Event>
 }
 
-export const isEmptyTick = (event: Event): boolean => event._tag === "tick" && event.inputs.length === 0
+export const isEmptyTick = (event: Pick<Event, "_tag"> & { readonly inputs?: ReadonlyArray<unknown> }): boolean =>
+  event._tag === "tick" && event.inputs?.length === 0
 
 export const emptyTick = (seq: number): Event => ({ _tag: "tick", inputs: [], seq: seq as Seq })
 

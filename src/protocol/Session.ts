@@ -116,6 +116,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   lateLeaves: optional(Schema.Literal(true)),
   /** The node understands `list-rooms`. */
   listsChanges: optional(Schema.Literal(true)),
+  /** The game has no `step`, so a room sends no views while it is idle. */
+  idles: optional(Schema.Literal(true)),
   /** Whether the game has a bot. */
   hasBots: optional(Schema.Boolean),
   /** Whether a node needs an invitation to join the cluster. */
@@ -254,6 +256,9 @@ export const Refused = Schema.TaggedStruct("refused", {
   last: optional(Schema.NullOr(Action.Result))
 })
 
+/** Asks a silent player in an idle room for a keepalive. */
+const Prompt = Schema.TaggedStruct("prompt", {})
+
 /** A dev node has put the room into a position, or continues from one. It precedes the views that it concerns. */
 const RoomPlaced = Schema.TaggedStruct("room-placed", { isPaused: Schema.Boolean })
 
@@ -367,6 +372,7 @@ export const NodeMessage = Schema.Union(
   SignedOut,
   Found,
   RoomFault,
+  Prompt,
   RoomPlaced
 )
 export type NodeMessage = typeof NodeMessage.Type

@@ -12,7 +12,7 @@ export const sleeperFormat = 1
 
 /** Enough of a room's state to decide which of two copies continues. */
 export const Mark = Schema.Struct({
-  ...Head.pick("room", "reign", "seq", "ended", "why").fields,
+  ...Head.pick("room", "reign", "seq", "clock", "ended", "why").fields,
   seed: Schema.Int,
   /** The version of the game that saved it. */
   version: Count,

@@ -225,6 +225,8 @@ export interface Client {
   }
   /** Asks once for a new game in a room whose fault allows that. Repeat it until the fault is over. */
   readonly restart?: (room: RoomId) => Effect.Effect<void>
+  /** Asks the host for every tick of the next two seconds, even if the room is idle. @internal */
+  readonly keepTicking?: (room: RoomId) => Effect.Effect<void>
   /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */
   readonly isSealed?: (shown: ShownView) => boolean
   /** Whether the inspector has moved or paused the room. @internal */

@@ -6,6 +6,7 @@ import { votersKept } from "../core/group/Roster.ts"
 import * as Match from "../core/Match.ts"
 import * as Room from "../core/Room.ts"
 import type { RoomState } from "../core/Room.ts"
+import { mayIdle } from "../core/Stepless.ts"
 import { equals } from "../protocol/Reign.ts"
 import { type Known, stateOf } from "./oracles/Known.ts"
 import type { Oracles } from "./oracles/Oracles.ts"
@@ -237,8 +238,10 @@ export class Liveness {
 
   private checkPlay(before: ReadonlyArray<Start>): void {
     const { ordering, tickRate } = this.cluster.game
-    // A committed game does not tick by itself.
-    const due = ordering === "committed" ? 0 : playForMs * tickRate / 1_000
+    // A committed game does not tick by itself, and neither does an idle room.
+    const idles = mayIdle(this.cluster.game)
+    const newest = Math.max(...before.map(({ state }) => state.seq))
+    const due = ordering === "committed" || idles ? 0 : playForMs * tickRate / 1_000
     const states = new Map<number, Set<number>>()
     for (const { node, state } of before) {
       const now = stateOf(node)!
@@ -246,6 +249,7 @@ export class Liveness {
       if (now.clock - state.clock < due * ticksShareMin) {
         this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${Math.round(due)} ticks`)
       }
+      if (idles && now.seq < newest) this.fail("5", `${node.name} still lacks event ${newest}`)
       states.set(now.seq, (states.get(now.seq) ?? new Set()).add(Room.hash(now)))
     }
     for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs - this.lateMs)) {

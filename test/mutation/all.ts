@@ -19,6 +19,7 @@ import { mutants as deletions } from "../matrix/backendMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
 import { mutants as pages } from "../matrix/deployClientMutants.ts"
 import { mutants as deploys } from "../matrix/deploys/mutants.ts"
+import { mutants as stepless } from "../matrix/idleMutants.ts"
 import { mutants as isolated } from "../matrix/isolatedMutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
@@ -59,6 +60,7 @@ const suites = {
   records,
   savedMatches,
   clocks,
+  stepless,
   timelines,
   deletions,
   admission,

@@ -19,6 +19,7 @@ import { play as deletions } from "../matrix/backendDeletions.ts"
 import { play as clocks } from "../matrix/clocks.ts"
 import { play as pages } from "../matrix/deployClients.ts"
 import { play as deploys } from "../matrix/deploys/histories.ts"
+import { play as stepless } from "../matrix/idle.ts"
 import { play as isolated } from "../matrix/isolated.ts"
 import { play as savedMatches } from "../matrix/savedMatches.ts"
 import { play as searches } from "../matrix/searches/stories.ts"
@@ -69,6 +70,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   records,
   savedMatches,
   clocks,
+  stepless,
   timelines,
   deletions,
   admission,

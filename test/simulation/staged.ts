@@ -1,5 +1,6 @@
 /** Hand-made nodes, logs and worlds, for testing an oracle without running a cluster. */
 import * as Room from "../../src/core/Room.ts"
+import { Gather } from "../../src/games/index.ts"
 import type { Seq } from "../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
 import type { Standing } from "../../src/services/Election.ts"
@@ -32,6 +33,7 @@ export const knownOf = (n: number, change: Partial<Known>, node: Partial<Simulat
       name: `node ${n}`,
       peerId: reignOf(1, n).host,
       slot: n,
+      game: Gather,
       isUp: true,
       process: { isRunning: true },
       lastStop: null,

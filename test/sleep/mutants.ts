@@ -133,7 +133,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "preferring a much longer log without a quorum",
-    edits: [edit("core/sleep/Marks.ts", "!quorum && older.seq >= newer.seq + leadMin", "false")],
+    edits: [edit("core/sleep/Marks.ts", "!quorum && isClearlyLonger(older, newer)", "false")],
     scenario: { name: "an old state that a lone server woke yields to the longer log" },
     caughtBy: /^moves/
   },

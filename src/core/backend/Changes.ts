@@ -179,7 +179,8 @@ export const decide = (rules: BackendRules, target: RoomState | Vacancy, change:
 /** The answer once the host has tried the drafts. */
 export const answerOf = ([first]: ReadonlyArray<Draft>, verdict: Verdict | null): ChangeAnswer => {
   if (verdict === null) return busy
-  const { events: [event], failures: [failure], state } = verdict
+  const { events, failures: [failure], state } = verdict
+  const event = events.find(({ _tag }) => _tag !== "idled")
   if (event?._tag !== first!._tag) return failure === undefined ? busy : failed(failure.rule, failure.thrown)
   return event._tag === "commanded" ? recalled(state!, event.mark, applied)! : applied
 }

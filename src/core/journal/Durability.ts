@@ -23,6 +23,7 @@ const skipsEpoch = (before: RoomState, after: RoomState): boolean => after.reign
 export const needsSync = (before: RoomState, event: Event, after: RoomState): boolean => {
   switch (event._tag) {
     case "tick":
+    case "idled":
     case "timed":
     case "away":
       return hasConsequences(before, after)

@@ -15,7 +15,7 @@ export interface Named {
 
 /** The events that a retry logs by itself, or that its returning players cause. */
 const isRoutine = (event: Event | number): boolean =>
-  typeof event === "number" || ["reigned", "timed", "away", "back", "settled"].includes(event._tag) ||
+  typeof event === "number" || ["reigned", "timed", "idled", "away", "back", "settled"].includes(event._tag) ||
   (event._tag === "resumed" && event.repair === undefined)
 
 /** The batch as the host tried it when the action at `index` failed. */

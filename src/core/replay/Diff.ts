@@ -8,6 +8,7 @@ import { hashOf, printOf, type RecordedGame } from "../journal/Recorded.ts"
 import { eventsOf, hashAt, type Segment } from "../journal/Segment.ts"
 import type { RoomState } from "../Room.ts"
 import { type Difference, firstDifferences, isContainer, own } from "../StateHash.ts"
+import { ticksOf } from "../Stepless.ts"
 import { folded, type Replay } from "./Replay.ts"
 
 type Both<A> = readonly [a: A, b: A]
@@ -35,7 +36,7 @@ const fieldsMax = 8
 const generatorOf = ({ game }: RoomState): unknown => isContainer(game) ? own(game, "random") : undefined
 
 const partingOf = (before: RoomState, events: Both<Event>, [a, b]: Both<RoomState>): Parting => ({
-  tick: before.clock + (events[0]._tag === "tick" ? 1 : 0),
+  tick: before.clock + ticksOf(events[0]),
   events,
   fields: firstDifferences(a, b, fieldsMax),
   fieldsAt: a.clock,

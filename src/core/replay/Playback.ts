@@ -14,13 +14,16 @@ const marksOfKindMax = 200
 /** The steps of the mark search per call, which take a few milliseconds. */
 const searchSteps = 60
 
+/** A longer idle stretch is shortened to this. */
+const idleSecondsMax = 3
+
 export class Playback {
   /** Set while a player has branched off the recording. */
   sequel: Sequel | null = null
   private readonly cursor: ReplayCursor
   private speed: Showing["speed"] = 1
   private isPlaying = true
-  /** The fraction of a tick carried over to the next call. */
+  /** The ticks that are carried over to the next call. */
   private owed = 0
   /** Increased on every seek, because a client's clock must not go back within an epoch. */
   private epoch = 1
@@ -60,6 +63,7 @@ export class Playback {
     }
     this.speed = speed ?? this.speed
     this.isPlaying = isPlaying ?? this.isPlaying
+    this.owed %= 1
     this.epoch++
   }
 
@@ -69,6 +73,7 @@ export class Playback {
     this.findMarks()
     this.owed += ms * this.game.tickRate / 1_000 * (sequel !== null ? 1 : this.isPlaying ? this.speed : 0)
     const ticks = Math.floor(this.owed)
+    if (sequel === null && ticks < Math.min(cursor.nextTicks, idleSecondsMax * this.game.tickRate)) return
     this.owed -= ticks
     if (sequel !== null) { for (let tick = 0; tick < ticks; tick++) sequel.tick() }
     else if (ticks > 0) this.isPlaying = cursor.seek(cursor.state.clock + ticks).clock < cursor.last

@@ -7,6 +7,7 @@ import type { Clock } from "../../protocol/Ids.ts"
 import { after, type RecordedGame } from "../journal/Recorded.ts"
 import { eventsOf, type Segment } from "../journal/Segment.ts"
 import type { RoomState } from "../Room.ts"
+import { ticksOf } from "../Stepless.ts"
 import type { Replay } from "./Replay.ts"
 
 export class ReplayCursor {
@@ -32,6 +33,13 @@ export class ReplayCursor {
     this.enter(0)
   }
 
+  /** How far the next event advances the clock. @internal */
+  get nextTicks(): number {
+    const following = this.segments[this.index + 1]
+    const next = this.events[this.at] ?? (following && eventsOf(this.game, following)[0])
+    return next === undefined ? 0 : ticksOf(next)
+  }
+
   /** Applies and returns the next event, or returns null at the end. */
   step(): Event | null {
     while (this.at === this.events.length) {
@@ -45,19 +53,21 @@ export class ReplayCursor {
 
   /**
    * Moves forwards or backwards to a tick, clamped to the replay. A tick in a gap resolves to the first state after the
-   * gap.
+   * gap. A seek that ends in an idle stretch crosses all of it.
    */
   seek(clock: number): RoomState {
+    const isBack = clock < this.state.clock
     const found = this.segments.findIndex((segment) => segment.clock >= clock)
     const goal = found < 0 ? this.segments.length - 1 : found
-    if (goal !== this.index || clock < this.state.clock) {
+    if (goal !== this.index || isBack) {
       this.enter(this.starts.findLastIndex((start, at) => at <= goal && start !== null))
     }
     while (this.index < goal) {
       while (this.at < this.events.length) this.step()
       this.enter(this.index + 1)
     }
-    while (this.at < this.events.length && (this.state.clock < clock || this.events[this.at]!._tag !== "tick")) {
+    while (this.at < this.events.length && (this.state.clock < clock || ticksOf(this.events[this.at]!) === 0)) {
+      if (isBack && this.state.clock < clock && this.state.clock + this.nextTicks > clock) break
       this.step()
     }
     return this.state

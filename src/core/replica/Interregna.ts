@@ -3,7 +3,7 @@
  * undone.
  */
 import { roomsMax } from "../../protocol/Event.ts"
-import type { Clock, RoomId } from "../../protocol/Ids.ts"
+import type { Clock, PeerId, RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import { setBounded } from "../BoundedMap.ts"
 import { restMs } from "../sequencer/Sleep.ts"
@@ -25,7 +25,11 @@ export class Interregna extends ReignHistory {
   /** When the newest tick of any room was applied, or null. */
   lastTickAt: number | null = null
 
-  constructor(private readonly changed: (change: ReignChange) => void) {
+  /** `idleUntilMs`: until when the rooms of that host may have gone without ticks although it was running. */
+  constructor(
+    private readonly changed: (change: ReignChange) => void,
+    private readonly idleUntilMs: (host: PeerId) => number = () => -Infinity
+  ) {
     super()
   }
 
@@ -55,7 +59,7 @@ export class Interregna extends ReignHistory {
     if (clock === lineage.clock) return
     const entry = this.of(reign)
     const nothingLost = !lineage.parted && clock > lineage.clock
-    const interregnumMs = nowMs - lineage.at
+    const interregnumMs = Math.max(0, nowMs - Math.max(lineage.at, this.idleUntilMs(lineage.reign.host)))
     this.rooms.set(room, { clock, reign, at: nowMs, parted: false })
     if (entry === undefined || entry.interregnumMs !== null) return
     this.measured(reign, interregnumMs)

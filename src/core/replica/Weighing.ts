@@ -2,6 +2,7 @@
 import type { Weight } from "../../protocol/Bully.ts"
 import { countMax, type Seq } from "../../protocol/Ids.ts"
 import type { RoomState } from "../Room.ts"
+import { lengthOf } from "../sync/ColdStart.ts"
 
 /** The total number of events in the rooms' logs, capped at the largest count that the wire allows. */
 export const held = (rooms: Iterable<RoomState>): number => {
@@ -10,11 +11,11 @@ export const held = (rooms: Iterable<RoomState>): number => {
   return Math.min(events, countMax)
 }
 
-/** Whether any player is present, and the seq of the longest log. */
+/** Whether any player is present, and the length of the longest log. */
 export const weigh = (rooms: Iterable<RoomState>): Pick<Weight, "seated" | "seq"> => {
   const all = [...rooms]
   return {
     seated: all.some(({ seats }) => seats.some(({ awaySince }) => awaySince === null)),
-    seq: Math.max(0, ...all.map(({ seq }) => seq)) as Seq
+    seq: Math.max(0, ...all.map(lengthOf)) as Seq
   }
 }

@@ -18,16 +18,20 @@ export interface Unconfirmed {
 const onlyTicks = (from: ReceivedView, to: ReceivedView): boolean =>
   from.epoch === to.epoch && to.view.seq - from.view.seq === to.view.clock - from.view.clock
 
-/** Call it with each view that the client shows, and whenever the queue changes. `before` is null at first. */
+/**
+ * Call it with each view that the client shows, and whenever the queue changes. `before` is null at first. In a game
+ * that `idles`, one event may stand for many ticks, so the clock does not show what kind the others were.
+ */
 export const unconfirmed = (
   before: Unconfirmed | null,
   latest: ReceivedView,
-  { flight, waiting }: ActionQueue
+  { flight, waiting }: ActionQueue,
+  idles: boolean = false
 ): Unconfirmed => {
   const queued = waiting.filter(({ spectator }) => spectator === null).map(({ action }) => action)
   if (flight === null || flight.spectator !== null) return { base: latest, latest, actions: queued }
   const certain = before === null ? latest : before.latest.view.seq === flight.since ? before.latest : before.base
   // A batch with a result stays in flight only until a view shows it.
-  const isCertain = flight.result !== null || latest.view.seq === flight.since || onlyTicks(certain, latest)
+  const isCertain = flight.result !== null || latest.view.seq === flight.since || (!idles && onlyTicks(certain, latest))
   return { base: isCertain ? latest : certain, latest, actions: [...flight.actions, ...queued] }
 }

@@ -7,6 +7,7 @@ import { isOpen } from "../Match.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import { seatExpiry, type SeatRules, type SeatTimes } from "./Lifecycle.ts"
 import type { OrderedRules } from "./Requests.ts"
+import type { Period } from "./Timers.ts"
 
 /** A suspected node's seats are marked away if it does not recover within this time. */
 const suspectedMsMax = 1_000
@@ -79,6 +80,31 @@ export class Absences {
     return drafts
   }
 
+  /** Whether a player who counts as present is on a missing node. */
+  isMissingAny({ seats }: RoomState): boolean {
+    return this.nodes.size > 0 && seats.some(({ awaySince, node }) => awaySince === null && this.nodes.has(node))
+  }
+
+  /** The periods on which the absent players' seats depend at the moment. */
+  periods(state: RoomState): ReadonlyArray<Period> {
+    const { game, isSuperseded, times } = this
+    const periods: Array<Period> = []
+    for (const { awaySince: since, seat } of state.seats) {
+      if (since === null) continue
+      const hasLasted = (ms: number): boolean => {
+        periods.push({ since, ms })
+        return this.isOver(state, { since, ms })
+      }
+      // Without `match`, no rule is called that could throw.
+      seatExpiry({ ...game.lifetime && { lifetime: game.lifetime } }, times, state, { seat, hasLasted, isSuperseded })
+    }
+    return periods
+  }
+
+  private isOver({ clock }: RoomState, { ms, since }: Period): boolean {
+    return clock - since >= Math.round(ms / (1_000 / this.game.tickRate))
+  }
+
   private timeAway({ room, seats }: RoomState, nowMs: number): void {
     const before = this.awaySinceMs.get(room)
     const away = seats.filter(({ awaySince }) => awaySince !== null)
@@ -103,7 +129,7 @@ export class Absences {
     const hasLasted = (ms: number): boolean =>
       game.ordering === "committed"
         ? nowMs - this.awaySinceMs.get(state.room)!.get(seat)! >= ms
-        : state.clock - awaySince! >= Math.round(ms / (1_000 / game.tickRate))
+        : this.isOver(state, { since: awaySince!, ms })
     return seatExpiry(game, times, state, { seat, hasLasted, isSuperseded })
   }
 }

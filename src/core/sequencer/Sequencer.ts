@@ -14,13 +14,16 @@ import { InputBuffer } from "../InputBuffer.ts"
 import * as Outbox from "../Outbox.ts"
 import * as Pauses from "../Pauses.ts"
 import type * as Room from "../Room.ts"
+import { mayIdle } from "../Stepless.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
+import { IdleRooms } from "./IdleRooms.ts"
 import * as Inputs from "./Inputs.ts"
 import { isExpired } from "./Lifecycle.ts"
 import { decide, type Decision, type Request } from "./Requests.ts"
 import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
+import { dueInTicks } from "./Timers.ts"
 
 export interface SequencedGame
   extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules>, Pick<Inputs.Timed, "prediction">
@@ -33,6 +36,10 @@ export interface SequencerSettings extends AbsenceTimes {
 
 type FaultRequest = Extract<InputMessage, { readonly _tag: "halt" | "restart" }>
 
+type TickRequest = Extract<InputMessage, { readonly _tag: "keep-ticking" }>
+
+const none: ReadonlyArray<Room.Draft> = []
+
 const olderPeer = rejected("unsupported", "A backend can change rooms once all servers run hostless 0.5.0 or later.")
 const stranded = rejected("suspended", "The room's state does not fit these rules. Deploy rules that can migrate it.")
 
@@ -44,6 +51,8 @@ export class Sequencer {
   /** Each room's inputs that are waiting for a tick. */
   readonly buffers = new Map<RoomId, InputBuffer>()
   readonly absences: Absences
+  /** Null if the game needs every tick. */
+  readonly idle: IdleRooms | null
   private readonly substitutes: Substitutes
   private readonly isInput: (input: unknown) => boolean
 
@@ -57,6 +66,7 @@ export class Sequencer {
   ) {
     this.absences = new Absences(game, settings)
     this.isInput = guards.get(game) ?? guards.set(game, guard(game.Input)).get(game)!
+    this.idle = mayIdle(game) ? new IdleRooms(game, supervisor.olderPeers) : null
     this.substitutes = new Substitutes(game)
   }
 
@@ -81,10 +91,16 @@ export class Sequencer {
       ? valid.map((_, index) => Inputs.tickOf(game, state.clock, ticks?.[index]))
       : undefined
     counters.inputsDuplicate += buffer.offer(seat, record.lastInput, valid, due)
+    this.idle?.check(state)
   }
 
-  /** The event that brings the room's time up to date, if it needs one. Call it when a room wakes. */
-  catchUp(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
+  /** The events that bring the room's time up to date, if it needs any. Call it when a room wakes. */
+  catchUp(state: Room.RoomState): ReadonlyArray<Room.Draft> {
+    return this.afterSkipped(state, this.timed(state))
+  }
+
+  /** The event for the time that has passed without ticks, whether ordered or skipped. */
+  private timed(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
     if (state.time === undefined || state.closing === true || state.sealed !== undefined) return []
     if (state.suspended !== undefined || this.supervisor.isHeld(state)) return []
     if (state.paused !== undefined) return []
@@ -92,14 +108,27 @@ export class Sequencer {
     const atMs = this.wallMs() - ticksToCome * periodMs
     const countsPauses = Pauses.areCounted(this.game) && this.supervisor.olderPeers.size === 0
     const change = countsPauses !== (state.time.pauses !== undefined) && { countsPauses }
-    const isBehind = Sleep.isBehind(state.time, atMs - periodMs)
+    const isBehind = Sleep.isBehind(state.time, atMs - (1 + (this.idle?.skipped(state) ?? 0)) * periodMs)
     if (!isBehind && !change) return []
     const loggedMs = isBehind ? Math.round(atMs) : Math.floor(state.time.originMs! + state.time.elapsedMs)
     return [{ _tag: "timed", atMs: Math.max(0, loggedMs), ...change }]
   }
 
   /** Decides on a request. The driver must append the events immediately. */
-  request(state: Room.RoomState, from: PeerId, request: Request | FaultRequest): Decision {
+  request(state: Room.RoomState, from: PeerId, request: Request | FaultRequest | TickRequest): Decision {
+    if (request._tag === "keep-ticking") {
+      this.idle?.keepTicking(state)
+      return none
+    }
+    const decision = this.decided(state, from, request)
+    return typeof decision === "string" ? decision : this.afterSkipped(state, decision)
+  }
+
+  private afterSkipped(state: Room.RoomState, drafts: ReadonlyArray<Room.Draft>): ReadonlyArray<Room.Draft> {
+    return this.idle === null || drafts.length === 0 ? drafts : [...this.idle.catchUp(state), ...drafts]
+  }
+
+  private decided(state: Room.RoomState, from: PeerId, request: Request | FaultRequest): Decision {
     if (state.sealed !== undefined) return []
     if (request._tag === "halt") return this.supervisor.onHalt(state, request)
     if (request._tag === "restart") return this.supervisor.onRestart(state, request)
@@ -108,7 +137,7 @@ export class Sequencer {
     const retry = state.suspended !== undefined && request._tag === "actions" ? this.supervisor.due(state) : []
     if (retry.length > 0) return retry
     // A deadline that has passed comes before a move. The client repeats its request, unless it is leaving.
-    const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.catchUp(state)
+    const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.timed(state)
     if (timed.length > 0) return timed
     const normal = Boundary.request(request, this.game.actionBytesMax)
     const readers = this.supervisor.olderPeers.size === 0 ? "current" : "0.4.0"
@@ -135,7 +164,7 @@ export class Sequencer {
       // As with an action, the retry after a deploy and a deadline that has passed come first.
       const first = state.suspended !== undefined && change._tag !== "resume"
         ? supervisor.due(state)
-        : this.catchUp(state)
+        : this.afterSkipped(state, this.timed(state))
       if (first.length > 0) {
         return { drafts: first, answer: (verdict) => verdict?.events.length || verdict?.failures.length ? null : busy }
       }
@@ -146,15 +175,37 @@ export class Sequencer {
     if (isExpiring && (!("_tag" in decided) || change._tag === "resume")) return answering(busy)
     return "_tag" in decided
       ? answering(decided)
-      : { drafts: decided, answer: (verdict) => Changes.answerOf(decided, verdict) }
+      : {
+        drafts: state === null ? decided : this.afterSkipped(state, decided),
+        answer: (verdict) => Changes.answerOf(decided, verdict)
+      }
   }
 
-  /** The room's next tick and the events before it. A committed game ticks only if there are inputs. */
+  /** Takes the place of `tick` if it returns true, which lets a driver save its own work for an idle room. */
+  skips(state: Room.RoomState): boolean {
+    return this.idle !== null && !this.absences.isMissingAny(state) && this.idle.skips(state)
+  }
+
+  /** The room's next tick and the events before it. An idle room has none, nor has a committed game without inputs. */
   tick(
     state: Room.RoomState,
     nowMs: number,
     keepsSeats = false,
     takesInputs = true
+  ): ReadonlyArray<Room.Draft> {
+    if (this.skips(state)) return none
+    const drafts = this.ticked(state, nowMs, keepsSeats, takesInputs)
+    if (this.idle === null) return drafts
+    const events = this.idle.tick(state, drafts, dueInTicks(this.game, state, this.absences.periods(state)))
+    if (!takesInputs || this.substitutes.playIn(state)) this.idle.check(state)
+    return events
+  }
+
+  private ticked(
+    state: Room.RoomState,
+    nowMs: number,
+    keepsSeats: boolean,
+    takesInputs: boolean
   ): ReadonlyArray<Room.Draft> {
     if (Outbox.isPaused(state) || state.sealed !== undefined) return []
     if (state.paused !== undefined) {
@@ -166,7 +217,7 @@ export class Sequencer {
     if (this.supervisor.isHeld(state)) return []
     let rule = "absence"
     try {
-      const timed = this.catchUp(state, 1)
+      const timed = this.timed(state, 1)
       const drafts = timed.length > 0 ? timed : this.absences.due(state, nowMs, keepsSeats)
       if (drafts.length === 0 && isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
       const buffer = takesInputs ? this.buffers.get(state.room) : undefined

@@ -16,7 +16,7 @@ const behindMaxMs = 1_000
 export const restMs = 5_000
 
 /** If every host of a room in play has died, the room is woken within two of these, to mark its players away. */
-const lookAfterMs = 60_000
+export const lookAfterMs = 60_000
 
 export const isBehind = ({ elapsedMs, originMs }: RoomTime, wallMs: number): boolean =>
   originMs === null || wallMs - originMs - elapsedMs >= behindMaxMs

@@ -40,15 +40,15 @@ export class Substitutes {
   /** A bot's invalid inputs and actions are dropped, because other nodes would refuse the events. */
   constructor(private readonly game: PlayedByBots) {}
 
+  playIn({ match, suspended }: Room.RoomState): boolean {
+    return this.game.bot !== undefined && suspended === undefined && match?.stage === "playing" &&
+      match.substituted.length > 0
+  }
+
   /** The bots' actions, followed by the tick with the players' and the bots' inputs. */
   tick(state: Room.RoomState, given: ReadonlyArray<AppliedInput>): ReadonlyArray<Room.Draft> {
-    const { bot } = this.game
-    const { match, room } = state
-    if (
-      bot === undefined || state.suspended !== undefined || match === null || match.stage !== "playing" ||
-      match.substituted.length === 0
-    ) {
-      this.rooms.delete(room)
+    if (!this.playIn(state)) {
+      this.rooms.delete(state.room)
       return [{ _tag: "tick", inputs: given }]
     }
     const bots = this.botsOf(state)

@@ -3,7 +3,7 @@ import { mainRoom } from "../../protocol/Ids.ts"
 import type { Mark } from "../../protocol/Sleeper.ts"
 import { compareHeads, contains, type RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
-import { justBegunSeq, leadMin } from "../sync/ColdStart.ts"
+import { isClearlyLonger, justBegunSeq, lengthOf } from "../sync/ColdStart.ts"
 import { originOf } from "../updates/RulesId.ts"
 
 export const showsMoves = ({ backend, outbox, receipts, seats }: RoomState): boolean =>
@@ -40,14 +40,15 @@ const isNewer: Outranks = (a, b) =>
 export const outranksIn = (tickRate: number, quorum: boolean): Outranks => (a, b) => {
   const [newer, older] = isNewer(a, b) ? [a, b] : [b, a]
   if (a.seed === b.seed) {
-    const isOvertaken = !quorum && older.seq >= newer.seq + leadMin
+    const isOvertaken = !quorum && isClearlyLonger(older, newer)
     return a === (isOvertaken ? older : newer) && isNewer(newer, older)
   }
   if (newer.isSuccessor && newer.seq > older.seq) return a === newer
   if (a.ended !== b.ended) return b.ended === true
   const [first, second] = (a.openedAtMs - b.openedAtMs || a.seed - b.seed) < 0 ? [a, b] : [b, a]
   if (quorum && !second.isSuccessor && a.isUnplayed !== b.isUnplayed) return b.isUnplayed === true
-  return a === (second.isSuccessor || second.seq > Math.max(first.seq, justBegunSeq(tickRate)) ? second : first)
+  return a ===
+    (second.isSuccessor || lengthOf(second) > Math.max(lengthOf(first), justBegunSeq(tickRate)) ? second : first)
 }
 
 /** How many events of the live room `old` the next copy lacks. `state` is that copy's, unless it has ended. */

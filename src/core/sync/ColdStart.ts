@@ -17,6 +17,13 @@ export const justBegunMs = 120_000
 /** The same in events. */
 export const justBegunSeq = (tickRate: number): number => Math.round(justBegunMs * tickRate / 1_000)
 
+/** A log's length, in which the ticks that an idle room has skipped count as events. */
+export const lengthOf = ({ clock, seq }: Pick<Head, "clock" | "seq">): number => Math.max(seq, clock ?? 0)
+
+/** Idle time alone is no lead: a new host does not inherit it, and neither does the next room of a name. */
+export const isClearlyLonger = (log: Pick<Head, "clock" | "seq">, other: Pick<Head, "clock" | "seq">): boolean =>
+  log.seq >= other.seq + leadMin || (log.seq > other.seq && lengthOf(log) >= lengthOf(other) + leadMin)
+
 /** A node's restart from its journal. */
 export interface Restart {
   /** How long the node has been running since, excluding stalls: a machine that is busy booting hears nobody. */
@@ -60,14 +67,14 @@ export const overtakes = (late: Head, own: Head | undefined, reign: ReignRef): b
   own !== undefined && leads(late, own) && late.seed === own.seed && compare(late.reign, reign) < 0
 
 const leads = (stored: Head, other: Head): boolean =>
-  other.ended !== true && stored.ended !== true && stored.seq >= other.seq + leadMin
+  other.ended !== true && stored.ended !== true && isClearlyLonger(stored, other)
 
 /**
  * Whether a stored match replaces a different one that has only just begun, as when a node with an empty directory was
  * the first to start after a blackout.
  */
 export const displaces = (stored: Head, other: Head | undefined, justBegunSeq: number): boolean =>
-  other !== undefined && leads(stored, other) && stored.seed !== other.seed && other.seq <= justBegunSeq
+  other !== undefined && leads(stored, other) && stored.seed !== other.seed && lengthOf(other) <= justBegunSeq
 
 /**
  * Whether a node's own stored log wins over a peer's in a sync, even if the peer's has the newer epoch. This mirrors

@@ -55,7 +55,8 @@ const scan = (timeline: Timeline, at: number, by: number, counts: (event: Event)
 }
 
 export const entriesAround = (timeline: Timeline, at: number): ReadonlyArray<Entry> => {
-  const side = (by: number) => scan(timeline, at, by, (event) => isOfGame(event) && !isEmptyTick(event))
+  const side = (by: number) =>
+    scan(timeline, at, by, (event) => isOfGame(event) && !isEmptyTick(event) && event._tag !== "idled")
   return [...side(-entriesPerSide).reverse(), ...side(entriesPerSide)]
     .map((event) => entryOf(event, timeline.refusals.get(event.seq)))
 }

@@ -10,6 +10,7 @@ import { source } from "../../core/Random.ts"
 import * as SeatInputs from "../../core/screen/SeatInputs.ts"
 import type { Player } from "../../core/screen/State.ts"
 import type { TokenStore } from "../../core/screen/TokenChain.ts"
+import { mayIdle } from "../../core/Stepless.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"
@@ -127,6 +128,24 @@ const playerOf = ({ profile, renewal, token, tokens }: BotOptions, fresh: SeatTo
   ...renewal && { renewal }
 })
 
+/** The views that a bot has yet to see. An idle room sends none, so `repeating` adds the latest one in each tick. */
+const viewQueue = Effect.gen(function*() {
+  const game = yield* CurrentGame
+  const unseen = yield* Mailbox.make<ShownView>({ capacity: unseenMax, strategy: "sliding" })
+  let latest: ShownView | null = null
+  let ticks = 0
+  const repeat = Effect.sync(() => {
+    ticks++
+    if (latest !== null) unseen.unsafeOffer(latest)
+  })
+  return {
+    offer: (shown: ShownView): void => void unseen.unsafeOffer(latest = shown),
+    take: Effect.orDie(unseen.take),
+    tickOf: ({ view }: ShownView): number => mayIdle(game) ? ticks : view.clock,
+    repeating: mayIdle(game) ? every(1000 / game.tickRate, repeat) : Effect.void
+  }
+})
+
 /**
  * Plays one seat until interrupted, and then gives it up. Fails with `SeatError` if it cannot get a seat or loses it.
  *
@@ -157,6 +176,7 @@ export const play = (
     let newest: Seen | null = null
     let [thoughtAtMs, thoughtAtClock] = [-Infinity, -1]
     const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
+    const queue = yield* viewQueue
     let actedAtMs = -Infinity
     let placedAt: number | undefined
     const failure = (thrown: unknown) =>
@@ -201,8 +221,8 @@ export const play = (
       }
       coming.push({ game: view.game, own: privateView && held.privateView?.(shown), seq: view.seq, atMs: nowMs() })
       // Actions produce views between ticks. A bot that thought on each of them would act as fast as the network allows.
-      const isSameTick = Action !== undefined && view.clock === thoughtAtClock
-      thoughtAtClock = view.clock
+      const isSameTick = Action !== undefined && queue.tickOf(shown) === thoughtAtClock
+      thoughtAtClock = queue.tickOf(shown)
       if (!isCommitted && !isSameTick) yield* think
     })
 
@@ -241,15 +261,12 @@ export const play = (
     })
 
     // A committed game only produces a view after a commit, so without a timer no bot would make the first move.
-    const thinking = isCommitted
-      ? every(slower * 1000 / tickRate, think)
-      : Effect.void
-    const unseen = yield* Mailbox.make<ShownView>({ capacity: unseenMax, strategy: "sliding" })
+    const thinking = isCommitted ? every(slower * 1000 / tickRate, think) : queue.repeating
     yield* client.follow(options.room, (shown) => {
       turn.viewed(shown)
-      unseen.unsafeOffer(shown)
+      queue.offer(shown)
     })
-    const views = repeatedly(Effect.flatMap(Effect.orDie(unseen.take), onView))
+    const views = repeatedly(Effect.flatMap(queue.take, onView))
     const playing = Effect.all([thinking, views, Stream.runDrain(held.seats), turn.run], { concurrency: "unbounded" })
     // The caller receives every failure of these fibers, so Effect must not also log them as unhandled.
     yield* Effect.withUnhandledErrorLogLevel(playing, Option.none())

@@ -66,6 +66,26 @@ const viewing = (
   }
 }
 
+const roomRequests = (
+  replica: SeatsHeld.Rooms,
+  server: SeatsHeld.RequestTarget,
+  olderPeers: ReadonlySet<PeerId>
+): Pick<Client, "keepTicking" | "restart"> => ({
+  restart: (room) =>
+    Effect.flatMap(
+      replica.state(room),
+      (state) =>
+        state === null
+          ? Effect.void
+          : server.submit((reign) => ({ _tag: "restart", reign, room, ...attemptOf(state) }))
+    ),
+  // A host of an earlier release would reject the request, and no room is idle while such a node is linked.
+  keepTicking: (room) =>
+    replica.now(room)?.isTried === true && olderPeers.size === 0
+      ? server.submit((reign) => ({ _tag: "keep-ticking", reign, room }))
+      : Effect.void
+})
+
 /** Creates the client. The caller should run `giveUpOrphans` about once a second. */
 export const make = Effect.fnUntraced(
   function*(replica: SeatsHeld.Rooms, server: SeatsHeld.RequestTarget, nameOf: (peer: PeerId) => string) {
@@ -149,14 +169,7 @@ export const make = Effect.fnUntraced(
         const state = replica.now(room)
         return state !== null && refusalOf(state, hashToken(token)) === "removed"
       },
-      restart: (room) =>
-        Effect.flatMap(
-          replica.state(room),
-          (state) =>
-            state === null
-              ? Effect.void
-              : server.submit((reign) => ({ _tag: "restart", reign, room, ...attemptOf(state) }))
-        ),
+      ...roomRequests(replica, server, supervisor.olderPeers),
       ...(replica.barred && { barred: replica.barred }),
       seatFinder,
       placement: LocalView.stateOf,

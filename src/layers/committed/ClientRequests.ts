@@ -65,6 +65,7 @@ export class ClientRequests {
       case "restart":
         return this.fault(message)
       case "act":
+      case "keep-ticking":
       case "seat-refused":
         return
     }

@@ -11,6 +11,7 @@ import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { areOrderedBy, RecordStream } from "../../core/standby/RecordStream.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { mayIdle } from "../../core/Stepless.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -29,6 +30,9 @@ import { shardOf } from "../cluster/Ring.ts"
 
 /** Resubscribe to a room after this long without a message. */
 const againMs = 500
+/** The same for an idle room. It does not count as idle for `doubtMs` after a request or a sign of a lost message. */
+const idleAgainMs = 30_000
+const doubtMs = 3_000
 /** How long a subscription outlives its last client, which leaves time to release that client's seat. */
 const lingerMs = 3_000
 
@@ -43,6 +47,8 @@ export interface Attached {
   /** The owner that holds the subscription, and the time of the last request or response. */
   reign: ReignRef | null
   heardAtMs: number
+  /** When a message from the owner was last expected, unless one has come since. */
+  expectedAtMs: number
   /** The last tick published, for measuring failover time. */
   last: { reign: ReignRef; clock: number; atMs: number; isLost: boolean } | null
 }
@@ -54,6 +60,8 @@ interface Dependencies extends Omit<Observer, "folded"> {
   readonly post: Post
   readonly measure: Measure
   readonly registry: () => Registry
+  /** See `LastHeard`. */
+  readonly idleUntilMs: (owner: PeerId) => number
   readonly hostChanged: (change: ReignChange) => void
   readonly reject: (peer: PeerId, detail: string) => void
   /** Called with a snapshot that is invalid under these rules. */
@@ -91,6 +99,7 @@ export class AttachedRooms {
         options: undefined,
         reign: null,
         heardAtMs: 0,
+        expectedAtMs: -Infinity,
         last: null
       }
       this.all.set(room, attached)
@@ -144,6 +153,20 @@ export class AttachedRooms {
     this.folding.show(end.room, end.seq)
   }
 
+  /** Call when the room's owner should have something to send. */
+  expect(room: RoomId): void {
+    const attached = this.all.get(room)
+    if (attached !== undefined) attached.expectedAtMs = this.deps.post.nowMs()
+  }
+
+  /** Whether silence is normal, because the room's owner has sent its state and nothing has been asked of it since. */
+  readonly isIdle = (room: RoomId, nowMs: number = this.deps.post.nowMs()): boolean => {
+    if (!mayIdle(this.deps.game)) return false
+    const [{ expectedAtMs, reign }, state] = [this.all.get(room)!, this.stateOf(room)]
+    return state !== null && state.sealed === undefined && state.reign.epoch === reign?.epoch &&
+      nowMs - expectedAtMs > doubtMs
+  }
+
   /** The rooms that have not advanced for `forMs`, including those that have not opened yet. */
   stalled(forMs: number): ReadonlyArray<RoomId> {
     const sinceMs = this.deps.post.nowMs() - forMs
@@ -156,13 +179,15 @@ export class AttachedRooms {
     const nowMs = post.nowMs()
     for (const [room, attached] of this.all) {
       const { heardAtMs, reign, usedAtMs, users } = attached
+      if (reign?.host === relinked) attached.expectedAtMs = nowMs
+      const isSilent = nowMs - heardAtMs > (this.isIdle(room, nowMs) ? idleAgainMs : againMs)
       if (users === 0 && nowMs - usedAtMs > lingerMs) {
         this.all.delete(room)
         this.folding.forget(room)
         this.records.forget(room)
         if (reign !== null) post.send(reign.host, { _tag: "unwatch", room })
       } else if (
-        this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || nowMs - heardAtMs > againMs
+        this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || isSilent
       ) this.watch(room)
     }
   }
@@ -221,7 +246,7 @@ export class AttachedRooms {
     const fresh = events[0]!.seq > before.seq ? log : { ...log, events: events.filter(({ seq }) => seq > before.seq) }
     const followed = this.folding.follow(before.reign, fresh)
     if (followed === "failed") this.watch(room, null)
-    if (followed !== "held") return
+    if (followed !== "held") return this.expect(room)
     const state = this.stateOf(room)!
     if (digest?.seq !== state.seq || digest.hash === Room.hash(state)) return this.show(state, nowMs)
     this.deps.measure("desyncs", 1)
@@ -232,13 +257,14 @@ export class AttachedRooms {
     const attached = this.all.get(room)!
     const { last } = attached
     attached.heardAtMs = nowMs
+    attached.expectedAtMs = -Infinity
     attached.options = undefined
     this.folding.show(room, seq)
     if (last?.clock === clock) return
     attached.last = { reign, clock, atMs: nowMs, isLost: false }
     if (last === null || last.reign.epoch === reign.epoch || this.deps.game.ordering === "committed") return
     const cause: ReignCause = this.lockOf(attached)!.cause
-    const interregnumMs = nowMs - last.atMs
+    const interregnumMs = Math.max(0, nowMs - Math.max(last.atMs, this.deps.idleUntilMs(last.reign.host)))
     this.deps.measure("interregna", interregnumMs / 1_000, cause)
     // Players are not notified of a planned move.
     if (cause === "handover") return

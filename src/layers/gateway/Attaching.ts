@@ -24,6 +24,7 @@ import * as UndoneRooms from "../cluster/UndoneRooms.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
+import { idleUntil } from "../ticking/LastHeard.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
@@ -48,6 +49,7 @@ const requestsFor = Effect.fnUntraced(function*(
       Effect.suspend(() => {
         const message = say(unknown)
         const state = rooms.stateOf(message.room)
+        if (message._tag !== "open-room") rooms.expect(message.room)
         if (state !== null) return links.send(state.reign.host, "input", { ...message, reign: state.reign })
         if (message._tag !== "take-seat" && message._tag !== "open-room") return Effect.void
         if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= roomsMax) {
@@ -112,6 +114,7 @@ export const make = Effect.fnUntraced(
       group,
       post,
       measure,
+      idleUntilMs: yield* idleUntil(() => post.nowMs()),
       registry: () => known.now,
       shown: (state) => {
         screens.publish(state)

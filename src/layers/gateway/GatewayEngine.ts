@@ -48,6 +48,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const { replica, rooms, states, use, wake, requests } = yield* Attaching.make(group, post, placement, measure)
   const view = yield* GatewayView.make(group, post, {
     attached: () => states().map((state) => summaryOf(game, state)),
+    isIdle: (room) => rooms.isIdle(room),
     stalled: () => rooms.stalled(clusterEveryMs)
   })
   const runners = RunnerReports.of(view.lobbies)

@@ -34,9 +34,10 @@ export const publicName = ({ address, name, number }: Pick<Member, "address" | "
 interface Used {
   readonly attached: () => ReadonlyArray<RoomSummary>
   readonly stalled: () => ReadonlyArray<RoomId>
+  readonly isIdle: (room: RoomId) => boolean
 }
 
-export const make = Effect.fnUntraced(function*(group: string, post: Post, { attached, stalled }: Used) {
+export const make = Effect.fnUntraced(function*(group: string, post: Post, { attached, isIdle, stalled }: Used) {
   const [known, detector, self, page, clientPort] = yield* Effect.all([
     KnownRegistry,
     FailureDetector,
@@ -73,7 +74,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, { att
   const unavailable = (): ReadonlyArray<RoomId> => {
     const rooms = stalled().filter((room) => {
       const owner = ownerOf(room)
-      return owner === undefined || problemOf(owner) !== null
+      return owner === undefined || (problemOf(owner) === "storage" ? !isIdle(room) : problemOf(owner) !== null)
     })
     blocked.look(rooms, post.nowMs())
     return rooms.filter((room) => blocked.has(room)).slice(0, roomsMax)

@@ -43,6 +43,7 @@ export class DevHost {
     plan: (state: RoomState, timeline: Timeline) => ReadonlyArray<Draft> | Call<ReadonlyArray<Draft>>
   ): Call<RoomState> {
     return this.asHost(Effect.gen(this, function*() {
+      yield* this.engine.catchUp?.(room) ?? Effect.void
       const [state, timeline] = yield* this.find(room)
       const planned = plan(state, timeline)
       const drafts = "length" in planned ? planned : yield* planned

@@ -14,6 +14,8 @@ export interface Engine {
   readonly followers: Effect.Effect<ReadonlyArray<PeerId>>
   /** Surrounds the calls of `open` and `order`. Returns null if the node cannot order events at the moment. */
   readonly whenReady: <A>(steps: Effect.Effect<A>) => Effect.Effect<A | null>
+  /** Logs the ticks that an idle room has skipped. */
+  readonly catchUp?: (room: RoomId) => Effect.Effect<unknown>
   /** The room may appear a little later. */
   readonly open: (room: RoomId) => Effect.Effect<unknown>
   /** Returns null if the events were not ordered, because the room has moved on from this state. */
@@ -31,6 +33,10 @@ export const ofHost = ({ alone, context, isSure, ordering }: Host): Engine => ({
       const mine = context.hosting
       return mine?.running && mine.hasBegun && (yield* isSure(mine)) ? yield* steps : null
     }))),
+  catchUp: (room) => {
+    const state = context.store.get(room)?.state
+    return ordering.order(context.hosting!, room, (state && context.sequencer.idle?.catchUp(state)) ?? [])
+  },
   open: (room) => ordering.open(context.hosting!, room, context.game.match?.defaults),
   order: ({ room }, drafts) => {
     // Inputs are buffered by the number of their seat, and clients resend them.

@@ -2,6 +2,7 @@
 import type { LogsCodec } from "../../core/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvents } from "../../core/codec/Weight.ts"
 import * as Room from "../../core/Room.ts"
+import { isCompared } from "../../core/sequencer/IdleRooms.ts"
 import type { Event } from "../../protocol/Event.ts"
 import type { Epoch } from "../../protocol/Ids.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
@@ -31,7 +32,7 @@ export class Bundles<To> {
     const { room, seq } = state
     let bundle = this.waiting.get(to)
     if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [], weight: 0 })
-    const digest = seq % this.digestEvery === 0 ? { seq, hash: Room.hash(state) } : null
+    const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: Room.hash(state) } : null
     bundle.epochs.push(epoch)
     bundle.steps.push(step)
     bundle.logs.push({ room, events, after: null, shown: seq, digest })

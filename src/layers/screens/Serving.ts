@@ -5,6 +5,7 @@
  */
 import { Effect, Stream } from "effect"
 import type { Source } from "../../core/admission/Source.ts"
+import { mayIdle } from "../../core/Stepless.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -18,6 +19,7 @@ import * as ClientMessages from "./ClientMessages.ts"
 import * as ClusterUpdates from "./ClusterUpdates.ts"
 import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
+import * as IdleClients from "./IdleClients.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import { Screen } from "./Screen.ts"
 import * as ScreenNotices from "./ScreenNotices.ts"
@@ -127,7 +129,11 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     })
   )
   const storedLosses = yield* ScreenNotices.forward(client, admitted, now, feeds.showAll)
-  yield* ScreenPresence.monitor(screens, now, run, (nowMs) => storedLosses.deliver(screens, nowMs))
+  const attendIdle = mayIdle(game) ? IdleClients.make(client, screens, run) : null
+  yield* ScreenPresence.monitor(screens, now, run, (nowMs) => {
+    storedLosses.deliver(screens, nowMs)
+    attendIdle?.(nowMs)
+  })
   yield* Effect.addFinalizer(() => Effect.sync(() => screens.forEach((screen) => screen.end("leaving"))))
 
   return Screens.of({

@@ -1,5 +1,6 @@
 /** A node's welcome. It changes during a deploy, and the clients that are connected then get it again. */
 import { Effect, Option } from "effect"
+import { mayIdle } from "../../core/Stepless.ts"
 import type { Deploy } from "../../protocol/Deploy.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
@@ -41,6 +42,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
       name,
       seatKeptMs: keptMs,
       ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
+      ...mayIdle(game) && { idles: true },
       lateLeaves: true,
       listsChanges: true,
       pingsInInputs: true,

@@ -26,7 +26,7 @@ const sendable = (events: ReadonlyArray<Event> | null): ReadonlyArray<Event> | n
 
 /** Whether release 0.4.0 cannot apply the event. */
 const isNewer = (event: Event): boolean =>
-  ["suspended", "resumed", "restarted", "adopted"].includes(event._tag) ||
+  ["suspended", "resumed", "restarted", "adopted", "idled"].includes(event._tag) ||
   ["failed", "isMove", "countsPauses"].some((field) => field in event)
 
 /**
@@ -47,7 +47,7 @@ const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head:
 }
 
 export const make = (context: HostContext, { compared }: Ordering) => {
-  const { links, nowMs, store } = context
+  const { links, nowMs, sequencer: { idle }, store } = context
   /** Each search reapplies seconds of play, so peers must not be able to keep the host busy with them. */
   const searches = new TokenBucket(1, 8, nowMs())
   const counters = { eventsResent: 0, snapshotsSent: 0 }
@@ -94,15 +94,15 @@ export const make = (context: HostContext, { compared }: Ordering) => {
   const catchUp = (mine: Hosting, peer: PeerId, room: RoomId, head: Head | undefined): Effect.Effect<unknown> => {
     const stored = store.get(room)
     if (stored === undefined) return Effect.void
+    // The next event tells the follower how much it may show.
+    idle?.nudge(stored.state)
     if (head === undefined) return sendSnapshot(mine, peer, room, "join")
     const events = Nonces.differs(stored.state, head.reign, head.nonce) ? null : eventsFor(context, peer, stored, head)
     if (events === null) return sendSnapshot(mine, peer, room, "lag")
     mine.followers.holds(peer, room, head.seq)
     if (events.length === 0) return Effect.void
-    return resend(mine, peer, room, head, {
-      events,
-      shown: mine.shownThere(stored.state, context.tipOf(stored.state), nowMs())
-    })
+    const shown = mine.shownThere(stored.state, context.tipOf(stored.state), nowMs())
+    return resend(mine, peer, room, head, { events, shown })
   }
 
   /**
@@ -161,6 +161,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
       const stored = store.get(room)
       const events = head === null || stored === undefined ? null : eventsFor(context, peer, stored, head)
       if (head === null || events === null || events.length === 0) return sendSnapshot(mine, peer, room, "lag")
+      idle?.nudge(stored!.state)
       return resend(mine, peer, room, head, { events, shown: stored?.shown?.seq ?? head.seq })
     }
   }

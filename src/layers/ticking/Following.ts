@@ -5,6 +5,7 @@ import { logsCodec, packHeld } from "../../core/codec/Logs.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
+import { mayIdle } from "../../core/Stepless.ts"
 import { RecordReader } from "../../core/updates/RecordFeed.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -160,8 +161,10 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
 
   return (from, message) => {
     if (message._tag === "packed") return onPacked(from, message)
-    // Unlike a snapshot, this is not requested again, so it also counts while the node doubts its host.
-    if (message._tag === "blocked" && from === message.reign.host && equals(election.now().reign, message.reign)) {
+    // Unlike a snapshot, these are not requested again, so they also count while the node doubts its host.
+    const isOfHost = from === message.reign.host && equals(election.now().reign, message.reign)
+    if (message._tag === "shown" && isOfHost && mayIdle(game)) return Effect.sync(() => onShown(message))
+    if (message._tag === "blocked" && isOfHost) {
       return decline(
         from,
         message.reign,

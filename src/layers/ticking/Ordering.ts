@@ -9,6 +9,7 @@ import { longestOf } from "../../core/health/Path.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
+import { isCompared } from "../../core/sequencer/IdleRooms.ts"
 import { emptyKeptMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
 import { opening } from "../../core/sequencer/Opening.ts"
 import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
@@ -27,7 +28,7 @@ const reopenAfterMs = 1_000
 
 /** Sends the events to the followers that have these rules, each in the encoding that it reads. */
 const send = (
-  { game, links, store, supervisor: { olderPeers } }: HostContext,
+  { game, links, sequencer, store, supervisor: { olderPeers } }: HostContext,
   { followers, reign }: Hosting,
   logs: ReadonlyArray<LogEvents>,
   isTick: boolean
@@ -43,7 +44,7 @@ const send = (
     return Effect.zipRight(links.broadcast(newer, "replication", whole), toOlder)
   }
   if (!isPackable(logs)) return links.broadcast(followers.appliers, "replication", whole)
-  const { asked, plain, unasked } = followers.audience(isTick)
+  const { asked, plain, unasked } = followers.audience(isTick && sequencer.idle === null)
   const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
   if (asked.length + unasked.length === 0) return toPlain
   const bits = logsCodec(game.Input).pack({ epoch: reign.epoch, logs })
@@ -66,9 +67,9 @@ const logsOf = (context: HostContext) => {
     const events = rooms.append(room, tried, mine.reign, states)
     if (events.length === 0) return null
     const state = store.get(room)!.state
-    const isCompared = state.seq % config.digestEvery === 0 && mine.followers.size > 0
-    if (isCompared) compared.add(state)
-    const digest = isCompared ? { seq: state.seq, hash: Room.hash(state) } : null
+    const hasDigest = isCompared(events, state, config.digestEvery) && mine.followers.size > 0
+    if (hasDigest) compared.add(state)
+    const digest = hasDigest ? { seq: state.seq, hash: Room.hash(state) } : null
     const shown = mine.shownThere(state, context.tipOf(state), nowMs())
     return { room, after: equals(before, mine.reign) ? null : before, events, shown, digest }
   }
@@ -161,7 +162,8 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       config,
       Math.min(rooms.restart?.ranMs() ?? Infinity, now - deploy.changedAtMs)
     )
-    return { room, state, drafts: sequencer.tick(state, now, keepsSeats, takesInputs), reign: mine.reign }
+    const drafts = sequencer.tick(state, now, keepsSeats, takesInputs)
+    return drafts.length === 0 ? null : { room, state, drafts, reign: mine.reign }
   }
 
   /** One tick of every room, in one frame. */
@@ -178,7 +180,8 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       longestOf(health)
     )
     supervisor.survey(() => states.filter((state) => mayRun(rules, state)))
-    const proposals = turns.tick(store.ids(), (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
+    const due = states.filter((state) => !sequencer.skips(state)).map(({ room }) => room)
+    const proposals = turns.tick(due, (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
     const logs = supervisor.judge(proposals).map((verdict) => append(mine, verdict)).filter((log) => log !== null)
     yield* replicate(mine, logs, true)
     // A lone host may have withheld the last events of a room that has since ended or come to rest.

@@ -27,6 +27,7 @@ import * as Desyncs from "./Desyncs.ts"
 import { DevHooks } from "./DevHooks.ts"
 import * as Following from "./Following.ts"
 import * as HostChanges from "./HostChanges.ts"
+import { idleUntil } from "./LastHeard.ts"
 import * as ReplicaJournal from "./ReplicaJournal.ts"
 import * as RoomEnds from "./RoomEnds.ts"
 import { ShownRooms } from "./ShownRooms.ts"
@@ -69,6 +70,7 @@ export const layer = Layer.scopedContext(
     const queues = yield* MessageQueues
     const clock = yield* Clock.clockWith(Effect.succeed)
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
+    const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
     let framesFenced = 0
 
     const notify = yield* queued("host change notices", noticesMax)
@@ -78,12 +80,11 @@ export const layer = Layer.scopedContext(
           Effect.suspend(() => notices.offer({ _tag: "host-changed", change: checked(change) })),
           noticeDelayMs
         )
-      )
-    )
+      ), yield* idleUntil(nowMs))
     const reached = new Reached()
     const folded: Following.Dependencies["restored"] = (state, reign) => {
       const mayRest = state.stranded !== undefined || (game.lifetime !== undefined && !hasPlayers(state))
-      interregna.folded(state.room, reign, state.clock, Number(clock.unsafeCurrentTimeNanos()) / 1e6, mayRest)
+      interregna.folded(state.room, reign, state.clock, nowMs(), mayRest)
       reached.look(rooms)
     }
     const [undone, dev, inspector] = [yield* UndonePlay.make(notices), yield* DevHooks, yield* Inspector]

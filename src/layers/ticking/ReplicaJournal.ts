@@ -105,7 +105,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     precedence: (): { readonly outranksUpTo?: number } => {
       if (restart === null || restart.ranMs() > ColdStart.justBegunMs) return {}
       const resumed = rooms.filter(({ room, seed }) => folding.rooms.get(room)?.state.seed === seed)
-      return { outranksUpTo: ColdStart.outranksUpTo(Math.max(0, ...resumed.map(({ seq }) => seq)), justBegun) }
+      return { outranksUpTo: ColdStart.outranksUpTo(Math.max(0, ...resumed.map(ColdStart.lengthOf)), justBegun) }
     },
     /**
      * A node that accepted a reign before its restart may have held events that no other node has. A snapshot does not

@@ -23,6 +23,8 @@ const textOf = (event: Event): string => {
     case "tick":
       return event.inputs.map(([seat, , input]) => `seat ${seat} sent the input ${show(input)}`).join(", ")
         || "a tick without inputs"
+    case "idled":
+      return "a tick without inputs"
     case "commanded":
       return `the backend sent ${show(event.command)}`
     case "settled":

@@ -10,6 +10,7 @@ import { stateOf } from "../../core/Commands.ts"
 import { fatal, sourceOf, withSource } from "../../core/faults/Revision.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import { shapeHash } from "../../core/Shape.ts"
+import { asStandIn, idlesNow, mayIdle } from "../../core/Stepless.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
 
@@ -73,6 +74,7 @@ export const following = (first: AnyGame, now: () => AnyGame, misfit: (message: 
   const game: AnyGame = {
     // `away` and `back` are listed because a reload may add them.
     ...wrapRules({ ...first, away: (state) => state, back: (state) => state }, delegate),
+    ...(mayIdle(first) && { step: asStandIn(delegate("step"), () => idlesNow(now())) }),
     initial: (...given) => remember(now().initial(...given)),
     ...(predict && { predict: (view, seat, inputs) => now().predict!(view, seat, inputs) }),
     ...(bot && { bot: { ...bot, think: (...seen) => now().bot!.think(...seen) } }),

@@ -1,4 +1,5 @@
 /** Checks that every node with a route to the host keeps playing, through relays if necessary. */
+import { mayIdle } from "../../core/Stepless.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { Known } from "./Known.ts"
 import type { World } from "./World.ts"
@@ -64,9 +65,17 @@ export class WayOracle {
     const clock = known.state?.clock ?? 0
     const last = this.ticks.get(known)
     const recoveries = known.standing?.reign?.recoveries ?? 0
-    if (last?.clock === clock && last.recoveries === recoveries) return now - last.atMs
+    if (last?.clock === clock && last.recoveries === recoveries && !this.isIdle(known)) return now - last.atMs
     this.ticks.set(known, { clock, recoveries, atMs: now })
     return 0
+  }
+
+  /** Whether the node gets no ticks because it has all that its host has ordered. */
+  private isIdle({ node, standing, state }: Known): boolean {
+    if (!mayIdle(node.game) || standing?.reign == null || standing.role === "electing") return false
+    const host = this.world.known.get(standing.reign.host)
+    return host?.node.state === "running" && host.standing?.role === "host" && host.state?.seq === state?.seq
+      && [host.standing.reign, state?.reign ?? null].every((reign) => equals(reign, standing.reign))
   }
 
   /** The nodes that are reachable in both directions, directly or through relays. */

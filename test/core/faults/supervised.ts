@@ -68,7 +68,8 @@ export class Host {
   }
 
   request(request: object) {
-    return this.order(...this.sequencer.request(this.state, reign.host, request as never) as ReadonlyArray<object>)
+    const decision = this.sequencer.request(this.state, reign.host, request as never)
+    return this.order(...typeof decision === "string" ? [] : decision)
   }
 
   seat(number: number) {
@@ -86,7 +87,8 @@ export class Host {
   tick(count = 1): this {
     for (let left = count; left > 0; left--) {
       this.ms += 1_000 / this.game.tickRate
-      this.order(...this.sequencer.tick(this.state, this.ms))
+      const drafts = this.sequencer.tick(this.state, this.ms)
+      if (drafts.length > 0) this.order(...drafts)
     }
     return this
   }

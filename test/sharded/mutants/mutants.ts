@@ -122,7 +122,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "a gateway resubscribing to a room that has moved",
     edits: [edit(
       "layers/gateway/AttachedRooms.ts",
-      "this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || nowMs - heardAtMs > againMs",
+      "this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || isSilent",
       "false"
     )],
     scenario: script(2, [kill(A, readyMs)]),

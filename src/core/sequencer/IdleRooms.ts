@@ -1,0 +1,124 @@
+/**
+ * In a game without `step`, an empty tick only advances the room's clock. The host counts such ticks instead of ordering
+ * them, and logs them as one `idled` event when a timer is due, or before the room's next event.
+ *
+ * The first tick after any other event is logged too. It ends a match that is over, completes a failover, and carries the
+ * hash by which followers check the state in which the room stays.
+ */
+import { isEmptyTick } from "../../protocol/Recording.ts"
+import { developmentOf } from "../faults/Development.ts"
+import { revisionOf } from "../faults/Revision.ts"
+import type { AnyRules, Draft, Event, RoomState } from "../Room.ts"
+import { isDue } from "../RoomTime.ts"
+import { idlesNow } from "../Stepless.ts"
+
+/** How often an idle room is checked for changes that neither its state nor a request announces, such as a clock's jump. */
+const checkEveryMs = 500
+
+/** How long one `keep-ticking` request lasts. */
+const tickingMs = 2_000
+
+interface Count {
+  /** The ticks that have passed since the room's clock was at `clock`. */
+  skipped: number
+  clock: number
+  /** The room's last tick, and the rules at that time. Reloaded rules may have another view. */
+  seq: number
+  revision: string
+  /** How many more ticks need no check, and how many more have to be ordered one by one. */
+  unchecked: number
+  demanded: number
+}
+
+/** Whether the host sends the hash of the state after these events. */
+export const isCompared = (events: ReadonlyArray<Event>, { seq }: RoomState, digestEvery: number): boolean =>
+  seq % digestEvery === 0 || events.at(-1)?._tag === "idled"
+
+export class IdleRooms {
+  /** A lineage keeps its identity while one host has the room in memory, which is how long a count is valid. */
+  private readonly counts = new WeakMap<RoomState["lineage"], Count>()
+
+  /** `olderPeers` cannot read `idled`. */
+  constructor(private readonly game: AnyRules, private readonly olderPeers: ReadonlySet<unknown>) {}
+
+  /** The ticks that the room's clock lacks. No time passes in a room that is suspended or paused. */
+  skipped(state: RoomState): number {
+    const count = this.counts.get(state.lineage)
+    return count?.clock === state.clock && state.suspended === undefined && this.mayLog(state) ? count.skipped : 0
+  }
+
+  /** The event that brings the room's clock up to date, if it needs one. */
+  catchUp(state: RoomState): ReadonlyArray<Draft> {
+    const ticks = this.skipped(state)
+    return ticks === 0 ? [] : [{ _tag: "idled", ticks }]
+  }
+
+  /** Counts a tick and returns true if the last check has found that it can be skipped. */
+  skips(state: RoomState): boolean {
+    const count = this.counts.get(state.lineage)
+    if (count?.seq !== state.seq || count.unchecked <= 0 || this.olderPeers.size > 0) return false
+    count.unchecked--
+    count.skipped++
+    return true
+  }
+
+  /** Has the room's next tick checked. */
+  check(state: RoomState): void {
+    this.countOf(state).unchecked = 0
+  }
+
+  /** Has the room's next tick logged. */
+  nudge(state: RoomState): void {
+    this.countOf(state).seq = 0
+  }
+
+  keepTicking(state: RoomState): void {
+    this.countOf(state).demanded = this.ticksIn(tickingMs)
+    this.check(state)
+  }
+
+  /** The events to order in the place of a tick's `drafts`. `dueInTicks` counts from the room's clock. */
+  tick(state: RoomState, drafts: ReadonlyArray<Draft>, dueInTicks: number): ReadonlyArray<Draft> {
+    if (drafts.length === 0 || !this.mayLog(state)) return drafts
+    const [count, revision] = [this.countOf(state), revisionOf(this.game)]
+    const ticks = this.skipped(state) + 1
+    const isEmpty = count.demanded === 0 && isEmptyTick(drafts.at(-1)!)
+    count.demanded = Math.max(0, count.demanded - 1)
+    count.unchecked = 0
+    if (
+      isEmpty && drafts.length === 1 && count.seq === state.seq && count.revision === revision && ticks < dueInTicks
+    ) {
+      count.clock = state.clock
+      count.skipped = state.suspended === undefined ? ticks : 0
+      if (state.suspended === undefined && developmentOf(this.game) === undefined) {
+        count.unchecked = Math.min(dueInTicks - ticks, this.ticksIn(checkEveryMs)) - 1
+      }
+      return []
+    }
+    const events: ReadonlyArray<Draft> = isEmpty && drafts.length === 1 && !this.reachesDeadline(state, ticks)
+      ? [{ _tag: "idled", ticks }]
+      : [...this.catchUp(state), ...drafts.slice(0, -1), isEmpty ? { _tag: "idled", ticks: 1 } : drafts.at(-1)!]
+    count.seq = drafts.at(-1)!._tag === "tick" ? state.seq + events.length : 0
+    count.revision = revision
+    return events
+  }
+
+  /** That tick gets its own event, so that the time before it has passed even if `onDeadline` fails. */
+  private reachesDeadline({ time }: RoomState, ticks: number): boolean {
+    return time !== undefined && isDue({ ...time, elapsedMs: time.elapsedMs + ticks * 1_000 / this.game.tickRate })
+  }
+
+  private mayLog({ closing, ended, paused, sealed }: RoomState): boolean {
+    return this.olderPeers.size === 0 && !ended && (closing ?? paused ?? sealed) === undefined && idlesNow(this.game)
+  }
+
+  private ticksIn(ms: number): number {
+    return Math.ceil(ms * this.game.tickRate / 1_000)
+  }
+
+  private countOf({ clock, lineage }: RoomState): Count {
+    const count = this.counts.get(lineage) ?? { skipped: 0, clock, seq: 0, revision: "", unchecked: 0, demanded: 0 }
+    this.counts.set(lineage, count)
+    return count
+  }
+}

@@ -1,0 +1,245 @@
+/** Stories about games without `step`, whose rooms get no events while nothing happens. */
+import { Effect, Schema } from "effect"
+import assert from "node:assert/strict"
+import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
+import type { Room } from "../../src/client/index.ts"
+import { type AnyGame, define, setDeadline } from "../../src/games/index.ts"
+import { PeerLinks } from "../../src/services/PeerLinks.ts"
+import type { World } from "../evenings/World.ts"
+import type { Play } from "../mutation/Mutant.ts"
+import type { Running } from "./harness/Running.ts"
+import { modes, type Way, ways } from "./modes.ts"
+import { story } from "./ways.ts"
+
+const tickRate = 10
+
+type Notes = ReadonlyArray<string>
+
+/** A number sets a deadline. */
+const gameWith = (rules: Partial<AnyGame> = {}): AnyGame =>
+  define({
+    name: "notes",
+    tickRate,
+    State: Schema.Array(Schema.String),
+    Action: Schema.Union(Schema.String, Schema.Int),
+    initial: (): Notes => [],
+    leave: (notes: Notes) => [...notes, "left"],
+    onAction: (notes: Notes, action: string | number) =>
+      typeof action === "number" ? setDeadline(notes, action) : [...notes, action],
+    ...rules
+  } as never)
+
+const onDeadline = (notes: Notes): Notes => [...notes, "deadline"]
+const match = {
+  Options: Schema.Struct({}),
+  defaults: {},
+  players: () => ({ min: 2, max: 2 }),
+  absence: () => "bot"
+} as const
+
+const clientOf = (room: Room) => (room as ConnectedRoom).client
+const positionOf = (room: Room) => clientOf(room).play.shown!.view
+
+interface Stage {
+  readonly running: Running
+  readonly world: World
+  readonly ada: Room
+  readonly bo: Room
+  /** Resolves to the time at which the condition holds. */
+  readonly until: (what: string, withinMs: number, holds: () => boolean) => Promise<number>
+  /** Fails if Ada's room gets an event, or appears to be stalled. */
+  readonly quiet: (ms: number) => Promise<void>
+}
+
+interface Listed {
+  readonly rules?: Partial<AnyGame>
+  /** The modes in which CI runs it, and whether it also applies to all others. */
+  readonly usual: ReadonlyArray<Way>
+  readonly isGeneral?: true
+  readonly tell: (stage: Stage) => Promise<void>
+}
+
+const near = (what: string, value: number, min: number, max: number): void =>
+  assert.ok(value >= min && value <= max, `${what}: ${value} is not between ${min} and ${max}`)
+
+const begin = async ({ ada, bo, until }: Stage): Promise<void> => {
+  for (const room of [ada, bo]) room.setReady()
+  await until("start", 3_500, () => ada.match!.stage === "playing")
+}
+
+const table = {
+  "an idle room gets no events, and its clock and its deadline keep time": {
+    rules: { onDeadline, onWake: (notes: Notes) => [...notes, "woken"] },
+    usual: ["quorum", "runners", "tabs"],
+    isGeneral: true,
+    tell: async ({ ada, bo, quiet, until, world }) => {
+      await ada.send("first")
+      const [{ clock }, sinceMs] = [positionOf(ada), world.nowMs]
+      await quiet(2_000)
+      await ada.send(3_000)
+      const setAtMs = world.nowMs
+      near("clock", (positionOf(ada).clock - clock) * 1_000 / tickRate - (setAtMs - sinceMs), -150, 150)
+      await quiet(2_000)
+      near("deadline", await until("deadline", 2_000, () => bo.view.includes("deadline")) - setAtMs, 2_850, 3_150)
+      assert.deepEqual(bo.view, ["first", "deadline"])
+    }
+  },
+
+  "a deadline and an absence run on through a failover": {
+    rules: { onDeadline },
+    usual: ["servers"],
+    isGeneral: true,
+    tell: async ({ ada, running, until, world }) => {
+      const failovers: Array<number> = []
+      ada.onHostChange(({ failoverMs }) => failovers.push(failoverMs ?? 0))
+      ada.onRollback(() => failovers.push(Infinity))
+      await ada.send(12_000)
+      const [sinceMs, keptMs] = [world.nowMs, clientOf(ada).session.node!.seatKeptMs!]
+      running.close("Bo")
+      await world.sleep(8_000)
+      await running.killHost()
+      near("deadline", await until("deadline", 9_000, () => ada.view.includes("deadline")) - sinceMs, 11_850, 13_200)
+      const leftAtMs = await until("seat", keptMs, () => ada.view.includes("left"))
+      near("seat", leftAtMs - sinceMs, keptMs - 200, keptMs + 5_500)
+      for (const ms of failovers) near("failover", ms, 0, 2_500)
+    }
+  },
+
+  "a match counts down, stays in play with a hidden tab, and gets a bot for a player who has gone": {
+    rules: {
+      match,
+      bot: {
+        start: 0,
+        think: (_view, _seat, ticks: number) => ({
+          input: null,
+          memory: ticks + 1,
+          ...ticks === 10 && { action: "bot" }
+        })
+      }
+    },
+    usual: ["tabs"],
+    isGeneral: true,
+    tell: async (stage) => {
+      const { ada, bo, quiet, running, until } = stage
+      const seconds = new Set<number | null>()
+      ada.subscribe(() => ada.match!.stage === "countdown" && seconds.add(ada.match!.secondsLeft))
+      await begin(stage)
+      assert.deepEqual([...seconds], [3, 2, 1], "countdown: a second is missing")
+      Object.assign(clientOf(bo), { flush: () => {} })
+      await quiet(2_000)
+      running.close("Bo")
+      await until("pause", 2_000, () => ada.match!.stage === "frozen")
+      await until("resumption", 40_000, () => ada.match!.stage === "playing")
+      await until("bot", 1_300, () => ada.view.includes("bot"))
+      await quiet(1_000)
+    }
+  },
+
+  "a room ticks while a client of an earlier release watches it": {
+    usual: ["LAN", "runners"],
+    isGeneral: true,
+    tell: async ({ quiet, running, world }) => {
+      const sam = await running.visit("Sam", { spectate: true })
+      const { connection, play, session: { node, room, subscription } } = clientOf(sam)
+      const watch = (known: object) =>
+        connection.send({ _tag: "join", version: node!.version, room, subscription, seat: null, ...known } as never)
+      await quiet(500)
+      watch({})
+      for (let count = 0; count < 10; count++) {
+        await world.sleep(300)
+        near("silence", clientOf(sam).clock.nowMs() - play.viewedAtMs, 0, 250)
+      }
+      watch({ faults: true })
+      await world.sleep(2_000)
+      await quiet(1_000)
+    }
+  },
+
+  "a last move that no follower has received is sent again": {
+    usual: ["quorum"],
+    tell: async ({ ada, bo, quiet, running, until, world }) => {
+      const links = running.service(await running.host(), PeerLinks)
+      const { broadcast } = links
+      const lossy: typeof broadcast = (to, lane, message) =>
+        lane === "replication" ? Effect.void : broadcast(to, lane, message)
+      Object.assign(links, { broadcast: lossy })
+      const sent = ada.send("last")
+      await world.sleep(150)
+      assert.deepEqual(bo.view, [])
+      Object.assign(links, { broadcast })
+      await until("repair", 1_000, () => bo.view.includes("last"))
+      await sent
+      await quiet(1_000)
+    }
+  },
+
+  "a follower that restarts shows the room": {
+    usual: ["quorum"],
+    tell: async ({ ada, running, until }) => {
+      await ada.send("first")
+      const [host, ...used] = [await running.host(), ...running.players]
+      for (const player of used) await running.join(player, { through: host })
+      const through = running.nodes.find((node) => node !== host)!
+      await running.settle()
+      await running.restart(through)
+      await running.settle()
+      let view: Notes = []
+      void running.visit("Sam", { spectate: true, through }).then((room) => view = room.view)
+      await until("view", 500, () => view.includes("first"))
+    }
+  },
+
+  "a stored match of a few moves replaces one that an empty node has just begun": {
+    usual: ["servers"],
+    tell: async ({ ada, running, until, world }) => {
+      await world.sleep(12_000)
+      await ada.send("stored")
+      await world.sleep(500)
+      running.kill(...running.nodes)
+      running.close(...running.players)
+      await running.start("D")
+      const di = await running.join("Di", { through: "D" })
+      await running.start("A")
+      await until("stored match", 10_000, () => di.view.includes("stored"))
+    }
+  }
+} satisfies Record<string, Listed>
+
+export interface Scenario {
+  readonly way: Way
+  readonly title: keyof typeof table
+}
+
+export const tickingWays = ways.filter((way) => modes[way].ordering !== "committed")
+
+export const scenarios = (suite: "usual" | "long"): ReadonlyArray<Scenario> =>
+  Object.entries<Listed>(table).flatMap(([title, { isGeneral, usual }]) =>
+    (suite === "usual" ? usual : tickingWays.filter((way) => isGeneral && !usual.includes(way)))
+      .map((way) => ({ title, way }) as Scenario)
+  )
+
+export const run = ({ title, way }: Scenario, seed = 1): Promise<void> => {
+  const { rules, tell }: Listed = table[title]
+  const nodes = modes[way].engine === "runners" && { nodes: ["A", "B", "C", "gateway 1"] }
+  return story(way, gameWith(rules), null, async (running, world) => {
+    const [ada, bo] = [await running.join("Ada"), await running.join("Bo")]
+    await running.settle()
+    const until: Stage["until"] = async (what, withinMs, holds) => {
+      for (const endMs = world.nowMs + withinMs; !holds(); await world.sleep(20)) {
+        assert.ok(world.nowMs < endMs, `${what}: not within ${withinMs} ms`)
+      }
+      return world.nowMs
+    }
+    const quiet: Stage["quiet"] = async (ms) => {
+      await world.sleep(400)
+      const [{ seq }, client] = [positionOf(ada), clientOf(ada)]
+      await world.sleep(ms)
+      assert.equal(positionOf(ada).seq, seq, "quiet: the room has got events")
+      assert.equal(client.silentMs(client.clock.nowMs()), 0, "quiet: the room appears to be stalled")
+    }
+    await tell({ running, world, ada, bo, until, quiet })
+  }, { limitMs: 90_000, seed, ...nodes })
+}
+
+export const play: Play<Scenario> = (scenario, variation) =>
+  run(scenario, variation + 1).then(() => null, ({ message }: Error) => message)

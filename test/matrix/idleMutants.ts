@@ -1,0 +1,33 @@
+/** Mutants of idle rooms. */
+import { edit, type Mutant } from "../mutation/Mutant.ts"
+import type { Scenario } from "./idle.ts"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "logging the progress of an absence",
+    edits: [edit("core/sequencer/Timers.ts", "Math.max(5_000, periodMs / 10)", "periodMs")],
+    scenario: { way: "servers", title: "a deadline and an absence run on through a failover" },
+    caughtBy: /^seat/
+  },
+  {
+    lacks: "prompting a hidden tab",
+    edits: [edit("layers/screens/IdleClients.ts", "screen.send(prompt)", "void prompt")],
+    scenario: {
+      way: "LAN",
+      title: "a match counts down, stays in play with a hidden tab, and gets a bot for a player who has gone"
+    },
+    caughtBy: /^quiet/
+  },
+  {
+    lacks: "an event for a follower that is behind",
+    edits: [edit("layers/ticking/Reminding.ts", "idle?.nudge(state)", "void state")],
+    scenario: { way: "quorum", title: "a last move that no follower has received is sent again" },
+    caughtBy: /^repair/
+  },
+  {
+    lacks: "counting skipped ticks in a log's length",
+    edits: [edit("core/sync/ColdStart.ts", "Math.max(seq, clock ?? 0)", "seq")],
+    scenario: { way: "servers", title: "a stored match of a few moves replaces one that an empty node has just begun" },
+    caughtBy: /^stored match/
+  }
+]

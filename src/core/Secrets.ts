@@ -10,23 +10,32 @@ import { hasSecrets, type OwnView } from "../protocol/View.ts"
 import { fitsExactly } from "./ClientValues.ts"
 import type { AnyRules } from "./Rules.ts"
 import type { Claim } from "./SeatTokens.ts"
-import { firstDifferences } from "./StateHash.ts"
+import { isEqual } from "./StateHash.ts"
 
 export { hasSecrets }
 
 /** A view of a game with secrets does not match its schema, so it is not sent. */
 export class ViewMismatch extends TypeError {}
 
-const checked = (rule: string, name: string, schema: Schema.Schema.AnyNoContext | undefined, view: unknown) => {
+const checked = (
+  rule: string,
+  name: string,
+  schema: Schema.Schema.AnyNoContext | undefined,
+  view: unknown,
+  fits: typeof fitsExactly
+) => {
   if (schema === undefined) throw new ViewMismatch(`a game with secrets needs a ${name} schema`)
-  if (fitsExactly(schema, view)) return view
+  if (fits(schema, view)) return view
   const problem = withoutValue(exactProblem(schema, view))
   throw new ViewMismatch(`the result of ${rule} does not match the ${name} schema: ${problem}`)
 }
 
 /** The game's view for all clients. Throws if the game's `view` does, and `ViewMismatch`. */
-export const sharedView = (rules: Pick<AnyRules, "hasSecrets" | "PrivateView" | "View" | "view">, game: unknown) =>
-  hasSecrets(rules) ? checked("view", "View", rules.View, rules.view(game)) : rules.view(game)
+export const sharedView = (
+  rules: Pick<AnyRules, "hasSecrets" | "PrivateView" | "View" | "view">,
+  game: unknown,
+  fits: typeof fitsExactly = fitsExactly
+) => hasSecrets(rules) ? checked("view", "View", rules.View, rules.view(game), fits) : rules.view(game)
 
 /** Whether the seat has joined the current game state. In a game of matches, seats join when a match begins. */
 export const hasJoined = ({ match, paused }: RoomState, seat: SeatId): boolean =>
@@ -38,11 +47,12 @@ export const hasJoined = ({ match, paused }: RoomState, seat: SeatId): boolean =
 export const privateView = (
   rules: Pick<AnyRules, "PrivateView" | "privateView">,
   state: RoomState,
-  seat: SeatId
+  seat: SeatId,
+  fits: typeof fitsExactly = fitsExactly
 ): unknown =>
   rules.privateView === undefined || !hasJoined(state, seat)
     ? null
-    : checked("privateView", "PrivateView", rules.PrivateView, rules.privateView(state.game, seat))
+    : checked("privateView", "PrivateView", rules.PrivateView, rules.privateView(state.game, seat), fits)
 
 /**
  * Returns a function that gives the holder of a token its own part of each state's view, or null if the token has no
@@ -62,7 +72,7 @@ export const viewer = (
     if (last?.own.seat === seat && last.state.game === state.game && last.state.match === state.match) return known
     try {
       const view = compute(state, seat)
-      return firstDifferences(view, known, 1).length === 0 ? known : view
+      return isEqual(view, known) ? known : view
     } catch (thrown) {
       threw(state.room, thrown)
       return null
@@ -70,6 +80,7 @@ export const viewer = (
   }
 
   return (state) => {
+    if (last?.state === state) return last.own
     const record = state.seats.find((one) => claim.owns(one))
     if (record === undefined) return null
     const { inputHash, lastInput, seat } = record

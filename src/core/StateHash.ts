@@ -32,14 +32,14 @@ const tag = {
 const bits = new DataView(new ArrayBuffer(8))
 
 /** Mixes one word into the hash (a MurmurHash3 round). */
-const mix = (hash: number, word: number): number => {
+export const mix = (hash: number, word: number): number => {
   const k = Math.imul(word, 0xcc9e2d51)
   const mixed = hash ^ Math.imul((k << 15) | (k >>> 17), 0x1b873593)
   return (Math.imul((mixed << 13) | (mixed >>> 19), 5) + 0xe6546b64) | 0
 }
 
 /** The MurmurHash3 finaliser, which makes every output bit depend on every input bit. */
-const finish = (hash: number): number => {
+export const finish = (hash: number): number => {
   let mixed = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
   return (mixed ^ (mixed >>> 16)) >>> 0
@@ -86,7 +86,7 @@ const sortedKeys = (value: object): ReadonlyArray<string> => {
   return keys
 }
 
-const mixValue = (hash: number, value: unknown, depthLeft: number): number => {
+export const mixValue = (hash: number, value: unknown, depthLeft: number): number => {
   if (typeof value === "number") return mixNumber(hash, value)
   if (typeof value === "string") return mixString(hash, tag.string, value)
   if (value === null) return mix(hash, tag.null)
@@ -130,10 +130,34 @@ export interface Difference {
 }
 
 /** Whether both values are byte arrays with equal contents. */
-export const sameBytes = (a: unknown, b: unknown): boolean =>
-  a instanceof Uint8Array && b instanceof Uint8Array && a.length === b.length && a.every((byte, at) => byte === b[at])
+export const sameBytes = (a: unknown, b: unknown): boolean => {
+  if (!(a instanceof Uint8Array && b instanceof Uint8Array) || a.length !== b.length) return false
+  for (let at = 0; at < a.length; at++) if (a[at] !== b[at]) return false
+  return true
+}
 
-const same = (a: unknown, b: unknown): boolean => a === b || (a !== a && b !== b) || sameBytes(a, b)
+type Fields = { readonly [key: string]: unknown }
+
+/** Whether `firstDifferences` would find none. It builds no paths, and is false for values that are nested too deeply. */
+export const isEqual = (a: unknown, b: unknown, depthLeft: number = depthMax): boolean => {
+  if (a === b) return true
+  if (!isContainer(a) || !isContainer(b)) return (a !== a && b !== b) || sameBytes(a, b)
+  if (depthLeft === 0) return false
+  if (Array.isArray(a) || Array.isArray(b)) {
+    if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false
+    for (let at = 0; at < a.length; at++) if (a[at] !== b[at] && !isEqual(a[at], b[at], depthLeft - 1)) return false
+    return true
+  }
+  let count = 0
+  for (const key in a) {
+    const field = (a as Fields)[key]
+    const other = key === "__proto__" ? own(b, key) : (b as Fields)[key]
+    if (field !== other && !isEqual(field, other, depthLeft - 1)) return false
+    if (field !== undefined) count++
+  }
+  for (const key in b) if ((b as Fields)[key] !== undefined) count--
+  return count === 0
+}
 
 /** Whether a value is an array or object, other than a byte array. */
 export const isContainer = <A>(value: A): value is Exclude<A, Uint8Array> & object =>
@@ -159,7 +183,7 @@ const compare = (
   found: Array<Difference>,
   depthLeft: number
 ): void => {
-  if (found.length >= max || same(a, b)) return
+  if (found.length >= max || isEqual(a, b, depthLeft)) return
   if (!isContainer(a) || !isContainer(b) || Array.isArray(a) !== Array.isArray(b)) {
     found.push({ path, ...(a !== undefined && { a }), ...(b !== undefined && { b }) })
     return

@@ -164,8 +164,9 @@ const suspended = (inner: Compiler, ast: SchemaAST.Suspend): Check => {
 const compile: Compiler = (ast) => compileWith(compile, ast)
 
 /** To Effect, a date, a map or a byte array is also a record. Encoding it as one would lose its content. */
-const isBuiltIn: Check = (value) =>
-  typeof value === "object" && Object.prototype.toString.call(value) !== "[object Object]"
+export const isBuiltIn: Check = (value) =>
+  typeof value === "object" && value?.constructor !== Object &&
+  Object.prototype.toString.call(value) !== "[object Object]"
 
 const compileExact = (ast: SchemaAST.AST): Check => {
   const check = compileWith(compileExact, ast) ?? (ast._tag === "Union"

@@ -14,7 +14,7 @@ import { summariesOf } from "../backend/Summaries.ts"
 import { setBounded } from "../BoundedMap.ts"
 import { type Named, Recorder, storedWith } from "../recording/Recorder.ts"
 import { fromStore, smallBytesMax } from "../recording/Stored.ts"
-import { type Draft, faultOf, type RoomState } from "../Room.ts"
+import type { Draft, RoomState } from "../Room.ts"
 import { Applier } from "./Applier.ts"
 import { developmentOf } from "./Development.ts"
 import { Retries } from "./Retries.ts"
@@ -264,8 +264,11 @@ export class Supervisor {
     const { hasOperator, isStored, nowMs } = this.deps
     if (!hasOperator || isStored || state.closing === true || nowMs() - this.viewsCheckedAtMs < surveyEveryMs) return []
     this.viewsCheckedAtMs = nowMs()
-    const fault = attempt(() => faultOf(this.game, state))
-    return fault === null ? [] : this.halt(state, "view", fault.thrown)
+    const result = attempt(() => {
+      this.views.verify(state)
+      this.game.outcome(state.game)
+    })
+    return result instanceof Failed ? this.halt(state, "view", result.thrown) : []
   }
 
   private report(state: RoomState | null, failure: Failure): PackedRecording {

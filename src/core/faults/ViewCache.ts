@@ -4,6 +4,7 @@
  */
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
+import { ViewChecks } from "../checks/ViewChecks.ts"
 import type { AnyRules } from "../Rules.ts"
 import * as Secrets from "../Secrets.ts"
 import { developmentOf } from "./Development.ts"
@@ -18,6 +19,13 @@ interface Views {
   readonly own: ReadonlyMap<SeatId, unknown> | null
 }
 
+interface Watched {
+  watchers: number
+  rule: string
+  readonly recent: Array<Views>
+  readonly checks: ViewChecks
+}
+
 export interface ViewFaults {
   readonly failed: (state: RoomState, rule: string, thrown: unknown) => void
   /** Whether this rule is known not to return in this room. */
@@ -29,13 +37,13 @@ const looksAlike = (a: RoomState, b: RoomState): boolean => a.game === b.game &&
 const skipped = new Failed(null)
 
 export class ViewCache {
-  private readonly rooms = new Map<RoomId, { watchers: number; rule: string; readonly recent: Array<Views> }>()
+  private readonly rooms = new Map<RoomId, Watched>()
 
   constructor(private readonly rules: AnyRules, private readonly self: PeerId, private readonly faults: ViewFaults) {}
 
   /** Returns a function that ends the watch. */
   watch(room: RoomId): () => void {
-    const entry = this.rooms.get(room) ?? { watchers: 0, rule: "view", recent: [] }
+    const entry = this.rooms.get(room) ?? { watchers: 0, rule: "view", recent: [], checks: new ViewChecks() }
     this.rooms.set(room, entry)
     entry.watchers++
     return () => void (--entry.watchers === 0 && this.rooms.delete(room))
@@ -53,12 +61,12 @@ export class ViewCache {
     if (faults.loops(state, "view") || faults.loops(state, "privateView")) return
     developmentOf(rules)?.showing(state)
     entry.rule = "view"
-    const shared = Secrets.sharedView(rules, state.game)
+    const shared = this.sharedView(state)
     entry.rule = "privateView"
     const isSame = last !== undefined && looksAlike(last.state, state)
     const own = rules.privateView === undefined ? null : isSame ? last.own : new Map(
       state.seats.filter(({ awaySince, node }) => node === self && awaySince === null)
-        .map(({ seat }) => [seat, Secrets.privateView(rules, state, seat)])
+        .map(({ seat }) => [seat, this.privateView(state, seat)])
     )
     if (entry.recent.push({ state, shared, own }) > statesMax) entry.recent.shift()
   }
@@ -71,14 +79,14 @@ export class ViewCache {
   /** The view for all clients, or `Failed`. */
   shared(state: RoomState): unknown {
     const views = this.prepared(state)
-    return views ? views.shared : this.computed(state, "view", () => Secrets.sharedView(this.rules, state.game))
+    return views ? views.shared : this.computed(state, "view", () => this.sharedView(state))
   }
 
   /** Those of the rooms whose view fails. */
   failing(states: ReadonlyArray<RoomState>): ReadonlySet<RoomId> {
-    const { faults, rules } = this
+    const { faults } = this
     const views = attemptEach(
-      states.map((state) => () => faults.loops(state, "view") ? skipped : Secrets.sharedView(rules, state.game))
+      states.map((state) => () => faults.loops(state, "view") ? skipped : this.sharedView(state))
     )
     views.forEach((view, at) =>
       view instanceof Failed && view !== skipped && faults.failed(states[at]!, "view", view.thrown)
@@ -90,8 +98,24 @@ export class ViewCache {
   readonly own = (state: RoomState, seat: SeatId): unknown => {
     if (this.rules.privateView === undefined) return null
     const view = this.prepared(state)?.own?.get(seat)
-      ?? this.computed(state, "privateView", () => Secrets.privateView(this.rules, state, seat))
+      ?? this.computed(state, "privateView", () => this.privateView(state, seat))
     return view instanceof Failed ? null : view
+  }
+
+  /** Throws if any view of the state fails. Call it within a time limit. */
+  verify(state: RoomState): void {
+    const views = this.prepared(state)
+    if (views === undefined) this.sharedView(state)
+    for (const { seat } of state.seats) if (views?.own?.has(seat) !== true) this.privateView(state, seat)
+  }
+
+  private sharedView(state: RoomState): unknown {
+    const checks = Secrets.hasSecrets(this.rules) ? this.rooms.get(state.room)?.checks : undefined
+    return Secrets.sharedView(this.rules, state.game, checks?.of(state, null))
+  }
+
+  private privateView(state: RoomState, seat: SeatId): unknown {
+    return Secrets.privateView(this.rules, state, seat, this.rooms.get(state.room)?.checks.of(state, seat))
   }
 
   private prepared(state: RoomState): Views | undefined {

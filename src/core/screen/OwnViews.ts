@@ -6,6 +6,7 @@ import type { Edition } from "../../protocol/Edition.ts"
 import { withField } from "../../protocol/Frame.ts"
 import type { OwnView } from "../../protocol/View.ts"
 import { forSubscription, isPackedView, withOwn } from "../../protocol/ViewBits.ts"
+import { maySend } from "../checks/ViewChecks.ts"
 import { BitWriter } from "../codec/Bits.ts"
 import { diff } from "../Delta.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
@@ -38,15 +39,26 @@ export class OwnViews {
     const own = this.latest = this.sent.get(head) ?? null
     const before = (base && this.sent.get(base)) ?? null
     if (own === before) return body
+    const [schema, view, known] = [feed.codec.schemas?.PrivateView, own?.privateView ?? null, before?.privateView]
+    const isPackedDelta = isPackedView(body) && known != null
+    if (!isPackedDelta && !maySend(schema, view, known, edition)) return this.snapshot(feed, subscription) ?? body
     try {
       if (!isPackedView(body)) return withField(body, "own", base === null ? own : diff(before, own, edition))
       out.clear()
       out.edition = edition
       return feed.codec.own!.write(out, own, before) ? withOwn(body, out.taken()) : body
     } catch {
-      // As for the shared view, a snapshot can hold what no delta can express.
-      const snapshot = feed.message(null, false)
-      return snapshot === null ? body : withField(forSubscription(snapshot, subscription), "own", own)
+      return this.snapshot(feed, subscription) ?? body
     }
+  }
+
+  /** As for the shared view, a snapshot can hold what no delta can express. It leaves out an invalid private view. */
+  private snapshot(feed: RoomFeed, subscription: number): Uint8Array | null {
+    const { latest } = this
+    const isValid = latest === null || maySend(feed.codec.schemas?.PrivateView, latest.privateView)
+    const own = isValid ? latest : { ...latest, privateView: null }
+    this.sent.set(feed.head!, own)
+    const snapshot = feed.message(null, false)
+    return snapshot && withField(forSubscription(snapshot, subscription), "own", own)
   }
 }

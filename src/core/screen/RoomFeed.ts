@@ -6,6 +6,7 @@ import { type Edition, latestEdition } from "../../protocol/Edition.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { type Ack, basesMax, encodeView, forSubscription, heartbeatMs } from "../../protocol/ViewBits.ts"
+import { maySend } from "../checks/ViewChecks.ts"
 import { BitWriter } from "../codec/Bits.ts"
 import { diff } from "../Delta.ts"
 import type { ViewCodec } from "./ViewCodec.ts"
@@ -188,6 +189,8 @@ export class RoomFeed {
   private encode(from: Base | null, asBits: boolean, edition: Edition): Uint8Array | null {
     const { number, shown: { epoch }, view } = this.head!
     const base = from?.number ?? null
+    const isPackedDelta = asBits && from !== null
+    if (!isPackedDelta && !maySend(this.codec.schemas?.View, view.game, from?.view.game, edition)) return null
     this.counts.encoded++
     try {
       if (!asBits) {

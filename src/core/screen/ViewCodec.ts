@@ -26,6 +26,8 @@ export interface ViewReader extends Codec<SharedView> {
 }
 
 export interface ViewCodec extends ViewReader {
+  /** The schemas that views must match exactly. Set only for a game with secrets. */
+  readonly schemas?: Pick<Viewed, "PrivateView" | "View">
   /** Whether the encoded view includes all seats' acks. Otherwise each client gets its own separately. */
   readonly tellsAcks: boolean
   /** Extrapolates a view by one tick, assuming no new inputs. Null if the game cannot. Throws if the game does. */
@@ -159,7 +161,7 @@ export const viewCodec = (game: Viewed): ViewCodec => {
   const shared = sharedCodec(game)
   if (!hasSecrets(game)) return shared
   const own = compile(ownViewOf(game))
-  return { ...shared, own, hash: hash([shared.hash, own.hash]) }
+  return { ...shared, own, schemas: game, hash: hash([shared.hash, own.hash]) }
 }
 
 /** Extrapolates the next `ticks` views, assuming no new inputs. Empty if the game cannot extrapolate or throws. */

@@ -1,0 +1,179 @@
+/** Validates an immutable value at the cost of its differences from an earlier, valid one. */
+import { Schema, type SchemaAST } from "effect"
+import { exactGuard, guard, isBuiltIn, isPrimitive } from "../../protocol/Validation.ts"
+import { counterpart, fieldOf, isRecord, keysToCheck, movesOf, noEntries, noFields } from "./Counterparts.ts"
+import { passes, rangeOf } from "./Filters.ts"
+
+/** For each part of a schema, the objects that have passed it. Checks of values that have objects in common share it. */
+export type Passed = Map<SchemaAST.AST, Set<unknown>>
+
+/** `before` is undefined if there is no earlier value. */
+type Check = (value: unknown, before: unknown, passed?: Passed) => boolean
+
+const whole = (ast: SchemaAST.AST, isExact: boolean): Check => {
+  const is = (isExact ? exactGuard : guard)(Schema.make<unknown, unknown, never>(ast))
+  return (value) => is(value)
+}
+
+const list = (ast: SchemaAST.TupleType, isExact: boolean): Check => {
+  const checks = ast.elements.map(({ type }) => compile(type, isExact))
+  const more: Check = ast.rest.length === 0 ? () => false : compile(ast.rest[0]!.type, isExact)
+  const least = ast.elements.filter(({ isOptional }) => !isOptional).length
+  const isUniform = ast.elements.every(({ type }) => type === ast.rest[0]?.type)
+  return (value, before, passed) => {
+    if (!Array.isArray(value) || value.length < least) return false
+    const known = Array.isArray(before) ? before : noEntries
+    const moves = isUniform ? movesOf(known, value) : null
+    for (let at = 0; at < value.length; at++) {
+      const old = counterpart(known, moves, at)
+      if (value[at] === old && old !== undefined) continue
+      if (!(at < checks.length ? checks[at]! : more)(value[at], old, passed)) return false
+    }
+    return true
+  }
+}
+
+const struct = ({ propertySignatures }: SchemaAST.TypeLiteral, isExact: boolean): Check => {
+  const fields = propertySignatures.map(({ isOptional, name, type }) => (
+    { isOptional, name: name as string, check: compile(type, isExact), isQuick: rangeOf(type) !== null }
+  ))
+  return (value, before, passed) => {
+    if (!isRecord(value)) return false
+    const known = isRecord(before) ? before : noFields
+    let count = 0
+    for (const { check, isOptional, isQuick, name } of fields) {
+      const field = value[name]
+      if (field === undefined && !Object.hasOwn(value, name)) {
+        if (isOptional) continue
+        return false
+      }
+      // Checking a number again is cheaper than looking up its earlier value.
+      const old = isQuick ? undefined : fieldOf(known, name)
+      if ((old === undefined || field !== old) && !check(field, old, passed)) return false
+      count++
+    }
+    if (!isExact) return true
+    for (const _ in value) count--
+    return count === 0 && !isBuiltIn(value)
+  }
+}
+
+const record = ({ parameter, type }: SchemaAST.IndexSignature, isExact: boolean): Check => {
+  const [isKey, check] = [whole(parameter, isExact), compile(type, isExact)]
+  return (value, before, passed) => {
+    if (!isRecord(value) || (isExact && isBuiltIn(value))) return false
+    const known = isRecord(before) ? before : noFields
+    for (const name of keysToCheck(known, value)) {
+      const field = value[name]
+      const old = fieldOf(known, name)
+      if (field === old && old !== undefined) continue
+      if (isExact && old === undefined && !isKey(name, undefined)) return false
+      if (!check(field, old, passed) && (isExact || isKey(name, undefined))) return false
+    }
+    return true
+  }
+}
+
+const fieldsOf = (ast: SchemaAST.AST | undefined): ReadonlyArray<SchemaAST.PropertySignature> =>
+  ast?._tag === "Refinement" ? fieldsOf(ast.from) : ast?._tag === "TypeLiteral" ? ast.propertySignatures : []
+
+const literalOf = (ast: SchemaAST.AST, field: PropertyKey): SchemaAST.LiteralValue | undefined => {
+  const type = fieldsOf(ast).find(({ name }) => name === field)
+  return type?.type._tag === "Literal" && !type.isOptional ? type.type.literal : undefined
+}
+
+/** The earlier value helps only if it is known to be of the same member: the only object, or one with the same tag. */
+const union = ({ types }: SchemaAST.Union, isExact: boolean): Check => {
+  const objects = types.filter((type) => !isPrimitive(type) && type._tag !== "UndefinedKeyword")
+  const tag = fieldsOf(objects[0]).find(({ name }) =>
+    new Set([undefined, ...objects.map((type) => literalOf(type, name))]).size > objects.length
+  )?.name as string | undefined
+  const checks = types.map((type) => compile(type, isExact))
+  const byTag = new Map<unknown, Check>(
+    objects.map((type) => [tag && literalOf(type, tag), checks[types.indexOf(type)]!])
+  )
+  return (value, before, passed) => {
+    if (tag !== undefined && isRecord(value)) {
+      const known = isRecord(before) && value[tag] === before[tag] ? before : undefined
+      return byTag.get(value[tag])?.(value, known, passed) ?? false
+    }
+    for (const check of checks) if (check(value, objects.length <= 1 ? before : undefined, passed)) return true
+    return false
+  }
+}
+
+const refined = (ast: SchemaAST.Refinement, isExact: boolean): Check => {
+  const [from, range] = [build(ast.from, isExact), rangeOf(ast)]
+  const check: Check = (value, before, passed) => from(value, before, passed) && passes(ast, value)
+  if (range === null) return check
+  const { isWhole, max, min } = range
+  return (value, before) =>
+    (typeof value === "number" && value >= min && value <= max && (!isWhole || Number.isSafeInteger(value))) ||
+    check(value, before)
+}
+
+const build = (ast: SchemaAST.AST, isExact: boolean): Check => {
+  switch (ast._tag) {
+    case "NumberKeyword":
+      return (value) => typeof value === "number"
+    case "StringKeyword":
+      return (value) => typeof value === "string"
+    case "Literal":
+      return (value) => value === ast.literal
+    case "Refinement":
+      return refined(ast, isExact)
+    case "TupleType":
+      return ast.rest.length > 1 ? whole(ast, isExact) : list(ast, isExact)
+    case "TypeLiteral": {
+      const { indexSignatures: signatures, propertySignatures: fields } = ast
+      if (fields.length === 0 && signatures.length === 1) return record(signatures[0]!, isExact)
+      const isStruct = fields.length > 0 && signatures.length === 0 &&
+        fields.every(({ name }) => typeof name === "string")
+      return isStruct ? struct(ast, isExact) : whole(ast, isExact)
+    }
+    case "Union":
+      return union(ast, isExact)
+    case "Suspend": {
+      let check: Check | undefined
+      return (value, before, passed) => (check ??= compile(ast.f(), isExact))(value, before, passed)
+    }
+    default:
+      return whole(ast, isExact)
+  }
+}
+
+/** Whether checking a value takes about as long as looking it up. */
+const isCheap = (ast: SchemaAST.AST): boolean => {
+  if (ast._tag === "Refinement") return rangeOf(ast) !== null
+  if (ast._tag === "Union") return ast.types.every(isCheap)
+  if (ast._tag !== "TypeLiteral") return isPrimitive(ast)
+  return ast.indexSignatures.length === 0 && ast.propertySignatures.every(({ type }) => isCheap(type))
+}
+
+const compile = (ast: SchemaAST.AST, isExact: boolean): Check => {
+  const check = build(ast, isExact)
+  if (!isExact || ast._tag === "Union" || isPrimitive(ast) || isCheap(ast)) return check
+  return (value, before, passed) => {
+    const known = passed?.get(ast) ?? passed?.set(ast, new Set()).get(ast)
+    if (known?.has(value) === true) return true
+    if (!check(value, before, passed)) return false
+    known?.add(value)
+    return true
+  }
+}
+
+const guards = (isExact: boolean): (schema: Schema.Schema.AnyNoContext) => Check => {
+  const compiled = new WeakMap<object, Check>()
+  const guardOf = ({ ast }: Schema.Schema.AnyNoContext): Check => {
+    const [check, is] = [compile(ast, isExact), whole(ast, isExact)]
+    return (value, before, passed) =>
+      (value === before && value !== undefined) || check(value, before, passed) || is(value, undefined)
+  }
+  return (schema) => compiled.get(schema) ?? compiled.set(schema, guardOf(Schema.typeSchema(schema))).get(schema)!
+}
+
+/** Like `guard` for plain data, but it trusts the parts that the value shares with `before`. */
+export const changeGuard = /* @__PURE__ */ guards(false)
+
+/** The same for `exactGuard`. */
+export const exactChangeGuard = /* @__PURE__ */ guards(true)

@@ -1,0 +1,65 @@
+/** Bounds the size of a state from its changes, so that it seldom has to be encoded. */
+import { kindOf } from "../Plain.ts"
+import {
+  counterpart,
+  fieldOf,
+  type Fields,
+  isRecord,
+  keysToCheck,
+  movesOf,
+  noEntries,
+  noFields
+} from "./Counterparts.ts"
+
+/** The longest header of a text, list or record in MessagePack. A new entry may lengthen its container's header. */
+const headerBytes = 5
+const numberBytes = 9
+
+/** Whether a number certainly takes no more bytes than another. */
+const fitsInto = (value: number, before: number): boolean =>
+  (before | 0) === before
+    ? (value | 0) === value && (value ^ before) >= 0 && !Object.is(value, -0) &&
+      Math.clz32(value ^ value >> 31) >= Math.clz32(before ^ before >> 31)
+    : !Number.isInteger(before)
+
+const ofList = (list: ReadonlyArray<unknown>, before: unknown, depthLeft: number): number => {
+  const known = Array.isArray(before) ? before : noEntries
+  const moves = movesOf(known, list)
+  let bytes = known === noEntries || list.length > known.length ? headerBytes : 0
+  for (let at = 0; at < list.length; at++) {
+    const part = list[at]
+    const old = counterpart(known, moves, at)
+    if (part === old && part !== undefined) continue
+    bytes += growthOf(part, old, depthLeft)
+    if (Number.isNaN(bytes)) break
+  }
+  return bytes
+}
+
+const ofRecord = (record: Fields, before: unknown, depthLeft: number): number => {
+  if (Object.getPrototypeOf(record) !== Object.prototype && kindOf(record) !== null) return NaN
+  const known = isRecord(before) ? before : noFields
+  let bytes = known === noFields ? headerBytes : 0
+  for (const key of keysToCheck(known, record)) {
+    const part = record[key]
+    const old = fieldOf(known, key)
+    if (old === undefined) bytes += key === "__proto__" ? NaN : 2 * headerBytes + 3 * key.length
+    else if (part === old) continue
+    bytes += growthOf(part, old, depthLeft)
+    if (Number.isNaN(bytes)) break
+  }
+  return bytes
+}
+
+/** An upper bound on the bytes that the value has gained over `before`. NaN if it is not plain data. */
+export const growthOf = (value: unknown, before: unknown, depthLeft: number): number => {
+  if (typeof value === "number") return typeof before === "number" && fitsInto(value, before) ? 0 : numberBytes
+  if (typeof value === "boolean" || value === null) return 1
+  if (typeof value === "string") return headerBytes + 3 * value.length
+  if (typeof value !== "object") return NaN
+  if (value instanceof Uint8Array) {
+    return headerBytes + Math.max(0, value.length - (before instanceof Uint8Array ? before.length : 0))
+  }
+  if (depthLeft === 0) return NaN
+  return Array.isArray(value) ? ofList(value, before, depthLeft - 1) : ofRecord(value as Fields, before, depthLeft - 1)
+}

@@ -99,6 +99,9 @@ const locate = (run: (state: unknown) => unknown, state: unknown): ReadonlyArray
   }
 }
 
+export const describe = (rule: string, path: string, line: string | undefined): string =>
+  `${rule} mutated ${path} in place${line === undefined ? "" : `, ${line}`}`
+
 export interface Watched {
   readonly result: unknown
   /** A copy of the state from before the call. */
@@ -116,6 +119,5 @@ export const watch = (name: string, run: (state: unknown) => unknown, state: unk
   const path = differenceOf(before, state)
   if (path === null) return { result, before, mutation: null, frames: [] }
   const frames = locate(run, before)
-  const line = frames.length === 0 ? "" : `, ${frames[0]}`
-  return { result, before, mutation: `${name} mutated ${path} in place${line}`, frames }
+  return { result, before, mutation: describe(name, path, frames[0]), frames }
 }

@@ -31,6 +31,7 @@ export class Run {
   /** The virtual time of the last check. */
   checkedAtMs = 0
   private violation: Violation | null = null
+  private readonly finalChecks: Array<() => void> = []
   private readonly disturbances: Disturbances
   private readonly oracles: Oracles
   private readonly observed: ReturnType<typeof observerOf>
@@ -54,7 +55,7 @@ export class Run {
     const { fail } = this
     const nowMs = (): number => time.elapsedMs
     const disturbances = this.disturbances = new Disturbances(nowMs)
-    const options = clusterOptionsOf(withCheckedRules(settings, fail), plan, chance, verbose)
+    const options = clusterOptionsOf(this.withCheckedRules(settings), plan, chance, verbose)
     const world = { ...rulesOf(settings), cables: () => this.cluster.cables, disturbances, fail, nowMs }
     this.oracles = new Oracles({
       ...world,
@@ -120,6 +121,7 @@ export class Run {
   }
 
   results() {
+    for (const check of this.finalChecks) check()
     const { events, upgrades } = this.observed
     return {
       violation: this.violation,
@@ -131,12 +133,16 @@ export class Run {
       ...(upgrades && { hasMigrated: upgrades.hasMigrated })
     }
   }
-}
 
-const withCheckedRules = (settings: Settings, fail: World["fail"]): Settings => {
-  const checked = (game: AnyGame): AnyGame => RulesOracle.checked(game, (detail) => fail("rules", detail))
-  const { checkRules, game, upgrade } = settings
-  return checkRules === true ? { ...settings, game: checked(game), upgrade: upgrade && checked(upgrade) } : settings
+  private withCheckedRules(settings: Settings): Settings {
+    const checked = (game: AnyGame): AnyGame => {
+      const oracle = RulesOracle.checked(game, (detail) => this.fail("rules", detail))
+      this.finalChecks.push(oracle.finish)
+      return oracle.game
+    }
+    const { checkRules, game, upgrade } = settings
+    return checkRules === true ? { ...settings, game: checked(game), upgrade: upgrade && checked(upgrade) } : settings
+  }
 }
 
 const backendOf = (

@@ -3,6 +3,7 @@ import type { Schema } from "effect"
 import { eventOf } from "../core/Announcing.ts"
 import type { Applying } from "../core/Applying.ts"
 import { summaryOf } from "../core/backend/Summaries.ts"
+import { exactChangeGuard } from "../core/checks/ChangeValidation.ts"
 import { check } from "../core/ClientValues.ts"
 import { type Command, commandsOf, stateOf } from "../core/Commands.ts"
 import * as Match from "../core/Match.ts"
@@ -14,8 +15,10 @@ import * as RoomTime from "../core/RoomTime.ts"
 import { type Answer, reasonOf, type SeatInput } from "../core/Rules.ts"
 import * as SecretRandom from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
+import { isEqual } from "../core/StateHash.ts"
+import { FrozenCopies } from "../games/FrozenCopies.ts"
 import type { AnyGame, Outcome } from "../games/Game.ts"
-import { copyOf, differenceOf } from "../games/Mutations.ts"
+import { differenceOf } from "../games/Mutations.ts"
 import * as RuleWarnings from "../games/RuleWarnings.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
@@ -109,8 +112,9 @@ const valid = (...given: Parameters<typeof check>): unknown => {
   return checked.value
 }
 
-const matching = <A>(what: string, value: A, schema: Schema.Schema.AnyNoContext | undefined): A => {
-  const problem = schema && schemaProblem(schema, value, true)
+/** `before` is a valid value, and the parts that `value` shares with it are skipped. */
+const matching = <A>(what: string, value: A, schema: Schema.Schema.AnyNoContext | undefined, before?: A): A => {
+  const problem = schema && !exactChangeGuard(schema)(value, before) && schemaProblem(schema, value, true)
   if (problem) throw new TypeError(`${what} does not match its schema: ${problem}`)
   return value
 }
@@ -122,6 +126,9 @@ class Room implements TestRoom<AnyGame> {
   isClosed = false
   private options: RoomOptions | undefined
   private now: unknown
+  /** The last state that a rule has returned, unless it has been changed since. */
+  private validated: unknown
+  private copies = new FrozenCopies()
   /** A recording may end outside a match. */
   private isInLobby = false
   private lastSeat = 0
@@ -384,13 +391,22 @@ class Room implements TestRoom<AnyGame> {
   private apply(name: keyof AnyGame, ...rest: ReadonlyArray<unknown>): string | null {
     const rule = this.game[name] as ((...all: ReadonlyArray<unknown>) => unknown) | undefined
     if (rule === undefined) return null
-    const copy = copyOf(this.now)
+    // A test may arrange the state in place.
+    if (this.now !== this.validated || !isEqual(this.copies.of(this.now), this.now)) {
+      this.copies = new FrozenCopies()
+      this.validated = undefined
+    }
+    const copy = this.copies.of(this.now)
     const isTimed = this.game.onDeadline !== undefined && !this.isOver
     const next = rule.call(this.game, this.now, ...rest)
     const changed = differenceOf(copy, this.now)
     if (changed !== null) throw new TypeError(`${name} has changed ${changed} in place. Return a new state instead.`)
     const reason = reasonOf(next)
-    if (reason === null) this.now = matching(`The state after ${name}`, stateOf(next), this.game.State)
+    if (reason === null) {
+      this.validated = matching(`The state after ${name}`, stateOf(next), this.game.State, this.validated)
+      this.copies.of(this.validated, this.now)
+      this.now = this.validated
+    }
     for (const command of commandsOf(next)) this.carryOut(name, command)
     if (isTimed && this.isOver) this.time = { ...this.time, deadlineMs: null }
     return reason

@@ -1,0 +1,83 @@
+/** Frozen copies of successive states, which share their unchanged objects as the states do. */
+import {
+  counterpart,
+  fieldOf,
+  type Fields,
+  isRecord,
+  movesOf,
+  noEntries,
+  noFields
+} from "../core/checks/Counterparts.ts"
+import { kindOf, stateDepthMax } from "../core/Plain.ts"
+import { isContainer, isEqual, sameBytes } from "../core/StateHash.ts"
+
+type List = ReadonlyArray<unknown>
+
+export class FrozenCopies {
+  private readonly copies = new WeakMap<object, object>()
+  /** The copies that are, or may contain, byte arrays. Those cannot be frozen. */
+  private readonly withBytes = new WeakSet<object>()
+
+  has(value: unknown): boolean {
+    return this.copies.has(value as object)
+  }
+
+  /** The value as it was when it was first seen. `before` is an earlier version, which only saves time. */
+  of(value: unknown, before?: unknown, depthLeft: number = stateDepthMax): unknown {
+    if (typeof value !== "object" || value === null) return value
+    const known = this.copies.get(value)
+    if (known !== undefined || kindOf(value) !== null || depthLeft === 0) return known ?? value
+    const isBytes = value instanceof Uint8Array
+    const copy: object = isBytes ? new Uint8Array(value) : Array.isArray(value) ? [...value] : { ...value }
+    const earlier = this.copies.get(before as object)
+    this.copies.set(value, copy)
+    if (isBytes || this.withBytes.has(earlier!)) this.withBytes.add(copy)
+    if (isBytes) return copy
+    const copied = (part: unknown, old: unknown): unknown => {
+      const inner = this.of(part, old, depthLeft - 1)
+      if (this.withBytes.has(inner as object)) this.withBytes.add(copy)
+      return inner
+    }
+    if (Array.isArray(copy)) {
+      const olds = Array.isArray(earlier) ? before as List : noEntries
+      const moves = movesOf(olds, copy)
+      for (let at = 0; at < copy.length; at++) {
+        const old = counterpart(olds, moves, at)
+        copy[at] = copy[at] === old && old !== undefined
+          ? counterpart(earlier as List, moves, at)
+          : copied(copy[at], old)
+      }
+    } else {
+      const [fields, olds] = [copy as Record<string, unknown>, isRecord(earlier) ? before as Fields : noFields]
+      for (const key of Object.keys(fields)) {
+        const old = fieldOf(olds, key)
+        fields[key] = fields[key] === old && old !== undefined ? (earlier as Fields)[key] : copied(fields[key], old)
+      }
+    }
+    return Object.freeze(copy)
+  }
+
+  /** Whether the byte arrays in a value still equal those in its copy. */
+  hasSameBytes(value: unknown, copy: unknown): boolean {
+    if (!this.withBytes.has(copy as object)) return true
+    if (!isContainer(copy)) return sameBytes(value, copy)
+    return isContainer(value) &&
+      Object.keys(copy).every((key) => this.hasSameBytes((value as Fields)[key], (copy as Fields)[key]))
+  }
+}
+
+/** Whether a value equals its copy, apart from the parts that live on in `next`. */
+export const leavesIntact = (value: unknown, copy: unknown, next: unknown): boolean => {
+  if (value === next) return true
+  if (Array.isArray(value) && Array.isArray(copy) && Array.isArray(next)) {
+    const moves = movesOf(next, value)
+    for (let at = 0; at < value.length; at++) {
+      const successor = counterpart(next, moves, at)
+      if (value[at] !== successor && !leavesIntact(value[at], copy[at], successor)) return false
+    }
+    return value.length === copy.length
+  }
+  if (!isRecord(value) || !isRecord(copy) || !isRecord(next)) return isEqual(value, copy)
+  const keys = Object.keys(value)
+  return keys.length === Object.keys(copy).length && keys.every((key) => leavesIntact(value[key], copy[key], next[key]))
+}

@@ -2,6 +2,7 @@
 import { mutants as admission } from "../backend/admissionMutants.ts"
 import { mutants as api } from "../backend/api/mutants.ts"
 import { mutants as effects } from "../backend/mutants.ts"
+import { mutants as checks } from "../checks/mutants.ts"
 import { mutants as verdicts } from "../committed/mutants.ts"
 import { mutants as changes } from "../core/backend/mutants.ts"
 import { mutants as faults } from "../core/faults/mutants.ts"
@@ -52,6 +53,7 @@ const suites = {
   lab,
   raft,
   faults,
+  checks,
   recordings,
   changes,
   verdicts,

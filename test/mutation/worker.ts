@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs"
 import { play as admission } from "../backend/admission.ts"
 import { play as api } from "../backend/api/stories.ts"
+import { play as checks } from "../checks/rules.ts"
 import { play as verdicts } from "../committed/verdicts.ts"
 import { play as changes } from "../core/backend/scenarios.ts"
 import { play as faults } from "../core/faults/scenarios.ts"
@@ -62,6 +63,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   lab,
   raft,
   faults,
+  checks,
   recordings,
   changes,
   verdicts,

@@ -1,7 +1,8 @@
 /** A check of only the changes must agree with a check of the whole value. */
 import { Arbitrary, Schema } from "effect"
 import { assert, it } from "vitest"
-import { changeGuard } from "../../src/protocol/ChangeValidation.ts"
+import { changeGuard, exactChangeGuard } from "../../src/core/checks/ChangeValidation.ts"
+import { exactGuard } from "../../src/protocol/Validation.ts"
 import { fc } from "../setup/chance.ts"
 
 const Small = Schema.Int.pipe(Schema.between(0, 3))
@@ -39,12 +40,13 @@ const changed = (value: unknown, [step, ...path]: ReadonlyArray<number>, part: u
 }
 
 it.each(Object.entries(schemas))("%s", (_, schema) => {
-  const [check, is] = [changeGuard(schema), Schema.is(schema)]
+  const [check, is, isExactly] = [changeGuard(schema), Schema.is(schema), exactGuard(schema)]
   const parts = fc.constantFrom<unknown>(0, 1, 9, 0.5, "a", "b", null, undefined, [], [1], {}, { x: 1, y: null })
   fc.assert(
     fc.property(Arbitrary.make(schema), fc.array(fc.nat(2), { maxLength: 3 }), parts, (before, path, part) => {
       const value = changed(before, path, part) ?? null
       assert.equal(check(value, before), is(value))
+      if (isExactly(before)) assert.equal(exactChangeGuard(schema)(value, before, new Map()), isExactly(value))
     }),
     { numRuns: 1_000 }
   )

@@ -145,7 +145,9 @@ export const isEqual = (a: unknown, b: unknown, depthLeft: number = depthMax): b
   if (depthLeft === 0) return false
   if (Array.isArray(a) || Array.isArray(b)) {
     if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false
-    for (let at = 0; at < a.length; at++) if (a[at] !== b[at] && !isEqual(a[at], b[at], depthLeft - 1)) return false
+    for (let at = 0; at < a.length; at++) {
+      if (!Object.is(a[at], b[at]) && !isEqual(a[at], b[at], depthLeft - 1)) return false
+    }
     return true
   }
   let count = 0

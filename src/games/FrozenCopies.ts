@@ -5,6 +5,7 @@ import {
   type Fields,
   isRecord,
   movesOf,
+  narrowed,
   noEntries,
   noFields
 } from "../core/checks/Counterparts.ts"
@@ -12,6 +13,24 @@ import { kindOf, stateDepthMax } from "../core/Plain.ts"
 import { isContainer, isEqual, sameBytes } from "../core/StateHash.ts"
 
 type List = ReadonlyArray<unknown>
+
+/** The indexes of `list` outside the runs that it shares with `other`, each with its counterpart there. */
+const changesOf = (
+  other: List,
+  list: List,
+  kept?: Parameters<typeof narrowed>[2]
+): ReadonlyArray<readonly [number, unknown]> => {
+  const places: Array<number> = []
+  let end = 0
+  const { fresh, gone } = narrowed(other, list, (from, at, length) => {
+    while (end < at) places.push(end++)
+    end += length
+    kept?.(from, at, length)
+  })
+  while (end < list.length) places.push(end++)
+  const moves = movesOf(gone, fresh)
+  return places.map((at, index) => [at, counterpart(gone, moves, index)])
+}
 
 export class FrozenCopies {
   private readonly copies = new WeakMap<object, object>()
@@ -40,13 +59,11 @@ export class FrozenCopies {
     }
     if (Array.isArray(copy)) {
       const olds = Array.isArray(earlier) ? before as List : noEntries
-      const moves = movesOf(olds, copy)
-      for (let at = 0; at < copy.length; at++) {
-        const old = counterpart(olds, moves, at)
-        copy[at] = copy[at] === old && old !== undefined
-          ? counterpart(earlier as List, moves, at)
-          : copied(copy[at], old)
+      const keep = (from: number, at: number, length: number): void => {
+        for (let step = 0; step < length; step++) copy[at + step] = (earlier as List)[from + step]
       }
+      const changes = copy.some((part) => typeof part === "object") ? changesOf(olds, value as List, keep) : []
+      for (const [at, old] of changes) copy[at] = copied(copy[at], old)
     } else {
       const [fields, olds] = [copy as Record<string, unknown>, isRecord(earlier) ? before as Fields : noFields]
       for (const key of Object.keys(fields)) {
@@ -69,13 +86,9 @@ export class FrozenCopies {
 /** Whether a value equals its copy, apart from the parts that live on in `next`. */
 export const leavesIntact = (value: unknown, copy: unknown, next: unknown): boolean => {
   if (value === next) return true
-  if (Array.isArray(value) && Array.isArray(copy) && Array.isArray(next)) {
-    const moves = movesOf(next, value)
-    for (let at = 0; at < value.length; at++) {
-      const successor = counterpart(next, moves, at)
-      if (value[at] !== successor && !leavesIntact(value[at], copy[at], successor)) return false
-    }
-    return value.length === copy.length
+  if (Array.isArray(value) && Array.isArray(copy) && Array.isArray(next) && typeof value[0] === "object") {
+    return value.length === copy.length &&
+      changesOf(next, value).every(([at, successor]) => leavesIntact(value[at], copy[at], successor))
   }
   if (!isRecord(value) || !isRecord(copy) || !isRecord(next)) return isEqual(value, copy)
   const keys = Object.keys(value)

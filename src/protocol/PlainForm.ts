@@ -12,6 +12,9 @@ export const plainForm = (ast: SchemaAST.AST) => {
   return { of: Schema.encodeSync(schema), back: (plain: unknown) => Either.getOrThrow(decode(plain)) }
 }
 
+/** The schema of the decoded values. */
+export const typeOf = (schema: Schema.Schema.AnyNoContext): SchemaAST.AST => Schema.typeSchema(schema).ast
+
 /** Returns a guard for the schema. */
 export const guardOf = (ast: SchemaAST.AST): (value: unknown) => boolean =>
   guard(Schema.make<unknown, unknown, never>(ast))

@@ -161,7 +161,13 @@ const suspended = (inner: Compiler, ast: SchemaAST.Suspend): Check => {
   }
 }
 
-const compile: Compiler = (ast) => compileWith(compile, ast)
+/** Many messages have parts in common, and a check for each use would take megabytes. */
+const compiled = new WeakMap<SchemaAST.AST, Check | null>()
+
+const compile: Compiler = (ast) => {
+  if (!compiled.has(ast)) compiled.set(ast, compileWith(compile, ast))
+  return compiled.get(ast) ?? null
+}
 
 /** To Effect, a date, a map or a byte array is also a record. Encoding it as one would lose its content. */
 export const isBuiltIn: Check = (value) =>
@@ -180,8 +186,9 @@ export const decoder = <A, I>(
   schema: Schema.Schema<A, I>
 ): (value: unknown) => Either.Either<A, ParseResult.ParseError> => {
   const check = compile(schema.ast)
-  const decode = Schema.decodeUnknownEither(schema)
-  return check === null ? decode : (value) => check(value) ? Either.right(value as A) : decode(value)
+  if (check === null) return Schema.decodeUnknownEither(schema)
+  // Effect builds its parser on first use and keeps it. Most schemas never need one.
+  return (value) => check(value) ? Either.right(value as A) : Schema.decodeUnknownEither(schema)(value)
 }
 
 /** Like `Schema.is`, but rejects values with extra fields, and built-in objects in the place of a struct or record. */
@@ -191,6 +198,6 @@ export const exactGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) 
 /** A faster `Schema.is`. */
 export const guard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => value is A => {
   const check = compile(Schema.typeSchema(schema).ast)
-  const is = Schema.is(schema)
-  return check === null ? is : (value): value is A => check(value) || is(value)
+  let is: Check | undefined
+  return (value): value is A => check?.(value) === true || (is ??= Schema.is(schema))(value)
 }

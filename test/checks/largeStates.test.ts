@@ -1,4 +1,5 @@
 /** The checks of a large state cost as much as its changes, and find what checks of the whole state find. */
+// oxlint-disable typescript/no-explicit-any -- The states are mistreated on purpose.
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { changeGuard, exactChangeGuard } from "../../src/core/checks/ChangeValidation.ts"

@@ -1,4 +1,5 @@
 /** Scenarios in which a check that skips unchanged objects could miss something. Each throws if it does. */
+// oxlint-disable typescript/no-explicit-any -- The states are mistreated on purpose.
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import { digestOf, matchesDigest } from "../../src/core/checks/Digests.ts"

@@ -1,8 +1,9 @@
 /** Validates an immutable value at the cost of its differences from an earlier, valid one. */
-import { Schema, type SchemaAST } from "effect"
-import { exactGuard, guard, isBuiltIn, isPrimitive } from "../../protocol/Validation.ts"
-import { counterpart, fieldOf, isRecord, keysToCheck, movesOf, noEntries, noFields } from "./Counterparts.ts"
-import { passes, rangeOf } from "./Filters.ts"
+import type { Schema, SchemaAST } from "effect"
+import { passes, rangeOf } from "../../protocol/Filters.ts"
+import { exactGuardOf, guardOf, typeOf } from "../../protocol/PlainForm.ts"
+import { isBuiltIn, isPrimitive } from "../../protocol/Validation.ts"
+import { counterpart, fieldOf, isRecord, keysToCheck, movesOf, narrowed, noEntries, noFields } from "./Counterparts.ts"
 
 /** For each part of a schema, the objects that have passed it. Checks of values that have objects in common share it. */
 export type Passed = Map<SchemaAST.AST, Set<unknown>>
@@ -11,7 +12,7 @@ export type Passed = Map<SchemaAST.AST, Set<unknown>>
 type Check = (value: unknown, before: unknown, passed?: Passed) => boolean
 
 const whole = (ast: SchemaAST.AST, isExact: boolean): Check => {
-  const is = (isExact ? exactGuard : guard)(Schema.make<unknown, unknown, never>(ast))
+  const is = (isExact ? exactGuardOf : guardOf)(ast)
   return (value) => is(value)
 }
 
@@ -19,15 +20,17 @@ const list = (ast: SchemaAST.TupleType, isExact: boolean): Check => {
   const checks = ast.elements.map(({ type }) => compile(type, isExact))
   const more: Check = ast.rest.length === 0 ? () => false : compile(ast.rest[0]!.type, isExact)
   const least = ast.elements.filter(({ isOptional }) => !isOptional).length
+  const isFlat = ast.rest.every(({ type }) => isCheap(type))
   const isUniform = ast.elements.every(({ type }) => type === ast.rest[0]?.type)
   return (value, before, passed) => {
     if (!Array.isArray(value) || value.length < least) return false
     const known = Array.isArray(before) ? before : noEntries
-    const moves = isUniform ? movesOf(known, value) : null
-    for (let at = 0; at < value.length; at++) {
-      const old = counterpart(known, moves, at)
-      if (value[at] === old && old !== undefined) continue
-      if (!(at < checks.length ? checks[at]! : more)(value[at], old, passed)) return false
+    const { fresh, gone } = isUniform ? narrowed(known, value) : { fresh: value, gone: known }
+    const moves = isUniform && !isFlat ? movesOf(gone, fresh) : null
+    for (let at = 0; at < fresh.length; at++) {
+      const old = counterpart(gone, moves, at)
+      if (fresh[at] === old && old !== undefined) continue
+      if (!(at < checks.length ? checks[at]! : more)(fresh[at], old, passed)) return false
     }
     return true
   }
@@ -164,12 +167,12 @@ const compile = (ast: SchemaAST.AST, isExact: boolean): Check => {
 
 const guards = (isExact: boolean): (schema: Schema.Schema.AnyNoContext) => Check => {
   const compiled = new WeakMap<object, Check>()
-  const guardOf = ({ ast }: Schema.Schema.AnyNoContext): Check => {
+  const checkOf = (ast: SchemaAST.AST): Check => {
     const [check, is] = [compile(ast, isExact), whole(ast, isExact)]
     return (value, before, passed) =>
       (value === before && value !== undefined) || check(value, before, passed) || is(value, undefined)
   }
-  return (schema) => compiled.get(schema) ?? compiled.set(schema, guardOf(Schema.typeSchema(schema))).get(schema)!
+  return (schema) => compiled.get(schema) ?? compiled.set(schema, checkOf(typeOf(schema))).get(schema)!
 }
 
 /** Like `guard` for plain data, but it trusts the parts that the value shares with `before`. */

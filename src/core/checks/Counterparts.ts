@@ -1,7 +1,7 @@
 /** Pairs the entries of a list or record with those of an earlier version, for checks that skip what is unchanged. */
 import { idFieldOf } from "../edits/Keyed.ts"
 import { sourcesOf } from "../edits/Lists.ts"
-import type { List, Sources } from "../edits/Sources.ts"
+import { type List, reachAfter, type Sources } from "../edits/Sources.ts"
 
 export type Fields = { readonly [name: string]: unknown }
 
@@ -10,6 +10,59 @@ export const noFields: Fields = {}
 
 export const isRecord = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
+
+const longListMin = 16
+
+/** `===` would read each object from memory, to rule out NaN. `Object.is` compares only the pointers. */
+const runLength = (before: List, from: number, next: List, at: number): number => {
+  const most = Math.min(before.length - from, next.length - at)
+  let length = 0
+  while (length < most && Object.is(before[from + length], next[at + length])) length++
+  return length
+}
+
+/** The number of objects that were removed (positive) or inserted (negative) at a mismatch, or 0. */
+const shiftAt = (before: List, from: number, next: List, at: number, reach: number): number => {
+  for (let shift = 1; shift <= reach; shift++) {
+    const inBefore = from + shift < before.length
+    const inNext = at + shift < next.length
+    if (inBefore ? inNext && Object.is(before[from + shift], next[at + shift]) : !inNext) break
+    if (inBefore && Object.is(before[from + shift], next[at])) return shift
+    if (inNext && Object.is(next[at + shift], before[from])) return -shift
+  }
+  return 0
+}
+
+/** Two long lists of objects without the runs that they share, which go to `kept`. Other lists stay as they are. */
+export const narrowed = (
+  before: List,
+  next: List,
+  kept?: (from: number, at: number, length: number) => void
+): { readonly gone: List; readonly fresh: List } => {
+  if (before.length < longListMin || next.length === 0 || typeof next[0] !== "object") {
+    return { gone: before, fresh: next }
+  }
+  const gone: Array<unknown> = []
+  const fresh: Array<unknown> = []
+  let from = 0
+  let at = 0
+  for (let misses = 0; from < before.length && at < next.length;) {
+    const length = runLength(before, from, next, at)
+    if (length > 0) {
+      kept?.(from, at, length)
+      from += length
+      at += length
+      misses = 0
+      continue
+    }
+    const shift = shiftAt(before, from, next, at, reachAfter(++misses))
+    for (let left = shift || 1; left > 0; left--) gone.push(before[from++])
+    for (let left = -shift || 1; left > 0; left--) fresh.push(next[at++])
+  }
+  while (from < before.length) gone.push(before[from++])
+  while (at < next.length) fresh.push(next[at++])
+  return { gone, fresh }
+}
 
 /** More changes in a row than this suggest that entries have moved. */
 const changesInRowMax = 4
@@ -68,7 +121,7 @@ export const keysToCheck = (before: Fields, next: Fields): ReadonlyArray<string>
   if (all.length < longKeysMin) return all
   const keys = all.filter((key) => {
     const field = next[key]
-    return field === undefined || field !== fieldOf(before, key)
+    return field === undefined || !Object.is(field, fieldOf(before, key))
   })
   // Each version would otherwise keep all earlier ones alive.
   answers.delete(before)

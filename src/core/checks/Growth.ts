@@ -7,6 +7,7 @@ import {
   isRecord,
   keysToCheck,
   movesOf,
+  narrowed,
   noEntries,
   noFields
 } from "./Counterparts.ts"
@@ -24,11 +25,12 @@ const fitsInto = (value: number, before: number): boolean =>
 
 const ofList = (list: ReadonlyArray<unknown>, before: unknown, depthLeft: number): number => {
   const known = Array.isArray(before) ? before : noEntries
-  const moves = movesOf(known, list)
+  const { fresh, gone } = narrowed(known, list)
+  const moves = movesOf(gone, fresh)
   let bytes = known === noEntries || list.length > known.length ? headerBytes : 0
-  for (let at = 0; at < list.length; at++) {
-    const part = list[at]
-    const old = counterpart(known, moves, at)
+  for (let at = 0; at < fresh.length; at++) {
+    const part = fresh[at]
+    const old = counterpart(gone, moves, at)
     if (part === old && part !== undefined) continue
     bytes += growthOf(part, old, depthLeft)
     if (Number.isNaN(bytes)) break

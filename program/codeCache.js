@@ -60,8 +60,9 @@ const readIfPossible = (file) => {
 /**
  * @param {string} file the bundle
  * @param {string} cacheFile where its code is cached. If that is not writable, the bundle is compiled every time.
+ * @param {boolean} [isServer] A server writes only the first stage, so that it does not pause once it has players.
  */
-export const runCached = (file, cacheFile) => {
+export const runCached = (file, cacheFile, isServer = false) => {
   const require = module.createRequire(file)
   const source = read(file)
   // V8 checks its own version and flags, but would run code that is damaged or belongs to another build.
@@ -93,5 +94,6 @@ export const runCached = (file, cacheFile) => {
     }
   }
   const completed = isIntact && !script.cachedDataRejected ? data[0] ?? 0 : 0
-  stagesMs.forEach((ms, stage) => stage < completed || setTimeout(store, ms, stage + 1).unref())
+  const dueMs = isServer ? stagesMs.slice(0, 1) : stagesMs
+  dueMs.forEach((ms, stage) => stage < completed || setTimeout(store, ms, stage + 1).unref())
 }

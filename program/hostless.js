@@ -7,6 +7,7 @@ import module from "node:module"
 import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { runCached } from "./codeCache.js"
+import { sizeHeapByLoad } from "./heap.js"
 import { gameFile, problemWith, withGameInPlace } from "./own.js"
 import { runStudy, studyOf } from "./studies.js"
 import "./v8.js"
@@ -16,8 +17,9 @@ const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 
 const args = withGameInPlace(process.argv.slice(2))
 process.argv = [...process.argv.slice(0, 2), ...args]
-/** `play` starts faster from cached code, which has no source map. */
-const isCached = args[0] === "play" && !process.sourceMapsEnabled
+const isServer = ["serve", "runner", "gateway"].includes(args[0] ?? "")
+/** Cached code starts faster and spares the parser's 30 MB, but has no source map. */
+const isCached = (args[0] === "play" || isServer) && !process.sourceMapsEnabled
 
 /** @param {string | null} own the file of the user's own game, if the command line names one */
 const runProgram = async (own) => {
@@ -44,8 +46,9 @@ const runProgram = async (own) => {
     process.exitCode = 1
   } else {
     const cacheFile = join(main, `../../../.cache/play-${process.version}-${process.arch}.bin`)
-    if (isCached) runCached(join(dirname(main), "play.cjs"), cacheFile)
+    if (isCached) runCached(join(dirname(main), "play.cjs"), cacheFile, isServer)
     module.createRequire(main)(main)
+    if (isServer) sizeHeapByLoad()
   }
 }
 

@@ -16,14 +16,28 @@ const builtIn = [
 ]
 builtIn.forEach((name) => module.createRequire(import.meta.url)(`node:${name}`))
 
+/** All flags that size the young generation count as one setting. @param {string} flag */
+const settingOf = (flag) =>
+  flag.replaceAll("_", "-").replace(/^"?--(no-?)?|[="].*/g, "").replace(/.*semi-space.*/, "semi-space")
+
+const given = new Set(
+  [...process.execArgv, ...process.env["NODE_OPTIONS"]?.split(/\s+/) ?? []].filter((word) => /^"?--/.test(word)).map(
+    settingOf
+  )
+)
+
+/** Sets a flag, unless the user has started Node with a choice of their own. @param {string} flag */
+export const setFlag = (flag) => {
+  if (!given.has(settingOf(flag))) setFlagsFromString(flag)
+}
+
 // A killed process closes its sockets only after its memory is freed, at about 0.1 ms per megabyte, and its peers
 // cannot take over sooner. A fixed-size young generation keeps a node 30 MB smaller, and a node allocates little.
-// Servers and gateways allocate much more: in a small young generation, objects that live for a tick or two would be
-// promoted.
-if (!["serve", "gateway"].includes(process.argv[2] ?? "")) setFlagsFromString("--semi-space-growth-factor=1")
+// Servers can allocate much more, so `heap.js` lets theirs grow.
+setFlag("--semi-space-growth-factor=1")
 // Collections are so short that helper threads cost more than they save, especially on a busy machine.
-setFlagsFromString("--no-parallel-scavenge")
+setFlag("--no-parallel-scavenge")
 // The failover code is compiled in advance and rarely runs, so V8 must not discard its bytecode.
-setFlagsFromString("--no-flush-bytecode")
+setFlag("--no-flush-bytecode")
 // A cached bundle's top level runs once, but is long enough for V8 to compile it to 3 MB of machine code afterwards.
-setFlagsFromString("--sparkplug-filter=-bundleBody")
+setFlag("--sparkplug-filter=-bundleBody")

@@ -55,6 +55,7 @@ const including = (seats: ReadonlyArray<SeatId>, seat: SeatId): ReadonlyArray<Se
 /** Begins a start attempt if enough players are present and all of them are ready. */
 export const considered = (match: Match, around: Around): Match => {
   const { playersMin, present } = around
+  if (present.length > match.ready.length) return match
   if (!isOpen(match) || present.length < playersMin || !present.every((seat) => match.ready.includes(seat))) {
     return match
   }
@@ -194,7 +195,9 @@ export const ticked = (match: Match, around: Around): Match => {
 }
 
 /** Stores an input received while play is paused. */
-export const hold = (match: Match, seat: SeatId, input: unknown): Match => ({
-  ...match,
-  held: [...match.held.filter(([one]) => one !== seat), [seat, input] as const].sort(([a], [b]) => a - b)
-})
+export const hold = (match: Match, seat: SeatId, input: unknown): Match => {
+  const held = match.held.slice()
+  const at = held.findLastIndex((entry) => entry[0] < seat) + 1
+  held.splice(at, held[at]?.[0] === seat ? 1 : 0, [seat, input])
+  return { ...match, held }
+}

@@ -35,12 +35,28 @@ export class Claim {
   readonly tokenHash: TokenHash
   private readonly nextHash: TokenHash | undefined
   private readonly byHash: ReadonlyMap<TokenHash, SeatToken>
+  /** Where `recordAmong` last found the seat. */
+  private index = 0
 
   constructor(private readonly first: SeatToken, renewal: Renewal | undefined, private readonly account?: Account) {
     const tokens = renewal === undefined ? [] : [renewal.next, ...renewal.earlier]
     this.tokenHash = hashToken(first)
     this.nextHash = renewal && hashToken(renewal.next)
     this.byHash = new Map(tokens.map((token) => [hashToken(token), token]))
+  }
+
+  /** The seat that the first token names. Every player looks for it in every tick, and it seldom moves. */
+  recordAmong(seats: ReadonlyArray<SeatRecord>): SeatRecord | undefined {
+    if (seats[this.index]?.tokenHash !== this.tokenHash) {
+      this.index = seats.findIndex(({ tokenHash }) => tokenHash === this.tokenHash)
+    }
+    return seats[this.index]
+  }
+
+  /** The seat that this player `owns`. */
+  ownedAmong(seats: ReadonlyArray<SeatRecord>): SeatRecord | undefined {
+    const record = this.recordAmong(seats)
+    return record !== undefined && this.owns(record) ? record : undefined
   }
 
   /** Whether the seat is this player's, and has not moved on with a token that the player lacks. */

@@ -2,7 +2,7 @@
 import type { Account } from "../protocol/Account.ts"
 import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
 import type { PeerId, Profile, SeatToken, TokenHash } from "../protocol/Ids.ts"
-import type { MatchView, RoomOptions } from "../protocol/Match.ts"
+import { type MatchView, playersMax, type RoomOptions } from "../protocol/Match.ts"
 import type { CurrentToken } from "../protocol/SeatTokens.ts"
 import { isUnclaimed, placeholderName } from "./backend/Record.ts"
 import * as Match from "./Match.ts"
@@ -19,9 +19,10 @@ export interface SeatedRules extends AnyRules {
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
 export const limit = ({ match, seats }: SeatedRules, options: RoomOptions | null): number => {
   try {
-    return match?.players(options).max ?? seats.max
+    // Other nodes and the journal could not read a room with more seats.
+    return Math.min(playersMax, match?.players(options).max ?? seats.max)
   } catch {
-    return seats.max
+    return Math.min(playersMax, seats.max)
   }
 }
 

@@ -6,8 +6,8 @@
 import { Schema } from "effect"
 import { Clock, Count, SeatId } from "./Ids.ts"
 
-/** The maximum number of players in a match. */
-export const playersMax = 64
+/** The maximum number of players in a match, which equals that of seats in a room. Up to 0.4.0 it was 64. */
+export const playersMax = 256
 
 const Seats = Schema.Array(SeatId).pipe(Schema.maxItems(playersMax))
 

@@ -35,7 +35,7 @@ export class Tenure {
   }
 
   recordIn(state: RoomState | null): SeatRecord | undefined {
-    return state?.ended === false ? state.seats.find((one) => one.tokenHash === this.claim.tokenHash) : undefined
+    return state?.ended === false ? this.claim.recordAmong(state.seats) : undefined
   }
 
   /** Call it at every look. Returns whether the client has to be seated again, because its grant is new or has been lost. */

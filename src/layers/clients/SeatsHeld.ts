@@ -303,7 +303,7 @@ const take = (deps: SeatDeps): Client["take"] =>
       handOver: () => void (isHandedOver = true),
       grant: () => tenure.grant,
       name: () => record()?.profile.name,
-      within: (shown) => stateOf(shown)?.seats.find((one) => claim.owns(one))?.seat ?? null,
+      within: (shown) => claim.ownedAmong(stateOf(shown)?.seats ?? [])?.seat ?? null,
       input: inputSender(server, room, standing, submit),
       act: (act, ballot) => submit((mine) => (reign) => ({ _tag: "act", reign, room, seat: mine, act, ballot })),
       action: (action) => actions.send(action, null),

@@ -6,6 +6,7 @@ import type { Measure, MeasureOf } from "../protocol/Moderation.ts"
 import { withoutSeat } from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import { idsOf, isUnclaimed, withFormer } from "./backend/Record.ts"
+import { stateOf } from "./Commands.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
@@ -26,8 +27,8 @@ export const initialGame = (
   const [{ game, secret }, { seed }] = [room, room.placed ?? room]
   const ownSeed = round === 0 ? seed : seedOf(seed, round)
   const generator = secret === undefined ? undefined : derive(secret, round)
-  if (round > 0 && rules.onLobbyAction !== undefined) return rules.initial(ownSeed, options, generator, game)
-  return generator === undefined ? rules.initial(ownSeed, options) : rules.initial(ownSeed, options, generator)
+  if (round > 0 && rules.onLobbyAction !== undefined) return stateOf(rules.initial(ownSeed, options, generator, game))
+  return stateOf(generator === undefined ? rules.initial(ownSeed, options) : rules.initial(ownSeed, options, generator))
 }
 
 /** Derives a different seed for each match in a room. */

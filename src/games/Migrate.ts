@@ -8,6 +8,7 @@ import { commandsOf } from "../core/Commands.ts"
 import { attempt, orThrow } from "../core/faults/TimeLimit.ts"
 import { faultOf, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
+import { ruleReturns } from "../core/RuleReturns.ts"
 import * as Boundary from "../core/sequencer/Boundary.ts"
 import type { SeatRecord } from "../protocol/Event.ts"
 import { decodeBody, encodeBody } from "../protocol/Frame.ts"
@@ -40,6 +41,7 @@ const convert = (game: AnyGame, from: number, part: keyof Exclude<Migration, Fun
     if (value === undefined || value instanceof Promise || commandsOf(value).length > 0) {
       throw new Unfit(`migrations[${version}] must return the new ${part} itself`)
     }
+    ruleReturns.count++
   }
   return value
 }

@@ -182,7 +182,7 @@ export class ConnectedRoom implements Room {
   readonly onFrame: Room["onFrame"] = frameLoop(this)
 
   readonly frame = (): Frame<unknown> => {
-    const { client, players, seat, view } = this
+    const { client, players, privateView, seat, view } = this
     const nowMs = client.clock.nowMs()
     const passedMs = Math.min(250, nowMs - (this.framedAtMs ?? nowMs))
     this.framedAtMs = nowMs
@@ -191,7 +191,8 @@ export class ConnectedRoom implements Room {
     this.events.framed()
     // A view that is neither extrapolated nor predicted shows the pending actions, as the room's does.
     const own = drawn.view === this.shown?.view.game && { view }
-    return { ...drawn, ...own, players, seat, waiting: client.silentMs(nowMs) > waitingAfterMs, nowMs, passedMs }
+    const waiting = client.silentMs(nowMs) > waitingAfterMs
+    return { privateView, ...drawn, ...own, players, seat, waiting, nowMs, passedMs }
   }
 
   readonly setInput = (input: unknown): void => this.client.setInput(input)
@@ -420,6 +421,7 @@ export class ConnectedRoom implements Room {
     if (mismatch !== null) return this.end(mismatch)
     this.error = null
     this.passing.reset()
+    this.client.play.idles = node.idles === true
     if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
       this.client.use({ ...this.setup, game }, node.tickRate)
     }

@@ -9,6 +9,7 @@ import { type PredictionMeasures, Predictor, type Surroundings } from "../core/p
 import * as SeatInputs from "../core/screen/SeatInputs.ts"
 import { foresee, type ViewCodec, viewCodec, type Viewed } from "../core/screen/ViewCodec.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
+import { type PredictPrivate, PrivateMotion } from "../core/smoothing/PrivateMotion.ts"
 import { foreseenMsMax, type Points, Smoothing } from "../core/smoothing/Smoothing.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { NumberedInput } from "../protocol/Input.ts"
@@ -28,7 +29,12 @@ export interface Motion<View, PrivateView = any> {
    * Like `track`, for the objects in the player's private view. The game's `predictPrivate` predicts the player's own
    * objects, whose names are the seat number, or begin with it and a colon. An object with a new name is not smoothed.
    */
-  readonly trackPrivate?: ((privateView: PrivateView, seat: number) => Points) | undefined
+  readonly trackPrivate?:
+    | {
+      // As a method, it leaves the options of any game assignable to `ConnectOptions`.
+      track(privateView: PrivateView, seat: number): Points
+    }["track"]
+    | undefined
   /**
    * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones. In a game with
    * `prediction`, all are.
@@ -52,11 +58,13 @@ export interface Motion<View, PrivateView = any> {
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
 export interface Played extends Motion<any> {
-  readonly game: Viewed
+  readonly game: Viewed & { readonly predictPrivate?: PredictPrivate }
 }
 
 export interface Drawn {
   readonly view: unknown
+  /** Set only while it is predicted. */
+  readonly privateView?: unknown
   readonly points: Points
   readonly prediction?: PredictionMeasures
 }
@@ -68,12 +76,16 @@ export class Play {
   viewedAtMs = -Infinity
   /** Takes the place of `smoothing` and `prediction` in a game with the option `prediction`. */
   predictor: Predictor | null = null
+  /** Whether the node sends no views while nothing changes. */
+  idles = false
 
   private inputs: SeatInputs.SeatInputs | null = null
   private smoothing: Smoothing
   private prediction: Prediction<unknown> | null = null
+  private privateMotion: PrivateMotion | null = null
+  private readonly failures = new Set<string>()
   private scene: Played | null = null
-  private rules: Viewed | null = null
+  private rules: Played["game"] | null = null
   private hasWarned = false
   private codec: ViewCodec | null = null
   /** The next ticks, extrapolated by the rules. They are drawn, but never count as confirmed. */
@@ -102,7 +114,8 @@ export class Play {
   }
 
   get mispredicted(): number {
-    return (this.predictor?.picture ?? this.prediction)?.mispredicted ?? 0
+    return ((this.predictor?.picture ?? this.prediction)?.mispredicted ?? 0) +
+      (this.privateMotion?.prediction?.mispredicted ?? 0)
   }
 
   /** The ledger of the player's inputs, available once a view includes their seat. */
@@ -150,7 +163,7 @@ export class Play {
   useRules(rules: Viewed): ViewCodec {
     this.rules = rules
     this.codec = viewCodec(rules)
-    this.restartPredictor()
+    this.restartPredictors()
     return this.codec
   }
 
@@ -170,6 +183,7 @@ export class Play {
   /** Resends pending inputs after a reconnect, possibly to a different node. */
   reconnected(): void {
     if (this.isPaused) this.placed(false)
+    this.privateMotion?.reconnected()
     if (this.ledger !== null) this.ledger = InputLedger.sendAgain(this.ledger)
   }
 
@@ -178,7 +192,7 @@ export class Play {
     if (seat !== this.seat) {
       this.inputs = SeatInputs.of(seat)
       this.prediction = null
-      this.restartPredictor()
+      this.restartPredictors()
     }
     if (this.ledger === null && this.shown !== null) this.hear(this.shown, -Infinity)
     // The seat may have been away while the client was disconnected. Views lag behind the grant, so they can still show
@@ -203,7 +217,7 @@ export class Play {
   unseat(): void {
     this.inputs = null
     this.prediction = null
-    this.restartPredictor()
+    this.restartPredictors()
   }
 
   /** Takes a new view. `seat` is the player's seat in that view, or null. `number` is the view's on the connection. */
@@ -217,13 +231,14 @@ export class Play {
       this.willJump = false
       this.smoothing = this.freshSmoothing()
       this.prediction = this.freshPrediction()
-      this.restartPredictor()
+      this.restartPredictors()
     }
     if (seat !== null && seat === this.seat) {
       this.hear(shown, nowMs)
       this.noteAbsence(before?.seats[seat]?.away, view.seats[seat]?.away)
     }
     if (this.isRecorded) return this.smoothing.restart()
+    this.privateMotion?.viewed(shown, this.ledger?.pending ?? [], nowMs, this.idles)
     if (this.predictor === null) this.smooth(view, nowMs)
     else this.predictor.viewed(shown, number, this.ledger?.acknowledged[0] ?? 0, nowMs)
     this.flush(nowMs)
@@ -233,7 +248,13 @@ export class Play {
     this.foreseen = this.codec === null ? [] : foresee(this.codec, view, this.foreseenTicks)
     const track = this.scene?.track
     if (track !== undefined) {
-      this.smoothing.push(view.clock, track(view.game), nowMs, this.foreseen.map(({ game }) => track(game)))
+      this.smoothing.update(
+        view.clock,
+        track(view.game),
+        nowMs,
+        this.foreseen.map(({ game }) => track(game)),
+        this.idles
+      )
     }
   }
 
@@ -278,7 +299,8 @@ export class Play {
     if (this.shown === null) return null
     if (this.isExact || this.predictor !== null) {
       const view = this.shown.view.game
-      return (this.isExact ? null : this.predictor!.draw(nowMs)) ?? { view, points: this.scene?.track?.(view) ?? {} }
+      return (this.isExact ? null : this.predictor!.draw(nowMs)) ??
+        { view, points: { ...this.scene?.track?.(view), ...this.privateMotion?.confirmed } }
     }
     const others = this.smoothing.sample(nowMs)
     // Allow a view to be half a tick late before falling back on the extrapolated one.
@@ -286,9 +308,8 @@ export class Play {
     const { clock, game } = this.foreseen[Math.min(ticks, this.foreseen.length) - 1] ?? this.shown.view
     this.prediction?.assume(game, clock)
     const own = this.prediction?.sample(nowMs) ?? null
-    return own === null
-      ? { view: game, points: others }
-      : { view: own.view, points: { ...others, ...own.points } }
+    const points = Object.assign(others, own?.points)
+    return { view: own === null ? game : own.view, points, ...this.privateMotion?.draw(points, nowMs) }
   }
 
   private pushed: { readonly input: unknown } | null = null
@@ -300,7 +321,10 @@ export class Play {
     this.pushedAtMs = nowMs
     const [pushed, number] = InputLedger.push(ledger, wish.input)
     this.ledger = pushed
-    if (number !== null) this.prediction?.want(number, wish.input, nowMs)
+    if (number !== null) {
+      this.prediction?.want(number, wish.input, nowMs)
+      this.privateMotion?.prediction?.want(number, wish.input, nowMs)
+    }
     this.flush(nowMs)
   }
 
@@ -318,20 +342,37 @@ export class Play {
   }
 
   private predictAgain({ pending }: InputLedger.Ledger, nowMs: number): void {
-    this.prediction?.restart()
-    for (const [number, input] of pending) this.prediction?.want(number, input, nowMs)
+    this.prediction?.restartWith(pending, nowMs)
+    this.privateMotion?.prediction?.restartWith(pending, nowMs)
   }
 
   private freshSmoothing(): Smoothing {
     return new Smoothing({ tickRate: this.tickRate, snapBeyond: this.scene?.snapBeyond ?? Infinity })
   }
 
-  private restartPredictor(): void {
+  private restartPredictors(): void {
     const { rules, scene, seat, shown, surroundings, threw, tickRate } = this
     this.predictor = rules !== null && surroundings !== undefined && predicts(rules)
       ? new Predictor({ ...scene, ...surroundings, rules, seat, threw, tickRate })
       : null
-    if (shown !== null) this.predictor?.viewed(shown, undefined, 0, this.viewedAtMs)
+    this.privateMotion = seat === null || scene?.trackPrivate === undefined ? null : new PrivateMotion({
+      ...scene,
+      seat,
+      tickRate,
+      track: scene.trackPrivate,
+      predict: scene.game.predictPrivate ?? rules?.predictPrivate,
+      unsentTicks: this.foreseenTicks,
+      failed: this.failed
+    })
+    if (shown === null) return
+    this.predictor?.viewed(shown, undefined, 0, this.viewedAtMs)
+    this.privateMotion?.viewed(shown, this.ledger?.pending ?? [], this.viewedAtMs, this.idles)
+  }
+
+  /** The mistake recurs with every view, so it is reported only once. */
+  private readonly failed = (name: string, thrown: unknown): void => {
+    if (!this.failures.has(name)) console.error(`hostless: ${name} failed.`, thrown)
+    this.failures.add(name)
   }
 
   /** The host may never reach that state, so it is no error of the room. It would recur in every frame. */

@@ -6,7 +6,7 @@
  * While there is no host it continues at full speed, then slows down and stops, because the next host will not have
  * played those ticks. When a view contradicts the prediction, the error fades out instead of causing a jump.
  */
-import { FadingErrors, type Point, type Points } from "./smoothing/Smoothing.ts"
+import { distance, FadingErrors, mix, type Point, type Points } from "./smoothing/Smoothing.ts"
 
 export interface PredictionSettings<View> {
   readonly tickRate: number
@@ -64,6 +64,8 @@ export class Prediction<View> {
   private tick = 0
   private current: View | null = null
   private next: View | null = null
+  /** The positions in `current` and `next`, which several frames share. */
+  private tracked: { readonly from: Points; readonly to: Points } | null = null
   private leadTicks = leadTicksFirst
 
   constructor(private readonly settings: PredictionSettings<View>) {
@@ -120,7 +122,10 @@ export class Prediction<View> {
     const after = this.exact()
     for (const name of Object.keys(after)) {
       const was = before[name]
-      if (was === undefined) continue
+      if (was === undefined) {
+        this.errors.forget(name)
+        continue
+      }
       this.errors.moved(name, was, after[name]!, nowMs)
       far += was.reduce((sum, value, axis) => sum + Math.abs(value - (after[name]![axis] ?? value)), 0)
     }
@@ -134,6 +139,12 @@ export class Prediction<View> {
     this.next = null
     this.wanted = []
     this.acknowledged = 0
+  }
+
+  /** Discards the prediction, and keeps these numbered inputs for the next view. @internal */
+  restartWith(pending: ReadonlyArray<readonly [number: number, input: unknown]>, nowMs: number): void {
+    this.restart()
+    for (const [number, input] of pending) this.want(number, input, nowMs)
   }
 
   /** The predicted view at the last whole tick, and the positions to draw now. Null before the first view. */
@@ -150,14 +161,17 @@ export class Prediction<View> {
   /** The predicted positions, interpolated between the current tick and the next. */
   private exact(): Points {
     if (this.current === null) return {}
-    this.next ??= this.settings.predict(this.current, this.inputsOf(this.tick + 1))
-    const from = this.settings.points(this.current)
-    const to = this.settings.points(this.next)
+    if (this.next === null) {
+      const next = this.settings.predict(this.current, this.inputsOf(this.tick + 1))
+      this.tracked = { from: this.settings.points(this.current), to: this.settings.points(next) }
+      this.next = next
+    }
+    const { from, to } = this.tracked!
     const share = Math.max(0, Math.min(1, this.time - this.tick))
     const points: Record<string, Point> = {}
     for (const name of Object.keys(from)) {
       const target = to[name] ?? from[name]!
-      points[name] = from[name]!.map((value, axis) => value + ((target[axis] ?? value) - value) * share)
+      points[name] = mix(from[name]!, target, distance(from[name]!, target) > this.settings.snapBeyond ? 0 : share)
     }
     return points
   }

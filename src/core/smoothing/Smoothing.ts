@@ -47,6 +47,13 @@ interface Sample {
   readonly points: Points
 }
 
+/** An object's movement between two samples. `from` is null if it stands still, has just appeared or has been teleported. */
+interface Movement {
+  readonly name: string
+  readonly from: Point | null
+  readonly to: Point
+}
+
 /** The largest difference between two points on any axis. */
 export const distance = (a: Point, b: Point): number => {
   let most = 0
@@ -62,7 +69,7 @@ export const mix = (a: Point, b: Point, share: number): Point =>
 
 /** Per-object errors that fade out, so that a corrected object glides to its true position instead of jumping. */
 export class FadingErrors {
-  private errors: Record<string, Point> = {}
+  private readonly errors = new Map<string, Point>()
   private atMs = -Infinity
 
   constructor(private readonly snapBeyond: number) {}
@@ -70,21 +77,21 @@ export class FadingErrors {
   /** Records that an object's true position was corrected from `before` to `after`. */
   moved(name: string, before: Point, after: Point, nowMs: number): void {
     this.fade(nowMs)
-    const standing = this.errors[name]
+    const standing = this.errors.get(name)
     const error = before.map((value, axis) => value - (after[axis] ?? value) + (standing?.[axis] ?? 0))
-    if (error.every((value) => Math.abs(value) <= this.snapBeyond)) this.errors[name] = error
-    else delete this.errors[name]
+    if (error.every((value) => Math.abs(value) <= this.snapBeyond)) this.errors.set(name, error)
+    else this.errors.delete(name)
   }
 
   /** The position to draw for an object whose true position is `point`. */
   shown(name: string, point: Point, nowMs: number): Point {
     this.fade(nowMs)
-    const error = this.errors[name]
+    const error = this.errors.get(name)
     return error === undefined ? point : point.map((value, axis) => value + (error[axis] ?? 0))
   }
 
   forget(name: string): void {
-    delete this.errors[name]
+    this.errors.delete(name)
   }
 
   private fade(nowMs: number): void {
@@ -92,10 +99,10 @@ export class FadingErrors {
     this.atMs = nowMs
     if (!(passed > 0)) return
     const left = 0.5 ** (passed / halfLifeMs)
-    for (const name of Object.keys(this.errors)) {
-      const error = this.errors[name]!.map((value) => value * left)
-      if (error.every((value) => Math.abs(value) < 0.05)) delete this.errors[name]
-      else this.errors[name] = error
+    for (const [name, before] of this.errors) {
+      const error = before.map((value) => value * left)
+      if (error.every((value) => Math.abs(value) < 0.05)) this.errors.delete(name)
+      else this.errors.set(name, error)
     }
   }
 }
@@ -115,6 +122,11 @@ export class Smoothing {
   private samples: Array<Sample> = []
   /** How many of the last samples are extrapolated rather than received. */
   private foreseen = 0
+  private idles = false
+  /** For each object of the latest view, the tick since which it has been in every view. */
+  private presentSince = new Map<string, number>()
+  /** The movements towards the sample with this index, which several frames share. */
+  private segment: { readonly index: number; readonly movements: ReadonlyArray<Movement> } | null = null
   /** The smallest offset between a view's arrival time and its clock since the last pause. */
   private offsetMs = Infinity
   private arrivedAtMs = -Infinity
@@ -137,19 +149,40 @@ export class Smoothing {
    * Adds a view's positions, and optionally those extrapolated for the following ticks. Out-of-date views are ignored.
    */
   push(clock: number, points: Points, nowMs: number, foreseen: ReadonlyArray<Points> = []): void {
-    const newest = this.samples.at(-1 - this.foreseen)
-    if (newest !== undefined && clock <= newest.clock) return
-    this.measure(clock, nowMs)
-    const before = this.clock === null ? null : this.at(this.clock)
+    if (clock !== this.samples.at(-1 - this.foreseen)?.clock) this.update(clock, points, nowMs, foreseen)
+  }
+
+  /**
+   * Like `push`, but a view of the latest tick replaces the previous one, as after an action or a join. If the room `idles`,
+   * a tick without a view has changed nothing.
+   * @internal
+   */
+  update(clock: number, points: Points, nowMs: number, foreseen: ReadonlyArray<Points>, idles = false): void {
+    const newest = this.samples.at(-1 - this.foreseen)?.clock ?? -Infinity
+    if (clock < newest) return
+    if (clock > newest) this.measure(clock, nowMs)
+    const kept = this.samples.filter((sample) => sample.clock < clock).slice(1 - samplesMax)
+    const last = kept.at(-1)
+    if (idles && last !== undefined && last.clock < clock - 1) kept.push({ clock: clock - 1, points: last.points })
+    this.idles = idles
+    // Usually the drawn time lies between samples that stay, and then nothing needs a correction.
+    const before = this.clock !== null && this.clock > (kept.at(-1)?.clock ?? -Infinity) ? this.at(this.clock) : null
+    const known = this.presentSince
+    this.presentSince = new Map()
+    for (const name of Object.keys(points)) {
+      if (!known.has(name)) this.errors.forget(name)
+      this.presentSince.set(name, known.get(name) ?? clock)
+    }
+    this.segment = null
     this.samples = [
-      ...this.samples.filter((sample) => sample.clock < clock).slice(1 - samplesMax),
+      ...kept,
       ...[points, ...foreseen].map((each, ticks) => ({ clock: clock + ticks, points: each }))
     ]
     this.foreseen = foreseen.length
     if (before === null || this.clock === null) return
     const after = this.at(this.clock)
     for (const name of Object.keys(after)) {
-      const was = before[name]
+      const was = Object.hasOwn(before, name) ? before[name] : undefined
       if (was !== undefined && distance(was, after[name]!) > 0) this.errors.moved(name, was, after[name]!, nowMs)
     }
   }
@@ -157,6 +190,7 @@ export class Smoothing {
   /** Discards all samples, so that nothing is smoothed across a change of lineage. */
   restart(): void {
     this.samples = []
+    this.presentSince.clear()
     this.offsetMs = Infinity
     this.arrivedAtMs = -Infinity
     this.clock = null
@@ -164,11 +198,7 @@ export class Smoothing {
 
   sample(nowMs: number): Points {
     this.advance(nowMs)
-    if (this.clock === null) return {}
-    const points = this.at(this.clock)
-    const shown: Record<string, Point> = {}
-    for (const name of Object.keys(points)) shown[name] = this.errors.shown(name, points[name]!, nowMs)
-    return shown
+    return this.clock === null ? {} : this.at(this.clock, nowMs)
   }
 
   private measure(clock: number, nowMs: number): void {
@@ -186,7 +216,7 @@ export class Smoothing {
     const newest = this.samples.at(-1)
     if (newest === undefined) return
     const wanted = (nowMs - this.offsetMs) / this.tickMs - this.delayTicks
-    const farthest = newest.clock + extrapolationMsMax / this.tickMs
+    const farthest = this.idles ? Infinity : newest.clock + extrapolationMsMax / this.tickMs
     const passed = Math.max(0, nowMs - this.shownAtMs) / this.tickMs
     this.shownAtMs = nowMs
     if (this.clock === null) this.clock = Math.min(wanted, newest.clock)
@@ -199,44 +229,45 @@ export class Smoothing {
     this.clock = Math.min(this.clock, farthest)
   }
 
-  /** The positions at a tick. Objects that are missing from the latest view are omitted. */
-  private at(clock: number): Points {
-    const newest = this.samples.at(-1)!
-    if (clock >= newest.clock) return this.extrapolated(clock, newest)
-    let after = this.samples.length - 1
-    while (after > 0 && this.samples[after - 1]!.clock > clock) after--
-    const to = this.samples[after]!
-    const from = this.samples[after - 1]
+  /** The positions at a tick, with their errors if `nowMs` is given. Objects that the latest view lacks are omitted. */
+  private at(clock: number, nowMs?: number): Points {
+    let index = this.samples.length - 1
+    while (index > 0 && this.samples[index - 1]!.clock > clock) index--
+    if (this.segment?.index !== index) this.segment = { index, movements: this.movementsTo(index) }
+    const share = this.shareOf(index, clock)
     const points: Record<string, Point> = {}
-    for (const name of Object.keys(newest.points)) {
-      // An object that appeared after this tick is drawn at its first position.
-      const b = to.points[name] ?? this.firstOf(name, after)
-      const a = from?.points[name] ?? b
-      const share = from === undefined ? 1 : (clock - from.clock) / (to.clock - from.clock)
-      points[name] = distance(a, b) > this.settings.snapBeyond ? b : mix(a, b, share)
+    for (const { from, name, to } of this.segment.movements) {
+      const point = from === null || share === 1 ? to : mix(from, to, share)
+      points[name] = nowMs === undefined ? point : this.errors.shown(name, point, nowMs)
     }
     return points
   }
 
-  private firstOf(name: string, from: number): Point {
-    return this.samples.slice(from).find(({ points }) => points[name] !== undefined)?.points[name] ?? []
-  }
-
-  private extrapolated(clock: number, newest: Sample): Points {
-    const before = this.samples.at(-2)
+  /** How much of the movement towards a sample is complete at this tick. It exceeds 1 while extrapolating. */
+  private shareOf(index: number, clock: number): number {
+    if (index === 0) return 1
+    const [from, to] = [this.samples[index - 1]!.clock, this.samples[index]!.clock]
+    if (clock < to) return (clock - from) / (to - from)
+    if (this.idles) return 1
     const most = extrapolationMsMax / this.tickMs
-    const ahead = Math.min(most, clock - newest.clock)
+    const ahead = Math.min(most, clock - to)
     // The speed falls linearly to zero at `most`.
-    const covered = ahead - (ahead * ahead) / (2 * most)
-    if (before === undefined || covered === 0) return newest.points
-    const points: Record<string, Point> = {}
-    for (const name of Object.keys(newest.points)) {
-      const b = newest.points[name]!
-      const a = before.points[name] ?? b
-      points[name] = distance(a, b) > this.settings.snapBeyond
-        ? b
-        : mix(a, b, 1 + covered / (newest.clock - before.clock))
-    }
-    return points
+    return 1 + (ahead - (ahead * ahead) / (2 * most)) / (to - from)
+  }
+
+  /** An object that has appeared or returned since the previous sample waits at its first position. */
+  private movementsTo(index: number): ReadonlyArray<Movement> {
+    const { presentSince, samples, settings } = this
+    const previous = samples[index - 1]
+    const received = samples.at(-1 - this.foreseen)!.clock
+    return Object.keys(samples.at(-1)!.points).map((name) => {
+      const since = presentSince.get(name) ?? received
+      let first = index
+      while (samples[first]!.clock < since || !Object.hasOwn(samples[first]!.points, name)) first++
+      const to = samples[first]!.points[name] ?? []
+      const from = previous !== undefined && previous.clock >= since ? previous.points[name] ?? to : to
+      const far = distance(from, to)
+      return { name, from: far > 0 && !(far > settings.snapBeyond) ? from : null, to }
+    })
   }
 }

@@ -129,6 +129,14 @@ describe("Smoothing", () => {
     }
   })
 
+  it("shows a move in an idle room within two ticks, and does not extrapolate it", () => {
+    const smoothing = new Smoothing({ tickRate: 60, snapBeyond: 100 })
+    for (let clock = 0; clock < 60; clock++) {
+      if (clock === 0 || clock === 25) smoothing.update(clock, { a: [clock] }, clock * tickMs, [], true)
+      assert.approximately(smoothing.sample(clock * tickMs)["a"]![0]!, clock < 26 ? 0 : clock > 26 ? 25 : 12.5, 0.01)
+    }
+  })
+
   it("ignores views that are not newer", () => {
     const smoothing = new Smoothing({ tickRate: 60, snapBeyond: 100 })
     smoothing.push(10, { a: [1] }, 0)

@@ -1,0 +1,6 @@
+import { describe, it } from "vitest"
+import { crowd } from "./near/stories.ts"
+
+describe.each(["servers", "runners"] as const)("%s", (way) => {
+  it.each([100, 256])("a match of %s players survives its host", (size) => crowd(way, size))
+})

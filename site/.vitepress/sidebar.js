@@ -29,6 +29,7 @@ const sidebars = {
       "long-matches",
       "browser-client",
       "prediction",
+      "large-worlds",
       "events",
       "finding-rooms",
       "play-in-tabs",

@@ -33,6 +33,8 @@ export const Balls = define({
   tickRate,
   ordering: "tick",
   seats: { min: 1, max: 8 },
+  // Clients run Rapier too. Without this line they get only the view.
+  prediction: true,
   State,
   Input: Schema.Literal(-1, 1),
   prepare: () => RAPIER.init(),
@@ -66,7 +68,6 @@ export const Balls = define({
       world.step()
       return state.balls
     }),
-  // Clients get only the positions, so they do not need Rapier.
   view: ({ balls }) => Object.fromEntries(Object.entries(balls).map(([seat, { x, y }]) => [seat, { x, y }])),
   outcome: () => ({ standings: [], winner: null, over: false }),
   bot: {

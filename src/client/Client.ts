@@ -252,6 +252,8 @@ export class Client {
         if (/^(?:ended|closed|expired)$/.test(output.reason)) this.play.enter()
         else if (output.reason !== "outdated") this.play.unseat()
         break
+      case "diverged":
+        return console.warn(`hostless: ${output.detail}`)
       case "passed":
         this.passed(output.message)
     }

@@ -21,6 +21,9 @@ const views = optional(Schema.Int)
 /** The latest edition of the view encoding that the client reads. Clients before 0.5.0 read only the first. */
 const edition = optional(Schema.Int)
 
+/** The client's rules keep diverging from the node's, so it wants the differences of the state, and never inputs. */
+const differences = optional(Schema.Literal(true))
+
 /** A client's first message. With a null `seat`, the client is a spectator. */
 export const Join = Schema.TaggedStruct("join", {
   version: Schema.Int,
@@ -42,6 +45,7 @@ export const Join = Schema.TaggedStruct("join", {
   keepsSeat: optional(Schema.Literal(true)),
   views,
   edition,
+  differences,
   /**
    * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a
    * heartbeat.
@@ -61,7 +65,7 @@ export const Inputs = Schema.TaggedStruct("inputs", {
 })
 
 /** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
-export const Resync = Schema.TaggedStruct("resync", { views, edition })
+export const Resync = Schema.TaggedStruct("resync", { views, edition, differences })
 
 /** The player gives up the seat. */
 export const Leave = Schema.TaggedStruct("leave", {})

@@ -43,7 +43,7 @@ const hasOwn = (body: Uint8Array): boolean => body[0] === formatOwnView || body[
 export const isPackedView = (body: Uint8Array): boolean =>
   body[0] === formatEdits || body[0] === formatView || hasOwn(body)
 
-/** A delta's base must be one of this many most recent views. */
+/** A delta's base must be one of this many most recent views, except with `prediction` in the second edition. */
 export const basesMax = 64
 
 /**

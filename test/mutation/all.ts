@@ -30,6 +30,7 @@ import { mutants as servers } from "../matrix/serverMutants.ts"
 import { mutants as durability } from "../matrix/syncMutants.ts"
 import { mutants as timelines } from "../matrix/timeline/mutants.ts"
 import { mutants as members } from "../members/mutants.ts"
+import { mutants as streams } from "../prediction/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
 import { mutants as idle } from "../sharded/idle/mutants.ts"
 import { mutants as runners } from "../sharded/mutants/mutants.ts"
@@ -72,6 +73,7 @@ const suites = {
   seats,
   pages,
   absences,
+  streams,
   sleep,
   ledger,
   proxies,

@@ -30,6 +30,7 @@ import { play as ledger } from "../matrix/stories.ts"
 import { play as durability } from "../matrix/syncStories.ts"
 import { play as timelines } from "../matrix/timeline/stories.ts"
 import { play as members } from "../members/scenarios.ts"
+import { play as streams } from "../prediction/streams.ts"
 import { play as privacy } from "../private/scenarios.ts"
 import { play as idle } from "../sharded/idle/play.ts"
 import { play as runners } from "../sharded/mutants/play.ts"
@@ -82,6 +83,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   seats,
   pages,
   absences,
+  streams,
   sleep,
   ledger,
   proxies,

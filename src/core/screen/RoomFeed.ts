@@ -9,6 +9,7 @@ import { type Ack, basesMax, encodeView, forSubscription, heartbeatMs } from "..
 import { maySend } from "../checks/ViewChecks.ts"
 import { BitWriter } from "../codec/Bits.ts"
 import { diff } from "../Delta.ts"
+import { callsMax } from "../prediction/Trail.ts"
 import type { ViewCodec } from "./ViewCodec.ts"
 import type { ReceivedView } from "./Views.ts"
 
@@ -26,7 +27,11 @@ interface Encoded {
   readonly messages: Array<Uint8Array | null | undefined>
 }
 
-const formOf = (asBits: boolean, edition: Edition): number => (latestEdition - edition) * 2 + (asBits ? 0 : 1)
+/** Packed or MessagePack. `differences` are packed too, for a predicting client whose rules have diverged. */
+export type Packing = boolean | "differences"
+
+const formOf = (asBits: Packing, edition: Edition): number =>
+  (latestEdition - edition) * 3 + (asBits === true ? 0 : asBits ? 2 : 1)
 
 /** A view that clients may hold as the base of deltas. */
 export interface Base {
@@ -51,6 +56,7 @@ const sameAcks = (a: RoomView["acks"], b: RoomView["acks"]): boolean => {
 }
 
 export class RoomFeed {
+  readonly codec: ViewCodec
   readonly watchers = new Set<Watcher>()
   /** The watchers that are notified of every view. The others are notified only of news and acknowledgements. */
   readonly eager = new Set<Watcher>()
@@ -74,11 +80,12 @@ export class RoomFeed {
    * reopened feed can continue its numbering.
    */
   constructor(
-    readonly codec: ViewCodec,
+    codec: ViewCodec,
     tickRate: number,
     private readonly counts: { encoded: number },
     public number = 0
   ) {
+    this.codec = codec.predicted?.forRoom() ?? codec
     this.heartbeatTicks = Math.floor(heartbeatMs * tickRate / 1_000)
     this.mayWait = 1_000 / tickRate <= waitMsMax
   }
@@ -108,10 +115,12 @@ export class RoomFeed {
    * The message that takes a client from `base` (null for none) to the latest view, without the subscription number.
    * `asBits` selects the packed format. Returns null before the first view.
    */
-  message(base: Base | null, asBits: boolean, edition: Edition = 1): Uint8Array | null {
+  message(base: Base | null, asBits: Packing, edition: Edition = 1): Uint8Array | null {
     if (this.head === null) return null
     if (asBits) this.edition = edition
-    const isNear = base !== null && this.number - base.number <= (asBits ? basesMax : 1)
+    // A large state can take a slow client longer than `basesMax` views, and another one would only set it further back.
+    const reach = !asBits ? 1 : edition > 1 && this.codec.predicted ? callsMax : basesMax
+    const isNear = base !== null && this.number - base.number <= reach
     return (isNear ? this.once(base, asBits, edition) : null) ?? this.once(null, asBits, edition) ??
       this.once(null, false, edition)
   }
@@ -145,7 +154,7 @@ export class RoomFeed {
     if (!sameAcks(before.view.acks, view.acks)) return true
     if (mayWait) return false
     try {
-      if (!this.write(view, since, this.edition, true)) return false
+      if (!this.write(view, since, true, this.edition, true)) return false
       // Cache the bits, because nearly all clients hold this base and will need them next.
       const { edition, number } = this
       this.counts.encoded++
@@ -163,7 +172,7 @@ export class RoomFeed {
     }
   }
 
-  private once(base: Base | null, asBits: boolean, edition: Edition): Uint8Array | null {
+  private once(base: Base | null, asBits: Packing, edition: Edition): Uint8Array | null {
     const { number } = this
     const from = base ?? this.nothing
     if (from.encoded?.number !== number) from.encoded = { number, messages: [undefined] }
@@ -174,10 +183,12 @@ export class RoomFeed {
   }
 
   /** Writes the view to `out`. Returns false if it matches the extrapolation. */
-  private write(view: RoomView, base: Base | null, edition: Edition, onlyIfNews = false): boolean {
+  private write(view: RoomView, base: Base | null, asBits: Packing, edition: Edition, onlyIfNews = false): boolean {
     out.clear()
     out.edition = edition
     if (base === null) return this.codec.write(out, view)
+    const { predicted } = this.codec
+    if (asBits === "differences" && edition > 1 && predicted) return predicted.writeDifference(out, view, base.view)
     base.writer ??= this.codec.writerFrom(base.view)
     return base.writer(out, view, onlyIfNews)
   }
@@ -186,7 +197,7 @@ export class RoomFeed {
    * Returns null if the view cannot be encoded this way: no patch can express it, or it does not match the game's
    * schema.
    */
-  private encode(from: Base | null, asBits: boolean, edition: Edition): Uint8Array | null {
+  private encode(from: Base | null, asBits: Packing, edition: Edition): Uint8Array | null {
     const { number, shown: { epoch }, view } = this.head!
     const base = from?.number ?? null
     const isPackedDelta = asBits && from !== null
@@ -201,7 +212,7 @@ export class RoomFeed {
           "msgpack"
         )
       }
-      this.write(view, from, edition)
+      this.write(view, from, asBits, edition)
       return encodeView({ edition, epoch, number, base, bits: out.taken() })
     } catch {
       return null

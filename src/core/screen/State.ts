@@ -11,11 +11,13 @@ import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protoco
 import type { RoomView, SharedView } from "../../protocol/View.ts"
 import type { FromNode } from "../../protocol/ViewBits.ts"
 import type { Codec } from "../codec/Codec.ts"
+import type { Divergence } from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import type * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
 import type { Played, PositionStore } from "./Positions.ts"
 import type { TokenStore } from "./TokenChain.ts"
+import type { ViewReader } from "./ViewCodec.ts"
 import * as Views from "./Views.ts"
 
 /** A seat that is missing from the views for this long is requested again. */
@@ -102,7 +104,9 @@ export interface State {
   /** Whether a node has sent its welcome on the current connection, and has the rules in force. */
   readonly isWelcome: boolean
   /** The codec for packed views, once it is known. */
-  readonly codec: Codec<SharedView> | null
+  readonly codec: ViewReader | null
+  /** Set once the client has failed to reproduce a state. @internal */
+  readonly divergence?: Divergence
   /** The latest node's welcome, with this client's `gameVersion`. Nodes with another game than the first are rejected. */
   readonly node: typeof Welcome.Type | null
   /** The latest cluster report. */
@@ -195,6 +199,8 @@ export type Output =
   | { readonly _tag: "stranger"; readonly game: string }
   /** The node runs another version of the game, as during a deploy. Close the connection and try again. */
   | { readonly _tag: "behind"; readonly detail: string }
+  /** The client's rules keep diverging from the node's. It is reported once, and play continues. */
+  | { readonly _tag: "diverged"; readonly detail: string }
   | { readonly _tag: "viewed"; readonly shown: Views.ReceivedView }
   | { readonly _tag: "seated"; readonly seat: SeatId }
   | { readonly _tag: "refused"; readonly reason: Refusal; readonly detail: string }

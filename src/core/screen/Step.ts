@@ -6,7 +6,9 @@ import { latestEdition } from "../../protocol/Edition.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
+import type { Resync } from "../../protocol/SessionRequests.ts"
 import type { FromNode, ViewBits } from "../../protocol/ViewBits.ts"
+import * as Divergence from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
@@ -18,8 +20,9 @@ import * as Views from "./Views.ts"
 
 type Message<Tag extends NodeMessage["_tag"]> = Extract<NodeMessage, { readonly _tag: Tag }>
 
-const codecField = (codec: State["codec"]): { readonly views?: number; readonly edition: number } => ({
-  ...(codec !== null && { views: codec.hash }),
+const codecField = ({ codec, divergence }: State): Omit<typeof Resync.Type, "_tag"> => ({
+  ...(codec !== null && divergence?.form !== "plain" && { views: codec.hash }),
+  ...(divergence?.form === "differences" && { differences: true }),
   edition: latestEdition
 })
 
@@ -43,14 +46,14 @@ class Draft {
 
   /** Starts a subscription, if a node is connected and a room is chosen. */
   join(): void {
-    const { codec, isWelcome, options: { faults, foresees, sender, version }, room, seat } = this.state
+    const { isWelcome, options: { faults, foresees, sender, version }, room, seat } = this.state
     if (!isWelcome || room === null) return
     const subscription = this.state.subscription + 1
     this.set({ subscription })
     const player = seat === null ? null : { token: seat.token, profile: seat.profile }
     const had = seat?.held.seat ?? null
     const reads = {
-      ...codecField(codec),
+      ...codecField(this.state),
       ...(had !== null && { had }),
       ...(seat?.retry && { retry: seat.retry }),
       ...(seat?.keepsSeat && { keepsSeat: true as const }),
@@ -80,7 +83,7 @@ class Draft {
   }
 
   resync(): void {
-    this.out({ _tag: "send", message: { _tag: "resync", ...codecField(this.state.codec) } })
+    this.out({ _tag: "send", message: { _tag: "resync", ...codecField(this.state) } })
   }
 }
 
@@ -120,7 +123,7 @@ export const step = (
       draft.out({ _tag: "send", message: { _tag: "leave" } })
       break
     case "reads":
-      draft.set({ codec: input.codec })
+      draft.set({ codec: input.codec, divergence: Divergence.none })
       if (state.isWelcome && state.room !== null) draft.resync()
       break
     case "wake":
@@ -249,17 +252,30 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
   const { codec, options: { isView }, played, room, views: before } = draft.state
   const isBehind = played &&
     ((view: Views.Position) => Positions.isBehind(played, view, draft.state.cluster?.foundedMs))
-  const [views, reception] = Views.receive(before, message, draft.nowMs, { codec, isView, isBehind })
+  const [views, reception, unreadable] = Views.receive(before, message, draft.nowMs, { codec, isView, isBehind })
   // A view of a room that was not requested means that the node is misbehaving.
   if (views.base !== null && views.base.view.room !== room) return draft.count("dropped")
   draft.set({ views })
-  if (reception === "resync") {
+  const isWhole = message._tag === "view" && message.base === null
+  // Deltas that were already on their way belong to the failure that has been counted.
+  const hasDiverged = unreadable && codec?.predicted && (isWhole || before.resyncAskedAtMs === null)
+  if ((hasDiverged && fallsBack(draft, isWhole, unreadable.reason)) || reception === "resync") {
     draft.count("resyncs")
     draft.resync()
   }
   const { shown } = views
   if (reception !== "shown" || shown === null) return draft.count("dropped")
   showing(draft, before, shown)
+}
+
+/** Counts a state that the client could not reproduce. Returns whether it now wants another form of views. */
+const fallsBack = (draft: Draft, isWhole: boolean, reason: string): boolean => {
+  const { divergence: before = Divergence.none } = draft.state
+  const divergence = Divergence.failed(before, isWhole, draft.nowMs)
+  draft.set({ divergence })
+  if (divergence.form === before.form) return false
+  if (before.form === "calls") draft.out({ _tag: "diverged", detail: Divergence.warning(reason) })
+  return true
 }
 
 const showing = (draft: Draft, before: Views.Views, shown: Views.ReceivedView): void => {

@@ -7,8 +7,10 @@ import { gameViewOf, hasSecrets, type OwnView, ownViewOf, type SharedView, share
 import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { type Codec, compile } from "../codec/Codec.ts"
 import { stateOf } from "../Commands.ts"
+import { CallsCodec } from "../prediction/CallsCodec.ts"
 import { type PredictedRules, predicts } from "../prediction/PredictedRules.ts"
 import { isSame } from "../prediction/Same.ts"
+import { StateStream } from "../prediction/StateStream.ts"
 import { hash } from "../StateHash.ts"
 
 /** The parts of a game that the view codec needs. */
@@ -23,6 +25,13 @@ export interface Viewed extends NonNullable<Parameters<typeof sharedViewOf>[0]> 
 export interface ViewReader extends Codec<SharedView> {
   /** The codec of each client's own part. Set only for a game with secrets. */
   readonly own?: Codec<OwnView | null>
+  /** Set only for a game with `prediction`. @internal */
+  readonly predicted?: {
+    /** A codec works best for one room, because it remembers the last state and the size of its difference. */
+    readonly forRoom: () => ViewCodec
+    /** Writes a delta of the second edition that the client can read without running `step`. */
+    readonly writeDifference: (out: BitWriter, view: SharedView, base: SharedView) => boolean
+  }
 }
 
 export interface ViewCodec extends ViewReader {
@@ -120,10 +129,10 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
   }
 }
 
-const sharedCodec = (game: Viewed, isExact = false): ViewCodec => {
-  const codec = compile(sharedViewOf(game), { isExact })
+const sharedCodec = (game: Viewed): ViewCodec => {
+  const codec = compile(sharedViewOf(game))
   const ahead = aheadOf(game)
-  return ahead !== null ? foreseeing(game, codec, ahead, isExact) : {
+  return ahead !== null ? foreseeing(game, codec, ahead, false) : {
     ...codec,
     tellsAcks: game.ordering === "committed",
     next: null,
@@ -133,23 +142,39 @@ const sharedCodec = (game: Viewed, isExact = false): ViewCodec => {
 
 /** With `prediction`, the state travels in the place of the game's view, which the client computes from it. */
 const stateCodec = (game: Viewed & PredictedRules): ViewCodec => {
-  const codec = sharedCodec({ ...game, View: game.State, ahead: (state) => stateOf(game.step(state, [])) }, true)
+  const viewed = { ...game, View: game.State, ahead: (state: unknown) => stateOf(game.step(state, [])) }
+  const views = compile(sharedViewOf(viewed), { isExact: true })
+  const codec = foreseeing(viewed, views, aheadOf(viewed)!, true)
+  const calls = new CallsCodec(game)
   const packed = (view: SharedView): SharedView => ({ ...view, game: view.state })
   const unpacked = (view: SharedView, base?: SharedView): SharedView => {
     const shown = game.view(view.game)
     return { ...view, game: base !== undefined && isSame(base.game, shown) ? base.game : shown, state: view.game }
   }
-  return {
-    ...codec,
-    hash: hash([codec.hash, "state"]),
-    next: (view) => unpacked(codec.next!(packed(view))),
-    write: (out, view, base) => codec.write(out, packed(view), base && packed(base)),
-    read: (from, base) => unpacked(codec.read(from, base && packed(base)), base),
-    writerFrom: (base) => {
-      const write = codec.writerFrom(packed(base))
-      return (out, view, onlyIfNews) => write(out, packed(view), onlyIfNews)
+  const forRoom = (): ViewCodec => {
+    const stream = new StateStream(game, views, calls)
+    const writerFrom: ViewCodec["writerFrom"] = (given) => {
+      const base = packed(given)
+      const write = codec.writerFrom(base)
+      return (out, view, onlyIfNews) =>
+        out.edition === 1 ? write(out, packed(view), onlyIfNews) : stream.write(out, packed(view), base, onlyIfNews)
+    }
+    const read: ViewCodec["read"] = (from, base) =>
+      from.edition === 1 || base === undefined ? codec.read(from, base) : stream.read(from, base)
+    return {
+      ...codec,
+      hash: hash([codec.hash, "state"]),
+      next: (view) => unpacked(codec.next!(packed(view))),
+      write: (out, view, base) => base === undefined ? views.write(out, packed(view)) : writerFrom(base)(out, view),
+      read: (from, base) => unpacked(read(from, base && packed(base)), base),
+      writerFrom,
+      predicted: {
+        forRoom,
+        writeDifference: (out, view, base) => stream.writeDifference(out, packed(view), packed(base))
+      }
     }
   }
+  return forRoom()
 }
 
 /**

@@ -1,13 +1,14 @@
 /** Tracks which of a room's views one client has been sent, and produces its next message. */
-import type { Edition } from "../../protocol/Edition.ts"
+import { type Edition, editionFor } from "../../protocol/Edition.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
+import type { Resync } from "../../protocol/SessionRequests.ts"
 import { type Ack, basesMax } from "../../protocol/ViewBits.ts"
 import { OwnViews } from "./OwnViews.ts"
-import type { Base, RoomFeed } from "./RoomFeed.ts"
+import type { Base, Packing, RoomFeed } from "./RoomFeed.ts"
 
 export class ViewSender {
   /** Whether the client accepts packed views. */
-  readsBits = false
+  readsBits: Packing = false
   /** The edition of the encoding, for both packed views and patches. */
   edition: Edition = 1
   /** Whether the client extrapolates with the game's `ahead` between views. */
@@ -31,6 +32,12 @@ export class ViewSender {
   /** `isLossy` is whether the transport can lose views. */
   constructor(private readonly isLossy: boolean) {}
 
+  /** Takes what the client says it can read. `hash` is that of the node's codec. */
+  announced({ differences, edition, views }: Omit<typeof Resync.Type, "_tag">, hash: number): void {
+    this.readsBits = views === hash && (differences ? "differences" : true)
+    this.edition = editionFor(edition)
+  }
+
   /** The client begins to watch this feed, which other clients may have kept open. */
   begin({ newest }: RoomFeed): void {
     this.hasMissedEnd = newest?.view.ended === true
@@ -51,14 +58,14 @@ export class ViewSender {
 
   /** Whether views can be due that are neither news nor acknowledge an input. */
   isEager({ codec }: RoomFeed): boolean {
-    return !this.foresees || !this.readsBits || codec.own !== undefined
+    return !this.foresees || this.readsBits !== true || codec.own !== undefined
   }
 
   /** Whether the feed has a view that this client needs. */
   isDue(feed: RoomFeed, seat: SeatId | null): boolean {
     if (feed.head === null || (this.hasMissedEnd && feed.head.view.ended)) return false
     if (this.number >= feed.number) return false
-    return !this.foresees || !this.readsBits || seat !== this.seat || this.number < feed.newsNumber
+    return !this.foresees || this.readsBits !== true || seat !== this.seat || this.number < feed.newsNumber
       || (seat !== null && feed.head.view.acks[seat]?.[0] !== this.applied)
       || (feed.codec.own !== undefined && this.own.hasChanged(feed.head))
   }
@@ -66,6 +73,7 @@ export class ViewSender {
   /** Returns the message for the feed's latest view and records it as sent. Null if there is no view. */
   take(feed: RoomFeed, subscription: number, seat: SeatId | null): Uint8Array | null {
     const { head } = feed
+    if (this.isLossy && this.base !== null && feed.number - this.base.number > basesMax) this.base = null
     const message = feed.message(this.base, this.readsBits, this.edition)
     if (head === null || message === null) return null
     const ack = feed.codec.tellsAcks ? "same" : this.acknowledge(head, seat)

@@ -163,7 +163,7 @@ export const reconnect = (views: Views): Views => ({
   withheld: null
 })
 
-type Received = readonly [views: Views, reception: Reception]
+type Received = readonly [views: Views, reception: Reception, unreadable?: Unreadable]
 
 export const receive = (
   views: Views,
@@ -175,10 +175,13 @@ export const receive = (
   if (base !== null && message.number <= base.number) return [views, "dropped"]
   const named = message._tag === "snapshot" ? null : message.base
   const oldest = Math.max(named ?? 0, message.number - basesMax)
-  const earlier = base === null ? [] : [...views.earlier.filter(({ number }) => number >= oldest), base]
+  const earlier = base === null
+    ? []
+    : [...views.earlier.filter(({ number }) => number >= oldest || number === named), base]
   const from = named === null ? base : earlier.find(({ number }) => number === named)
   const view = from === undefined ? null : viewOf(message, from?.view ?? null, reader)
   const own = ownOf(message, named === null ? null : from?.own ?? null, reader)
+  if (view instanceof Unreadable) return [...resync(views, nowMs), view]
   if (view === null || own === undefined) return resync(views, nowMs)
   const decoded: Base = { number: message.number, view, ...(own !== null && { own }) }
   return take({ ...views, earlier, ...(named === null && { resyncAskedAtMs: null }) }, message, decoded, nowMs, reader)
@@ -190,8 +193,12 @@ export const receive = (
 const acksOf = (ack: Ack, { acks }: SharedView, before: RoomView | null): RoomView["acks"] =>
   ack === "same" ? acks ?? before?.acks ?? {} : ack === null ? {} : { [ack.seat]: ack.at }
 
-/** Decodes the message's view, using `before` as its base. Returns null if it is invalid. */
-const viewOf = (message: ViewMessage, before: RoomView | null, { codec, isView }: Reader): RoomView | null => {
+/** Decodes the message's view, using `before` as its base. Returns null or `Unreadable` if it is invalid. */
+const viewOf = (
+  message: ViewMessage,
+  before: RoomView | null,
+  { codec, isView }: Reader
+): RoomView | Unreadable | null => {
   switch (message._tag) {
     case "snapshot":
       return message.view
@@ -203,7 +210,7 @@ const viewOf = (message: ViewMessage, before: RoomView | null, { codec, isView }
       if (codec === null) return null
       const base = message.base === null ? undefined : before!
       const view = readEdition(message.edition ?? 1, message.bits, (from) => codec.read(from, base))
-      return view instanceof Unreadable ? null : { ...view, acks: acksOf(message.ack, view, before) }
+      return view instanceof Unreadable ? view : { ...view, acks: acksOf(message.ack, view, before) }
     }
   }
 }
@@ -228,7 +235,7 @@ const ownOf = (message: ViewMessage, before: OwnView | null, { codec }: Reader):
   }
 }
 
-const resync = (views: Views, nowMs: number): Received =>
+const resync = (views: Views, nowMs: number): readonly [Views, Reception] =>
   views.resyncAskedAtMs !== null && nowMs - views.resyncAskedAtMs < resyncAgainAfterMs
     ? [views, "dropped"]
     : [{ ...views, resyncAskedAtMs: nowMs }, "resync"]

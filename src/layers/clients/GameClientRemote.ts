@@ -57,6 +57,7 @@ const make = Effect.fnUntraced(function*(
     },
     outdated: (detail) => Deferred.unsafeDone(playing, new ServerListError({ detail })),
     inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),
+    diverged: (detail) => void run(Effect.annotateLogs(Effect.logWarning("rules diverged"), { detail })),
     endpoint,
     welcomed: ({ accounts, game }) =>
       Deferred.unsafeDone(

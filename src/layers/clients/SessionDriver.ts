@@ -43,6 +43,7 @@ interface Dependencies {
   readonly learn: (places: ReadonlyArray<Place>) => void
   readonly games: Readonly<Record<string, AnyGame>>
   readonly inputRefused: (detail: string) => void
+  readonly diverged?: (detail: string) => void
   /** A server runs an older version of the game. */
   readonly behind: (detail: string) => void
   /** A server runs a newer one. */
@@ -120,6 +121,8 @@ export class SessionDriver {
       case "behind":
         this.deps.behind(output.detail)
         return this.server?.close(output.detail)
+      case "diverged":
+        return this.deps.diverged?.(output.detail)
       case "viewed":
         return this.views.publish(output.shown)
       case "seated":

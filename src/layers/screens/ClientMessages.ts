@@ -4,7 +4,6 @@ import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { loggable } from "../../core/text/Thrown.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
-import { editionFor } from "../../protocol/Edition.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -100,14 +99,13 @@ export const make = Effect.fnUntraced(function*(
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
-    const { room, subscription, version, views } = join
+    const { room, subscription, version } = join
     const seat = join.seat && ScreenSeats.playerOf(screen, join.seat)
     const chosen = screen.opening?.room === room && { options: screen.opening.options }
     screen.opening = null
     if (version !== protocolVersion) return screen.send(otherVersion(join))
     screen.subscription = subscription
-    screen.views.readsBits = views === feeds.codec.hash
-    screen.views.edition = editionFor(join.edition)
+    screen.views.announced(join, feeds.codec.hash)
     // Replays cannot be predicted: they may pause or change speed at any time.
     screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.knowsFaults = join.faults === true
@@ -136,8 +134,7 @@ export const make = Effect.fnUntraced(function*(
       case "ping":
         return answerPing(screen, message)
       case "resync":
-        screen.views.readsBits = message.views === feeds.codec.hash
-        screen.views.edition = editionFor(message.edition)
+        screen.views.announced(message, feeds.codec.hash)
         return screen.resync()
       case "join":
         return join(screen, message)

@@ -1,0 +1,24 @@
+/** Mutants of the inputs and checksums that predicting clients receive. */
+import { edit, type Mutant } from "../mutation/Mutant.ts"
+import type { Scenario } from "./streams.ts"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "comparing the checksum",
+    edits: [edit("core/prediction/StateStream.ts", "!== this.checksum.of(view.game)", "< 0")],
+    scenario: "a client that keeps diverging gets differences",
+    caughtBy: /^inexact/
+  },
+  {
+    lacks: "falling back to differences",
+    edits: [edit("core/prediction/Divergence.ts", "recent < failuresMax && ", "")],
+    scenario: "a client that keeps diverging gets differences",
+    caughtBy: /^endless/
+  },
+  {
+    lacks: "withholding an action that emits an effect",
+    edits: [edit("core/prediction/Trail.ts", "if (!isPrivate) ", "")],
+    scenario: "clients get no account, no refused action and no action with an effect",
+    caughtBy: /^revealed/
+  }
+]

@@ -41,7 +41,7 @@ describe("the packages", () => {
     for (const name of peers) {
       peersOf(JSON.parse(read(`node_modules/${name}/package.json`))).forEach((one) => peers.add(one))
     }
-    for (const template of ["all", "arena", "blank", "cards", "duel", "party"]) {
+    for (const template of ["all", "arena", "blank", "cards", "duel", "party", "swarm"]) {
       assert.containsAllKeys(JSON.parse(read(`program/templates/${template}/package.json`)).dependencies, [...peers])
     }
   })
@@ -76,7 +76,7 @@ describe("the packages", () => {
     }
   })
 
-  it.each(["all", "arena", "blank", "cards", "duel", "party"])(
+  it.each(["all", "arena", "blank", "cards", "duel", "party", "swarm"])(
     "scaffold a new game with the versions that they are tested with: %s",
     (name) => {
       const { dependencies, devDependencies } = JSON.parse(read(`program/templates/${name}/package.json`))

@@ -18,6 +18,7 @@ const templates = {
   cards: "a React app with hidden hands, a turn timer and chat: Crazy Eights with bluffing",
   arena: "a Vite app with a canvas, mouse and touch: a shooter for 16 players",
   duel: "a Vite app with rollback, sound and touch: a fighting game for two at 60 Hz",
+  swarm: "a Vite app with a camera, a leaderboard and bots: an .io game for 100 players",
   party: "a React app for a TV and phones, with room codes and optional accounts: draw and guess",
   tick: "real time, players join and leave freely: collect coins",
   match: "rounds with a lobby, a countdown and a winner: push each other off the ice",
@@ -27,7 +28,7 @@ type Template = keyof typeof templates
 const kinds = Object.keys(templates) as Array<Template>
 
 /** These bring their own web app. The others are scenes in the built-in page, and share the files in `all`. */
-const isApp = (template: Template): boolean => ["blank", "cards", "arena", "duel", "party"].includes(template)
+const isApp = (template: Template): boolean => ["blank", "cards", "arena", "duel", "swarm", "party"].includes(template)
 
 /** The game's name in the templates. */
 const placeholder = "my-game"

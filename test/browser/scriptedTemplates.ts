@@ -18,7 +18,8 @@ const edits = {
   party: [
     ["game.ts", /^ {4}random\b/m, fixedSecret],
     ["settings.ts", /(choose|draw)Seconds: \d+/g, "$1Seconds: 600"]
-  ]
+  ],
+  swarm: [["game.ts", "Random.make(seed)", "Random.make(1)"], ["physics.ts", /crowd: \d+/, "crowd: 0"]]
 } satisfies Record<string, ReadonlyArray<Edit>>
 
 export type AppTemplate = keyof typeof edits

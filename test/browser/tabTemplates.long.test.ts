@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
+import { installScripted } from "./scriptedTemplates.ts"
 import { sitDown } from "./templatePages.ts"
 import { installTemplate } from "./templateProject.ts"
 import { inThreeTabs } from "./templateSites.ts"
@@ -21,8 +22,8 @@ describe.skipIf(findChromium() === null)("a template as a static site (skipped w
     assert.deepEqual(errors(), [])
   })
 
-  test("arena seats everyone, and outlives its host", async () => {
-    const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(await installTemplate("arena"))
+  test.each(["arena", "swarm"] as const)("%s seats everyone, and outlives its host", async (template) => {
+    const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(await installScripted(template))
     await sitDown(bo, "Bo")
     const host = (await cleo.locator("#status[data-state=connected]").textContent())!
     await bo.locator("#scores .self").waitFor()

@@ -30,5 +30,11 @@ export const againstBots = {
     await sitDown(page, "Ada")
     await press(page, "Hard bot")
     await until("the bot to hit", async () => await healthOn(page, 0) < 70)
+  },
+  swarm: async (page: Page): Promise<void> => {
+    await sitDown(page, "Ada")
+    await page.locator("#scores .self").waitFor()
+    await page.mouse.move(900, 300)
+    await page.locator("#scores li:not(.self) b", { hasText: /[5-9]\d|\d{3}/ }).first().waitFor()
   }
 }

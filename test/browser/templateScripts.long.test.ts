@@ -9,11 +9,14 @@ import { desktop } from "./templateApp.ts"
 import { againstBots } from "./templateBots.ts"
 import { installTemplate, startDevServer } from "./templateProject.ts"
 
-test.each(["arena", "blank", "cards", "duel", "party"])("%s passes its tests and a simulation", async (template) => {
-  const project = await installTemplate(template)
-  assert.match(await complete(project, "npm", "test"), /[1-9]\d* passed/)
-  await complete(project, "npm", "run", "simulate", "--", "--seed", "1", "--duration", "15s")
-})
+test.each(["arena", "blank", "cards", "duel", "party", "swarm"])(
+  "%s passes its tests and a simulation",
+  async (template) => {
+    const project = await installTemplate(template)
+    assert.match(await complete(project, "npm", "test"), /[1-9]\d* passed/)
+    await complete(project, "npm", "run", "simulate", "--", "--seed", "1", "--duration", "15s")
+  }
+)
 
 describe.skipIf(findChromium() === null)("npm run dev (skipped without Chromium)", () => {
   const { open } = browsing()
@@ -30,7 +33,7 @@ describe.skipIf(findChromium() === null)("npm run dev (skipped without Chromium)
     assert.deepEqual([...ada.errors, ...bo.errors], [])
   })
 
-  test.each(["arena", "cards"] as const)("%s plays against bots", async (template) => {
+  test.each(["arena", "cards", "swarm"] as const)("%s plays against bots", async (template) => {
     const { errors, page } = await open(await startDevServer(template), desktop)
     await againstBots[template](page)
     assert.deepEqual(errors, [])

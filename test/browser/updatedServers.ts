@@ -64,5 +64,11 @@ export const plays: Record<string, Play> = {
     await enter(ada, "Ada", (await code())!)
     await enter(bo, "Bo", (await code())!)
     return code
+  },
+  swarm: async (ada, bo) => {
+    await sitDown(ada, "Ada")
+    await sitDown(bo, "Bo")
+    // A wild shoal may catch a player meanwhile.
+    return () => Promise.all([ada, bo].map((page) => page.locator("#size:visible, #caught:visible").waitFor()))
   }
 }

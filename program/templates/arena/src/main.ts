@@ -68,6 +68,7 @@ const play = (room: Arena) => {
 connect({
   game,
   autoJoin: false,
+  roomList: false,
   onUpdating: () => status.textContent = updating,
   // These values are smoothed between ticks. Everything else is drawn from its launch and the smoothed tick.
   track: ({ ships, tick }) => ({

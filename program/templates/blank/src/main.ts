@@ -4,7 +4,7 @@ import game from "../game.ts"
 const [heading, status] = [document.querySelector("h1")!, document.querySelector("p")!]
 const showError = ({ message }: Error) => void (status.textContent = message)
 
-connect({ game }).then((room) => {
+connect({ game, roomList: false }).then((room) => {
   room.onError(showError)
   room.subscribe(({ connection }) => document.querySelector("output")!.value = connection.fault?.message ?? "")
   room.onView(({ count, lastSeat }) => {

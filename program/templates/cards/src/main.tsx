@@ -29,7 +29,14 @@ const Room = ({ room }: RoomProps) => {
 /** A player who arrives during a match, or at a full table, watches until there is a seat. */
 const Connect = ({ name, resume }: { name: string; resume?: string }) => {
   const [progress, setProgress] = useState("Connecting…")
-  const { error, room } = useRoom({ game, name, resume, spectate: "if-full", onUpdating: () => setProgress(updating) })
+  const { error, room } = useRoom({
+    game,
+    name,
+    resume,
+    spectate: "if-full",
+    roomList: false,
+    onUpdating: () => setProgress(updating)
+  })
   const reload = useReload({ error, room })
   if (reload !== null) return <p id="updated" className="sheet" role="status">{updates[reload]}</p>
   if (room !== null) return <Room room={room} />

@@ -54,6 +54,7 @@ const play = (room: Duel) => {
 connect({
   game,
   autoJoin: false,
+  roomList: false,
   onUpdating: () => byId("status").textContent = updating,
   // These points move smoothly between ticks, and glide to their new place after a correction.
   track: ({ fighters }) => Object.fromEntries(Object.entries(fighters).map(([seat, { x, y }]) => [seat, [x, y]])),

@@ -58,6 +58,7 @@ const Connect = ({ entry, onEnd }: { entry: Entry; onEnd: (problem: string) => v
     game,
     name: entry.name ?? "TV",
     spectate: isTv,
+    roomList: false,
     resume: entry.resume,
     code: entry.code,
     unlisted: entry.code === undefined && !entry.invited,

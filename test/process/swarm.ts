@@ -48,7 +48,7 @@ const playerIn = (room: Room<Swarm>, { bot }: Swarm, faults: Array<string>) => {
   })
   let isActing = false
   const timer = setInterval(() => {
-    const { action, input } = bot.think(room.view, seat as never, null, random, room.privateView)
+    const { action, input } = bot.think(room.view, seat as never, null, random, room.privateView!)
     if (input !== null) room.setInput(input)
     if (action === undefined || isActing) return
     isActing = true

@@ -35,7 +35,7 @@ const anywhere = (world: World): Point => ({ x: roll(world, rules.size), y: roll
 export const newPlankton = (world: World): Plankton => ({
   id: --world.lastId,
   ...anywhere(world),
-  worth: roll(world, 25) === 0 ? 5 : 1
+  worth: roll(world, 40) === 0 ? 5 : 1
 })
 export const newJelly = (world: World): Jelly => ({
   id: --world.lastId,
@@ -54,6 +54,10 @@ export const newShoal = (world: World, id: number, fish = rules.firstFish): Shoa
 
 const grow = (shoal: Shoal, by: number): Shoal =>
   by === 0 ? shoal : { ...shoal, fish: shoal.fish + by, best: Math.max(shoal.best, shoal.fish + by) }
+
+/** Wild shoals stop growing at different sizes, so every player finds both prey and danger. */
+const wildSizes = [6, 12, 20, 35, 60, 110, 250]
+const isHungry = (shoal: Shoal) => !isWild(shoal) || shoal.fish < wildSizes[-shoal.id % wildSizes.length]
 
 /** True once in `everyTicks`. The id spreads the work over those ticks. */
 const isDue = ({ tick }: World, { id }: Shoal | Jelly, everyTicks: number) => (tick + id) % everyTicks === 0
@@ -88,7 +92,7 @@ export const feed = (world: World) => {
     for (const one of Spatial.near(world.plankton, shoal, radiusOf(shoal))) {
       if (replaced.has(one)) continue
       replaced.set(one, newPlankton(world))
-      gain += one.worth
+      if (isHungry(shoal)) gain += one.worth
     }
     if (isDashing(shoal) && isDue(world, shoal, 4)) {
       spill(shoal, shoal.heading! + turn / 2)
@@ -122,7 +126,7 @@ export const hunt = (world: World) => {
 
 export const addWildShoals = (world: World) => {
   while (world.shoals.length < rules.crowd) {
-    world.shoals = [...world.shoals, newShoal(world, --world.lastId, 4 + roll(world, 24))]
+    world.shoals = [...world.shoals, newShoal(world, --world.lastId, 4 + roll(world, 10))]
   }
 }
 

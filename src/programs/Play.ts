@@ -37,7 +37,7 @@ import * as ServerOption from "./ServerOption.ts"
 import * as Timeouts from "./Timeouts.ts"
 import * as WebRtcOptions from "./WebRtcOptions.ts"
 
-const botsMax = 16
+const botsMax = 128
 
 const options = {
   ...NodeOptions.all,

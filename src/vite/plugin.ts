@@ -28,7 +28,7 @@ export interface HostlessOptions {
    */
   readonly nodes?: number | undefined
   /**
-   * The number of bots, up to 16.
+   * The number of bots, up to 128.
    * @default 0
    */
   readonly bots?: number | undefined
@@ -54,9 +54,9 @@ export interface HostlessApi {
 
 const tokenVariable = "GAME_BACKEND_TOKEN"
 
-const countOf = (name: string, value: number, least: number): number => {
-  if (Number.isInteger(value) && value >= least && value <= 16) return value
-  throw new Error(`hostless: ${name} must be an integer from ${least} to 16.`)
+const countOf = (name: string, value: number, least: number, most = 16): number => {
+  if (Number.isInteger(value) && value >= least && value <= most) return value
+  throw new Error(`hostless: ${name} must be an integer from ${least} to ${most}.`)
 }
 
 const originsAt = (isHttps: boolean, socket: unknown): ReadonlyArray<string> => {
@@ -118,7 +118,7 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         Number(process.env["HOSTLESS_NODES"] || (options.nodes ?? 1)),
         1
       )
-      const bots = countOf("bots", options.bots ?? 0, 0)
+      const bots = countOf("bots", options.bots ?? 0, 0, 128)
       const backendToken = options.backendToken ??
         (loadEnv(config.mode, config.envDir, tokenVariable)[tokenVariable] || undefined)
       const begin = (origins: ReadonlyArray<string>): void => {

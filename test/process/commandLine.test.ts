@@ -118,7 +118,7 @@ describe("errors before anything starts", () => {
     [["plya"], /Did you mean "play"\?/],
     [["play", "./nowhere.js"], /There is no file .*nowhere\.js\./],
     [["play", "gather", "--nope"], /Unknown option --nope\./],
-    [["play", "gather", "--bots", "17"], /--bots takes a number from 0 to 16, not "17"\./],
+    [["play", "gather", "--bots", "129"], /--bots takes a number from 0 to 128, not "129"\./],
     [["play", "gather", "--ip", "192.0.2.77"], /192\.0\.2\.77 is not an address of this machine.*to one of those/]
   ]
   const more: ReadonlyArray<Case> = [
@@ -133,8 +133,8 @@ describe("errors before anything starts", () => {
     [["play", "--headless", "./game.js"], /Put the game's file first: hostless play \.\/game\.js, then the options\./],
     [["play", "./README.md"], /\.\/README\.md is not a JavaScript or TypeScript module/],
     [["play", "gather", "chess"], /unknown argument: 'chess'/],
-    [["play", "gather", "--bots", "-1"], /--bots takes a number from 0 to 16, not "-1"\./],
-    [["play", "gather", "--bots", "two"], /--bots takes a number from 0 to 16, not "two"\./],
+    [["play", "gather", "--bots", "-1"], /--bots takes a number from 0 to 128, not "-1"\./],
+    [["play", "gather", "--bots", "two"], /--bots takes a number from 0 to 128, not "two"\./],
     [["play", "gather", "--http-port", "65536"], /--http-port takes a number from 0 to 65535/],
     [["play", "gather", "--http-port", "80.5"], /--http-port takes a number from 0 to 65535/],
     [["play", "gather", "--discovery-port", "0"], /--discovery-port takes a number from 1 to 65535/],

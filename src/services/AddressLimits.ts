@@ -38,7 +38,7 @@ export interface PerAddress {
   readonly bots?: number
   /**
    * Idle connections, which are only waiting for the address's next message. A new one evicts the oldest.
-   * @default 16
+   * @default 16, or the address's limit of `screens` if that is higher
    */
   readonly idle: number
   /**

@@ -4,7 +4,6 @@ import { randomBytes } from "node:crypto"
 import type { Server as Listener, Socket } from "node:net"
 import { originOf } from "../../core/eventrelay/Origins.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
-import { AddressLimits } from "../../services/AddressLimits.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/PageServer.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import * as PageFiles from "../assets/PageFiles.ts"
@@ -30,6 +29,7 @@ import {
   refuseUpgrade
 } from "../http/RequestChecks.ts"
 import { listen } from "../links/LinkPlace.ts"
+import { idleMax } from "../screens/ClientAllowances.ts"
 import * as GatewayMetrics from "../screens/GatewayMetrics.ts"
 import { PageStore } from "../screens/PageStore.ts"
 import * as Networks from "../sockets/Networks.ts"
@@ -236,7 +236,7 @@ const serverOf = Effect.fnUntraced(
     let refused = 0
     const isMounted = (yield* Mount) !== null
 
-    const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
+    const [idle, warn] = [yield* idleMax, yield* Warnings.make]
     const { isAllowed, makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
       request.url = inside(request, outside)
       // Monitoring may use any host name: health checks are public, and a page that rebinds DNS does not know the token.

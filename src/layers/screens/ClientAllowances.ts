@@ -7,7 +7,7 @@ import type { Source } from "../../core/admission/Source.ts"
 import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { loggable } from "../../core/text/Thrown.ts"
 import { Accounts } from "../../services/Accounts.ts"
-import { AddressLimits, usual } from "../../services/AddressLimits.ts"
+import { AddressLimits, type PerAddress, usual } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { runner } from "../../services/Organs.ts"
 
@@ -16,10 +16,21 @@ const ownLeast = 2_048
 /** Wrong codes. The burst lets all clients reconnect at once, since a right code is refunded. */
 const guesses = { perSecond: 0.2, atOnce: 20, accountsPerAddress: 4 }
 
-export const make = Effect.fnUntraced(function*(now: () => number) {
+const configured = Effect.gen(function*() {
   const [given, capacity, hasAccounts] = [yield* AddressLimits, yield* Capacity, (yield* Accounts) !== null]
+  const explicit: Partial<PerAddress> = given === usual ? {} : given.explicit ?? given
+  return { capacity, explicit, hasAccounts, limits: limitsOf({ usual, explicit, capacity, hasAccounts }) }
+})
+
+/** The idle connections of one address. All of its clients may connect at once, and each is idle until its request is read. */
+export const idleMax: Effect.Effect<number> = Effect.map(
+  configured,
+  ({ explicit, limits }) => explicit.idle ?? Math.max(usual.idle, limits.screens.address)
+)
+
+export const make = Effect.fnUntraced(function*(now: () => number) {
+  const { capacity, hasAccounts, limits } = yield* configured
   const run = yield* runner("quota warnings")
-  const limits = limitsOf({ usual, explicit: given === usual ? {} : given.explicit ?? given, capacity, hasAccounts })
   const allowances = Record.map(limits, (limit) => new Allowance(limit))
   const places = new Quota({
     each: limits.screens.address,

@@ -52,7 +52,10 @@ export const streamOf = (game: AnyGame, theirs = game, { isLossy = false, isOld 
     if (!isLost) put({ _tag: "received", message: readFromNode(body)! })
     return body.length + send()
   }
-  const play = (...drafts: ReadonlyArray<object>): number => (apply(...drafts), send())
+  const play = (...drafts: ReadonlyArray<object>): number => {
+    apply(...drafts)
+    return send()
+  }
   const press = (input: unknown = 1) => ({ _tag: "tick", inputs: [[1, state.seats[0]!.lastInput + 1, input]] })
   const presses = (length: number) => Array.from({ length }, () => play(press()))
   put({ _tag: "reads", codec: viewCodec(theirs) })
@@ -107,7 +110,10 @@ export const stories = {
       const [{ grains, moves }, own] = [Dust.step(state, inputs), ++steps]
       return Object.defineProperty({ moves }, "grains", {
         enumerable: true,
-        get: () => (looks += own < steps ? 1 : 0, grains)
+        get: () => {
+          if (own < steps) looks++
+          return grains
+        }
       })
     }
     streamOf({ ...Dust, step: counted }, Dust).presses(300)
@@ -125,7 +131,10 @@ export const stories = {
     const { play, seen } = streamOf(game, {
       ...game,
       join: fail,
-      onAction: (state, word, seat) => (given.push(word), game.onAction!(state, word, seat))
+      onAction: (state, word, seat) => {
+        given.push(word)
+        return game.onAction!(state, word, seat)
+      }
     })
     for (const word of ["no", "code", "yes"]) play(acting(word), ...ticks(1))
     play({ ...seating(3), account: { id: "cy", data: null } })

@@ -1,6 +1,7 @@
 /** Encodes calls of the rules with the game's schemas. Steps without inputs are run-length encoded. */
-import { Schema } from "effect"
+import type { Schema } from "effect"
 import { Profile, type SeatId, seatIdMax } from "../../protocol/Ids.ts"
+import { gameViewOf } from "../../protocol/View.ts"
 import { type BitReader, type BitWriter, Unreadable } from "../codec/Bits.ts"
 import { compile } from "../codec/Codec.ts"
 import { readCount, writeCount } from "../codec/Numbers.ts"
@@ -21,7 +22,8 @@ export const emptyStep: Call = ["step", []]
 export const isEmptyStep = ([rule, inputs]: Call): boolean =>
   rule === "step" && (inputs as ReadonlyArray<unknown>).length === 0
 
-const exact = (schema: Schema.Schema.AnyNoContext = Schema.Unknown): Argument => compile(schema, { isExact: true })
+/** Without a schema, a value is sent as MessagePack, as a view is. */
+const exact = (schema: Schema.Schema.AnyNoContext = gameViewOf({})): Argument => compile(schema, { isExact: true })
 
 const seat: Whole<SeatId> = {
   write: (out, value) => writeCount(out, value - 1),

@@ -89,7 +89,6 @@ export const make = Effect.fnUntraced(function*(
     run(Effect.annotateLogs(Effect.logError("the Input schema threw"), { reason: loggable(problem), ...admitted }))
   }
   const forInputs = { game, submit, countRejection, logFault }
-
   const reject = (screen: Screen): void => {
     countRejection()
     if (++screen.invalidMessages >= invalidMessagesMax) {
@@ -99,11 +98,11 @@ export const make = Effect.fnUntraced(function*(
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
-    const { room, subscription, version } = join
+    const { room, subscription } = join
     const seat = join.seat && ScreenSeats.playerOf(screen, join.seat)
     const chosen = screen.opening?.room === room && { options: screen.opening.options }
     screen.opening = null
-    if (version !== protocolVersion) return screen.send(otherVersion(join))
+    if (join.version !== protocolVersion) return screen.send(otherVersion(join))
     screen.subscription = subscription
     screen.views.announced(join, feeds.codec.hash)
     // Replays cannot be predicted: they may pause or change speed at any time.

@@ -15,6 +15,15 @@ export const plainForm = (ast: SchemaAST.AST) => {
 /** The schema of the decoded values. */
 export const typeOf = (schema: Schema.Schema.AnyNoContext): SchemaAST.AST => Schema.typeSchema(schema).ast
 
+/** Like `plainForm`, but a value that is plain already keeps its identity, and bytes stay bytes. */
+export const sharingForm = (ast: SchemaAST.AST): ReturnType<typeof plainForm> => {
+  const { back, of } = plainForm(ast)
+  const isUntransformed = typeOf(Schema.make(ast)) === ast
+  const fits = exactGuardOf(ast)
+  const isPlain = (value: unknown): boolean => (isUntransformed || value instanceof Uint8Array) && fits(value)
+  return { of: (value) => isPlain(value) ? value : of(value), back: (plain) => isPlain(plain) ? plain : back(plain) }
+}
+
 /** Returns a guard for the schema. */
 export const guardOf = (ast: SchemaAST.AST): (value: unknown) => boolean =>
   guard(Schema.make<unknown, unknown, never>(ast))

@@ -255,7 +255,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     let isDropping = false
     await page.routeWebSocket(/./, (socket) => {
       socket.connectToServer().onMessage((body) => {
-        if (isDropping && isPackedView(body)) isDropping = false
+        if (isDropping && typeof body !== "string" && isPackedView(body)) isDropping = false
         else socket.send(body)
       })
     })

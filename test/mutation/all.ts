@@ -5,6 +5,7 @@ import { mutants as effects } from "../backend/mutants.ts"
 import { mutants as checks } from "../checks/mutants.ts"
 import { mutants as verdicts } from "../committed/mutants.ts"
 import { mutants as changes } from "../core/backend/mutants.ts"
+import { mutants as edits } from "../core/codec/mutants.ts"
 import { mutants as faults } from "../core/faults/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as recordings } from "../core/recording/mutants.ts"
@@ -64,6 +65,7 @@ const suites = {
   savedMatches,
   clocks,
   stepless,
+  edits,
   timelines,
   deletions,
   admission,

@@ -5,6 +5,7 @@ import { play as api } from "../backend/api/stories.ts"
 import { play as checks } from "../checks/rules.ts"
 import { play as verdicts } from "../committed/verdicts.ts"
 import { play as changes } from "../core/backend/scenarios.ts"
+import { play as edits } from "../core/codec/rules.ts"
 import { play as faults } from "../core/faults/scenarios.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as recordings } from "../core/recording/scenarios.ts"
@@ -74,6 +75,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   savedMatches,
   clocks,
   stepless,
+  edits,
   timelines,
   deletions,
   admission,

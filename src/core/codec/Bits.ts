@@ -11,6 +11,8 @@ class Steps {
   private b = 0
   private c = 0
   private d = 0
+  /** @internal Set within bits that other messages may reuse, and that therefore cannot refer to earlier steps. */
+  isPaused = false
 
   at(index: number): number {
     return index < 2 ? (index === 0 ? this.a : this.b) : index === 2 ? this.c : this.d
@@ -22,6 +24,7 @@ class Steps {
   }
 
   add(size: number): void {
+    if (this.isPaused) return
     this.d = this.c
     this.c = this.b
     this.b = this.a
@@ -29,8 +32,19 @@ class Steps {
   }
 
   clear(): void {
+    this.isPaused = false
     for (let step = 0; step < 4; step++) this.add(0)
   }
+}
+
+/** @internal Writes a change, or repeats its bits from another message. */
+export interface Reuse {
+  write<A>(writer: Writer<A>, out: BitWriter, value: A, base: A): boolean
+}
+
+/** @internal */
+export interface Writer<A> {
+  readonly write: (out: BitWriter, value: A, base: A) => boolean
 }
 
 /** A reusable bit writer. For each message, call `clear`, write the contents and call `taken`. */
@@ -43,6 +57,8 @@ export class BitWriter {
   readonly steps = new Steps()
   /** @internal */
   edition: Edition = 1
+  /** @internal Set if other messages of the second edition contain the same changes. */
+  memo: Reuse | null = null
 
   clear(): void {
     this.at = 0
@@ -75,6 +91,14 @@ export class BitWriter {
     this.bits(Math.floor(value / two32), width - 32)
   }
 
+  /** @internal The 24 bits at an earlier position. Those beyond the end are arbitrary. */
+  wordAt(at: number): number {
+    const { bytes } = this
+    const byte = at >>> 3
+    return (bytes[byte]! | bytes[byte + 1]! << 8 | bytes[byte + 2]! << 16 | bytes[byte + 3]! << 24) >>> (at & 7) &
+      0xffffff
+  }
+
   /** Patches bits at an earlier position that were written as zeros. */
   set(at: number, bits: number): void {
     const { bytes } = this
@@ -100,6 +124,9 @@ export class Unreadable {
   constructor(readonly reason: string) {}
 }
 
+/** Enough for any view that fits into a body. */
+const copiedBytesMax = 16 * bodyBytesMax
+
 /** Reads one message. Invalid data throws an `Unreadable`, which `readAll` turns into a return value. */
 export class BitReader {
   /** The number of bits read. */
@@ -109,8 +136,16 @@ export class BitReader {
   readonly steps = new Steps()
   /** @internal */
   edition: Edition = 1
+  /** @internal */
+  private copiedBytes = 0
 
   constructor(private readonly bytes: Uint8Array) {}
+
+  /** @internal An edit of a few bits copies a whole collection, so the message's length does not limit the work. */
+  copies(bytes: number): void {
+    this.copiedBytes += bytes
+    if (this.copiedBytes > copiedBytesMax) throw new Unreadable("the edited value is too large")
+  }
 
   /** How many bits are left. */
   get left(): number {

@@ -11,7 +11,7 @@ import { guardOf } from "../../protocol/PlainForm.ts"
 import { isRare, type Packing, packingOf } from "../../protocol/Wire.ts"
 import { hash } from "../StateHash.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
-import { list, record } from "./Collections.ts"
+import { list, record } from "./Edited.ts"
 import { foreign } from "./Foreign.ts"
 import { float, stepped, whole, withSignedZero } from "./Numbers.ts"
 import { type Part, readChange, writeChange } from "./Part.ts"
@@ -40,7 +40,7 @@ export interface Codec<A> {
   readonly held: (value: A) => A
 }
 
-/** Increase it whenever the encoding changes. */
+/** Increase it whenever the first edition of the encoding changes. */
 const layout = 1
 
 /**

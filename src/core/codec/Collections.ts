@@ -1,5 +1,7 @@
 /**
- * Arrays and records. Entries of one collection are often alike, so an entry that the base lacks is encoded as a delta
+ * Arrays and records, with the deltas of the first edition.
+ *
+ * Entries of one collection are often alike, so an entry that the base lacks is encoded as a delta
  * against the previous entry. Every entry but the first thus takes at least one bit, which lets the reader reject false
  * lengths.
  */
@@ -57,11 +59,11 @@ export const list = <A>(item: Part<A>): Part<ReadonlyArray<A>> => ({
 
 // --- records ---------------------------------------------------------------------------------------------------------
 
-interface Entries<A> {
+export interface Entries<A> {
   [key: string]: A
 }
 
-const isIndex = (key: string): boolean => String(Number(key) >>> 0) === key
+export const isIndex = (key: string): boolean => String(Number(key) >>> 0) === key
 
 /**
  * The keys in a canonical order: numerically if all are integers, such as seats, and otherwise by UTF-16 code units.
@@ -71,22 +73,22 @@ const canonicalKeys = (value: object): ReadonlyArray<string> => {
   return keys.length === 0 || isIndex(keys[keys.length - 1]!) ? keys : keys.sort()
 }
 
-const sameKeys = (a: ReadonlyArray<string>, b: ReadonlyArray<string>): boolean => {
+export const sameKeys = (a: ReadonlyArray<string>, b: ReadonlyArray<string>): boolean => {
   for (let at = 0; at < a.length; at++) if (a[at] !== b[at]) return false
   return a.length === b.length
 }
 
 /** Writes a key. Integer keys are encoded as the difference from the previous key. */
-const writeKey = (out: BitWriter, key: string, before: string | undefined): void => {
+export const writeKey = (out: BitWriter, key: string, before: string | undefined): void => {
   if (key === "__proto__") throw new TypeError("__proto__ is not allowed as a key")
   const isNumber = isIndex(key)
   out.bits(isNumber ? 1 : 0, 1)
   if (isNumber) writeWhole(out, Number(key), numberOf(before))
-  else text.write(out, key, undefined)
+  else text.write(out, key, before)
 }
 
-const readKey = (from: BitReader, before: string | undefined): string =>
-  from.bits(1) === 1 ? String(readWhole(from, numberOf(before))) : text.read(from, undefined)
+export const readKey = (from: BitReader, before: string | undefined): string =>
+  from.bits(1) === 1 ? String(readWhole(from, numberOf(before))) : text.read(from, before)
 
 const numberOf = (key: string | undefined): number => key !== undefined && isIndex(key) ? Number(key) : 0
 

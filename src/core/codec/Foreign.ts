@@ -3,12 +3,13 @@
  */
 import type { Schema, SchemaAST } from "effect"
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
-import { plainForm } from "../../protocol/PlainForm.ts"
+import { plainForm, sharingForm } from "../../protocol/PlainForm.ts"
 import * as Delta from "../Delta.ts"
 import { shapeHash } from "../Shape.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { readWhole, writeWhole } from "./Numbers.ts"
 import type { Part } from "./Part.ts"
+import { weightOf } from "./Weight.ts"
 
 /** Writes any plain data as length-prefixed MessagePack. */
 export const writeBody = (out: BitWriter, value: unknown): void => {
@@ -30,24 +31,33 @@ export const readBytes = (from: BitReader): Uint8Array => {
 const isNumber = (value: unknown): boolean => typeof value === "number"
 
 export const foreign = (ast: SchemaAST.AST): Part => {
-  const { back, of } = plainForm(ast)
-  return {
-    shape: `foreign(${shapeHash([{ ast } as Schema.Schema.All])})`,
-    write: (out, value, base) => {
-      if (base === undefined) {
-        writeBody(out, of(value))
-        return true
-      }
-      const patch = Delta.diff(of(base), of(value))
+  const forms = { 1: plainForm(ast), 2: sharingForm(ast) }
+  const patches = {
+    write: (out: BitWriter, value: unknown, base: unknown): boolean => {
+      const { of } = forms[out.edition]
+      const patch = Delta.diff(of(base), of(value), out.edition)
       if (patch === Delta.empty) return false
       writeBody(out, patch)
       return true
+    }
+  }
+  return {
+    shape: `foreign(${shapeHash([{ ast } as Schema.Schema.All])})`,
+    write: (out, value, base) => {
+      if (base !== undefined) return out.memo?.write(patches, out, value, base) ?? patches.write(out, value, base)
+      writeBody(out, forms[out.edition].of(value))
+      return true
     },
     read: (from, base) => {
+      const { back, of } = forms[from.edition]
       const body = decodeBody(readBytes(from))
       if (base === undefined) return back(body)
       if (!Delta.isPatch(body, isNumber)) throw new Unreadable("invalid patch")
-      return back(Delta.apply(of(base), body))
+      const before = of(base)
+      // A schema visits the whole value, and without one only the patched parts are copied.
+      const isVisited = from.edition !== 1 && ast._tag !== "UnknownKeyword" && ast._tag !== "AnyKeyword"
+      if (isVisited) from.copies(weightOf(before))
+      return back(Delta.apply(before, body, isVisited ? undefined : (bytes) => from.copies(bytes)))
     }
   }
 }

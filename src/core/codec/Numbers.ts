@@ -16,9 +16,27 @@ export const widthOf = (values: number): number => {
 /** The possible widths of a difference. For a larger one, the value itself is written. */
 const widths = [3, 12, 24] as const
 
+/** The second edition has more widths. The fourth and later ones are chosen by further bits, in unary. */
+const finerWidths = [3, 7, 12, 15, 22, 30] as const
+
+const writeFiner = (out: BitWriter, value: number, difference: number): void => {
+  const size = Math.abs(difference)
+  const sign = difference < 0 ? 4 : 0
+  let kind = 0
+  while (kind < finerWidths.length && size >= 1 << finerWidths[kind]!) kind++
+  if (kind < 3) return out.bits(size << 3 | sign | kind, finerWidths[kind]! + 3)
+  if (kind < finerWidths.length) {
+    out.bits(1 << kind | sign | 3, kind + 1)
+    return out.bits(size, finerWidths[kind]!)
+  }
+  out.bits(value < 0 ? 7 : 3, kind)
+  out.wide(Math.abs(value), 53)
+}
+
 /** Writes an integer as its difference from `base`. Both must be between −2⁵³ and 2⁵³. */
 export const writeWhole = (out: BitWriter, value: number, base: number): void => {
   const difference = value - base
+  if (out.edition !== 1) return writeFiner(out, value, difference)
   const size = Math.abs(difference)
   const kind = size < 2 ** 3 ? 0 : size < 2 ** 12 ? 1 : size < 2 ** 24 ? 2 : 3
   if (kind !== 3) return out.bits(size << 3 | (difference < 0 ? 4 : 0) | kind, widths[kind] + 3)
@@ -28,9 +46,11 @@ export const writeWhole = (out: BitWriter, value: number, base: number): void =>
 
 export const readWhole = (from: BitReader, base: number): number => {
   const head = from.bits(3)
-  const kind = head & 3
-  const size = kind < 3 ? from.bits(widths[kind]!) : from.wide(53)
-  return (kind < 3 ? base : 0) + (head & 4 ? -size : size)
+  const known: ReadonlyArray<number> = from.edition === 1 ? widths : finerWidths
+  let kind = head & 3
+  while (kind >= 3 && kind < known.length && from.bits(1) === 0) kind++
+  const size = kind < known.length ? from.bits(known[kind]!) : from.wide(53)
+  return (kind < known.length ? base : 0) + (head & 4 ? -size : size)
 }
 
 const lengthOf = (value: number): number => value < 2 ** 32 ? 32 - Math.clz32(value) : 64 - Math.clz32(value / 2 ** 32)
@@ -96,6 +116,10 @@ const kinds = ([[1, 3], [1024, 12], [1, 12], [1024, 20], [1, 31]] as const)
   .map(([perOne, width]) => ({ perOne, width, end: 2 ** width }))
 const single = kinds.length
 const double = single + 1
+/** In the second edition, a number without the leading bits that it shares with its base. */
+const nearby = double + 1
+/** Where recent steps cannot be used, their code introduces a step in units or in this fraction of one. */
+const fraction = 16
 
 /** A scratch buffer for a number's bits, used only within one call. */
 const scratch = new DataView(new ArrayBuffer(8))
@@ -103,12 +127,25 @@ const scratch = new DataView(new ArrayBuffer(8))
 const writeFloat = (out: BitWriter, value: number, base: number): void => {
   const step = value - base
   const isExact = base + step === value
-  const known = isExact ? out.steps.indexOf(Math.abs(step)) : -1
+  const { isPaused } = out.steps
+  if (isPaused && isExact && Number.isInteger(step * fraction) && Math.abs(step) < 2 ** 15) {
+    const isWhole = Number.isInteger(step)
+    out.bits(isWhole ? 1 : 3, 2)
+    return writeWhole(out, isWhole ? step : step * fraction, 0)
+  }
+  const known = isExact && !isPaused ? out.steps.indexOf(Math.abs(step)) : -1
   if (known >= 0) out.bits(1 | known << 1 | (step < 0 ? 8 : 0), 4)
-  else writeStep(out, value, isExact ? step : NaN)
+  else writeStep(out, value, base, isExact ? step : NaN)
 }
 
-const writeStep = (out: BitWriter, value: number, step: number): void => {
+/** Puts a number into `scratch`, and returns its first 32 bits. */
+const leadingBits = (value: number, isSingle: boolean): number => {
+  if (isSingle) scratch.setFloat32(0, value)
+  else scratch.setFloat64(0, value)
+  return scratch.getInt32(0)
+}
+
+const writeStep = (out: BitWriter, value: number, base: number, step: number): void => {
   const size = Math.abs(step)
   for (let kind = 0; kind < kinds.length; kind++) {
     const { end, perOne, width } = kinds[kind]!
@@ -119,15 +156,18 @@ const writeStep = (out: BitWriter, value: number, step: number): void => {
     return out.bits(count, width)
   }
   const isSingle = Math.fround(value) === value
-  out.bits((isSingle ? single : double) << 1, 4)
-  if (isSingle) scratch.setFloat32(0, value)
-  else scratch.setFloat64(0, value)
-  out.bits(scratch.getUint32(0), 32)
+  // The two ends may hold different bits for zero and NaN.
+  const width = 32 - Math.clz32(leadingBits(base || 0, isSingle) ^ leadingBits(value, isSingle))
+  const isNearby = out.edition !== 1 && width < 26
+  if (isNearby) out.bits(width << 5 | (isSingle ? 16 : 0) | nearby << 1, 10)
+  else out.bits((isSingle ? single : double) << 1, 4)
+  out.bits(scratch.getUint32(0), isNearby ? width : 32)
   if (!isSingle) out.bits(scratch.getUint32(4), 32)
 }
 
 const readFloat = (from: BitReader, base: number): number => {
   if (from.bits(1) === 1) {
+    if (from.steps.isPaused) return base + (from.bits(1) === 0 ? 1 : 1 / fraction) * readWhole(from, 0)
     const size = from.steps.at(from.bits(2))
     return from.bits(1) === 1 ? base - size : base + size
   }
@@ -139,9 +179,11 @@ const readFloat = (from: BitReader, base: number): number => {
     from.steps.add(size)
     return isLess ? base - size : base + size
   }
-  if (kind > double) throw new Unreadable("unknown number encoding")
-  scratch.setUint32(0, from.bits(32))
-  if (kind === single) return scratch.getFloat32(0)
+  if (kind === nearby && from.edition === 1) throw new Unreadable("unknown number encoding")
+  const isSingle = kind === nearby ? from.bits(1) === 1 : kind === single
+  const width = kind === nearby ? from.bits(5) : 32
+  scratch.setInt32(0, (kind === nearby ? leadingBits(base || 0, isSingle) >> width << width : 0) | from.bits(width))
+  if (isSingle) return scratch.getFloat32(0)
   scratch.setUint32(4, from.bits(32))
   return scratch.getFloat64(0)
 }

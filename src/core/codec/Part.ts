@@ -36,9 +36,22 @@ export const withEntries = <A extends object>(
   return (next ?? value) as A
 }
 
+const heldList = (list: ReadonlyArray<unknown>, held: (entry: unknown) => unknown): ReadonlyArray<unknown> => {
+  let next: Array<unknown> | null = null
+  for (let at = 0; at < list.length; at++) {
+    const entry = list[at] === undefined ? undefined : held(list[at])
+    if (entry !== list[at]) (next ??= list.slice())[at] = entry
+  }
+  return next ?? list
+}
+
 /** Lifts an item's `held` to a list or record of such items. */
 export const heldEach = <A extends object>({ held }: Part): { readonly held?: (value: A) => A } =>
-  held === undefined ? {} : { held: (value) => withEntries(value, Object.keys(value), held) }
+  held === undefined
+    ? {}
+    : {
+      held: (value) => Array.isArray(value) ? heldList(value, held) as A : withEntries(value, Object.keys(value), held)
+    }
 
 /** Writes a "changed" bit, followed by the delta if it is set. */
 export const writeChange = <A>(part: Part<A>, out: BitWriter, value: A, base: A): boolean => {

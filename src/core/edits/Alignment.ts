@@ -1,4 +1,5 @@
 /** Matches the entries of two lists that have no keys, and in which the same value may occur many times. */
+import { isEqual } from "./Similarity.ts"
 import { type List, reachAfter, type Sources, unmatched } from "./Sources.ts"
 
 /** The number of consecutive entries that match from these indexes on, up to `most`. */
@@ -39,7 +40,8 @@ export const aligned = (
   let [baseEnd, nextEnd] = [base.length, next.length]
   // Searching takes a bounded number of comparisons for each entry, however repetitive the lists are.
   let effort = 64 + 12 * (baseEnd + nextEnd)
-  const isMatch = (from: number, at: number): boolean => matches ? matches(from, at) : base[from] === next[at]
+  const isMatch = (from: number, at: number): boolean =>
+    matches ? matches(from, at) : base[from] === next[at] || isEqual(base[from], next[at])
   const runAt: RunLength = (from, at, most) => {
     const end = Math.min(most, base.length - from, next.length - at)
     let length = 0
@@ -75,8 +77,8 @@ export const aligned = (
 
 /** Pairs equal entries in order. The fewer different values a list has, the longer a run must be to count. */
 export const alignedByValue = (base: List, next: List): Sources => {
-  const sample = base.slice(0, 12)
-  const isVaried = sample.every((entry, at) => sample.indexOf(entry) === at)
+  const sample = base.slice(0, 8)
+  const isVaried = sample.every((entry, at) => sample.findIndex((other) => isEqual(entry, other)) === at)
   return aligned(base, next, !isVaried ? 6 : typeof base[0] === "number" ? 2 : 1)
 }
 
@@ -89,4 +91,11 @@ export const moved = (base: List, next: List): Sources => {
     if (from >= 0) places.set(entry, -1)
     return from
   })
+}
+
+/** Pairs entries with equal contents wherever they are, in quadratic time. */
+export const searched = (base: List, next: List): Sources => {
+  const sources: Array<number> = []
+  for (const entry of next) sources.push(base.findIndex((old, from) => !sources.includes(from) && isEqual(old, entry)))
+  return sources
 }

@@ -13,7 +13,7 @@ export const idFieldOf = (list: List): string | undefined => {
   if (typeof first !== "object" || first === null) return undefined
   return idFields.find((field) => {
     if (first[field] === undefined) return false
-    const count = Math.min(list.length, field === "id" ? 4 : 16)
+    const count = Math.min(list.length, field === "id" ? 8 : 16)
     const ids: Array<unknown> = []
     for (let at = 0; at < count; at++) {
       const id = (list[at] as Entry)?.[field]
@@ -31,9 +31,11 @@ const shiftAt = (base: List, from: number, next: List, at: number, field: string
   for (let shift = 1; shift <= reach; shift++) {
     const inBase = from + shift < base.length
     const inNext = at + shift < next.length
-    if (inBase && keyOf(base[from + shift], field) === after) return shift
-    if (inNext && keyOf(next[at + shift], field) === before) return -shift
-    if (inBase ? inNext && base[from + shift] === next[at + shift] : !inNext) break
+    const old = inBase ? keyOf(base[from + shift], field) : undefined
+    if (inBase && old === after) return shift
+    const current = inNext ? keyOf(next[at + shift], field) : undefined
+    if (inNext && current === before) return -shift
+    if (old === current) break
   }
   return 0
 }
@@ -49,7 +51,7 @@ export const byKey = (base: List, next: List, field: string | null): Sources => 
   let from = 0
   let at = 0
   for (let misses = 0; from < base.length && at < next.length;) {
-    if (base[from] === next[at] || keyOf(base[from], field) === keyOf(next[at], field)) {
+    if (Object.is(base[from], next[at]) || keyOf(base[from], field) === keyOf(next[at], field)) {
       sources[at++] = from++
       misses = 0
       continue

@@ -1,4 +1,4 @@
-/** Compares values by their contents. Only the first few entries and levels count, so that large values cost no more. */
+/** Compares values by their contents. Estimates use only the first few entries and levels. */
 
 type Fields = { readonly [field: string]: unknown }
 
@@ -8,6 +8,24 @@ const levelsMax = 3
 export const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null
 
 const isIndexed = (value: unknown): value is ArrayLike<unknown> => Array.isArray(value) || value instanceof Uint8Array
+
+/** Whether two values have the same contents. Deeply nested parts must be identical. */
+export const isEqual = (a: unknown, b: unknown, levels = 8): boolean => {
+  if (a === b) return true
+  if (!isObject(a) || !isObject(b) || levels === 0) return false
+  if (isIndexed(a)) {
+    if (a.length !== b["length"]) return false
+    for (let at = 0; at < a.length; at++) if (a[at] !== b[at] && !isEqual(a[at], b[at], levels - 1)) return false
+    return true
+  }
+  let count = 0
+  for (const field in a) {
+    if (a[field] !== b[field] && !isEqual(a[field], b[field], levels - 1)) return false
+    count++
+  }
+  for (const _ in b) count--
+  return count === 0
+}
 
 const indexes = Array.from({ length: entriesMax }, (_, at) => at)
 
@@ -37,7 +55,7 @@ export const fingerprint = (value: unknown, levels = levelsMax): number => {
  * makes the result independent of the game's units.
  */
 export const likeness = (before: unknown, after: unknown, other: unknown, levels = levelsMax): number => {
-  if (before === after) return before === other ? 0 : 2
+  if (before === after && !isObject(before)) return before === other ? 0 : 2
   if (typeof before === "number" && typeof after === "number" && typeof other === "number" && before !== other) {
     const ratio = Math.abs((other - before) / (after - before))
     return ratio > 32 ? 3 : ratio > 4 ? 1 : -2
@@ -45,8 +63,17 @@ export const likeness = (before: unknown, after: unknown, other: unknown, levels
   if (!isObject(before) || !isObject(after)) return before === other ? -1 : -2
   if (levels === 0) return 0
   let sum = 0
-  for (const field of fieldsOf(before)) {
-    sum += likeness(before[field], after[field], isObject(other) ? other[field] : undefined, levels - 1)
+  const third = isObject(other) ? other : {}
+  if (isIndexed(before)) {
+    for (let at = Math.min(before.length, entriesMax) - 1; at >= 0; at--) {
+      sum += likeness(before[at], after[at], third[at], levels - 1)
+    }
+    return sum
+  }
+  let count = 0
+  for (const field in before) {
+    sum += likeness(before[field], after[field], third[field], levels - 1)
+    if (++count === entriesMax) break
   }
   return sum
 }

@@ -8,7 +8,6 @@ export type Sources = ReadonlyArray<number>
 export type List = ReadonlyArray<unknown>
 
 /** Sources in which every entry is new. */
-// oxlint-disable-next-line unicorn/no-new-array -- `Array.from` is many times slower
 export const unmatched = (length: number): Array<number> => new Array<number>(length).fill(-1)
 
 /** Sources in which every entry continues the one at its own index. */
@@ -41,4 +40,4 @@ export const runsOf = (sources: Sources): ReadonlyArray<Run> => {
  * in proportion to its size, and unrelated lists take linear time.
  */
 export const reachAfter = (misses: number): number =>
-  (misses & misses - 1) === 0 ? 8 * misses : misses === 3 || misses % 8 === 0 ? 8 : 0
+  (misses & misses - 1) === 0 ? 8 + 2 * misses : misses === 3 || misses % 8 === 0 ? 8 : 0

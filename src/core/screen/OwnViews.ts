@@ -8,11 +8,21 @@ import type { OwnView } from "../../protocol/View.ts"
 import { forSubscription, isPackedView, withOwn } from "../../protocol/ViewBits.ts"
 import { maySend } from "../checks/ViewChecks.ts"
 import { BitWriter } from "../codec/Bits.ts"
+import { Memo } from "../codec/Memo.ts"
 import { diff } from "../Delta.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
 import type { ReceivedView } from "./Views.ts"
 
 const out = new BitWriter()
+
+/** The changes that have been encoded for each feed's latest view. */
+const memos = new WeakMap<RoomFeed, { readonly number: number; readonly memo: Memo }>()
+
+const memoOf = (feed: RoomFeed): Memo => {
+  let known = memos.get(feed)
+  if (known?.number !== feed.number) memos.set(feed, known = { number: feed.number, memo: new Memo() })
+  return known.memo
+}
 
 export class OwnViews {
   /** Finds the client's own part of a view. Null for a spectator. */
@@ -46,6 +56,7 @@ export class OwnViews {
       if (!isPackedView(body)) return withField(body, "own", base === null ? own : diff(before, own, edition))
       out.clear()
       out.edition = edition
+      out.memo = edition === 1 ? null : memoOf(feed)
       return feed.codec.own!.write(out, own, before) ? withOwn(body, out.taken()) : body
     } catch {
       return this.snapshot(feed, subscription) ?? body

@@ -8,6 +8,9 @@ const matchMin = 8
 /** Most changes leave the following bytes in place. The base is indexed only once this many in a row have not matched. */
 const searchAfter = 24
 const stride = 16
+/** Repetitive content, such as zeros, also matches at a wrong shift, but only in short runs. */
+const doubtedBelow = 1024
+const doubtsPerSearch = 4
 
 const wordAt = (bytes: Uint8Array, at: number): number =>
   bytes[at]! | bytes[at + 1]! << 8 | bytes[at + 2]! << 16 | bytes[at + 3]! << 24
@@ -34,10 +37,26 @@ const matchLength = (base: Uint8Array, from: number, next: Uint8Array, at: numbe
   return length
 }
 
+/** The start of the longest match: the known one, one that lines up either end, or one that a nearby block suggests. */
+const bestSource = (base: Uint8Array, index: Int32Array, next: Uint8Array, at: number, known: number): number => {
+  let [best, longest] = [known, matchLength(base, known, next, at)]
+  const consider = (from: number): void => {
+    if (from < 0 || base[from + longest] !== next[at + longest]) return
+    const length = matchLength(base, from, next, at)
+    if (length > longest) [best, longest] = [from, length]
+  }
+  consider(at)
+  consider(at + base.length - next.length)
+  for (let near = Math.max(0, at - stride); near < at + stride && near + stride <= next.length; near++) {
+    consider(index[hashAt(next, near) & index.length - 1]! + at - near)
+  }
+  return best
+}
+
 /** Null if the difference would not be smaller than `next`. */
 export const diff = (base: Uint8Array, next: Uint8Array): Uint8Array | null => {
   const out = new Uint8Array(next.length)
-  let [size, done, shift] = [0, 0, 0]
+  let [size, done, shift, doubts, patience] = [0, 0, 0, 0, doubtsPerSearch]
   let index: Int32Array | null = null
   const count = (given: number): void => {
     let value = given
@@ -61,6 +80,13 @@ export const diff = (base: Uint8Array, next: Uint8Array): Uint8Array | null => {
       length = matchLength(base, from, next, at)
     }
     if (length < matchMin) continue
+    if (length < doubtedBelow && ++doubts >= patience) {
+      from = bestSource(base, index ??= indexOf(base), next, at, from)
+      length = matchLength(base, from, next, at)
+      // Scattered changes make short runs too, so searches that find nothing get rarer.
+      patience = from === at + shift ? patience + 1 : doubtsPerSearch
+      doubts = 0
+    }
     for (; at > done && from > 0 && base[from - 1] === next[at - 1]; length++) [at, from] = [at - 1, from - 1]
     pair(at, from, length)
     shift = from - at

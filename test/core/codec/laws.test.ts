@@ -1,8 +1,8 @@
 /** Laws for every schema: values round-trip against any base, and arbitrary bytes are harmless. */
 import { Arbitrary, Schema } from "effect"
 import { inspect, isDeepStrictEqual } from "node:util"
-import { assert, describe, it } from "vitest"
-import { type BitReader, BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
+import { assert, beforeEach, describe, it } from "vitest"
+import { type BitReader, BitWriter, readEdition, Unreadable } from "../../../src/core/codec/Bits.ts"
 import { type Codec, compile } from "../../../src/core/codec/Codec.ts"
 import { FastCheck as fc } from "../../setup/chance.ts"
 import { soaked } from "../../setup/soak.ts"
@@ -17,7 +17,7 @@ const written = <A>(codec: Codec<A>, value: A, base?: A): Uint8Array => {
 }
 
 const read = <A>(codec: Codec<A>, bytes: Uint8Array, base?: A): A | Unreadable =>
-  readAll(bytes, (from: BitReader) => codec.read(from, base))
+  readEdition(out.edition, bytes, (from: BitReader) => codec.read(from, base))
 
 /** A schema, and values of it. */
 const cases = anySchema.chain((schema) =>
@@ -29,7 +29,11 @@ const cases = anySchema.chain((schema) =>
   })
 )
 
-describe("a codec of any schema", () => {
+describe.each([1, 2] as const)("a codec of any schema, in edition %s", (edition) => {
+  beforeEach(() => {
+    out.edition = edition
+  })
+
   it("round-trips values with or without a base, and reports whether they changed", () => {
     fc.assert(
       fc.property(cases, ({ schema, values }) => {

@@ -56,6 +56,7 @@ const acksOf = ({ seats }: RoomState): RoomView["acks"] => {
 const sameSeats = (a: ReadonlyArray<SeatRecord>, b: ReadonlyArray<SeatRecord>): boolean =>
   a === b || (a.length === b.length && a.every((record, i) => {
     const other = b[i]!
+    if (record === other) return true
     return record.seat === other.seat && record.profile === other.profile && record.node === other.node
       && (record.awaySince === null) === (other.awaySince === null)
   }))

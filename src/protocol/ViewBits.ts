@@ -52,54 +52,58 @@ export const basesMax = 64
  */
 export const heartbeatMs = 100
 
-/** Encodes the format byte followed by `values` as varints. */
-const headOf = (format: number, values: ReadonlyArray<number>): ReadonlyArray<number> => {
-  const bytes = [format]
-  for (let rest of values) {
-    for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push(rest % 128 + 128)
-    bytes.push(rest)
-  }
-  return bytes
+/** A scratch buffer for the start of a body, used only within one call. */
+const head = /* @__PURE__ */ new Uint8Array(64)
+
+/** Writes a varint into `head`, and returns the position after it. */
+const put = (from: number, value: number): number => {
+  let at = from
+  let rest = value
+  for (; rest > 127; rest = Math.floor(rest / 128)) head[at++] = rest & 127 | 128
+  head[at] = rest
+  return at + 1
 }
 
 /**
- * Appends `rest`, starting at `from`, to `head`. Copies byte by byte, because `subarray` would move a small array off
- * the V8 heap.
+ * A body with `rest` at position `restAt`, and then overwritten with the format byte and `head` up to `headEnd`. That drops
+ * the format byte of `rest` without `subarray`, which would move a small array off the V8 heap.
  */
-const joined = (head: ReadonlyArray<number>, rest: Uint8Array, from: number): Uint8Array => {
-  const body = new Uint8Array(head.length + rest.length - from)
-  for (let at = 0; at < head.length; at++) body[at] = head[at]!
-  for (let at = from; at < rest.length; at++) body[head.length + at - from] = rest[at]!
+const joined = (format: number, headEnd: number, rest: Uint8Array, restAt: number): Uint8Array => {
+  const body = new Uint8Array(restAt + rest.length)
+  body.set(rest, restAt)
+  body[0] = format
+  for (let at = 1; at < headEnd; at++) body[at] = head[at]!
   return body
 }
 
 /** Encodes the part of the body that is the same for all clients. */
 export const encodeView = (
   { base, bits, edition, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack" | "own">
-): Uint8Array =>
-  joined(headOf(edition === 2 ? formatEdits : formatView, [epoch, number, base === null ? 0 : number - base]), bits, 0)
+): Uint8Array => {
+  const end = put(put(put(1, epoch), number), base === null ? 0 : number - base)
+  return joined(edition === 2 ? formatEdits : formatView, end, bits, end)
+}
+
+const putAck = (at: number, ack: Ack): number =>
+  ack === "same" ? put(at, 0) : ack === null ? put(at, 1) : put(put(put(at, ack.seat + 1), ack.at[0]), ack.at[1])
 
 /**
  * Adds one client's subscription and ack to a shared body. `body` comes from `encodeView`, or is MessagePack suitable
  * for `withNumber` and already contains the acks of all seats.
  */
-export const forSubscription = (body: Uint8Array, subscription: number, ack: Ack = null): Uint8Array =>
-  isPackedView(body)
-    ? joined(headOf(body[0]!, [subscription, ...acked(ack)]), body, 1)
-    : withNumber(body, "subscription", subscription)
+export const forSubscription = (body: Uint8Array, subscription: number, ack: Ack = null): Uint8Array => {
+  if (!isPackedView(body)) return withNumber(body, "subscription", subscription)
+  const end = putAck(put(1, subscription), ack)
+  return joined(body[0]!, end, body, end - 1)
+}
 
 /** Adds a client's own part to a packed body from `forSubscription`. */
 export const withOwn = (body: Uint8Array, own: Uint8Array): Uint8Array => {
-  const head = headOf(body[0] === formatEdits ? formatOwnEdits : formatOwnView, [own.length])
-  const widened = new Uint8Array(head.length + own.length + body.length - 1)
-  // The body goes in first, so that its format byte is overwritten.
-  widened.set(body, head.length + own.length - 1)
-  widened.set(own, head.length)
-  for (let at = 0; at < head.length; at++) widened[at] = head[at]!
+  const end = put(1, own.length)
+  const widened = joined(body[0] === formatEdits ? formatOwnEdits : formatOwnView, end, body, end + own.length - 1)
+  widened.set(own, end)
   return widened
 }
-
-const acked = (ack: Ack): ReadonlyArray<number> => ack === "same" ? [0] : ack === null ? [1] : [ack.seat + 1, ...ack.at]
 
 const readView = (body: Uint8Array): ViewBits | null => {
   let at = 1

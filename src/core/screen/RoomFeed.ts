@@ -43,6 +43,12 @@ export interface Base {
   encoded: Encoded | null
 }
 
+interface Addressed {
+  readonly message: Uint8Array
+  readonly subscription: number
+  readonly body: Uint8Array
+}
+
 const out = new BitWriter()
 
 /** News may wait for the next tick if ticks are at most this far apart. Clients draw other objects later than that. */
@@ -71,9 +77,8 @@ export class RoomFeed {
   private judged = 0
   /** The edition of the last packed message, which the next one probably needs too. */
   private edition = latestEdition
-  /** The last result of `addressed` without an ack. Most clients of a room can share it. */
-  private shared: { readonly message: Uint8Array; readonly subscription: number; readonly body: Uint8Array } | null =
-    null
+  /** The last results of `addressed` for an unchanged ack and for none. Most clients of a room can share one of them. */
+  private readonly shared: Array<Addressed | null> = [null, null]
 
   /**
    * `counts.encoded` is increased for each message encoded. `number` is the latest view's number, or 0, so that a
@@ -127,11 +132,13 @@ export class RoomFeed {
 
   /** Completes a result of `message` for one client. */
   addressed(message: Uint8Array, subscription: number, ack: Ack): Uint8Array {
-    if (ack !== "same") return forSubscription(message, subscription, ack)
-    if (this.shared?.message !== message || this.shared.subscription !== subscription) {
-      this.shared = { message, subscription, body: forSubscription(message, subscription, ack) }
-    }
-    return this.shared.body
+    if (ack !== "same" && ack !== null) return forSubscription(message, subscription, ack)
+    const slot = ack === null ? 1 : 0
+    const known = this.shared[slot]
+    if (known?.message === message && known.subscription === subscription) return known.body
+    const body = forSubscription(message, subscription, ack)
+    this.shared[slot] = { message, subscription, body }
+    return body
   }
 
   /** Whether a result of `message` is a delta against this base, as opposed to a full view. */

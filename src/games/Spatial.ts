@@ -6,11 +6,17 @@
  * privateView: (state, seat) => ({ food: Spatial.near(state.food, state.players[seat], 400) })
  * ```
  */
-import { checkCoordinate, checkRadius, invalidPosition, isPosition } from "./spatial/Coordinates.ts"
-import type { Box, Position } from "./spatial/Grid.ts"
+import {
+  type Box,
+  checkCoordinate,
+  checkRadius,
+  invalidPosition,
+  isPosition,
+  type Position
+} from "./spatial/Coordinates.ts"
 import { type Collection, Index } from "./spatial/Index.ts"
 
-export type { Box, Position } from "./spatial/Grid.ts"
+export type { Box, Position } from "./spatial/Coordinates.ts"
 
 /** The searches for one kind of object. Each returns the collection's own objects, in the collection's order. */
 export interface Searches<Kind> {

@@ -1,8 +1,21 @@
-/** Checks the numbers that a search is given. */
-import type { Position } from "./Grid.ts"
+/** The numbers that a search is given, and their checks. */
+
+/** A place in the plane. */
+export interface Position {
+  readonly x: number
+  readonly y: number
+}
+
+/** A rectangle, including its edges. */
+export interface Box {
+  readonly minX: number
+  readonly minY: number
+  readonly maxX: number
+  readonly maxY: number
+}
 
 /** Differences of whole numbers up to this size are exact, and no square overflows. */
-const coordinateMax = 1e15
+export const coordinateMax = 1e15
 
 const isCoordinate = (value: unknown): value is number => typeof value === "number" && Math.abs(value) <= coordinateMax
 

@@ -1,21 +1,8 @@
 /**
- * Sorts numbered positions into the cells of a grid. The outer cells have no outer edge, so the grid's size and place affect
+ * Sorts a list of objects into the cells of a grid. The outer cells have no outer edge, so the grid's size and place affect
  * only the speed of a search. It keeps no coordinates, because recent states stay in memory together with their grids.
  */
-
-/** A place in the plane. */
-export interface Position {
-  readonly x: number
-  readonly y: number
-}
-
-/** A rectangle, including its edges. */
-export interface Box {
-  readonly minX: number
-  readonly minY: number
-  readonly maxX: number
-  readonly maxY: number
-}
+import { type Box, coordinateMax, invalidPosition, isPosition, type Position } from "./Coordinates.ts"
 
 const positionsPerCell = 4
 const samplesMax = 64
@@ -30,24 +17,31 @@ const extentOf = (values: Array<number>): readonly [start: number, length: numbe
 
 const clamped = (value: number, count: number): number => value <= 0 ? 0 : value >= count ? count - 1 : value | 0
 
-export class Grid {
+export class Grid<A> {
+  readonly size: number
   private readonly minX: number
   private readonly minY: number
   private readonly columns: number
   private readonly rows: number
   private readonly columnsPerUnit: number
   private readonly rowsPerUnit: number
-  /** Each cell is a linked list of the positions' numbers, counted from 1 so that 0 ends it. */
+  /** Each cell is a linked list of the objects' indices, counted from 1 so that 0 ends it. */
   private readonly first: Int32Array
   private readonly next: Int32Array
   /** One bit for each position, which orders a search's results without sorting. All are clear between searches. */
   private readonly marks: Int32Array
 
-  constructor(readonly size: number, private readonly positionAt: (index: number) => Position) {
+  /** `nameOf` names an object whose position is invalid. */
+  constructor(
+    private readonly objects: ReadonlyArray<A>,
+    private readonly positionOf: (object: A) => Position,
+    private readonly nameOf: (index: number) => string
+  ) {
+    const size = this.size = objects.length
     const [xs, ys]: [Array<number>, Array<number>] = [[], []]
     for (let sample = 0; sample < Math.min(size, samplesMax); sample++) {
       // A fixed stride could stay in one column of a list of tiles. Multiples of the golden ratio do not.
-      const { x, y } = positionAt(Math.floor(sample * 0.618033988749895 % 1 * size))
+      const { x, y } = this.positionAt(Math.floor(sample * 0.618033988749895 % 1 * size))
       xs.push(x)
       ys.push(y)
     }
@@ -59,28 +53,25 @@ export class Grid {
     this.rows = Math.ceil(cells / this.columns)
     this.columnsPerUnit = this.columns / width
     this.rowsPerUnit = this.rows / height
-    const first = this.first = new Int32Array(this.columns * this.rows)
-    const next = this.next = new Int32Array(size)
+    this.first = new Int32Array(this.columns * this.rows)
+    this.next = new Int32Array(size)
     this.marks = new Int32Array((size >> 5) + 1)
-    for (let index = 0; index < size; index++) {
-      const cell = this.cellOf(positionAt(index))
-      next[index] = first[cell]!
-      first[cell] = index + 1
-    }
+    this.fill()
   }
 
   /** Whether every position is still in its cell. */
   isCurrent(): boolean {
-    const { first, next, positionAt } = this
+    const { first, next } = this
     for (let cell = 0; cell < first.length; cell++) {
       for (let index = first[cell]! - 1; index >= 0; index = next[index]! - 1) {
-        if (this.cellOf(positionAt(index)) !== cell) return false
+        const { x, y } = this.positionAt(index)
+        if (this.rowOf(y) * this.columns + this.columnOf(x) !== cell) return false
       }
     }
     return true
   }
 
-  /** The ascending numbers of all positions in the box, and of some around it. */
+  /** The ascending indices of all objects in the box, and of some around it. */
   candidates({ maxX, maxY, minX, minY }: Box): Array<number> {
     const { columns, first, marks, next } = this
     const left = this.columnOf(minX)
@@ -91,7 +82,7 @@ export class Grid {
     for (let row = this.rowOf(minY); row <= bottom; row++) {
       for (let cell = row * columns + left; cell <= row * columns + right; cell++) {
         for (let index = first[cell]! - 1; index >= 0; index = next[index]! - 1) {
-          marks[index >> 5]! |= 1 << index % 32
+          marks[index >> 5]! |= 1 << (index & 31)
           if (index < lowest) lowest = index
           count++
         }
@@ -114,7 +105,26 @@ export class Grid {
     return clamped((y - this.minY) * this.rowsPerUnit, this.rows)
   }
 
-  private cellOf({ x, y }: Position): number {
-    return this.rowOf(y) * this.columns + this.columnOf(x)
+  private positionAt(index: number): Position {
+    const position = this.positionOf(this.objects[index]!)
+    if (isPosition(position)) return position
+    throw invalidPosition(this.nameOf(index), position)
+  }
+
+  /** This loop is most of the cost of an index, so it repeats the three methods above with local variables. */
+  private fill(): void {
+    const { columns, columnsPerUnit, first, minX, minY, next, objects, positionOf, rows, rowsPerUnit, size } = this
+    const most = coordinateMax
+    for (let index = 0; index < size; index++) {
+      const position = positionOf(objects[index]!)
+      if (position === null || position === undefined) throw invalidPosition(this.nameOf(index), position)
+      const { x, y } = position
+      if (!(typeof x === "number" && typeof y === "number" && Math.abs(x) <= most && Math.abs(y) <= most)) {
+        throw invalidPosition(this.nameOf(index), position)
+      }
+      const cell = clamped((y - minY) * rowsPerUnit, rows) * columns + clamped((x - minX) * columnsPerUnit, columns)
+      next[index] = first[cell]!
+      first[cell] = index + 1
+    }
   }
 }

@@ -4,8 +4,8 @@
  * with its collection once, at the first search after that rule has returned.
  */
 import { ruleReturns } from "../../core/RuleReturns.ts"
-import { invalidPosition, isPosition } from "./Coordinates.ts"
-import { type Box, Grid, type Position } from "./Grid.ts"
+import type { Box, Position } from "./Coordinates.ts"
+import { Grid } from "./Grid.ts"
 
 export type Collection<A> = ReadonlyArray<A> | { readonly [key: string]: A }
 
@@ -17,21 +17,24 @@ const keysOf = (collection: unknown): ReadonlyArray<string> | null => {
   throw new TypeError(`Spatial: the collection must be an array or a record, but is of type ${kind}.`)
 }
 
+/** V8 keeps numeric keys in an array as long as the highest of them, unless the record has once had a very high one. */
+const sparseRecord = (): Record<string, never> => {
+  const record: Record<number, unknown> = { 1_000_000_000: null }
+  delete record[1_000_000_000]
+  return record as Record<string, never>
+}
+
 export class Index<A> {
   private readonly keys: ReadonlyArray<string> | null
   private readonly objects: ReadonlyArray<A>
-  private readonly grid: Grid
+  private readonly grid: Grid<A>
   /** Null once the collection can no longer change. */
   private builtAt: number | null = ruleReturns.count
 
   constructor(private readonly collection: Collection<A>, private readonly positionOf: (object: A) => Position) {
     const keys = this.keys = keysOf(collection)
     const objects = this.objects = keys === null ? collection as ReadonlyArray<A> : Object.values(collection)
-    this.grid = new Grid(objects.length, (index) => {
-      const position = positionOf(objects[index]!)
-      if (isPosition(position)) return position
-      throw invalidPosition(keys === null ? `entry ${index}` : `entry "${keys[index]}"`, position)
-    })
+    this.grid = new Grid(objects, positionOf, (index) => keys === null ? `entry ${index}` : `entry "${keys[index]}"`)
   }
 
   isCurrent(): boolean {
@@ -47,8 +50,16 @@ export class Index<A> {
     const { keys, objects, positionOf } = this
     const candidates = this.grid.candidates(box)
     if (keys !== null) {
-      const found = candidates.filter((index) => test(positionOf(objects[index]!)))
-      return Object.fromEntries(found.map((index) => [keys[index]!, objects[index]!]))
+      let found: Record<string, A> = keys.length > 1_000 ? sparseRecord() : {}
+      for (const index of candidates) {
+        const object = objects[index]!
+        if (!test(positionOf(object))) continue
+        const key = keys[index]!
+        // An assignment to this key would set the prototype.
+        if (key === "__proto__") found = { ...found, [key]: object }
+        else found[key] = object
+      }
+      return found
     }
     const found: Array<A> = []
     for (const index of candidates) if (test(positionOf(objects[index]!))) found.push(objects[index]!)

@@ -2,6 +2,7 @@
  * Detects rules that change their state in place. Comparing the state with a copy finds every change and its field.
  * Freezing the state is cheaper and finds the line, but misses bytes, and the writes of code that is not in strict mode.
  */
+import { type Fields, narrowed, noFields } from "../core/checks/Counterparts.ts"
 import { kindOf, stateDepthMax, statePath } from "../core/Plain.ts"
 import { firstDifferences, isContainer } from "../core/StateHash.ts"
 import { withMarkOf } from "../core/Stepless.ts"
@@ -74,11 +75,16 @@ export const differenceOf = (a: unknown, b: unknown): string | null => {
 /** Objects that are frozen together with everything in them. */
 const frozen = new WeakSet<object>()
 
-/** Freezes the arrays and records in a value. Successive states share most of theirs, and those are skipped. */
-export const freeze = (value: unknown, depthLeft: number = stateDepthMax): void => {
+/** Freezes the arrays and records in a value. It skips those that are frozen already, fastest if `before` has them too. */
+export const freeze = (value: unknown, before?: unknown, depthLeft: number = stateDepthMax): void => {
   if (!isContainer(value) || frozen.has(value) || kindOf(value) !== null || depthLeft === 0) return
+  const known = frozen.has(before as object) ? before as Fields : noFields
   frozen.add(Object.freeze(value))
-  for (const part of Object.values(value)) freeze(part, depthLeft - 1)
+  if (Array.isArray(value)) {
+    for (const part of Array.isArray(known) ? narrowed(known, value).fresh : value) {
+      freeze(part, undefined, depthLeft - 1)
+    }
+  } else for (const key of Object.keys(value)) freeze((value as Fields)[key], known[key], depthLeft - 1)
 }
 
 /** Whether this is the error that V8 throws for a write to a frozen object. */

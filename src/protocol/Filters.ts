@@ -17,6 +17,9 @@ const isInterval = (id: unknown): boolean =>
   id === Schema.BetweenSchemaId || id === Schema.GreaterThanOrEqualToSchemaId || id === Schema.FiniteSchemaId ||
   id === Schema.LessThanOrEqualToSchemaId
 
+export const isWithin = ({ isWhole, max, min }: Range, value: unknown): boolean =>
+  typeof value === "number" && value >= min && value <= max && (!isWhole || Number.isSafeInteger(value))
+
 /** Numbers that certainly pass, or null if the schema has other filters than `int` and bounds. */
 export const rangeOf = (ast: SchemaAST.AST): Range | null => {
   if (ast._tag === "NumberKeyword") return { min: -Infinity, max: Infinity, isWhole: false }

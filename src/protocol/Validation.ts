@@ -3,7 +3,8 @@
  * enough to validate them in place, which takes a twentieth of the time of decoding and allocates nothing. A value that
  * fails the check goes through the schema's own decoder, which reports the error or strips extra fields.
  */
-import { Either, Option, type ParseResult, Schema, type SchemaAST } from "effect"
+import { Either, type ParseResult, Schema, type SchemaAST } from "effect"
+import { isWithin, passes, rangeOf } from "./Filters.ts"
 
 type Check = (value: unknown) => boolean
 /** Compiles the parts of a schema. */
@@ -11,7 +12,6 @@ type Compiler = (ast: SchemaAST.AST) => Check | null
 type Fields = { readonly [name: string]: unknown }
 
 const always: Check = () => true
-const noOptions: SchemaAST.ParseOptions = {}
 const hasOwn = Object.prototype.hasOwnProperty
 
 const isBytes: Check = (value) => value instanceof Uint8Array
@@ -56,8 +56,8 @@ const all = (inner: Compiler, asts: ReadonlyArray<SchemaAST.AST>): ReadonlyArray
 }
 
 const refined = (inner: Compiler, ast: SchemaAST.Refinement): Check | null => {
-  const from = inner(ast.from)
-  return from && ((value) => from(value) && Option.isNone(ast.filter(value, noOptions, ast)))
+  const [from, range] = [inner(ast.from), rangeOf(ast)]
+  return from && ((value) => (range !== null && isWithin(range, value)) || (from(value) && passes(ast, value)))
 }
 
 const tuple = (inner: Compiler, { elements, rest }: SchemaAST.TupleType): Check | null => {

@@ -7,6 +7,7 @@ import { growthOf } from "../../src/core/checks/Growth.ts"
 import { Checksum } from "../../src/core/Checksum.ts"
 import { hash, isEqual } from "../../src/core/StateHash.ts"
 import { FrozenCopies } from "../../src/games/FrozenCopies.ts"
+import { freeze } from "../../src/games/Mutations.ts"
 import { sizeOf } from "../../src/games/StateProblems.ts"
 import { exactGuard } from "../../src/protocol/Validation.ts"
 import { checked } from "../../src/simulation/oracles/Rules.ts"
@@ -123,6 +124,8 @@ it("after any edits, checks of the changes agree with checks of the whole", () =
       assert.equal(checksum.of(before) === checksum.of(next), isEqual(before, next))
       assert.equal(checksum.of(next), new Checksum().of(next))
       assert.equal(hash(copies.of(next, before)), hash(next))
+      freeze(next, before)
+      assert.isTrue(next.list.every(Object.isFrozen))
       if (isExactly(next)) before = next
     }
   }))

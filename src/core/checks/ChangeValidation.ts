@@ -1,6 +1,6 @@
 /** Validates an immutable value at the cost of its differences from an earlier, valid one. */
 import type { Schema, SchemaAST } from "effect"
-import { passes, rangeOf } from "../../protocol/Filters.ts"
+import { isWithin, passes, rangeOf } from "../../protocol/Filters.ts"
 import { exactGuardOf, guardOf, typeOf } from "../../protocol/PlainForm.ts"
 import { isBuiltIn, isPrimitive } from "../../protocol/Validation.ts"
 import { counterpart, fieldOf, isRecord, keysToCheck, movesOf, narrowed, noEntries, noFields } from "./Counterparts.ts"
@@ -38,22 +38,23 @@ const list = (ast: SchemaAST.TupleType, isExact: boolean): Check => {
 
 const struct = ({ propertySignatures }: SchemaAST.TypeLiteral, isExact: boolean): Check => {
   const fields = propertySignatures.map(({ isOptional, name, type }) => (
-    { isOptional, name: name as string, check: compile(type, isExact), isQuick: rangeOf(type) !== null }
+    { isOptional, name: name as string, check: compile(type, isExact), range: rangeOf(type) }
   ))
   return (value, before, passed) => {
     if (!isRecord(value)) return false
     const known = isRecord(before) ? before : noFields
     let count = 0
-    for (const { check, isOptional, isQuick, name } of fields) {
+    for (const { check, isOptional, name, range } of fields) {
       const field = value[name]
       if (field === undefined && !Object.hasOwn(value, name)) {
         if (isOptional) continue
         return false
       }
-      // Checking a number again is cheaper than looking up its earlier value.
-      const old = isQuick ? undefined : fieldOf(known, name)
-      if ((old === undefined || field !== old) && !check(field, old, passed)) return false
       count++
+      // Checking a number again is cheaper than looking up its earlier value.
+      if (range !== null && isWithin(range, field)) continue
+      const old = fieldOf(known, name)
+      if ((old === undefined || field !== old) && !check(field, old, passed)) return false
     }
     if (!isExact) return true
     for (const _ in value) count--
@@ -107,12 +108,8 @@ const union = ({ types }: SchemaAST.Union, isExact: boolean): Check => {
 
 const refined = (ast: SchemaAST.Refinement, isExact: boolean): Check => {
   const [from, range] = [build(ast.from, isExact), rangeOf(ast)]
-  const check: Check = (value, before, passed) => from(value, before, passed) && passes(ast, value)
-  if (range === null) return check
-  const { isWhole, max, min } = range
-  return (value, before) =>
-    (typeof value === "number" && value >= min && value <= max && (!isWhole || Number.isSafeInteger(value))) ||
-    check(value, before)
+  return (value, before, passed) =>
+    (range !== null && isWithin(range, value)) || (from(value, before, passed) && passes(ast, value))
 }
 
 const build = (ast: SchemaAST.AST, isExact: boolean): Check => {

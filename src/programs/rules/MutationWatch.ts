@@ -18,13 +18,15 @@ const errorAt = (mutation: string, frames: ReadonlyArray<string>): TypeError => 
 
 export const watching = (game: AnyGame, now: () => number = () => performance.now()): AnyGame => {
   let [savedMs, savedAtMs] = [savedMsMax, now()]
+  let lastFrozen: unknown
 
   const call = (name: string, run: (state: unknown) => unknown, state: unknown): unknown => {
     const startMs = now()
     savedMs = Math.min(savedMsMax, savedMs + (startMs - savedAtMs) * timeShareMax)
     savedAtMs = startMs
     if (savedMs <= 0) {
-      Mutations.freeze(state)
+      Mutations.freeze(state, lastFrozen)
+      lastFrozen = state
       return run(state)
     }
     const { frames, mutation, result } = Mutations.watch(name, run, state)

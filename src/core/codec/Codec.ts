@@ -38,6 +38,8 @@ export interface Codec<A> {
    * compute must start from this.
    */
   readonly held: (value: A) => A
+  /** @internal Like `held`, given that it returns `known` for `before`. Absent if nothing is rounded. */
+  readonly heldAfter?: (value: A, before: Partial<A>, known: Partial<A>) => A
 }
 
 /** Increase it whenever the first edition of the encoding changes. */
@@ -54,7 +56,8 @@ export const compile = <A, I>(schema: Schema.Schema<A, I>, { isExact = false } =
     write: (out, value, base) =>
       base === undefined ? part.write(out, value, base) : writeChange(part, out, value, base),
     read: (from, base) => base === undefined ? part.read(from, base) : readChange(part, from, base),
-    held: part.held ?? ((value) => value)
+    held: (value) => part.held === undefined ? value : part.held(value),
+    ...(part.held !== undefined && { heldAfter: part.held as NonNullable<Codec<A>["heldAfter"]> })
   }
 }
 
@@ -230,7 +233,7 @@ const suspended = (ast: SchemaAST.AST, within: Within): Part => {
       from.depth--
       return value
     },
-    held: (value) => inner!.held?.(value) ?? value
+    held: (value, before, known) => inner!.held?.(value, before, known) ?? value
   }
   within.suspended.set(ast, part)
   inner = partOf(ast, within)

@@ -7,7 +7,8 @@
  */
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { readWhole, writeWhole } from "./Numbers.ts"
-import { heldEach, type Part, readChange, writeChange } from "./Part.ts"
+import { type Part, readChange, writeChange } from "./Part.ts"
+import { heldEach } from "./Rounding.ts"
 import { text } from "./Texts.ts"
 
 /** Reads a collection's length, given that `known` entries are in the base. */

@@ -13,45 +13,12 @@ export interface Part<A = any> {
   readonly write: (out: BitWriter, value: A, base: A | undefined) => boolean
   /** Reads a value, given the same base, and shares unchanged parts with it. Throws `Unreadable`. */
   readonly read: (from: BitReader, base: A | undefined) => A
-  /** The value as the reader will decode it. Absent if the encoding is lossless. */
-  readonly held?: (value: A) => A
+  /**
+   * The value as the reader will decode it. Absent if the encoding is lossless. `known` is the result for `before`, and
+   * supplies the parts that the value shares with it.
+   */
+  readonly held?: (value: A, before?: A, known?: A) => A
 }
-
-type Entries = { [key: string]: unknown }
-
-/** Maps the given entries of a struct, list or record. Returns the same object if none of them changes. */
-export const withEntries = <A extends object>(
-  value: A,
-  keys: ReadonlyArray<string>,
-  other: (entry: unknown, key: string) => unknown
-): A => {
-  let next: Entries | null = null
-  for (const key of keys) {
-    const before = (value as Entries)[key]
-    const after = before === undefined ? before : other(before, key)
-    if (after === before) continue
-    next ??= (Array.isArray(value) ? [...value] : { ...value }) as Entries
-    next[key] = after
-  }
-  return (next ?? value) as A
-}
-
-const heldList = (list: ReadonlyArray<unknown>, held: (entry: unknown) => unknown): ReadonlyArray<unknown> => {
-  let next: Array<unknown> | null = null
-  for (let at = 0; at < list.length; at++) {
-    const entry = list[at] === undefined ? undefined : held(list[at])
-    if (entry !== list[at]) (next ??= list.slice())[at] = entry
-  }
-  return next ?? list
-}
-
-/** Lifts an item's `held` to a list or record of such items. */
-export const heldEach = <A extends object>({ held }: Part): { readonly held?: (value: A) => A } =>
-  held === undefined
-    ? {}
-    : {
-      held: (value) => Array.isArray(value) ? heldList(value, held) as A : withEntries(value, Object.keys(value), held)
-    }
 
 /** Writes a "changed" bit, followed by the delta if it is set. */
 export const writeChange = <A>(part: Part<A>, out: BitWriter, value: A, base: A): boolean => {

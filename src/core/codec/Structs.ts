@@ -3,7 +3,8 @@
  * fields come last, behind one shared bit that says whether any of them changed.
  */
 import type { BitReader, BitWriter } from "./Bits.ts"
-import { type Part, withEntries } from "./Part.ts"
+import type { Part } from "./Part.ts"
+import { heldEntries } from "./Rounding.ts"
 import { quoted } from "./Texts.ts"
 
 export interface Field {
@@ -83,11 +84,10 @@ const readNew = ({ isOptional, name, part }: Field, from: BitReader, into: Value
 }
 
 const heldOf = (fields: ReadonlyArray<Field>): Pick<Part, "held"> => {
-  const parts = new Map(fields.flatMap(({ name, part }) => part.held === undefined ? [] : [[name, part.held]]))
-  const names = [...parts.keys()]
-  return names.length === 0
-    ? {}
-    : { held: (value) => withEntries(value, names, (entry, name) => parts.get(name)!(entry)) }
+  const lossy = fields.filter(({ part }) => part.held !== undefined)
+  const names = lossy.map(({ name }) => name)
+  const heldAt = (at: number): NonNullable<Part["held"]> => lossy[at]!.part.held!
+  return names.length === 0 ? {} : { held: (value, before, known) => heldEntries(names, heldAt, value, before, known) }
 }
 
 /** `empty` creates the object or array that decoded fields are put into. */

@@ -19,7 +19,11 @@ export const union = (members: ReadonlyArray<Member>): Part => {
   }
   return {
     ...(members.some(({ part }) => part.held !== undefined) && {
-      held: (value) => members[memberOf(value)]?.part.held?.(value) ?? value
+      held: (value, before, known) => {
+        const at = memberOf(value)
+        const isSame = before !== undefined && memberOf(before) === at
+        return members[at]?.part.held?.(value, isSame ? before : undefined, known) ?? value
+      }
     }),
     shape: `(${members.map(({ part }) => part.shape).join("|")})`,
     write: (out, value, base) => {

@@ -9,9 +9,9 @@ export const isObject = (value: unknown): value is Fields => typeof value === "o
 
 const isIndexed = (value: unknown): value is ArrayLike<unknown> => Array.isArray(value) || value instanceof Uint8Array
 
-/** Whether two values have the same contents. Deeply nested parts must be identical. */
-export const isEqual = (a: unknown, b: unknown, levels = 8): boolean => {
-  if (a === b) return true
+/** Whether two values have the same contents. The limit on depth ends cycles. */
+export const isEqual = (a: unknown, b: unknown, levels = 64): boolean => {
+  if (a === b || Object.is(a, b)) return true
   if (!isObject(a) || !isObject(b) || levels === 0) return false
   if (isIndexed(a)) {
     if (a.length !== b["length"]) return false

@@ -61,7 +61,7 @@ export const privateView = (
  */
 export const viewer = (
   rules: AnyRules,
-  claim: Pick<Claim, "owns">,
+  claim: Pick<Claim, "ownedAmong">,
   threw: (room: RoomId, thrown: unknown) => void,
   compute: (state: RoomState, seat: SeatId) => unknown = (state, seat) => privateView(rules, state, seat)
 ): (state: RoomState) => OwnView | null => {
@@ -81,7 +81,7 @@ export const viewer = (
 
   return (state) => {
     if (last?.state === state) return last.own
-    const record = state.seats.find((one) => claim.owns(one))
+    const record = claim.ownedAmong(state.seats)
     if (record === undefined) return null
     const { inputHash, lastInput, seat } = record
     const view = privateViewOf(state, seat)

@@ -134,6 +134,16 @@ export const isPrimitive = (ast: SchemaAST.AST): boolean => {
   }
 }
 
+/** Whether the schema refuses everything that passes the check of `other`: it needs an array, or a field that is missing. */
+const refuses = (ast: SchemaAST.AST, other: SchemaAST.AST): boolean => {
+  if (other._tag !== "TypeLiteral") return false
+  if (ast._tag !== "TypeLiteral") return ast._tag === "TupleType"
+  return other.indexSignatures.length === 0 &&
+    ast.propertySignatures.some(({ isOptional, name, type }) =>
+      !isOptional && isPrimitive(type) && other.propertySignatures.every((field) => field.name !== name)
+    )
+}
+
 const union = (inner: Compiler, { types }: SchemaAST.Union): Check | null => {
   const tags = types.map(tagOf)
   if (tags.every((tag) => tag !== undefined) && new Set(tags).size === tags.length) {
@@ -141,9 +151,9 @@ const union = (inner: Compiler, { types }: SchemaAST.Union): Check | null => {
     return (value) => isObject(value) && (byTag.get(value["_tag"])?.(value) ?? false)
   }
   // With several object types, the decoder picks the first that fits and strips extra fields, which a check cannot
-  // imitate. An array that comes first is the exception, because no check of a record accepts one.
-  const objects = types.filter((type) => !isPrimitive(type)).map(({ _tag }) => _tag)
-  if (objects.length > 1 && objects.join() !== "TupleType,TypeLiteral") return null
+  // imitate. So no member may accept the values of a later one.
+  const objects = types.filter((type) => !isPrimitive(type))
+  if (!objects.every((type, at) => objects.slice(at + 1).every((later) => refuses(type, later)))) return null
   const checks = all(inner, types)
   return checks && some(checks)
 }

@@ -15,7 +15,7 @@ const scenario: Scenario = {
 export const secrets: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "choosing the private view by the client's token",
-    edits: [edit("core/Secrets.ts", "state.seats.find((one) => claim.owns(one))", "state.seats[0]")],
+    edits: [edit("core/Secrets.ts", "claim.ownedAmong(state.seats)", "state.seats[0]")],
     scenario,
     caughtBy: /^private: .*not its own/
   },

@@ -8,7 +8,7 @@ export const rules = {
   plankton: 2000,
   jellies: 50,
   /** Wild shoals appear while there are fewer shoals than this. */
-  crowd: 40,
+  crowd: 60,
   firstFish: 10,
   shieldTicks: 100,
   speed: 11,

@@ -16,7 +16,8 @@ export interface ActivityService {
   readonly slowMs: () => number
   /**
    * While this process is slow, waits for the shared wake-up that comes every `restMs`. If that is longer than the
-   * task's usual `pauseMs`, it also returns when the process speeds up. Returns null if the process is not slow.
+   * task's usual `pauseMs`, it also returns when the process speeds up. At full speed it waits for the wake-up that
+   * tasks with this `pauseMs` share, or returns null if they share none.
    */
   readonly rest: (pauseMs: number, restMs: number) => Effect.Effect<void> | null
   /** For the failure detector: the step to put into the next heartbeats, and what it learns about peers. */

@@ -114,6 +114,11 @@ export class OwnedShard {
     return this.pending.length === 0
   }
 
+  /** Whether there is a step to release, or anything that a follower has yet to be sent or to acknowledge. */
+  get isWaiting(): boolean {
+    return this.pending.length > 0 || this.followers.some(({ held, sent }) => sent < 0 || held < this.step)
+  }
+
   /** How long the oldest step has been waiting. */
   lagMs(nowMs: number): number {
     return nowMs - (this.pending[0]?.atMs ?? nowMs)

@@ -17,13 +17,24 @@ export const areOrderedBy = (
     && events.every((event) => event._tag !== "reigned" || isSame(own, event.rules ?? own))
   )
 
+interface Written {
+  readonly base: Uint8Array | undefined
+  readonly encoded: Uint8Array
+  readonly record: StateRecord
+}
+
 export class RecordStream<Key> {
   private readonly bases = new Map<Key, Uint8Array>()
+  /** A state goes to its standby and to every gateway, which usually have the same base too. */
+  private readonly written = new WeakMap<RoomState, Written>()
 
   write(key: Key, state: RoomState): StateRecord {
-    const [base, encoded] = [this.bases.get(key), encodeState(state)]
+    const [base, known] = [this.bases.get(key), this.written.get(state)]
+    const encoded = known?.encoded ?? encodeState(state)
+    const record = known !== undefined && known.base === base ? known.record : recordOf(base, encoded)
+    this.written.set(state, { base, encoded, record })
     this.bases.set(key, encoded)
-    return recordOf(base, encoded)
+    return record
   }
 
   /** Null if a record before this one is missing. */

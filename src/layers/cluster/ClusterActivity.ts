@@ -4,6 +4,7 @@
  */
 import { Duration, Effect, Layer } from "effect"
 import { Idleness, slowBeatEveryMs, slowEveryMs } from "../../core/standby/Idleness.ts"
+import { alignedPauseMs } from "../../core/standby/WakeUps.ts"
 import { Activity, type ActivityService } from "../../services/Activity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 
@@ -51,6 +52,11 @@ const make = Effect.gen(function*() {
   })
   yield* organ("idle timer", repeatedly(Effect.zipRight(anyResting.whenOpen(untilWakeUp), wakeUp)))
 
+  const aligned = (pauseMs: number): Effect.Effect<void> | null => {
+    const ms = alignedPauseMs(pauseMs, clock.unsafeCurrentTimeMillis())
+    return ms === null ? null : clock.sleep(Duration.millis(ms))
+  }
+
   return {
     stir: () => {
       idleness.worked(nowMs())
@@ -60,7 +66,7 @@ const make = Effect.gen(function*() {
     isPatient: () => idleness.step === "patient",
     slowMs: () => isSlow ? slowBeatEveryMs : 0,
     rest: (pauseMs, restMs) =>
-      !isSlow ? null : Effect.async((resume) => {
+      !isSlow ? aligned(pauseMs) : Effect.async((resume) => {
         if (!isSlow && pauseMs < restMs) return resume(Effect.void)
         const periodMs = Math.ceil(restMs / slowEveryMs) * slowEveryMs
         const one = { periodMs, since: Math.floor(wallMs() / periodMs), endsOnWaking: pauseMs < restMs, resume }

@@ -129,8 +129,9 @@ const byOwnLog = Effect.fnUntraced(function*(own: () => VoterLog | null) {
       ({ log, machine }): Effect.Effect<unknown, unknown> => {
         const reading = readingOf(request)
         if (reading !== null) return log.read(() => reading(machine.store))
+        const pieces = piecesOf(peerId, ++lastId, request)
         return Effect.map(
-          Effect.forEach(piecesOf(peerId, ++lastId, request), log.propose, { concurrency: "unbounded" }),
+          Effect.forEach(pieces, log.propose, { concurrency: pieces.length > 1 ? "unbounded" : 1 }),
           (results) => request._tag === "commit" ? machine.store.registry : results.some(([isDone]) => isDone === 1)
         )
       }

@@ -1,5 +1,5 @@
 /** The newest registry that this process has received, from the storage or from a runner. */
-import { Context, Effect, Layer, Stream } from "effect"
+import { Context, Effect, Layer } from "effect"
 import { empty, isSound } from "../../core/standby/Registry.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -7,9 +7,11 @@ import { Registry } from "../../protocol/Registry.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { whileIdle } from "../../services/Activity.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
-import { Discovery } from "../../services/Discovery.ts"
+import { Discovery, type Place } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { repeatedly } from "../../services/Organs.ts"
 import { resolve } from "../discovery/StaticPlaces.ts"
+import * as Producers from "../queues/Producers.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
 const dialEveryMs = 500
@@ -85,29 +87,24 @@ export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")
   static readonly discovery = Layer.effect(
     Discovery,
     Effect.map(Effect.all([Discovery, KnownRegistry, KnownVoters, NodeIdentity]), ([found, known, voters, self]) => {
-      const ticks = Stream.tap(Stream.tick(dialEveryMs), () => whileIdle(idleMs))
-      const named = Stream.flatMap(ticks, () =>
-        Stream.mergeAll(
-          known.now.members.flatMap(({ host, peerId, port }) =>
-            host === undefined || peerId === self.peerId
-              ? []
-              : [Stream.fromIterableEffect(resolve({ host, port }, port))]
-          ),
-          { concurrency: "unbounded" }
+      const polling = (poll: Producers.Producer<Place>): Producers.Producer<Place> => (emit) =>
+        whileIdle(idleMs).pipe(Effect.flatMap(() => poll(emit)), Effect.zipRight(Effect.sleep(dialEveryMs)), repeatedly)
+      const named = polling((emit) => {
+        const lookups = known.now.members.flatMap(({ host, peerId, port }) =>
+          host === undefined || peerId === self.peerId ? [] : [Effect.flatMap(resolve({ host, port }, port), emit)]
+        )
+        return Effect.all(lookups, { concurrency: "unbounded", discard: true })
+      })
+      const places = polling((emit) =>
+        emit([
+          ...known.now.members.map((one) => ({ ...one, place: one.host === undefined ? one : null })),
+          ...voters.log?.roster ?? [],
+          ...voters.remembered
+        ].flatMap(({ peerId, place }) =>
+          place === null || peerId === self.peerId ? [] : [{ address: place.address, port: place.port }]
         ))
-      const places = Stream.mapConcat(
-        ticks,
-        () =>
-          [
-            ...known.now.members.map((one) => ({ ...one, place: one.host === undefined ? one : null })),
-            ...voters.log?.roster ?? [],
-            ...voters.remembered
-          ].flatMap(
-            ({ peerId, place }) =>
-              place === null || peerId === self.peerId ? [] : [{ address: place.address, port: place.port }]
-          )
       )
-      return { ...found, places: Stream.merge(found.places, Stream.merge(places, named)) }
+      return { ...found, places: Producers.toStream([Producers.fromStream(found.places), places, named]) }
     })
   )
 }

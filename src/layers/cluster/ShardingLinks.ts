@@ -11,7 +11,7 @@ import * as Reply from "@effect/cluster/Reply"
 import * as Runner from "@effect/cluster/Runner"
 import * as RunnerHealth from "@effect/cluster/RunnerHealth"
 import * as Runners from "@effect/cluster/Runners"
-import type { RunnerStorage } from "@effect/cluster/RunnerStorage"
+import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import * as Sharding from "@effect/cluster/Sharding"
 import * as ShardingConfig from "@effect/cluster/ShardingConfig"
 import * as Snowflake from "@effect/cluster/Snowflake"
@@ -19,8 +19,8 @@ import { Deferred, Duration, Effect, Layer, Option, Random, Schema } from "effec
 import type { PeerId } from "../../protocol/Ids.ts"
 import { jsonReader } from "../../protocol/Reading.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
-import { idleMs, whileIdle } from "../../services/Activity.ts"
 import { Calls } from "../links/Calls.ts"
+import { KnownRegistry } from "./KnownRegistry.ts"
 import * as Ring from "./Ring.ts"
 
 const bodyBytesMax = 16 * 1024
@@ -85,8 +85,7 @@ export const listing = (registry: () => Registry, group: string, self: Self | nu
     [Runner.make({ address: Ring.addressOf(member), groups: [group], weight: 1 }), isHealthy] as const
   let last: { readonly registry: Registry; readonly list: Array<ReturnType<typeof entry>> } | undefined
   return {
-    // `Sharding` polls this, and gives each poll 5 s. A new registry ends the wait.
-    getRunners: Effect.map(whileIdle(idleMs), () => {
+    getRunners: Effect.sync(() => {
       const now = registry()
       if (last?.registry === now) return last.list
       const healthy = Ring.ownersIn(now, group)
@@ -113,12 +112,24 @@ export const listing = (registry: () => Registry, group: string, self: Self | nu
  */
 const polledStorage = Layer.succeed(MessageStorage.MessageStorage, { ...MessageStorage.noop })
 
-/**
- * With `self` null, runs as a client only. Lists and refreshes are served from memory, so short intervals are cheap.
- */
+/** `Sharding` gives each poll of the runners 5 s. */
+const pollWaitMs = 3_000
+
+/** Each poll costs `Sharding` several fibers, so it waits for a new registry. */
+const longPolling = Layer.effect(
+  RunnerStorage,
+  Effect.zipWith(RunnerStorage, KnownRegistry, (storage, known) => {
+    const changed = Effect.unsafeMakeLatch(true)
+    known.watch(() => changed.unsafeOpen())
+    const untilChange = Effect.zipRight(Effect.timeoutOption(changed.await, pollWaitMs), changed.close)
+    return { ...storage, getRunners: Effect.zipRight(untilChange, storage.getRunners) }
+  })
+)
+
+/** With `self` null, runs as a client only. */
 export const layer = (group: string, self: Self | null) =>
   Layer.fresh(Sharding.layer.pipe(
-    Layer.provide([runners, polledStorage]),
+    Layer.provide([runners, polledStorage, longPolling]),
     Layer.provide([RunnerHealth.layerNoop, MessageStorage.layerNoop, Snowflake.layerGenerator]),
     Layer.provide(ShardingConfig.layer({
       runnerAddress: Option.fromNullable(self && Ring.addressOf(self)),

@@ -8,6 +8,7 @@ import { Effect, Layer, Stream } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Discovery, DiscoveryError, type DiscoveryService, type Place } from "../../services/Discovery.ts"
+import * as Producers from "../queues/Producers.ts"
 import type * as DiscoveryCore from "./DiscoveryCore.ts"
 import * as DiscoveryUdp from "./DiscoveryUdp.ts"
 import * as StaticPlaces from "./StaticPlaces.ts"
@@ -34,7 +35,7 @@ const withPlaces = Effect.fnUntraced(
       StaticPlaces.stream(peers, { everyMs: announceEveryMs, resolved, usualPort }),
       ({ detail }) => new DiscoveryError({ reason: "address", detail })
     )
-    return { ...service, listed, places: Stream.merge(service.places, places) }
+    return { ...service, listed, places: Producers.toStream([service.places, places].map(Producers.fromStream)) }
   }
 )
 

@@ -1,12 +1,14 @@
 /**
  * Parses and resolves addresses given by the user, for routed networks and containers that broadcast does not reach.
  */
-import { Effect, Schedule, Stream } from "effect"
+import { Effect, Random, type Stream } from "effect"
 import { lookup } from "node:dns/promises"
-import { isIPv6 } from "node:net"
+import { isIP } from "node:net"
 import { whileIdle } from "../../services/Activity.ts"
 import type { Place } from "../../services/Discovery.ts"
+import { repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
+import * as Producers from "../queues/Producers.ts"
 
 /** The maximum number of entries in a list, and of addresses used for one name. */
 export const placesMax = 64
@@ -28,11 +30,11 @@ export interface HostPort {
  */
 export const parse = (place: string): HostPort | null => {
   const text = place.trim()
-  if (isIPv6(text)) return { host: text, port: null }
+  if (isIP(text) === 6) return { host: text, port: null }
   const match = /^(?:\[([\da-fA-F.:]+)\]|([A-Za-z0-9](?:[A-Za-z0-9._-]{0,252})))(?::(\d{1,5}))?$/.exec(text)
   const [, six, name, digits] = match ?? []
   const host = six ?? name
-  if (host === undefined || (six !== undefined && !isIPv6(six))) return null
+  if (host === undefined || (six !== undefined && isIP(six) !== 6)) return null
   if (digits === undefined) return { host, port: null }
   const port = Number(digits)
   return port >= 1 && port <= 65535 ? { host, port } : null
@@ -65,18 +67,20 @@ const parseAll = (places: ReadonlyArray<string>): Effect.Effect<ReadonlyArray<Ho
  * later.
  */
 export const resolve = ({ host, port }: HostPort, usualPort: number): Effect.Effect<ReadonlyArray<Place>> =>
-  Effect.tryPromise(() => lookup(host, { all: true })).pipe(
-    Effect.map((found) => {
-      const four = found.filter(({ family }) => family === 4)
-      return (four.length > 0 ? four : found).slice(0, placesMax).map(({ address }): Place => ({
-        address,
-        port: port ?? usualPort
-      }))
-    }),
-    Effect.catchAll((error) =>
-      Effect.as(Effect.logDebug("name not resolved", { host, detail: String(error.cause) }), [])
+  isIP(host) !== 0 ?
+    Effect.succeed([{ address: host, port: port ?? usualPort }]) :
+    Effect.tryPromise(() => lookup(host, { all: true })).pipe(
+      Effect.map((found) => {
+        const four = found.filter(({ family }) => family === 4)
+        return (four.length > 0 ? four : found).slice(0, placesMax).map(({ address }): Place => ({
+          address,
+          port: port ?? usualPort
+        }))
+      }),
+      Effect.catchAll((error) =>
+        Effect.as(Effect.logDebug("name not resolved", { host, detail: String(error.cause) }), [])
+      )
     )
-  )
 
 interface StreamOptions {
   readonly everyMs: number
@@ -90,20 +94,25 @@ export const stream = (
   given: ReadonlyArray<string>,
   { everyMs, resolved, usualPort }: StreamOptions
 ): Effect.Effect<Stream.Stream<Place>, PlaceError> =>
-  Effect.map(
-    parseAll(given),
-    (places) =>
-      // Each entry has its own stream, so that a slow lookup does not delay the others.
-      Stream.mergeAll(
-        places.map((place, at) =>
-          Stream.repeatEffectWithSchedule(
-            whileIdle(idleMs).pipe(
-              Effect.zipRight(resolve(place, usualPort)),
-              Effect.tap((found) => resolved?.(given[at]!, found))
-            ),
-            Schedule.jittered(Schedule.spaced(everyMs))
-          )
-        ),
-        { concurrency: "unbounded" }
-      ).pipe(Stream.flattenIterables)
-  )
+  Effect.map(parseAll(given), (places) => {
+    const entries = places.map((place, at) => ({
+      isName: isIP(place.host) === 0,
+      find: Effect.tap(resolve(place, usualPort), (found) => resolved?.(given[at]!, found))
+    }))
+    // Each name has its own fiber, so that a slow lookup does not delay the others.
+    const groups = [
+      entries.filter(({ isName }) => !isName),
+      ...entries.filter(({ isName }) => isName).map((one) => [one])
+    ]
+    const pause = Effect.flatMap(Random.nextRange(0.8 * everyMs, 1.2 * everyMs), Effect.sleep)
+    return Producers.toStream(
+      groups.filter((group) => group.length > 0).map((group): Producers.Producer<Place> => (emit) =>
+        whileIdle(idleMs).pipe(
+          Effect.zipRight(Effect.forEach(group, ({ find }) => find)),
+          Effect.flatMap((found) => emit(found.flat())),
+          Effect.zipRight(pause),
+          repeatedly
+        )
+      )
+    )
+  })

@@ -9,6 +9,7 @@ import { Folding, type Observer } from "../../core/replica/Folding.ts"
 import type { ReignChange } from "../../core/replica/ReignHistory.ts"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
+import { LogBatch } from "../../core/standby/LogBatch.ts"
 import { areOrderedBy, RecordStream } from "../../core/standby/RecordStream.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
 import { mayIdle } from "../../core/Stepless.ts"
@@ -71,6 +72,11 @@ interface Dependencies extends Omit<Observer, "folded"> {
 export class AttachedRooms {
   readonly all = new Map<RoomId, Attached>()
   readonly folding: Folding
+  /** The events that have arrived but are not applied yet. */
+  readonly batch: LogBatch = new LogBatch(
+    (logs) => this.folding.prepare(logs),
+    (logs) => areOrderedBy(this.rules, logs, this.stateOf)
+  )
   private readonly rules: RulesId
   private readonly records = new RecordStream<RoomId>()
 
@@ -197,13 +203,12 @@ export class AttachedRooms {
     const read = logsCodec(game.Input).unpack(bits)
     if (read instanceof Unreadable) return reject(from, "undecodable events")
     const nowMs = post.nowMs()
-    if (!areOrderedBy(this.rules, read.logs, this.stateOf)) {
-      return read.logs.forEach(({ room }) => this.watch(room, null))
-    }
-    this.folding.prepare(read.logs)
-    for (const [at, log] of read.logs.entries()) {
-      if (this.isOwner(from, log.room, epochs[at]!)) this.follow(log, epochs[at]!, nowMs)
-    }
+    const isAdded = this.batch.add(read.logs, () => {
+      for (const [at, log] of read.logs.entries()) {
+        if (this.isOwner(from, log.room, epochs[at]!)) this.follow(log, epochs[at]!, nowMs)
+      }
+    })
+    if (!isAdded) read.logs.forEach(({ room }) => this.watch(room, null))
   }
 
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {

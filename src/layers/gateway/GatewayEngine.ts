@@ -67,6 +67,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     rooms.look(peer)
   })
   const handle = (from: PeerId, message: ShardMessage): unknown => {
+    if (message._tag !== "events") rooms.batch.flush()
     switch (message._tag) {
       case "events":
         return rooms.events(from, message)
@@ -83,11 +84,10 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         return known.hear(message)
     }
   }
-  yield* handleInline(
-    "shard message handler",
-    "shards",
-    (all) => all.forEach(({ from, message }) => handle(from, message))
-  )
+  yield* handleInline("shard message handler", "shards", (all) => {
+    for (const { from, message } of all) handle(from, message)
+    rooms.batch.flush()
+  })
   yield* organ("room subscriptions", paced(lookEveryMs, idleMs, Effect.sync(() => rooms.look())))
 
   const cluster = yield* SubscriptionRef.make(yield* view.current)

@@ -52,6 +52,8 @@ export interface LinkEnd {
   readonly outbox: Outbox
   /** Delivers received bytes. They must be in order, but may be split anywhere. */
   readonly receive: (chunk: Uint8Array) => void
+  /** The two halves of `receive`: `enqueue` parses messages, and `deliver` has those of all links handled. @internal */
+  readonly batching?: { readonly enqueue: (chunk: Uint8Array) => void; readonly deliver: () => void }
   /** Delivers the body of a `hint` frame that arrived outside the ordered stream. */
   readonly receiveHint: (body: Uint8Array) => void
   /** Reports that the connection has ended. Only the first call has an effect. */
@@ -184,7 +186,19 @@ export class Link implements LinkEnd {
     this.splitter.allow(bodyBytesMax)
   }
 
+  /** @internal */
+  readonly batching: NonNullable<LinkEnd["batching"]> = {
+    enqueue: (chunk) => this.enqueue(chunk),
+    deliver: () => this.owner.received?.()
+  }
+
   receive(chunk: Uint8Array): void {
+    if (this.phase === "over") return
+    this.enqueue(chunk)
+    this.owner.received?.()
+  }
+
+  private enqueue(chunk: Uint8Array): void {
     if (this.phase === "over") return
     this.bytesIn += chunk.length
     try {
@@ -194,7 +208,6 @@ export class Link implements LinkEnd {
       const { message } = error instanceof FrameError ? error : report(error)
       this.owner.broken(this, message)
     }
-    this.owner.received?.()
   }
 
   receiveHint(body: Uint8Array): void {

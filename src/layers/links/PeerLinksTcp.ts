@@ -2,6 +2,7 @@
 import { Effect, Layer } from "effect"
 import type { Socket } from "node:net"
 import { usualPorts } from "../../protocol/Ports.ts"
+import { Activity } from "../../services/Activity.ts"
 import { runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as Gate from "../sockets/Gate.ts"
@@ -9,6 +10,7 @@ import * as Guarded from "../sockets/Guarded.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import { linkError, type LinkOptions, type LinksLayer, listen } from "./LinkPlace.ts"
+import { ReadBatch } from "./ReadBatch.ts"
 import * as TcpWire from "./TcpWire.ts"
 import * as Transport from "./Transport.ts"
 
@@ -95,6 +97,8 @@ const make = Effect.fnUntraced(function*(options: Options) {
     report(Effect.logWarning("failed to accept a connection", { detail: error.message }))
   })
 
+  // Only runners and gateways receive ticks from several hosts.
+  const reads = (yield* Activity) === null ? null : new ReadBatch()
   const from = options.address === Networks.everywhere ? {} : { localAddress: options.address }
   const transport: Transport.Transport<Socket> = {
     place: { address: options.address, port },
@@ -114,7 +118,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
         if (socket.connecting) socket.destroy()
       }
     },
-    wire: (socket, end) => TcpWire.make(socket, end, sockets.lingerThenDestroy)
+    wire: (socket, end) => TcpWire.make(socket, end, sockets.lingerThenDestroy, reads)
   }
   const mesh = yield* Transport.make(transport, options)
   yield* Networks.watch(options.address, () => mesh.moved(Networks.own()))

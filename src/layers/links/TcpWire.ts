@@ -2,6 +2,7 @@
 import type { Socket } from "node:net"
 import { plain } from "../sockets/Networks.ts"
 import type { LinkEnd, Wire } from "./Link.ts"
+import type { ReadBatch } from "./ReadBatch.ts"
 
 /** Frames that total at most this many bytes are concatenated into one write. */
 const joinBytesMax = 64 * 1024
@@ -14,7 +15,12 @@ const gaveUp = new Set(["ETIMEDOUT", "EHOSTUNREACH", "ENETUNREACH", "ENETDOWN", 
  * frames stay in the outbox, whose limit therefore bounds the memory used per peer. `lingerThenDestroy` must destroy
  * the socket after a short delay.
  */
-export const make = (socket: Socket, end: LinkEnd, lingerThenDestroy: (socket: Socket) => void): Wire => {
+export const make = (
+  socket: Socket,
+  end: LinkEnd,
+  lingerThenDestroy: (socket: Socket) => void,
+  reads: ReadBatch | null
+): Wire => {
   const { localAddress, remoteAddress } = socket
   // The addresses are undefined if the socket has already closed.
   const ends = localAddress === undefined || remoteAddress === undefined
@@ -41,13 +47,17 @@ export const make = (socket: Socket, end: LinkEnd, lingerThenDestroy: (socket: S
     blocked = false
     flush()
   })
-  socket.on("data", (chunk) => end.receive(chunk))
-  socket.on("end", () => end.ended("closed", "closed by the other side"))
+  const ended: LinkEnd["ended"] = (reason, detail) => {
+    reads?.flush()
+    end.ended(reason, detail)
+  }
+  socket.on("data", (chunk) => reads && end.batching ? reads.add(end.batching, chunk) : end.receive(chunk))
+  socket.on("end", () => ended("closed", "closed by the other side"))
   socket.on(
     "error",
-    ({ code = "", message }: NodeJS.ErrnoException) => end.ended(gaveUp.has(code) ? "abandoned" : "reset", message)
+    ({ code = "", message }: NodeJS.ErrnoException) => ended(gaveUp.has(code) ? "abandoned" : "reset", message)
   )
-  socket.on("close", () => end.ended("closed", "closed"))
+  socket.on("close", () => ended("closed", "closed"))
 
   return {
     remote: `${socket.remoteAddress}:${socket.remotePort}`,

@@ -19,6 +19,10 @@ interface Bundle {
   readonly steps: Array<number>
 }
 
+/** A state's digest goes to its standby and to every gateway. */
+const hashes = new WeakMap<Room.RoomState, number>()
+const hashOf = (state: Room.RoomState): number => hashes.get(state) ?? hashes.set(state, Room.hash(state)).get(state)!
+
 export class Bundles<To> {
   private readonly waiting = new Map<To, Bundle & { weight: number }>()
 
@@ -32,7 +36,7 @@ export class Bundles<To> {
     const { room, seq } = state
     let bundle = this.waiting.get(to)
     if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [], weight: 0 })
-    const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: Room.hash(state) } : null
+    const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: hashOf(state) } : null
     bundle.epochs.push(epoch)
     bundle.steps.push(step)
     bundle.logs.push({ room, events, after: null, shown: seq, digest })

@@ -6,7 +6,7 @@ import { idleMs, paced } from "../../services/Activity.ts"
 import { organ, runner } from "../../services/Organs.ts"
 import * as TwinCheck from "../links/TwinCheck.ts"
 import { withPort } from "../sockets/Networks.ts"
-import type { RunnerContext } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
 import type { Storing } from "./Storing.ts"
 
 const renewEveryMs = 250

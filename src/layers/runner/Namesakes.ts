@@ -6,7 +6,7 @@ import { type JournalRow, movedEpoch } from "../../protocol/Registry.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import { shapeOf, versionOf } from "../cluster/Ring.ts"
 import { hasMoved, lastRecord, restore } from "./RoomJournal.ts"
-import type { RunnerContext } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
 
 /** One group's rows of a name. */
 export interface Namesake {

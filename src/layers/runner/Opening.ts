@@ -11,7 +11,8 @@ import type { Placement, PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import { away, Room as RoomEntity } from "../cluster/RoomEntity.ts"
-import type { RunnerContext, Shards } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
 import type { Wake } from "./Waking.ts"
 
 const isRoom = Schema.is(RoomId)

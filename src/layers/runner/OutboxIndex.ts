@@ -15,7 +15,8 @@ import { duePerPage, type JournalRow, type NamesQuery, shardCount } from "../../
 import { shardOf } from "../cluster/Ring.ts"
 import * as Namesakes from "./Namesakes.ts"
 import { isReserved, reservedName } from "./RoomJournal.ts"
-import type { RunnerContext, Shards } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 const readRooms = bodyReader(Schema.Array(RoomId))

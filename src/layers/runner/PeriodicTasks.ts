@@ -13,7 +13,8 @@ import { ticksBehindMax } from "../ticking/TickLoop.ts"
 import { longestWaitingFirst } from "./ActionWrites.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
-import type { RunnerContext, Shards } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 /** Size at which a journal write is cut off; the remaining rooms wait for the next. */

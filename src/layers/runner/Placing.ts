@@ -12,7 +12,8 @@ import { runner } from "../../services/Organs.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Ring from "../cluster/Ring.ts"
 import { listing } from "../cluster/ShardingLinks.ts"
-import type { RunnerContext, Shards } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 /**
@@ -90,7 +91,7 @@ export const make = Effect.fnUntraced(
           isDraining && locksOf(known.now, group).some((lock) => lock?.owner === number)
         )
       let isPrompt: boolean | undefined
-      const mayMove = () => isPrompt ??= shards.moveTiming.mayMove(post.nowMs(), restMs)
+      const mayMove = () => isPrompt ??= shards.replication.moveTiming.mayMove(post.nowMs(), restMs)
       isSettled = true
       // Shards without a standby come first.
       for (
@@ -112,7 +113,7 @@ export const make = Effect.fnUntraced(
         if (next !== "copy" && next !== null) changes.push(next)
         shards.touch(owned)
       }
-      if (isSettled) shards.moveTiming.settled()
+      if (isSettled) shards.replication.moveTiming.settled()
       for (const [shard, settled] of releasing) {
         if (shards.owned.has(shard) && heirs[shard] !== me!.number) continue
         releasing.delete(shard)

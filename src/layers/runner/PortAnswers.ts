@@ -12,7 +12,8 @@ import * as Changing from "./Changing.ts"
 import * as Confirming from "./Confirming.ts"
 import * as Purging from "./Purging.ts"
 import * as RoomPages from "./RoomPages.ts"
-import type { RunnerContext, Shards } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 type Answered = Effect.fn.Return<RoomAnswer, PlacementError | ArchiveError>

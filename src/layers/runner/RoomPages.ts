@@ -11,7 +11,8 @@ import { versionOf } from "../cluster/Ring.ts"
 import * as RoomCalling from "../cluster/RoomCalling.ts"
 import { type ArchiveRows, pageWithinMs } from "./ArchiveRows.ts"
 import * as Confirming from "./Confirming.ts"
-import type { RunnerContext, Shards } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
 
 /** A room that cannot be written must not prevent a list. */
 const storeWithinMs = 500

@@ -5,7 +5,8 @@ import { EffectHandler, unhandled } from "../../services/EffectHandler.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as Delivery from "../backend/Delivery.ts"
 import { OutboxIndex } from "./OutboxIndex.ts"
-import type { RunnerContext, Shards } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
+import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 /** Returns the index that journal writes must keep, or null if the runner has no effects to deliver. */

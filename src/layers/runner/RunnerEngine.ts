@@ -40,8 +40,9 @@ import type { HostedRoom } from "./HostedRoom.ts"
 import * as Opening from "./Opening.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
 import * as RunnerEffects from "./RunnerEffects.ts"
-import { type RunnerContext, Shards } from "./Shards.ts"
+import { Shards } from "./Shards.ts"
 import * as StoredRooms from "./StoredRooms.ts"
 import * as Storing from "./Storing.ts"
 
@@ -124,6 +125,7 @@ const makeContext = Effect.fnUntraced(
 const listen = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
     const { gateways, group, membership, post } = context
+    const { replication, standby } = shards
     const known = yield* KnownRegistry
     const enrolment = yield* Enrolment.make(context, storing)
     const admitsGateway = yield* GatewayGuard.make(post)
@@ -153,31 +155,32 @@ const listen = Effect.fnUntraced(
     })
     yield* post.watch((peer, isFresh) => {
       post.spread()
-      if (isFresh) shards.relinked(peer)
+      if (isFresh) replication.relinked(peer)
       if (gateways.has(peer) && ![...gateways].some(context.isThere)) context.outage!.atMs = post.nowMs()
       if (!post.health.has(peer)) {
         gateways.delete(peer)
-        shards.unlinked(peer)
+        replication.unlinked(peer)
       }
       if (isRunner(peer)) enrolment.changed()
       placing.changed()
     })
 
     const handle = (from: PeerId, message: ShardMessage): unknown => {
+      if (message._tag !== "steps" && message._tag !== "held") standby.batch.flush()
       switch (message._tag) {
         case "steps":
-          return shards.steps(from, message)
+          return standby.steps(from, message)
         case "record":
-          return shards.record(from, message)
+          return standby.record(from, message)
         case "held":
-          return shards.held(from, message)
+          return replication.held(from, message)
         case "copy":
-          return shards.copy(from, message)
+          return standby.copy(from, message)
         case "gateway":
           if (message.group !== group || !post.health.has(from) || gateways.has(from)) return
           return admitsGateway(from, message) && gateways.add(from)
         case "watch":
-          return gateways.has(from) && shards.watch(from, message)
+          return gateways.has(from) && replication.watch(from, message)
         case "unwatch":
           return shards.rooms.get(message.room)?.audience.watchers.delete(from)
         case "registry":
@@ -191,6 +194,7 @@ const listen = Effect.fnUntraced(
     }
     yield* handleInline("shard message handler", "shards", (all) => {
       for (const { from, message } of all) handle(from, message)
+      standby.batch.flush()
       shards.flush()
       if (all.some(({ message }) => message._tag === "held")) placing.look()
     })

@@ -21,6 +21,7 @@ import * as ClusterActivity from "../cluster/ClusterActivity.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { emptied, KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { groupOf } from "../cluster/Ring.ts"
+import * as SharedTimeout from "../queues/SharedTimeout.ts"
 
 const answerWithinMs = 2_000
 const probeEveryMs = 750
@@ -63,6 +64,7 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
   const health = new StorageHealth()
   const report = reporter(health, nowMs, measure)
   const activity = yield* ClusterActivity.service
+  const inTime = yield* SharedTimeout.make("storage timeouts", answerWithinMs, late)
   const pending = new Set<{ readonly askedMs: number }>()
   activity.busyWhile(() => [...pending].some(({ askedMs }) => nowMs() - askedMs > slowAfterMs))
 
@@ -73,7 +75,7 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
       const asked = { askedMs }
       pending.add(asked)
       health.asked(operation)
-      return Effect.timeoutFail(request, { duration: answerWithinMs, onTimeout: () => late }).pipe(
+      return inTime(request).pipe(
         Effect.ensuring(Effect.sync(() => {
           pending.delete(asked)
           health.settled(operation)

@@ -9,7 +9,7 @@ import { type LinkChange, PeerLinks } from "../../services/PeerLinks.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { versionOf } from "../cluster/Ring.ts"
 import { inline } from "../queues/Subscribers.ts"
-import type { RunnerContext } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
 
 type Stage = "waiting" | "begun" | "over"
 

@@ -6,7 +6,7 @@ import type { Registry } from "../../protocol/Registry.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { membersOf, shardOf, versionOf } from "../cluster/Ring.ts"
 import { isLive, isReleased, type Namesake } from "./Namesakes.ts"
-import type { RunnerContext } from "./Shards.ts"
+import type { RunnerContext } from "./RunnerContext.ts"
 import type { Storing } from "./Storing.ts"
 import * as Undoing from "./Undoing.ts"
 

@@ -6,8 +6,6 @@ import { mutants as ofVersions, type Scenario } from "./versions.ts"
 
 const membership = "core/standby/Membership.ts"
 const owned = "core/standby/OwnedShard.ts"
-const shards = "layers/runner/Shards.ts"
-
 const [A, B, C] = [0, 1, 2] as const
 
 /** By this time the runners have divided the shards and chosen their standbys. */
@@ -66,7 +64,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the standby's fence",
     edits: [
-      edit(shards, "return lock != null && lock.epoch === epoch && this.peerOf(lock.owner) === from", "return true")
+      edit(
+        "layers/runner/Standby.ts",
+        "return lock != null && lock.epoch === epoch && this.locks.peerOf(lock.owner) === from",
+        "return true"
+      )
     ],
     // A's last copy is delayed until B has taken over and handed the shard on to C. If B accepts it, it replaces the
     // copy that B keeps as C's standby, and B resumes from an old state when C crashes.
@@ -105,7 +107,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "showing only states that are in the journal (`ack`)",
-    edits: [edit(shards, "!this.context.waitsForJournal", "true")],
+    edits: [edit("layers/runner/Replication.ts", "!this.context.waitsForJournal", "true")],
     scenario: script(1, [{ kind: "no-storage", side: [A], atMs: 2_000, forMs: 4_000 }, kill(A, 2_600, 100)], {
       journalSync: "ack",
       rooms: 2
@@ -114,7 +116,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "resuming from the standby's copy",
-    edits: [edit(shards, `cause === "start" ? []`, "true ? []")],
+    edits: [edit("layers/runner/Shards.ts", `cause === "start" ? []`, "true ? []")],
     scenario: script(2, [kill(A, readyMs)]),
     caughtBy: /^nothing lost:/
   },

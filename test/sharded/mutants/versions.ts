@@ -59,7 +59,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "records for peers with edited rules",
     "standbys and gateways with edited rules follow, and take over in both directions",
-    ofRunner("Shards", "this.withOtherRules.add(peer)", "return false"),
+    ofRunner("Replication", "this.withOtherRules.add(peer)", "return false"),
     edit("core/standby/RecordStream.ts", "  logs.every(", "  true || logs.every(")
   ),
   inStory(

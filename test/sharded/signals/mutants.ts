@@ -20,7 +20,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the storage's timeout",
-    edits: [edit(storing, "duration: answerWithinMs", "duration: 60_000")],
+    edits: [edit(storing, "answerWithinMs, late", "60_000, late")],
     scenario: "hanging writes of an idle runner",
     caughtBy: /^shown: the log/
   },
@@ -57,8 +57,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the outage allowance of a runner that is only a standby",
     edits: [
-      edit("layers/runner/Shards.ts", "if (rooms.length > 0) this.context", "if (false) this.context"),
-      edit("layers/runner/Shards.ts", "this.context.membership.isUsed = true\n      if (this.copies", "if (this.copies")
+      edit("layers/runner/Standby.ts", "if (rooms.length > 0) this.context", "if (false) this.context"),
+      edit(
+        "layers/runner/Standby.ts",
+        "this.context.membership.isUsed = true\n        if (this.copies",
+        "if (this.copies"
+      )
     ],
     scenario: "a room that cannot open",
     caughtBy: /^clear: a running room/

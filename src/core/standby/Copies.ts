@@ -6,8 +6,9 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { Lock } from "../../protocol/Registry.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
+import { matchesDigest } from "../checks/Digests.ts"
 import { Applier } from "../faults/Applier.ts"
-import * as Room from "../Room.ts"
+import type * as Room from "../Room.ts"
 import { wear, wornMax } from "../Wear.ts"
 import { RecordStream } from "./RecordStream.ts"
 
@@ -64,7 +65,7 @@ export class Copies {
       if (next === "failed") return "gap"
       state = typeof next === "string" ? { ...state, seq: event.seq } : next
     }
-    if (digest !== null && digest.hash !== Room.hash(state)) return "differs"
+    if (digest !== null && !matchesDigest(state, digest.hash)) return "differs"
     copy!.rooms.set(room, state)
     copy!.step = step
     remember(copy!, room, events)

@@ -2,6 +2,7 @@
  * The rooms that a gateway's clients use. Each has one subscription at its owner, however many clients there are. The
  * recovery from every failure is the same: subscribe again, stating the local head of the log. Synchronous.
  */
+import { matchesDigest } from "../../core/checks/Digests.ts"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import type { Applier } from "../../core/faults/Applier.ts"
@@ -253,7 +254,7 @@ export class AttachedRooms {
     if (followed === "failed") this.watch(room, null)
     if (followed !== "held") return this.expect(room)
     const state = this.stateOf(room)!
-    if (digest?.seq !== state.seq || digest.hash === Room.hash(state)) return this.show(state, nowMs)
+    if (digest?.seq !== state.seq || matchesDigest(state, digest.hash)) return this.show(state, nowMs)
     this.deps.measure("desyncs", 1)
     this.watch(room, null)
   }

@@ -1,10 +1,11 @@
 /** Batches the events of many rooms into one message per peer. */
+import { digestOf } from "../../core/checks/Digests.ts"
 import type { LogsCodec } from "../../core/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvents } from "../../core/codec/Weight.ts"
-import * as Room from "../../core/Room.ts"
+import type * as Room from "../../core/Room.ts"
 import { isCompared } from "../../core/sequencer/IdleRooms.ts"
 import type { Event } from "../../protocol/Event.ts"
-import type { Epoch } from "../../protocol/Ids.ts"
+import type { Epoch, PeerId } from "../../protocol/Ids.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 
 /**
@@ -19,16 +20,13 @@ interface Bundle {
   readonly steps: Array<number>
 }
 
-/** A state's digest goes to its standby and to every gateway. */
-const hashes = new WeakMap<Room.RoomState, number>()
-const hashOf = (state: Room.RoomState): number => hashes.get(state) ?? hashes.set(state, Room.hash(state)).get(state)!
-
 export class Bundles<To> {
   private readonly waiting = new Map<To, Bundle & { weight: number }>()
 
   constructor(
     private readonly codec: LogsCodec,
     private readonly digestEvery: number,
+    private readonly olderPeers: ReadonlySet<PeerId>,
     private readonly send: (to: To, bits: Uint8Array, bundle: Bundle) => void
   ) {}
 
@@ -36,7 +34,9 @@ export class Bundles<To> {
     const { room, seq } = state
     let bundle = this.waiting.get(to)
     if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [], weight: 0 })
-    const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: hashOf(state) } : null
+    const digest = isCompared(events, state, this.digestEvery)
+      ? { seq, hash: digestOf(state, this.olderPeers.size > 0) }
+      : null
     bundle.epochs.push(epoch)
     bundle.steps.push(step)
     bundle.logs.push({ room, events, after: null, shown: seq, digest })

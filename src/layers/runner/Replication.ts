@@ -39,11 +39,13 @@ export class Replication {
     this.toStandbys = new Bundles(
       logsCodec(game.Input),
       digestEvery,
+      context.supervisor.olderPeers,
       (to, bits, { epochs, steps }) => post.send(this.locks.peerOf(to), { _tag: "steps", to, bits, epochs, steps })
     )
     this.toGateways = new Bundles(
       logsCodec(game.Input),
       digestEvery,
+      context.supervisor.olderPeers,
       (to, bits, { epochs }) => post.send(to, { _tag: "events", bits, epochs })
     )
   }

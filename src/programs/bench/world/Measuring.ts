@@ -44,12 +44,12 @@ const crowdAt = Effect.fnUntraced(function*(server: Server, { inputsPerSecond }:
     /** Replaces the player who has stayed longest, apart from the witness. Returns the bytes of the join. */
     replace: Effect.suspend(() => {
       present.splice(1, 1)[0]?.close()
-      sights.push(witness.look())
+      sights.push(witness.look!())
       return Effect.map(join("newcomer"), ({ tcp }) => tcp.bytesRead)
     }),
     dropped: (): number => present.filter(({ tcp }) => tcp.destroyed).length,
     counters: () => {
-      sights.push(witness.look())
+      sights.push(witness.look!())
       return {
         seconds: performance.now() / 1_000,
         ticks: sights.at(-1)!.tick,

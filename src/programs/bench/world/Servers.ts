@@ -29,7 +29,7 @@ export interface WorldPlayer extends Player {
   /** Null for the crowd. */
   readonly first: Sight | null
   /** What a witness sees now. */
-  readonly look: () => Sight
+  readonly look?: () => Sight
 }
 
 export interface Server {

@@ -44,15 +44,23 @@ const moveOf = (inputs: ReadonlyArray<PongInput>, before: PongPaddle["move"]): P
 /** Moves each paddle one tick in its latest direction. Paddles that do not change keep their identity. */
 const movePaddles = (paddles: Paddles, board: Board, guards: Guards, moves: Moves): Paddles => {
   let next: Record<string, PongPaddle> | null = null
-  for (const seat in paddles) {
+  for (const guard of [guards.left, guards.right, guards.top, guards.bottom]) {
+    if (guard === null) continue
+    const { seat } = guard
     const paddle = paddles[seat]
-    const move = moves.get(Number(seat)) ?? paddle.move
+    const move = moves.get(seat) ?? paddle.move
     const at = within(paddle.side, board, guards, paddle.at + move * pongRules.paddleSpeed)
     if (at === paddle.at && move === paddle.move) continue
     next ??= { ...paddles }
     next[seat] = { side: paddle.side, at, move }
   }
   return next ?? paddles
+}
+
+/** Like `guardsOf`, for paddles that have only moved. Listing a record's numeric keys is slow. */
+const movedGuards = ({ bottom, left, right, top }: Guards, paddles: Paddles): Guards => {
+  const moved = (guard: Guards[Side]): Guards[Side] => guard && { seat: guard.seat, at: paddles[guard.seat].at }
+  return { left: moved(left), right: moved(right), top: moved(top), bottom: moved(bottom) }
 }
 
 /** Moves paddles into their allowed ranges, which shrink when a neighbour joins. */
@@ -130,7 +138,7 @@ const advance = <View extends PongView>(
       return { view: { ...view, paddles, serveIn, phase: serveIn > 0 ? "serving" : "playing" }, goal: null }
     }
     case "playing": {
-      const flight = fly(view.ball, board, paddles === view.paddles ? guards : guardsOf(paddles), view.rally)
+      const flight = fly(view.ball, board, paddles === view.paddles ? guards : movedGuards(guards, paddles), view.rally)
       return { view: landed(view, paddles, flight), goal: flight.goal, miss: flight.miss }
     }
   }
@@ -248,7 +256,10 @@ const outcome = ({ paddles, phase, scores, winner }: PongState): Outcome => ({
   over: phase === "over"
 })
 
-const view = ({ late: _late, random: _random, seatsMax: _seatsMax, ...shown }: PongState): PongView => shown
+const view = (state: PongState): PongView => {
+  const { ball, goal, paddles, phase, points, rally, scores, seats, serveIn, serves, touched, winner } = state
+  return { seats, points, phase, paddles, scores, ball, serveIn, serves, rally, touched, goal, winner }
+}
 
 /**
  * Pong, a game of matches for two to four players. `initial` takes `PongOptions` and throws a ParseError if they are

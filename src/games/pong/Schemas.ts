@@ -4,7 +4,7 @@ import { unhashed } from "../../core/Shape.ts"
 import { optional } from "../../protocol/Optional.ts"
 import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, Random, Seat, strict } from "../Schemas.ts"
-import { ballHalf, boardOf, guardsOf, paddleHalf, pongRules, rangeOf, sides } from "./Board.ts"
+import { ballHalf, boardOf, guardsOf, paddleHalf, pongRules, sides, within } from "./Board.ts"
 
 const lagMsMax = 250
 const lagTicksMax = lagMsMax * pongRules.tickRate / 1_000
@@ -121,18 +121,17 @@ const isOnBoard = ({ ball: { x, y }, seats }: PongState): boolean => {
 }
 
 /** Whether each paddle is on a different side that this match uses, and within its range. */
-const areGuarding = ({ paddles, seats }: PongState): boolean => {
+const areGuarding = ({ paddles, seats }: PongState, many: number): boolean => {
   const guards = guardsOf(paddles)
-  const given = new Set(sides.slice(0, seats))
-  const all = Object.values(paddles)
-  return new Set(all.map(({ side }) => side)).size === all.length && all.every(({ at, side }) => {
-    const [least, most] = rangeOf(side, boardOf(seats), guards)
-    return given.has(side) && at >= least && at <= most
-  })
+  let guarding = 0
+  for (const side of sides.slice(0, seats)) {
+    const guard = guards[side]
+    if (guard !== null && within(side, boardOf(seats), guards, guard.at) === guard.at) guarding++
+  }
+  return guarding === many
 }
 
-const isPhaseRight = ({ paddles, phase, serveIn, serves, winner, seats }: PongState): boolean => {
-  const many = Object.keys(paddles).length
+const isPhaseRight = ({ phase, serveIn, serves, winner, seats }: PongState, many: number): boolean => {
   if ((phase === "serving") !== (serveIn > 0) || (phase === "over") !== (winner !== null)) return false
   if (phase === "waiting") return serves === 0 && many < seats
   return serves > 0 && many <= seats && (phase === "over" || many >= pongRules.seatsMin)
@@ -142,9 +141,9 @@ const isConsistent = (state: PongState): boolean => {
   const { paddles, points, scores, touched } = state
   const seats = Object.keys(paddles)
   const lines = Object.keys(scores)
-  return isOnBoard(state) && areGuarding(state) && isPhaseRight(state) &&
+  return isOnBoard(state) && areGuarding(state, seats.length) && isPhaseRight(state, seats.length) &&
     seats.length === lines.length && lines.every((seat) => paddles[seat] !== undefined && scores[seat]! <= points) &&
-    new Set(touched).size === touched.length && touched.every((seat) => paddles[seat] !== undefined)
+    touched.every((seat, at) => touched.indexOf(seat) === at && paddles[seat] !== undefined)
 }
 
 export const PongState: Schema.Schema<PongState> = State.pipe(

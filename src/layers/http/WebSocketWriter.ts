@@ -1,5 +1,5 @@
 /**
- * Sends binary messages on a WebSocket. Views are a few bytes long and sent thousands of times a second, so their frame
+ * Sends binary messages on a WebSocket. Views are small and sent thousands of times a second, so their frame
  * is built once for all clients and written in one piece. That takes about a sixth less CPU time than `ws.send`.
  */
 import type { Duplex } from "node:stream"
@@ -8,16 +8,20 @@ import type { ScreenSocket } from "../../services/Screens.ts"
 
 /** The longest payload whose length fits in the frame's second byte (RFC 6455, 5.2). */
 const shortBytesMax = 125
+/** A longer payload is not worth copying. */
+const copiedBytesMax = 16 * 1024
 
 /** The last frame built. Clients of the same room usually get the same body one after another. */
 let last: { readonly body: Uint8Array; readonly frame: Buffer } | null = null
 
-const shortFrame = (body: Uint8Array): Buffer => {
+const frameOf = (body: Uint8Array): Buffer => {
   if (last?.body === body) return last.frame
-  const frame = Buffer.allocUnsafe(2 + body.length)
+  const isShort = body.length <= shortBytesMax
+  const frame = Buffer.allocUnsafe((isShort ? 2 : 4) + body.length)
   frame[0] = 0x82
-  frame[1] = body.length
-  frame.set(body, 2)
+  frame[1] = isShort ? body.length : 126
+  if (!isShort) frame.writeUInt16BE(body.length, 2)
+  frame.set(body, frame.length - body.length)
   last = { body, frame }
   return frame
 }
@@ -27,12 +31,12 @@ export const make = (ws: WebSocket, duplex: Duplex): Required<Pick<ScreenSocket,
   const write = (frames: Buffer): void => {
     if (ws.readyState === ws.OPEN) duplex.write(frames)
   }
-  const send = (body: Uint8Array): void => body.length > shortBytesMax ? ws.send(body) : write(shortFrame(body))
+  const send = (body: Uint8Array): void => body.length > copiedBytesMax ? ws.send(body) : write(frameOf(body))
   return {
     send,
     sendBoth: (first, second) => {
-      if (first.length <= shortBytesMax && second.length <= shortBytesMax) {
-        return write(Buffer.concat([shortFrame(first), shortFrame(second)]))
+      if (first.length + second.length <= copiedBytesMax) {
+        return write(Buffer.concat([frameOf(first), frameOf(second)]))
       }
       duplex.cork()
       send(first)

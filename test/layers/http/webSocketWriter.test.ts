@@ -29,7 +29,7 @@ it("short and long messages arrive whole and in order, also after the kernel's b
   client.on("message", (data: Buffer) => received.push(data.readUInt32BE()))
   let count = 0
   while (ws.bufferedAmount === 0) writer.send(numbered(count++, 125))
-  for (const bytes of [4, 125, 126, 70_000]) {
+  for (const bytes of [4, 125, 126, 16_380, 16_384, 16_385, 70_000]) {
     writer.send(numbered(count++, bytes))
     writer.sendBoth(numbered(count++, 4), numbered(count++, bytes))
   }

@@ -16,7 +16,7 @@ import * as Announcing from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import * as Backend from "./backend/Events.ts"
 import { idsOf, isFinished, withFormer } from "./backend/Record.ts"
-import { commandsOf, noCommands } from "./Commands.ts"
+import { stateOf } from "./Commands.ts"
 import * as Suspended from "./faults/Suspended.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
@@ -29,6 +29,7 @@ import { called } from "./prediction/Trail.ts"
 import * as QuickMatch from "./QuickMatch.ts"
 import * as RoomTime from "./RoomTime.ts"
 import type { AnyRules, SeatInput } from "./Rules.ts"
+import { indexOfSeat } from "./SeatLookup.ts"
 import type { SeatedRules } from "./Seats.ts"
 import * as Secrets from "./Secrets.ts"
 import * as StateHash from "./StateHash.ts"
@@ -314,7 +315,7 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
     if (number === bySubstitute && (state.placed || state.match?.substituted.includes(seat))) {
       inputs.push({ seat, input })
     }
-    const at = seats.findIndex((record) => record.seat === seat)
+    const at = indexOfSeat(state.seats, seat)
     const record = seats[at]
     if (record === undefined || number !== record.lastInput + 1) continue
     seats[at] = { ...record, lastInput: number, inputHash: chainInput(record.inputHash, number, input) }
@@ -335,10 +336,10 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
   if (next.suspended !== undefined) return next
   if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
   // Nearly every tick has no commands, and is spared a second copy.
-  return commandsOf(game) === noCommands ? next : withResult(next, game)
+  return stateOf(game) === game ? next : withResult(next, game)
 }
 
-/** The clock advances in every stage, but the game only steps while `playing`. */
+/** The clock advances in every stage, but the game only steps while `playing`. `state` is the tick's own copy. */
 const tickMatch = (
   rules: AnyRules,
   state: RoomState,
@@ -350,7 +351,8 @@ const tickMatch = (
     return { ...state, match: inputs.reduce((now, { input, seat }) => Match.hold(now, seat, input), match) }
   }
   const still = match.held.length === 0 ? match : { ...match, held: [] }
-  const next = withResult(state, called(rules, "step", state.game, played(match, inputs)))
+  const game = called(rules, "step", state.game, played(match, inputs))
+  const next = stateOf(game) === game ? Object.assign(state, { game }) : withResult(state, game)
   const now = rules.outcome(next.game).over ? Match.over(still) : still
   return now === next.match ? next : { ...next, match: now }
 }

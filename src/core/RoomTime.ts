@@ -112,6 +112,8 @@ export const recorded = (before: RoomState, state: RoomState, { _tag }: Event): 
   return withTime(state, {
     usedMs: isUsed ? time.elapsedMs : time.usedMs,
     deadlineMs: hasEnded(before, state) ? null : time.deadlineMs,
-    away: absent.map(({ seat }) => time.away.find(([one]) => one === seat) ?? [seat, time.elapsedMs])
+    away: absent.map(({ seat }, at) =>
+      time.away[at]?.[0] === seat ? time.away[at] : time.away.find(([one]) => one === seat) ?? [seat, time.elapsedMs]
+    )
   })
 }

@@ -1,6 +1,8 @@
 import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { source } from "../../src/core/Random.ts"
+import { Playback } from "../../src/core/replay/Playback.ts"
+import * as Replay from "../../src/core/replay/Replay.ts"
 import { idlesNow } from "../../src/core/Stepless.ts"
 import { isClearlyLonger } from "../../src/core/sync/ColdStart.ts"
 import { defaults } from "../../src/games/Defaults.ts"
@@ -110,4 +112,21 @@ it("stops idling when reloaded rules have a step", () => {
 it("gives a log no lead for idle time alone", () => {
   const leads = (seq: number) => isClearlyLonger({ seq, clock: 9_000 } as never, { seq: 20, clock: 100 } as never)
   assert.deepEqual([leads(20), leads(21)], [false, true])
+})
+
+it("replays a pause for up to three seconds, and steps back across it", () => {
+  const host = seated({ ...plain, step })
+  const history = [1, 15, 600, 1].map((ticks) => {
+    const before = host.state
+    return { before, event: host.order({ _tag: "idled", ticks }).events[0]!, state: host.state }
+  })
+  const game = gameWith({ ...plain, step })
+  const playback = new Playback(game, Replay.of(game, history), host.state.room)
+  const after = (ms: number): number => {
+    playback.pass(ms)
+    return playback.state.clock
+  }
+  assert.deepEqual([100, 1_400, 100, 2_900, 100].map(after), [1, 1, 16, 16, 616])
+  playback.steer({ by: -1 })
+  assert.equal(playback.state.clock, 16)
 })

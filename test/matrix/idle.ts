@@ -99,9 +99,11 @@ const table = {
       await world.sleep(8_000)
       await running.killHost()
       near("deadline", await until("deadline", 9_000, () => ada.view.includes("deadline")) - sinceMs, 11_850, 13_200)
+      for (const ms of failovers) near("failover", ms, 0, 2_500)
+      // Tabs keep a seat for ten minutes.
+      if (keptMs > 60_000) return
       const leftAtMs = await until("seat", keptMs, () => ada.view.includes("left"))
       near("seat", leftAtMs - sinceMs, keptMs - 200, keptMs + 5_500)
-      for (const ms of failovers) near("failover", ms, 0, 2_500)
     }
   },
 
@@ -170,6 +172,16 @@ const table = {
       await until("repair", 1_000, () => bo.view.includes("last"))
       await sent
       await quiet(1_000)
+    }
+  },
+
+  "a backend's command reaches an idle room": {
+    rules: { Command: Schema.String, onCommand: (notes: Notes, command: string) => [...notes, command] },
+    usual: ["runners", "servers"],
+    tell: async ({ ada, quiet, running }) => {
+      await running.backend().send("table", "gift", { key: "one" })
+      await quiet(500)
+      assert.deepEqual(ada.view, ["gift"])
     }
   },
 

@@ -48,16 +48,18 @@ export class Absences {
   watch(rooms: Iterable<RoomState>, missingOf: (node: PeerId) => Missing | null, nowMs: number, allowanceMs = 0): void {
     const { nodes } = this
     this.allowanceMs = allowanceMs
-    const seen = new Set<PeerId>()
+    let seen: Set<PeerId> | undefined
     for (const { seats } of rooms) {
       for (const { node } of seats) {
         const missing = missingOf(node)
         if (missing === null) continue
-        seen.add(node)
+        if (seen?.has(node)) continue
+        seen = (seen ?? new Set<PeerId>()).add(node)
         nodes.set(node, { sinceMs: nodes.get(node)?.sinceMs ?? nowMs, missing })
       }
     }
-    for (const node of nodes.keys()) if (!seen.has(node)) nodes.delete(node)
+    if (nodes.size === 0) return
+    for (const node of nodes.keys()) if (!seen?.has(node)) nodes.delete(node)
   }
 
   /** Restarts a node's timeout, because one of its players has just returned. */

@@ -14,6 +14,7 @@ import { InputBuffer } from "../InputBuffer.ts"
 import * as Outbox from "../Outbox.ts"
 import * as Pauses from "../Pauses.ts"
 import type * as Room from "../Room.ts"
+import { indexOfSeat } from "../SeatLookup.ts"
 import { mayIdle } from "../Stepless.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
@@ -80,7 +81,7 @@ export class Sequencer {
     { inputs, seat, ticks }: Pick<typeof SeatInputs.Type, "inputs" | "seat" | "ticks">,
     isForwarding = false
   ): void {
-    const record = state.seats.find((one) => one.seat === seat)
+    const record = state.seats[indexOfSeat(state.seats, seat)]
     if (record === undefined || (record.node !== from && !isForwarding)) return
     let buffer = this.buffers.get(state.room)
     if (buffer === undefined) this.buffers.set(state.room, buffer = new InputBuffer())

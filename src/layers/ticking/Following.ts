@@ -1,9 +1,10 @@
 /** A follower's handling of replicated events: it applies them, shows them, and acknowledges them. */
 import { Clock, Effect } from "effect"
+import { matchesDigest } from "../../core/checks/Digests.ts"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec, packHeld } from "../../core/codec/Logs.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
-import * as Room from "../../core/Room.ts"
+import type * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { mayIdle } from "../../core/Stepless.ts"
 import { RecordReader } from "../../core/updates/RecordFeed.ts"
@@ -106,7 +107,7 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
         if (followed !== "held" || state === undefined) continue
         const { seq } = state
         if (digest !== null && digest.seq === seq) {
-          if (digest.hash === Room.hash(state)) desyncs.agreed(state)
+          if (matchesDigest(state, digest.hash)) desyncs.agreed(state)
           else {
             const found = yield* desyncs.found(state)
             yield* links.send(from, "progress", { _tag: "differs", reign, room, seq, ...found })

@@ -3,11 +3,12 @@
  * node holds too.
  */
 import { Array as Arr, Effect } from "effect"
+import { digestOf } from "../../core/checks/Digests.ts"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { longestOf } from "../../core/health/Path.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
-import * as Room from "../../core/Room.ts"
+import type * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
 import { isCompared } from "../../core/sequencer/IdleRooms.ts"
 import { emptyKeptMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
@@ -69,7 +70,7 @@ const logsOf = (context: HostContext) => {
     const state = store.get(room)!.state
     const hasDigest = isCompared(events, state, config.digestEvery) && mine.followers.size > 0
     if (hasDigest) compared.add(state)
-    const digest = hasDigest ? { seq: state.seq, hash: Room.hash(state) } : null
+    const digest = hasDigest ? { seq: state.seq, hash: digestOf(state, supervisor.olderPeers.size > 0) } : null
     const shown = mine.shownThere(state, context.tipOf(state), nowMs())
     return { room, after: equals(before, mine.reign) ? null : before, events, shown, digest }
   }

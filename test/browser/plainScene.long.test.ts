@@ -73,6 +73,32 @@ describe.skipIf(findChromium() === null)("a plain scene (skipped without Chromiu
     return { errors, frames, observe, page, project, warnings }
   }
 
+  test("draws the private view, and predicts it by the node's rules", async () => {
+    const { errors, page, warnings } = await start({
+      "game.js": `
+        import { define, Schema } from "hostless/games"
+        export default define({
+          name: "rocks", State: Schema.Int, initial: () => 0, step: (x) => x + 1, View: Schema.Int, view: (x) => x,
+          PrivateView: Schema.Struct({ x: Schema.Int }), privateView: (x) => ({ x }),
+          predictPrivate: ({ x }) => ({ x: x + 1 })
+        })`,
+      "scene.js": `
+        export default {
+          game: { name: "rocks" },
+          trackPrivate: ({ x }, seat) => ({ [seat]: [x], rock: [x] }),
+          mount: ({ parent }) => ({
+            update: ({ points, privateView, seat, view }) => {
+              const isPredicted = privateView?.x > view && points[seat][0] >= privateView.x
+              if (isPredicted && points.rock[0] % 1 > 0) parent.textContent = "predicted and interpolated"
+            },
+            destroy: () => {}
+          })
+        }`
+    })
+    await page.getByText("predicted and interpolated").waitFor()
+    assert.deepEqual([errors, warnings], [[], []])
+  })
+
   test("receives binary views until the rules change, and MessagePack afterwards", async () => {
     const { errors, frames, observe, page, project, warnings } = await start()
     await comes("a binary view", () => frames.some(isPackedView))

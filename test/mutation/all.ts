@@ -24,6 +24,7 @@ import { mutants as deploys } from "../matrix/deploys/mutants.ts"
 import { mutants as stepless } from "../matrix/idleMutants.ts"
 import { mutants as isolated } from "../matrix/isolatedMutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
+import { mutants as near } from "../matrix/near/mutants.ts"
 import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
 import { mutants as searches } from "../matrix/searches/mutants.ts"
 import { mutants as seats } from "../matrix/seatMutants.ts"
@@ -64,6 +65,7 @@ const suites = {
   records,
   savedMatches,
   clocks,
+  near,
   stepless,
   edits,
   timelines,

@@ -71,3 +71,15 @@ export const lanesMatch = (players: number): typeof lanes => ({
     absence: () => "forfeit"
   }
 })
+
+/** Its `step` searches a list of its own, and only then moves the things to their places. */
+export const movingInPlace: typeof lanes = {
+  ...lanes,
+  step: (state, inputs) => {
+    const next = lanes.step(state, inputs)
+    const things = next.things.map((thing) => ({ ...thing, x: -thing.x + 300 }))
+    Spatial.near(things, { x: 0, y: 0 }, 1)
+    things.forEach((thing, at) => thing.x = next.things[at]!.x)
+    return { ...next, things }
+  }
+}

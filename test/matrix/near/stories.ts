@@ -6,7 +6,7 @@ import type { Play } from "../../mutation/Mutant.ts"
 import type { Running } from "../harness/Running.ts"
 import type { Way } from "../modes.ts"
 import { story } from "../ways.ts"
-import { lanes, lanesMatch, sight, speed, thingsAt, trackPrivate } from "./game.ts"
+import { lanes, lanesMatch, movingInPlace, sight, speed, thingsAt, trackPrivate } from "./game.ts"
 
 type Page = Room<typeof lanes>
 
@@ -121,7 +121,12 @@ export const stories = {
     }
     await world.sleep(300)
     assert(ownX(ada) > ada.privateView!.players[ada.seat!]!.x, "late: the match is not predicted")
-  }, lanesMatch(2))
+  }, lanesMatch(2)),
+
+  "views see what step has moved in place after a search": watched(
+    (_ada, _bo, _, world) => world.sleep(300),
+    movingInPlace
+  )
 }
 
 /** All players start a match, move, and keep their seats through a killed host. */

@@ -1,6 +1,10 @@
 import { describe, it } from "vitest"
-import { crowd } from "./near/stories.ts"
+import { crowd, stories } from "./near/stories.ts"
 
 describe.each(["servers", "runners"] as const)("%s", (way) => {
   it.each([100, 256])("a match of %s players survives its host", (size) => crowd(way, size))
+})
+
+describe.each(["runners", "tabs"] as const)("%s", (way) => {
+  it.each(Object.entries(stories))("%s", (_, tell) => tell(way))
 })

@@ -50,13 +50,13 @@ export class Index<A> {
     const { keys, objects, positionOf } = this
     const candidates = this.grid.candidates(box)
     if (keys !== null) {
-      let found: Record<string, A> = keys.length > 1_000 ? sparseRecord() : {}
+      const found: Record<string, A> = keys.length > 1_000 ? sparseRecord() : {}
       for (const index of candidates) {
         const object = objects[index]!
         if (!test(positionOf(object))) continue
         const key = keys[index]!
         // An assignment to this key would set the prototype.
-        if (key === "__proto__") found = { ...found, [key]: object }
+        if (key === "__proto__") Object.defineProperties(found, Object.getOwnPropertyDescriptors({ [key]: object }))
         else found[key] = object
       }
       return found

@@ -7,7 +7,7 @@ import { outliveHost, serveSwarm } from "./swarm.ts"
 
 test.each(["the host", "all servers"] as const)(
   "100 clients of %s see only what is near, and keep their seats through a killed host",
-  (at) => outliveHost({ servers: 3, clients: 100, at, ticks: 200 })
+  (at) => outliveHost({ servers: 3, clients: 100, at, ticks: 200, isTimed: true })
 )
 
 test("hostless load fills one room with 100 players", async () => {

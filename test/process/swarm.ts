@@ -69,9 +69,11 @@ interface Crowd {
   readonly at: "the host" | "all servers"
   /** How long to play before the kill, and again after it. */
   readonly ticks: number
+  /** Whether to check the tick rate, which needs a long run on an idle machine. */
+  readonly isTimed?: true
 }
 
-export const outliveHost = async ({ at, clients, servers, ticks }: Crowd): Promise<void> => {
+export const outliveHost = async ({ at, clients, isTimed, servers, ticks }: Crowd): Promise<void> => {
   const { file, host, others } = await serveSwarm(servers)
   const { default: game }: { readonly default: Swarm } = await import(file)
   assert.equal(game.tickRate, 1_000 / tickMs)
@@ -102,7 +104,7 @@ export const outliveHost = async ({ at, clients, servers, ticks }: Crowd): Promi
     const [played, passedMs] = [last!.clock - first.clock, now() - startMs]
     figure(`ticks ${when}`, 1_000 * played / passedMs, "per second")
     figure(`the fewest views ${when}`, 1_000 * Math.min(...players.map(({ views }) => views)) / passedMs, "per second")
-    watch.within(`${played} ticks ${when}`, passedMs, 1.05 * played * tickMs + 250)
+    if (isTimed) watch.within(`${played} ticks ${when}`, passedMs, 1.05 * played * tickMs + 250)
     assert.deepEqual(new Map(last!.players.map(({ name, seat }) => [seat, name])), seats)
     assert.deepEqual(players.map(({ room }) => room.seat), [...seats.keys()])
     assert.deepEqual(faults.slice(0, 5), [])

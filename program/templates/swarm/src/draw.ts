@@ -10,7 +10,7 @@ import { middle, sceneOf, type SeaFrame } from "./scene.ts"
 const dark = matchMedia("(prefers-color-scheme: dark)")
 const themes = {
   dark: { shore: "#020b16", water: "#06243b", reef: "#1a7a9c12", ink: "#e6fbff", lightness: 66 },
-  light: { shore: "#f3e5c0", water: "#d5f3f0", reef: "#1aa5b812", ink: "#083344", lightness: 35 }
+  light: { shore: "#f3e5c0", water: "#d5f3f0", reef: "#1aa5b812", ink: "#083344", lightness: 40 }
 }
 const rings = { danger: "#f43f5e", prey: "#16b371" }
 const reefSpacing = 400

@@ -12,6 +12,7 @@ import { type PredictedRules, predicts } from "../prediction/PredictedRules.ts"
 import { isSame } from "../prediction/Same.ts"
 import { StateStream } from "../prediction/StateStream.ts"
 import { hash } from "../StateHash.ts"
+import { RoundedViews } from "./RoundedViews.ts"
 
 /** The parts of a game that the view codec needs. */
 export interface Viewed extends NonNullable<Parameters<typeof sharedViewOf>[0]> {
@@ -92,23 +93,31 @@ const checksumOf = (game: Viewed, isExact: boolean): (view: SharedView) => numbe
 
 const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExact: boolean): ViewCodec => {
   const checksum = checksumOf(game, isExact)
+  const rounded = new RoundedViews(codec)
   const next = (before: SharedView): SharedView => {
     const { ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
     const [seq, clock] = [before.seq + 1 as SharedView["seq"], before.clock + 1 as SharedView["clock"]]
     const game = match === null || match.stage === "playing" ? ahead(before) : before.game
     const rare = { ...(moderation && { moderation }), ...(options && { options }) }
     const announced = { ...(events && { events }), ...(seatEvents && { seatEvents }) }
-    return codec.held({ room, seq, clock, lineage, seats, match, ended, game, ...rare, ...announced })
+    return rounded.after(
+      { room, seq, clock, lineage, seats, match, ended, game, ...rare, ...announced },
+      before,
+      before
+    )
   }
   const after = (view: SharedView, ticks: number): SharedView => ticks === 0 ? view : after(next(view), ticks - 1)
   const writerFrom: ViewCodec["writerFrom"] = (base) => {
-    let expected = codec.held(base)
+    const known = rounded.of(base)
+    let expected = known
     return (out, view, onlyIfNews = false) => {
       const ticks = ticksBetween(base, view)
       const further = base.clock + ticks - expected.clock
-      expected = further < 0 ? after(codec.held(base), ticks) : after(expected, further)
+      expected = further < 0 ? after(known, ticks) : after(expected, further)
       out.bits(ticks, ticksBits)
-      const isNews = codec.write(out, view, expected)
+      // The rounded view shares its unchanged objects with the expected one, so the encoder skips them.
+      const written = out.edition === 1 ? view : rounded.keep(view, rounded.after(view, base, known))
+      const isNews = codec.write(out, written, expected)
       if (isChecked(base, view) && (isNews || !onlyIfNews)) out.bits(checksum(view), checkBits)
       return isNews
     }
@@ -122,9 +131,9 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
     write: (out, view, base) => base === undefined ? codec.write(out, view) : writerFrom(base)(out, view),
     read: (from, base) => {
       if (base === undefined) return codec.read(from)
-      const view = codec.read(from, after(codec.held(base), from.bits(ticksBits)))
+      const view = codec.read(from, after(rounded.of(base), from.bits(ticksBits)))
       if (isChecked(base, view) && from.bits(checkBits) !== checksum(view)) throw new Unreadable("checksum mismatch")
-      return view
+      return rounded.keep(view, view)
     }
   }
 }

@@ -79,7 +79,11 @@ export class ViewCache {
   /** The view for all clients, or `Failed`. */
   shared(state: RoomState): unknown {
     const views = this.prepared(state)
-    return views ? views.shared : this.computed(state, "view", () => this.sharedView(state))
+    if (views === undefined) return this.computed(state, "view", () => this.sharedView(state))
+    // Large states that linger reach the old generation, which is costly to collect. A slow reader may need the last one.
+    const { recent } = this.rooms.get(state.room)!
+    while (recent.indexOf(views) > 1) recent.shift()
+    return views.shared
   }
 
   /** Those of the rooms whose view fails. */

@@ -5,7 +5,7 @@
 import type { Edition } from "../../protocol/Edition.ts"
 import { withField } from "../../protocol/Frame.ts"
 import type { OwnView } from "../../protocol/View.ts"
-import { forSubscription, isPackedView, withOwn } from "../../protocol/ViewBits.ts"
+import { basesMax, forSubscription, isPackedView, withOwn } from "../../protocol/ViewBits.ts"
 import { maySend } from "../checks/ViewChecks.ts"
 import { BitWriter } from "../codec/Bits.ts"
 import { Memo } from "../codec/Memo.ts"
@@ -28,8 +28,11 @@ export class OwnViews {
   /** Finds the client's own part of a view. Null for a spectator. */
   viewer: ((shown: ReceivedView) => OwnView | null) | null = null
 
-  /** The part sent with each view. It never changes, because the node cannot know which copy a client has kept. */
-  private readonly sent = new WeakMap<Base, OwnView | null>()
+  /**
+   * The part sent with each view, oldest first. It never changes, because the node cannot know which copy a client has
+   * kept. A WeakMap would make the garbage collector copy every part once.
+   */
+  private readonly sent = new Map<Base, OwnView | null>()
   private latest: OwnView | null = null
 
   /** Whether the client's part of this view differs from the last one sent. */
@@ -48,6 +51,7 @@ export class OwnViews {
     if (!this.sent.has(head)) this.sent.set(head, this.viewer?.(head.shown) ?? null)
     const own = this.latest = this.sent.get(head) ?? null
     const before = (base && this.sent.get(base)) ?? null
+    this.forgetBefore(base)
     if (own === before) return body
     const [schema, view, known] = [feed.codec.schemas?.PrivateView, own?.privateView ?? null, before?.privateView]
     const isPackedDelta = isPackedView(body) && known != null
@@ -60,6 +64,16 @@ export class OwnViews {
       return feed.codec.own!.write(out, own, before) ? withOwn(body, out.taken()) : body
     } catch {
       return this.snapshot(feed, subscription) ?? body
+    }
+  }
+
+  /** No later delta can have an older base than this one, or one that is more than `basesMax` views old. */
+  private forgetBefore(base: Base | null): void {
+    const { sent } = this
+    const isKnown = base !== null && sent.has(base)
+    for (const oldest of sent.keys()) {
+      if (isKnown ? oldest === base : sent.size <= basesMax + 1) return
+      sent.delete(oldest)
     }
   }
 

@@ -42,7 +42,7 @@ export const by = <Kind>(positionOf: (object: Kind) => Position): Searches<Kind>
   const indexes = new WeakMap<Collection<Kind>, Index<Kind>>()
   const indexOf = (collection: Collection<Kind>): Index<Kind> => {
     const known = indexes.get(collection)
-    if (known?.isCurrent()) return known
+    if (known?.isCurrent(collection)) return known
     const index = new Index(collection, positionOf)
     indexes.set(collection, index)
     return index
@@ -55,6 +55,7 @@ export const by = <Kind>(positionOf: (object: Kind) => Position): Searches<Kind>
       // Rounding and underflow let a position pass the test although it is slightly beyond the radius.
       const reach = radius * (1 + 1e-9) + 1e-150
       return indexOf(collection).search(
+        collection,
         { minX: x - reach, minY: y - reach, maxX: x + reach, maxY: y + reach },
         (at) => (at.x - x) * (at.x - x) + (at.y - y) * (at.y - y) <= radius * radius
       )
@@ -62,7 +63,7 @@ export const by = <Kind>(positionOf: (object: Kind) => Position): Searches<Kind>
     inBox: (collection: Collection<Kind>, box: Box) => {
       for (const edge of ["minX", "minY", "maxX", "maxY"] as const) checkCoordinate(edge, box?.[edge])
       const { maxX, maxY, minX, minY } = box
-      return indexOf(collection).search(box, ({ x, y }) => x >= minX && x <= maxX && y >= minY && y <= maxY)
+      return indexOf(collection).search(collection, box, ({ x, y }) => x >= minX && x <= maxX && y >= minY && y <= maxY)
     }
   } as Searches<Kind>
 }

@@ -33,7 +33,7 @@ export class Grid<A> {
 
   /** `nameOf` names an object whose position is invalid. */
   constructor(
-    private readonly objects: ReadonlyArray<A>,
+    objects: ReadonlyArray<A>,
     private readonly positionOf: (object: A) => Position,
     private readonly nameOf: (index: number) => string
   ) {
@@ -41,7 +41,7 @@ export class Grid<A> {
     const [xs, ys]: [Array<number>, Array<number>] = [[], []]
     for (let sample = 0; sample < Math.min(size, samplesMax); sample++) {
       // A fixed stride could stay in one column of a list of tiles. Multiples of the golden ratio do not.
-      const { x, y } = this.positionAt(Math.floor(sample * 0.618033988749895 % 1 * size))
+      const { x, y } = this.positionAt(objects, Math.floor(sample * 0.618033988749895 % 1 * size))
       xs.push(x)
       ys.push(y)
     }
@@ -56,15 +56,15 @@ export class Grid<A> {
     this.first = new Int32Array(this.columns * this.rows)
     this.next = new Int32Array(size)
     this.marks = new Int32Array((size >> 5) + 1)
-    this.fill()
+    this.fill(objects)
   }
 
   /** Whether every position is still in its cell. */
-  isCurrent(): boolean {
+  isCurrent(objects: ReadonlyArray<A>): boolean {
     const { first, next } = this
     for (let cell = 0; cell < first.length; cell++) {
       for (let index = first[cell]! - 1; index >= 0; index = next[index]! - 1) {
-        const { x, y } = this.positionAt(index)
+        const { x, y } = this.positionAt(objects, index)
         if (this.rowOf(y) * this.columns + this.columnOf(x) !== cell) return false
       }
     }
@@ -105,15 +105,15 @@ export class Grid<A> {
     return clamped((y - this.minY) * this.rowsPerUnit, this.rows)
   }
 
-  private positionAt(index: number): Position {
-    const position = this.positionOf(this.objects[index]!)
+  private positionAt(objects: ReadonlyArray<A>, index: number): Position {
+    const position = this.positionOf(objects[index]!)
     if (isPosition(position)) return position
     throw invalidPosition(this.nameOf(index), position)
   }
 
   /** This loop is most of the cost of an index, so it repeats the three methods above with local variables. */
-  private fill(): void {
-    const { columns, columnsPerUnit, first, minX, minY, next, objects, positionOf, rows, rowsPerUnit, size } = this
+  private fill(objects: ReadonlyArray<A>): void {
+    const { columns, columnsPerUnit, first, minX, minY, next, positionOf, rows, rowsPerUnit, size } = this
     const most = coordinateMax
     for (let index = 0; index < size; index++) {
       const position = positionOf(objects[index]!)

@@ -24,30 +24,34 @@ const sparseRecord = (): Record<string, never> => {
   return record as Record<string, never>
 }
 
+/** It must not refer to its collection, which is its key in a WeakMap. Only a full garbage collection would free the two. */
 export class Index<A> {
   private readonly keys: ReadonlyArray<string> | null
-  private readonly objects: ReadonlyArray<A>
+  private readonly values: ReadonlyArray<A> | null
   private readonly grid: Grid<A>
   /** Null once the collection can no longer change. */
   private builtAt: number | null = ruleReturns.count
 
-  constructor(private readonly collection: Collection<A>, private readonly positionOf: (object: A) => Position) {
+  constructor(collection: Collection<A>, private readonly positionOf: (object: A) => Position) {
     const keys = this.keys = keysOf(collection)
-    const objects = this.objects = keys === null ? collection as ReadonlyArray<A> : Object.values(collection)
+    this.values = keys === null ? null : Object.values(collection)
+    const objects = this.objectsOf(collection)
     this.grid = new Grid(objects, positionOf, (index) => keys === null ? `entry ${index}` : `entry "${keys[index]}"`)
   }
 
-  isCurrent(): boolean {
-    if (this.objects.length !== this.grid.size) return false
+  isCurrent(collection: Collection<A>): boolean {
+    const objects = this.objectsOf(collection)
+    if (objects.length !== this.grid.size) return false
     if (this.builtAt === null || this.builtAt === ruleReturns.count) return true
-    if (!this.hasSameEntries() || !this.grid.isCurrent()) return false
+    if (!this.hasSameEntries(collection) || !this.grid.isCurrent(objects)) return false
     this.builtAt = null
     return true
   }
 
   /** The objects whose positions pass the test, which must imply that they lie in the box. */
-  search(box: Box, test: (position: Position) => boolean): Collection<A> {
-    const { keys, objects, positionOf } = this
+  search(collection: Collection<A>, box: Box, test: (position: Position) => boolean): Collection<A> {
+    const { keys, positionOf } = this
+    const objects = this.objectsOf(collection)
     const candidates = this.grid.candidates(box)
     if (keys !== null) {
       const found: Record<string, A> = keys.length > 1_000 ? sparseRecord() : {}
@@ -66,11 +70,15 @@ export class Index<A> {
     return found
   }
 
-  private hasSameEntries(): boolean {
-    const { collection, keys, objects } = this
+  private objectsOf(collection: Collection<A>): ReadonlyArray<A> {
+    return this.values ?? collection as ReadonlyArray<A>
+  }
+
+  private hasSameEntries(collection: Collection<A>): boolean {
+    const { keys, values } = this
     if (keys === null) return true
     const now = Object.keys(collection)
     return now.length === keys.length &&
-      now.every((key, index) => key === keys[index] && Reflect.get(collection, key) === objects[index])
+      now.every((key, index) => key === keys[index] && Reflect.get(collection, key) === values![index])
   }
 }

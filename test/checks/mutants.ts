@@ -25,7 +25,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "forgetting the objects of earlier states",
-    edits: [edit(views, "this.passed.clear()", "")],
+    edits: [edit(views, "this.passed = new Map()", "")],
     scenario: "an object is checked again when it returns to a view",
     caughtBy: /^leak/
   },

@@ -25,7 +25,7 @@ const mutated = new WeakSet<AnySchema>()
 /** The checks of one room. */
 export class ViewChecks {
   private readonly previous = new Map<SeatId | null, { readonly schema: AnySchema; readonly view: unknown }>()
-  private readonly passed: Passed = new Map()
+  private passed: Passed = new Map()
   private state: RoomState | null = null
   private weight = 0
   private isLarge = false
@@ -46,7 +46,8 @@ export class ViewChecks {
   }
 
   private turnTo(state: RoomState): void {
-    this.passed.clear()
+    // `clear` would chain V8's tables together, and keep their views alive until a full collection.
+    this.passed = new Map()
     this.weight = 0
     // Players come and go.
     if (this.previous.size > 2 * state.seats.length + 1) this.previous.clear()

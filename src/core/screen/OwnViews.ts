@@ -24,6 +24,11 @@ const memoOf = (feed: RoomFeed): Memo => {
   return known.memo
 }
 
+interface Sent {
+  readonly view: Base
+  own: OwnView | null
+}
+
 export class OwnViews {
   /** Finds the client's own part of a view. Null for a spectator. */
   viewer: ((shown: ReceivedView) => OwnView | null) | null = null
@@ -32,7 +37,7 @@ export class OwnViews {
    * The part sent with each view, oldest first. It never changes, because the node cannot know which copy a client has
    * kept. A WeakMap would make the garbage collector copy every part once.
    */
-  private readonly sent = new Map<Base, OwnView | null>()
+  private readonly sent: Array<Sent> = []
   private latest: OwnView | null = null
 
   /** Whether the client's part of this view differs from the last one sent. */
@@ -42,16 +47,18 @@ export class OwnViews {
 
   /** Whether this view has already been sent, but for another seat than the client's current one. */
   isOutdated(head: Base): boolean {
-    return this.sent.has(head) && this.sent.get(head)?.seat !== this.viewer?.(head.shown)?.seat
+    const sent = this.sentWith(head)
+    return sent !== undefined && sent.own?.seat !== this.viewer?.(head.shown)?.seat
   }
 
   /** Completes `body`, which is the feed's latest view as a delta against `base`, or in full if that is null. */
   add(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number, edition: Edition): Uint8Array {
     const head = feed.head!
-    if (!this.sent.has(head)) this.sent.set(head, this.viewer?.(head.shown) ?? null)
-    const own = this.latest = this.sent.get(head) ?? null
-    const before = (base && this.sent.get(base)) ?? null
-    this.forgetBefore(base)
+    if (this.sentWith(head) === undefined) this.sent.push({ view: head, own: this.viewer?.(head.shown) ?? null })
+    const own = this.latest = this.sentWith(head)!.own
+    const held = this.sentWith(base)
+    const before = held?.own ?? null
+    this.forgetBefore(held)
     if (own === before) return body
     const [schema, view, known] = [feed.codec.schemas?.PrivateView, own?.privateView ?? null, before?.privateView]
     const isPackedDelta = isPackedView(body) && known != null
@@ -67,14 +74,14 @@ export class OwnViews {
     }
   }
 
+  private sentWith(view: Base | null): Sent | undefined {
+    return this.sent.find((one) => one.view === view)
+  }
+
   /** No later delta can have an older base than this one, or one that is more than `basesMax` views old. */
-  private forgetBefore(base: Base | null): void {
+  private forgetBefore(base: Sent | undefined): void {
     const { sent } = this
-    const isKnown = base !== null && sent.has(base)
-    for (const oldest of sent.keys()) {
-      if (isKnown ? oldest === base : sent.size <= basesMax + 1) return
-      sent.delete(oldest)
-    }
+    while (base === undefined ? sent.length > basesMax + 1 : sent[0] !== base) sent.shift()
   }
 
   /** As for the shared view, a snapshot can hold what no delta can express. It leaves out an invalid private view. */
@@ -82,7 +89,7 @@ export class OwnViews {
     const { latest } = this
     const isValid = latest === null || maySend(feed.codec.schemas?.PrivateView, latest.privateView)
     const own = isValid ? latest : { ...latest, privateView: null }
-    this.sent.set(feed.head!, own)
+    this.sentWith(feed.head)!.own = own
     const snapshot = feed.message(null, false)
     return snapshot && withField(forSubscription(snapshot, subscription), "own", own)
   }

@@ -12,7 +12,7 @@ type Result = Room.RoomState | Room.Refusal | Failed
 
 export class Applier {
   /** A result is null while it is being computed. */
-  private readonly prepared = new Map<Event, { readonly before: Room.RoomState; result: Result | null }>()
+  private prepared = new Map<Event, { readonly before: Room.RoomState; result: Result | null }>()
 
   /** `failedAlone` is called if the rules fail at an event that the host has applied. */
   constructor(
@@ -28,8 +28,9 @@ export class Applier {
     stateOf: (room: RoomId) => Room.RoomState | null | undefined
   ): void {
     if (limitMs() === 0 || !logs.some(({ events }) => callsRules(events))) return
+    // With `clear`, V8 would keep the earlier states until a full collection.
+    this.prepared = new Map()
     const { prepared, rules, views } = this
-    prepared.clear()
     const latest = new Map<RoomId, Room.RoomState>()
     const watched = logs.filter(({ room }) => views?.isWanted(room))
     const results = attemptEach<unknown>([

@@ -26,6 +26,7 @@ const host = (closedAt: Seq) => {
     links,
     isOpaque: () => false,
     nowMs: () => 0,
+    sequencer: {},
     store,
     supervisor: { olderPeers: new Set() },
     tipOf: () => state.seq

@@ -164,8 +164,8 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "core/screen/ViewCodec.ts",
-        "codec.write(out, view, expected)",
-        "codec.write(out, { ...view, game: expected.game }, expected)"
+        "codec.write(out, written, expected)",
+        "codec.write(out, { ...written, game: expected.game }, expected)"
       )
     ],
     scenario: lossyClients,

@@ -20,6 +20,11 @@ const nearShare = 0.75
 
 type Finding = readonly [kind: "invalid" | "too-large" | "large" | "mutated", message: string]
 
+interface Hashed {
+  readonly state: RoomState
+  readonly hash: number
+}
+
 const sizeFinding = (room: RoomId, bytes: number): Finding | null =>
   bytes > snapshotBytesMax
     ? [
@@ -43,8 +48,8 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
   const problemOf = contentCheck(game)
   let logged = new Map<RoomId, Set<Finding[0]>>()
   let [budgetBytes, turn] = [0, 0]
-  /** The last state checked. It is immutable, so its hash must still be the same at the next check. */
-  let last: { readonly state: RoomState; readonly hash: number } | null = null
+  /** The states of the last call. They are immutable, so their hashes must still be the same at the next. */
+  const hashed: Array<Hashed> = []
 
   const once = ({ clock, room }: RoomState, finding: Finding | null): Effect.Effect<void> => {
     const kinds = logged.get(room) ?? new Set()
@@ -54,10 +59,7 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
     return Effect.annotateLogs(log(finding[1]), { game: game.name, room, tick: clock })
   }
 
-  const recheck = (): Effect.Effect<void> => {
-    const checked = last
-    last = null
-    if (checked === null) return Effect.void
+  const recheck = (checked: Hashed): Effect.Effect<void> => {
     const { state } = checked
     // The schema says nothing here, because a dev node may have a new one by now.
     if (findNotPlain(state.game) === null && hash(state.game) === checked.hash) return Effect.void
@@ -78,8 +80,7 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
         `In room "${state.room}", ${problem}. Other nodes may be unable to join or take over. Fix the rules or the schema.`
       ])
     }
-    // Only the last room of a call is hashed, and checked again.
-    last = { state, hash: 0 }
+    hashed.push({ state, hash: hash(state.game) })
     return once(state, hasSizeLimit ? sizeFinding(state.room, bytes) : null)
   }
 
@@ -91,12 +92,11 @@ export const make = (game: AnyGame, hasSizeLimit: boolean) => {
       if (logged.size > 0) {
         logged = new Map(rooms.flatMap(({ room }) => logged.has(room) ? [[room, logged.get(room)!]] : []))
       }
-      const logs = [recheck()]
+      const logs = hashed.splice(0).map(recheck)
       for (let left = rooms.length; left > 0; left--) {
         logs.push(check(rooms[turn++ % rooms.length]!))
         if (budgetBytes <= 0) break
       }
-      if (last !== null) last = { state: last.state, hash: hash(last.state.game) }
       return Effect.all(logs, { discard: true })
     })
 }

@@ -19,7 +19,6 @@ export const Sticks = define({
   initial: (): typeof State.Type => ({ sticks: 21, lastSeat: 0, chat: [] }),
   join: (state) => state,
   leave: (state) => state,
-  step: (state) => state,
   onAction: (state, action, seat) => {
     if (action._tag === "chat") return say(state, `Seat ${seat}: ${action.text}`)
     if (seat === state.lastSeat) return refuse("It is not your turn.")

@@ -20,7 +20,6 @@ const Chess = define({
   initial: () => ({ hints: 0 }),
   join: (state) => state,
   leave: (state) => state,
-  step: (state) => state,
   onCommand: (state, { hints }) => ({ hints: state.hints + hints }),
   view: (state) => state,
   outcome: () => ({ standings: [], winner: null, over: false })

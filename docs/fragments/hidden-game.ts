@@ -26,7 +26,6 @@ export default define({
     hands: { ...state.hands, [seat]: state.deck.slice(0, 5) }
   }),
   leave: (state) => state,
-  step: (state) => state,
   View: Schema.Struct({ cardsLeft: Schema.Int }),
   view: (state) => ({ cardsLeft: state.deck.length }),
   PrivateView: Schema.Struct({ hand: Cards }),

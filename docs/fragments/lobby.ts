@@ -32,7 +32,6 @@ export const Teams = define({
   onAction: () => refuse("The match has begun."),
   join: (state) => state,
   leave: (state) => state,
-  step: (state) => state,
   view: (state) => state,
   outcome: () => ({ standings: [], winner: null, over: false })
 })

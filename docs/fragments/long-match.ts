@@ -36,7 +36,6 @@ export default define({
     players: [...state.players, { seat, account: account?.id ?? "" }]
   }),
   leave: (state, seat) => ({ ...state, players: state.players.filter((player) => player.seat !== seat) }),
-  step: (state) => state,
   onAction: (state, word, seat) =>
     current(state)?.seat === seat
       ? nextTurn({ ...state, words: [...state.words, word] })

@@ -20,7 +20,6 @@ export const Shop = define({
   initial: () => ({}),
   join: (state, seat, _profile, account) => ({ ...state, [seat]: { account: account?.id ?? "", swords: 0, coins: 0 } }),
   leave: (state, seat) => Object.fromEntries(Object.entries(state).filter(([one]) => Number(one) !== seat)),
-  step: (state) => state,
   onAction: (state, _action, seat) => emit(state, { seat, account: state[seat]!.account, price: 5 }),
   onAnswer: (state, { seat }, answer) => {
     const player = state[seat]

@@ -57,7 +57,6 @@ export default define({
   }),
   join: (state, seat) => startClock({ ...state, seats: [...state.seats, seat] }),
   leave: forfeit,
-  step: (state) => state,
   onAction: (state, move, seat) => {
     if (state.over || seat !== toMove(state)) return refuse("It is not your turn.")
     // A draw by repetition depends on all earlier moves.

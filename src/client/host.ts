@@ -36,6 +36,12 @@ export interface HostOptions<G extends AnyGame = AnyGame>
    */
   readonly relayOnly?: boolean | undefined
   /**
+   * How many tabs run the rules and hold the match: at least 1, or "all". The others are light clients of these. If tabs
+   * differ, the highest setting applies. A committed game accepts only "all".
+   * @default the setting in the site's hostless.json, or 3
+   */
+  readonly replicas?: number | "all" | undefined
+  /**
    * Starts a Worker whose module calls `runNode` from `hostless/worker` with the same game.
    * @default the Worker that `hostless build` has written
    */
@@ -59,7 +65,7 @@ export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
 }
 
 /**
- * Starts or joins a game in which every tab is a node. The game's link replaces the page's URL, so that a reload returns
+ * Starts or joins a game that runs in its players' tabs. The game's link replaces the page's URL, so that a reload returns
  * to the same seat. A tab that joins waits until it finds a host or `signal` aborts. Rejects with a `ClientError`.
  * @example
  * ```ts

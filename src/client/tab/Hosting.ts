@@ -1,4 +1,5 @@
 /** The body of `host`, which loads it on demand. */
+import { problemOfReplicas } from "../../core/tab/ReplicaCount.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { prepare } from "../../games/Prepare.ts"
 import { nameOf } from "../../protocol/Ids.ts"
@@ -40,7 +41,12 @@ export const hostIn = async <G extends AnyGame>(
   options: HostOptions<G>,
   site: Defaults
 ): Promise<TabRoom<G>> => {
-  const { onAbsence = site.onAbsence, onStatus, relays = site.relays, signal } = options
+  const { onAbsence = site.onAbsence, onStatus, relays = site.relays, replicas = site.replicas, signal } = options
+  const problem = problemOfReplicas(replicas, options.game)
+  if (problem !== null) {
+    const setting = options.replicas === undefined ? "\"replicas\" in hostless.json" : "The option replicas"
+    throw new ClientError("invalid", `${setting} ${problem}`)
+  }
   if (signal?.aborted) throw cancelled()
   const [name, place] = [nameOf(options.name ?? "", 24) || null, { page, relays, game: options.game.name }]
   const link = options.resume !== undefined
@@ -55,6 +61,7 @@ export const hostIn = async <G extends AnyGame>(
     iceServers: options.iceServers ?? site.iceServers,
     turnCredentials: options.turnCredentials ?? site.turnCredentials,
     relayOnly: options.relayOnly ?? site.relayOnly,
+    replicas,
     timeouts: site.timeouts,
     worker: options.worker ?? site.worker
   })

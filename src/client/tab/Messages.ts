@@ -1,5 +1,6 @@
 /** The messages between a page and the Worker that runs its node. Both come from one build, so none is validated. */
 import type { Facts } from "../../core/tab/Joining.ts"
+import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { TabState } from "../../protocol/Beat.ts"
 import type { Visitor } from "../../protocol/Party.ts"
 
@@ -16,6 +17,7 @@ export interface Start {
   readonly codeHash?: string | undefined
   readonly tab: TabState
   readonly visitor: Visitor
+  readonly replicas?: ReplicaCount | undefined
   readonly timeouts: Readonly<Record<string, number>>
   /** Leads to the WebRTC connections, which only the main thread can make. */
   readonly bridge: MessagePort

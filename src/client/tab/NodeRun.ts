@@ -43,7 +43,7 @@ export class NodeRun {
   private readonly signposts: Topic.Topic<Signpost>
 
   constructor(private readonly owner: Owner, private readonly worker: Worker, place: Place, readonly slot: Slot) {
-    const { page, settings: { timeouts, ...servers }, visitor } = owner
+    const { page, settings: { replicas, timeouts, ...servers }, visitor } = owner
     const { signal } = this.running
     this.hostedAtMs = page.clock.nowMs()
     this.matches = new Matches(place.match, randomToken(), page.clock.dateMs())
@@ -76,7 +76,7 @@ export class NodeRun {
     const { browser: label, codeHash, fingerprint } = page
     const invitation = Redacted.value(clusterOf(place))
     const start = { invitation, isFounder, isOutdated, label, database, bridge, fingerprint, timeouts, visitor }
-    this.post({ _tag: "start", ...start, codeHash, tab: page.state() }, bridge)
+    this.post({ _tag: "start", ...start, codeHash, replicas, tab: page.state() }, bridge)
   }
 
   get isOver(): boolean {

@@ -63,6 +63,7 @@ export class Progress {
     const others = online.filter(({ isSelf }) => !isSelf).map(({ name }) => name)
     const status: TabStatus = {
       stage,
+      role: facts.role ?? "replica",
       majority: stage === "no-majority" ? facts.majority : null,
       // Players who have another version are not absent, and a tab without a match has nothing to continue.
       absent: version.outdated === null && standing !== "waiting" ? facts.absent : null,

@@ -1,4 +1,5 @@
 /** Reads `hostless.json`, in which a site names its relays, and its STUN and TURN servers. */
+import { problemOfReplicas, type ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import { readJson } from "../../webrtc/Http.ts"
 import { ClientError } from "../ClientError.ts"
 
@@ -8,6 +9,7 @@ export interface SiteSettings {
   readonly iceServers: ReadonlyArray<RTCIceServer>
   readonly turnCredentials?: string | undefined
   readonly relayOnly?: boolean | undefined
+  readonly replicas?: ReplicaCount | undefined
   /** Overrides for the node's timeouts, such as `suspectAfterMs`. */
   readonly timeouts: Readonly<Record<string, number>>
 }
@@ -25,21 +27,23 @@ const iceServerOf = (entry: unknown): RTCIceServer => {
 /** Throws an error that names the invalid field. */
 export const parseSite = (json: unknown): Site => {
   if (typeof json !== "object" || json === null) throw new Error("It must hold an object.")
-  const { game, iceServers, relayOnly = false, relays = [], timeouts = {}, turnCredentials, ...rest } = json as Partial<
-    Site
-  >
+  const { game, iceServers, relayOnly = false, relays = [], replicas, timeouts = {}, turnCredentials, ...rest } =
+    json as Partial<Site>
   if (!Array.isArray(relays)) throw new Error("\"relays\" must be a list of URLs.")
   if (typeof (turnCredentials ?? "") !== "string") throw new Error("\"turnCredentials\" must be a URL.")
   if (typeof relayOnly !== "boolean") throw new Error("\"relayOnly\" must be true or false.")
   if (!Object.entries(timeouts).every(([name, ms]) => name.endsWith("Ms") && typeof ms === "number" && ms > 0)) {
     throw new Error("\"timeouts\" must map names such as \"suspectAfterMs\" to positive numbers.")
   }
+  const problem = problemOfReplicas(replicas)
+  if (problem !== null) throw new Error(`"replicas" ${problem}`)
   return {
     ...game !== undefined && { game },
     relays: relays.map(textOf),
     iceServers: [iceServers ?? []].flat().map(iceServerOf),
     turnCredentials: turnCredentials ?? undefined,
     relayOnly,
+    ...replicas !== undefined && { replicas },
     timeouts,
     unknownKeys: Object.keys(rest)
   }

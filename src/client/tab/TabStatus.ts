@@ -33,6 +33,8 @@ export interface OtherMatch {
 export interface TabStatus {
   /** `stopped` is final, and so is `refused`: the moderator has locked the game or removed this tab. */
   readonly stage: Stage | "starting" | "stopped" | "refused"
+  /** Whether this tab runs the rules and holds the match, or is a client of one that does. It may change during play. */
+  readonly role?: "replica" | "light"
   /** Set in the stage `no-majority`. */
   readonly majority: Majority | null
   /** In that stage, `host` adds the room's `recover`, because there may be no room yet. */

@@ -57,6 +57,7 @@ export interface Facts {
   readonly failed: number
   readonly linked: number
   readonly hasHost: boolean
+  readonly role?: "replica" | "light"
   /** Null unless the game waits for a majority. */
   readonly majority: Majority | null
   /** Set while the tab waits for players who were still there when it left: their names, where it knows them. */

@@ -15,10 +15,10 @@ import { Thread, type World } from "./World.ts"
 
 export type Internet = Effect.Effect.Success<ReturnType<typeof Homes.make>> & { homes: number }
 
-export const internetIn = (world: World) =>
+export const internetIn = (world: World, isMeet = false) =>
   new Promise<Internet>((resolve) =>
     world.fork(Effect.scoped(
-      Effect.flatMap(Homes.make({ isMeet: false }), (made) => {
+      Effect.flatMap(Homes.make({ isMeet }), (made) => {
         resolve(Object.assign(made, { homes: 0 }))
         return Effect.never
       })
@@ -69,10 +69,10 @@ export class Tab {
   isOpen = true
   isFrozen = false
   isPublished = (): boolean | null => null
-  private isOnline = true
+  isOnline = true
   /** The name of the slot that this tab has locked. */
   slot: string | null = null
-  private state: TabState = "visible"
+  state: TabState = "visible"
   private readonly main: Thread
   private readonly threads: Array<Thread>
   private readonly watchers = new Set<{ changed: (state: TabState) => void; closing: () => void }>()
@@ -159,6 +159,11 @@ export class Tab {
   loseNetwork() {
     this.isOnline = false
     for (const home of this.homes) this.internet.kill(home)
+  }
+
+  regainNetwork() {
+    this.isOnline = true
+    this.internet.revive(this.homes.at(-1)!)
   }
 
   show(state: TabState) {

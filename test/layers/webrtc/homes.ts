@@ -18,6 +18,8 @@ interface Home {
   isOffline: boolean
   /** What the page sends when it closes. */
   readonly wills: Map<string, () => void>
+  /** Each reconnects a socket to the meeting server, if it is broken. */
+  readonly checks: Set<() => void>
 }
 
 interface End {
@@ -46,7 +48,7 @@ export const make = Effect.fnUntraced(
     )))
 
     const homes: Array<Home> = []
-    const home = (n: number): Home => homes[n] ??= { address: 0, isOffline: false, wills: new Map() }
+    const home = (n: number): Home => homes[n] ??= { address: 0, isOffline: false, wills: new Map(), checks: new Set() }
     const isAt = ({ address, n }: { n: number; address: number }): boolean =>
       !home(n).isOffline && home(n).address === address
     const ends: Array<End> = []
@@ -62,6 +64,12 @@ export const make = Effect.fnUntraced(
       open: (): number => ends.filter(({ isClosed }) => !isClosed).length,
       move: (n: number): void => void home(n).address++,
       kill: (n: number): void => void (home(n).isOffline = true),
+      /** The home is back online, at another address. */
+      revive: (n: number): void => {
+        home(n).isOffline = false
+        internet.move(n)
+        home(n).checks.forEach((check) => check())
+      },
       closePage: (n: number): void => {
         home(n).wills.forEach((send) => send())
         for (const end of ends) if (end.n === n) carry(end, { _tag: "message", bytes: Uint8Array.of(Kind.goodbye) })
@@ -126,11 +134,15 @@ export const make = Effect.fnUntraced(
           internet.frames.push(bytes)
           if (isAt(from) && internet.passes()) later(() => session.receive(() => readToServer(bytes), nowMs()))
         }
+        const check = (): void => void (socket = isAt(socket.from) ? socket : connect())
+        home(n).checks.add(check)
         return (command) => {
-          if (command._tag === "close") members.delete(socket.hear)
-          else if (command._tag === "frame") sendFrame(command.bytes)
+          if (command._tag === "close") {
+            members.delete(socket.hear)
+            home(n).checks.delete(check)
+          } else if (command._tag === "frame") sendFrame(command.bytes)
           else if (command._tag === "will") leave(n, command, sendFrame)
-          else if (command._tag === "check") socket = isAt(socket.from) ? socket : connect()
+          else if (command._tag === "check") check()
           else if (isAt(socket.from)) later(() => members.forEach((hear) => hear({ ...command, _tag: "message" })))
         }
       }

@@ -95,6 +95,7 @@ export class ConnectedRoom implements Room {
     this.news = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
     this.position = new PositionWriter({
       ...clock,
+      skipsEmptyTicks: tab !== null,
       session: () => this.client.session,
       // While a tab's node restarts, its storage may already be that of another match.
       store: () =>

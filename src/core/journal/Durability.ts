@@ -13,6 +13,10 @@ export const hasConsequences = (before: RoomState, after: RoomState): boolean =>
   (after.outbox?.count ?? 0) !== (before.outbox?.count ?? 0) || after.match?.stage !== before.match?.stage
   || after.ended || hasFiredDeadline(before, after)
 
+/** Whether the event only advances the clock and applies inputs. */
+export const isPlainTick = (before: RoomState, { _tag }: Event, after: RoomState): boolean =>
+  (_tag === "tick" || _tag === "timed") && !hasConsequences(before, after)
+
 /**
  * An epoch's first event lets its log outrank those of all earlier epochs, which may lack its actions (see
  * `Held.isCommitted`). If no epoch was skipped, any log that wins without that event has those actions too. So the usual

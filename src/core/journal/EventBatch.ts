@@ -15,6 +15,8 @@ export class EventBatch {
   isUndone = false
   /** Whether it may only be written together with a record of `to`. */
   needsRecord = false
+  /** Whether it has events other than plain ticks. @internal */
+  hasMoves = false
   /** False if the states between `from` and `to` are unknown, so that `hashes` is incomplete. */
   hasHashes = true
   /** An upper bound on the size of the events in bytes. */

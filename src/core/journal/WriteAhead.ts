@@ -10,7 +10,7 @@ import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { needsRecord, recordLagMaxMs } from "../updates/StateRecords.ts"
 import { isWornOut } from "../Wear.ts"
-import { needsSync } from "./Durability.ts"
+import { isPlainTick, needsSync } from "./Durability.ts"
 import { EventBatch } from "./EventBatch.ts"
 import { PendingWrite } from "./PendingWrite.ts"
 import type { Record } from "./Records.ts"
@@ -43,6 +43,8 @@ export class WriteAhead {
   shed = 0
   /** Whether the waiting changes include one that must survive a power cut (see `Durability`). @internal */
   isSyncDue = false
+  /** Whether the waiting changes are more than one batch of plain ticks for each room. @internal */
+  isWriteDue = false
   private readonly newest = new Map<RoomId, RoomState>()
   private waiting: Changes = new Map()
   private onItsWay: Changes | null = null
@@ -82,7 +84,9 @@ export class WriteAhead {
       if (!(last instanceof EventBatch && last.takes(1))) changes.push(last = new EventBatch(before, false))
       last.push(event, state)
       last.needsRecord ||= needsRecord(before, event, state)
+      last.hasMoves ||= !isPlainTick(before, event, state)
     }
+    this.isWriteDue ||= changes.length > 1 || hasMoves(changes[0]!)
     if (changes.length <= waitingMax) return
     for (const change of changes.splice(0, Infinity, new EventBatch(state, true))) {
       if (change instanceof EventBatch) this.shed += change.length
@@ -105,7 +109,7 @@ export class WriteAhead {
 
   /** Records that the room ended while this node was disconnected. */
   conclude(end: Head): void {
-    this.isSyncDue = true
+    this.isSyncDue = this.isWriteDue = true
     this.newest.delete(end.room)
     this.changesOf(end.room).push(end)
   }
@@ -120,6 +124,12 @@ export class WriteAhead {
   /** The seq up to which the room's log is written, or Infinity if all of it is. */
   keptUpTo(room: RoomId): number {
     return Math.min(keptBefore(this.onItsWay?.get(room)), keptBefore(this.waiting.get(room)))
+  }
+
+  /** The same, but plain ticks count as written. @internal */
+  movesKeptUpTo(room: RoomId): number {
+    const [first, next] = [this.onItsWay?.get(room), this.waiting.get(room)]
+    return Math.min(keptBefore(first?.filter(hasMoves)), keptBefore(next?.filter(hasMoves)))
   }
 
   /**
@@ -140,7 +150,7 @@ export class WriteAhead {
     }
     this.onItsWay = this.waiting
     this.waiting = new Map()
-    this.isSyncDue = false
+    this.isSyncDue = this.isWriteDue = false
     return write.records
   }
 
@@ -230,6 +240,9 @@ export class WriteAhead {
     setBounded(this.ends, head.room, head, roomsMax)
   }
 }
+
+const hasMoves = (change: EventBatch | Head): boolean =>
+  !(change instanceof EventBatch) || change.isNew || change.hasMoves
 
 const keptBefore = (changes: ReadonlyArray<EventBatch | Head> | undefined): number => {
   let seq = Infinity

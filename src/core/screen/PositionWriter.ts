@@ -3,8 +3,11 @@ import { mainRoom } from "../../protocol/Ids.ts"
 import { emptyRoomMs } from "../../protocol/Limits.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { StoredPosition } from "../../protocol/StoredPosition.ts"
+import type { RoomView } from "../../protocol/View.ts"
+import { isSame } from "../prediction/Same.ts"
 import { positionOf, type PositionStore } from "./Positions.ts"
 import type { Output, State } from "./State.ts"
+import type { ReceivedView } from "./Views.ts"
 
 /** Ordinary views are stored this often. */
 const writeEveryMs = 250
@@ -15,7 +18,13 @@ const lastsMs = ({ node, room, seat }: State): number => {
   return seat === null ? 0 : node?.lifetimeMs ?? emptyRoomMs
 }
 
+const differsOnlyInTime = (before: ReceivedView, { own, view }: ReceivedView): boolean =>
+  view.seq >= before.view.seq && isSame(before.view.game, view.game) && isSame(before.own, own)
+  && isSame(before.view, { ...view, seq: before.view.seq, clock: before.view.clock })
+
 export interface Dependencies {
+  /** Set where ticks are shown before they are stored. Losing those in which nothing happened is not worth a notice. */
+  readonly skipsEmptyTicks?: boolean
   readonly session: () => State
   /** The store of the session's room. Null while nothing may be stored. */
   readonly store: () => PositionStore | null
@@ -25,6 +34,9 @@ export interface Dependencies {
 
 export class PositionWriter {
   private written: StoredPosition | null = null
+  private latest: ReceivedView | null = null
+  /** Set while `latest` shows nothing new: the view that last did. */
+  private lastChange: RoomView | null = null
   private isPausing = false
   private isDue = false
 
@@ -32,6 +44,8 @@ export class PositionWriter {
 
   /** Call it with the session's outputs. */
   handle(output: Output): void {
+    if (output._tag === "action-settled") this.lastChange = null
+    if (output._tag === "viewed" && this.deps.skipsEmptyTicks === true && this.isStored(output.shown)) return
     if (output._tag === "refused" && /^(?:ended|closed|expired)$/.test(output.reason)) this.deps.store()?.write(null)
     else if (output._tag === "action-settled" || output._tag === "set-back") this.write()
     else if (output._tag === "viewed" && this.isNewReign(output.shown.view)) this.write()
@@ -48,7 +62,16 @@ export class PositionWriter {
     const { foundedMs } = session.cluster ?? {}
     const { viewedIn: clusterId } = session
     const origin = { ...(foundedMs !== undefined && { foundedMs }), ...(clusterId !== undefined && { clusterId }) }
-    store.write(this.written = { ...positionOf(shown.view), untilMs, ...origin })
+    const view = shown === this.latest ? this.lastChange ?? shown.view : shown.view
+    store.write(this.written = { ...positionOf(view), untilMs, ...origin })
+  }
+
+  /** Takes note of a view, and returns whether the stored position covers all that it shows. */
+  private isStored(shown: ReceivedView): boolean {
+    const { lastChange, latest, written } = this
+    this.lastChange = latest !== null && differsOnlyInTime(latest, shown) ? lastChange ?? latest.view : null
+    this.latest = shown
+    return written !== null && written.seq === this.lastChange?.seq && !this.isNewReign(shown.view)
   }
 
   private isNewReign({ lineage }: StoredPosition): boolean {

@@ -22,6 +22,7 @@ import { tagOf } from "./Owner.ts"
 import * as Reading from "./Reading.ts"
 import * as Recovery from "./Recovery.ts"
 import { storageIn, type WithStorage } from "./Storage.ts"
+import * as TickDeferral from "./TickDeferral.ts"
 
 export interface Options {
   /**
@@ -117,6 +118,13 @@ const recordWhenDue = (log: WriteAhead, nowMs: () => number, unrecorded: Effect.
     return Effect.void
   })
 
+const syncThenPause = (sync: Task, nowMs: () => number, unsynced: Effect.Latch): Task =>
+  Effect.suspend(() => {
+    const untilMs = nowMs() + syncEveryMs
+    unsynced.unsafeClose()
+    return Effect.flatMap(sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
+  })
+
 const stoppedBy = (cause: Cause.Cause<JournalError>, quorum: boolean): Trouble => ({
   what: "stopped",
   detail: `The journal has stopped: ${Cause.prettyErrors(cause)[0]?.message}. `
@@ -150,7 +158,7 @@ export const make = Effect.fnUntraced(function*(
   const isStrict = sync === "ack" || sync === "actions" || quorum
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const [work, unsynced, unrecorded] = Array.from({ length: 3 }, () => Effect.unsafeMakeLatch(false))
-  const tasks = yield* Mailbox.make<Task>(1)
+  const [tasks, pacing] = [yield* Mailbox.make<Task>(1), yield* TickDeferral.pacing(log, work)]
   const watchers: Array<Effect.Effect<unknown>> = []
   /** Effects waiting for the write in flight, and for the next write. */
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
@@ -177,7 +185,7 @@ export const make = Effect.fnUntraced(function*(
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
     const [hasEvent, isSyncDue] = [hasApplied, isStrict && log.isSyncDue]
     const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || isUrgent)
-    const written = files.write(isLast ? log.take() : log.take(writingSinceMs))
+    const written = files.write(isLast || pacing.isDeferring() ? log.take() : log.take(writingSinceMs))
     const checkpoint = isLast ? files.checkpoint(log) : null
     isUrgent &&= !isLast
     unrecorded.unsafeOpen()
@@ -198,17 +206,12 @@ export const make = Effect.fnUntraced(function*(
     yield* notifyKept()
   })
 
-  const syncThenPause = Effect.suspend(() => {
-    const untilMs = nowMs() + syncEveryMs
-    unsynced.unsafeClose()
-    return Effect.flatMap(files.sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
-  })
-
   const running = untilOneFails([
     Effect.flatMap(work.await, write),
     unrecorded.whenOpen(recordWhenDue(log, nowMs, unrecorded, work)),
     Effect.flatten(Effect.orDie(tasks.take)),
-    ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause)] : []
+    ...pacing.tasks,
+    ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause(files.sync, nowMs, unsynced))] : []
   ])
 
   const resume = Effect.gen(function*() {
@@ -235,7 +238,7 @@ export const make = Effect.fnUntraced(function*(
     append: (state, event) => {
       hasApplied ||= event !== null
       log.append(state, event)
-      work.unsafeOpen()
+      pacing.appended()
     },
     caughtUp: () => void (hasApplied = true),
     conclude: (end) => {
@@ -248,7 +251,7 @@ export const make = Effect.fnUntraced(function*(
       isUrgent ||= log.newestOf(room) !== undefined
       return markUndone(log, room, seed)
     },
-    keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
+    keptUpTo: (room) => stopped !== null ? Infinity : pacing.keptUpTo(room, !isStrict && isSlow()),
     onceKept: (effect) =>
       Effect.suspend(() => {
         if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect

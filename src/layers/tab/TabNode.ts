@@ -20,6 +20,7 @@ import * as JournalOver from "../journal/JournalOver.ts"
 import { Affiliation } from "../links/Affiliation.ts"
 import { noGate } from "../screens/Gate.ts"
 import * as Serving from "../screens/Serving.ts"
+import * as DeferredTicks from "./DeferredTicks.ts"
 import * as HostPreference from "./HostPreference.ts"
 import * as PartyLinks from "./PartyLinks.ts"
 import * as Returning from "./Returning.ts"
@@ -65,6 +66,7 @@ export const layer = <E>(
     const { identity, moderator } = yield* StoredIdentity.make(store, label)
     const isCommitted = game.ordering === "committed"
     const returning = yield* Returning.make(store, identity.peerId, isCommitted, hooks)
+    const ticks = DeferredTicks.make()
     const self = Layer.mergeAll(
       ClusterConfig.layer({
         ...tabSettings,
@@ -85,6 +87,7 @@ export const layer = <E>(
         judge: () => null
       }),
       returning.before,
+      ticks.before,
       StoredMembers.layer(store),
       StoredBots.layer(store),
       Layer.fresh(Organs.layer)
@@ -96,7 +99,14 @@ export const layer = <E>(
         asFounder
       )
     const screens = Layer.scoped(Screens, Serving.make(noGate))
-    return Layer.mergeAll(screens, HostPreference.layer, PartyLinks.layer(hooks), TabRecordings.layer, returning.after)
+    return Layer.mergeAll(
+      screens,
+      HostPreference.layer,
+      PartyLinks.layer(hooks),
+      TabRecordings.layer,
+      returning.after,
+      ticks.after
+    )
       .pipe(
         Layer.provideMerge(engine(game, store)),
         Layer.provideMerge(transport),

@@ -1,6 +1,10 @@
-/** `hostless bench tabs`: failover between browser tabs, beside the time that Trystero takes to notice a lost tab. */
+/**
+ * `hostless bench tabs`: what play between browser tabs costs, beside a bare star of data channels, and their failover,
+ * beside the time that Trystero takes to notice a lost tab.
+ */
 import { Command, Options } from "@effect/cli"
-import { Console, Effect } from "effect"
+import { Console, Effect, Option } from "effect"
+import { setTimeout as sleep } from "node:timers/promises"
 import type { Browser } from "playwright-core"
 import { BenchError } from "../src/programs/bench/NodeProcess.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
@@ -8,15 +12,21 @@ import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import * as Chromium from "./Chromium.ts"
 import * as Hostless from "./tabs/Hostless.ts"
+import * as Pace from "./tabs/Pace.ts"
 import * as Site from "./tabs/Site.ts"
-import { endings } from "./tabs/Tab.ts"
+import * as Star from "./tabs/Star.ts"
+import { closeAll, endings, type Tab } from "./tabs/Tab.ts"
 import * as Trystero from "./tabs/Trystero.ts"
 
 const options = {
-  tabs: OptionChecks.count("tabs", 2, 8, 3, "the number of tabs"),
+  tabs: OptionChecks.count("tabs", 2, 30, 3, "the number of tabs"),
+  rate: OptionChecks.count("rate", 0, 60, 60, "ticks per second; with 0, nothing happens in the game and no tab ends"),
+  replicas: OptionChecks.optional(OptionChecks.integer("replicas", 1, 30), "N", "how many tabs are replicas"),
+  beside: OptionChecks.optional(Options.text("beside"), "DIR", "another built clone of hostless to compare with"),
+  warmUp: OptionChecks.count("warm-up", 0, 600, 5, "the seconds between the last join and the measurement"),
   rounds: OptionChecks.count("rounds", 0, 80, 10, "how often the hosting tab ends in each way"),
   trysteroRounds: OptionChecks.count("trystero-rounds", 0, 100, 3, "the same for a tab of Trystero"),
-  seconds: OptionChecks.count("seconds", 1, 600, 10, "how long the tick rate is measured"),
+  seconds: OptionChecks.count("seconds", 1, 600, 10, "how long the tick rate and the costs are measured"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 type Given = Command.Command.ParseConfig<typeof options>
@@ -29,7 +39,28 @@ const flags = [
   "--use-fake-ui-for-media-stream"
 ]
 
-const measure = async (browser: Browser, url: string, { rounds, seconds, tabs, trysteroRounds }: Given) => {
+interface Costs extends Pace.Pace {
+  readonly joinMs?: Figures.Distribution
+  readonly firstViewBytes?: number
+}
+
+const paceOf = async (browser: Browser, tabs: ReadonlyArray<Tab>, { seconds, warmUp }: Given): Promise<Pace.Pace> => {
+  await sleep(1_000 * warmUp)
+  return Pace.measure(browser, tabs, seconds)
+}
+
+const costsOf = async (
+  browser: Browser,
+  game: Awaited<ReturnType<typeof Hostless.start>>,
+  given: Given
+): Promise<Costs> => ({
+  ...await paceOf(browser, game.tabs(), given),
+  joinMs: Figures.distribution(game.joinsMs, 0),
+  firstViewBytes: await game.firstViewBytes()
+})
+
+const measure = async (browser: Browser, site: Site.Site, other: Site.Site | null, given: Given) => {
+  const { rate, rounds, tabs, trysteroRounds } = given
   const samples = endings.map((ending) => ({
     ending,
     failovers: [] as Array<{ readonly pauseMs: number; readonly resumedMs: number }>,
@@ -37,25 +68,30 @@ const measure = async (browser: Browser, url: string, { rounds, seconds, tabs, t
   }))
   const total = endings.length * (rounds + trysteroRounds)
   let done = 0
-  const game = await Hostless.start(browser, url, tabs)
-  const { intervalsMs, perSecond } = await game.pace(seconds)
+  const game = await Hostless.start(browser, site, tabs)
+  const costs = await costsOf(browser, game, given)
   for (let round = 0; round < rounds; round++) {
     for (const { ending, failovers } of samples) {
       failovers.push(await game.failover(ending))
       Figures.progress(++done, total, `hosting tab ${ending}`)
     }
   }
-  await game.stop()
+  await closeAll(game.tabs())
   for (let round = 0; round < trysteroRounds; round++) {
     for (const { ending, noticesMs } of samples) {
-      noticesMs.push(await Trystero.noticeMs(browser, url, tabs, ending))
+      noticesMs.push(await Trystero.noticeMs(browser, site.url, tabs, ending))
       Figures.progress(++done, total, `Trystero tab ${ending}`)
     }
   }
+  const starTabs = await Star.start(browser, site.url, tabs, rate)
+  const star = await paceOf(browser, starTabs, given)
+  await closeAll(starTabs)
   return {
     tabs,
-    ticksPerSecond: Number(perSecond.toFixed(1)),
-    intervalMs: Figures.distribution(intervalsMs, 0),
+    rate,
+    ...costs,
+    star,
+    beside: other && await costsOf(browser, await Hostless.start(browser, other, tabs), given),
     joinMs: Figures.distribution(game.joinsMs, 0),
     endings: samples.map(({ ending, failovers, noticesMs }) => ({
       ending,
@@ -66,9 +102,32 @@ const measure = async (browser: Browser, url: string, { rounds, seconds, tabs, t
   }
 }
 
+const costRows: ReadonlyArray<readonly [string, (costs: Costs) => number | null | undefined]> = [
+  ["light clients or guests", (costs) => costs.lightClients],
+  ["ticks per second, slowest tab", (costs) => costs.ticksPerSecond],
+  ["CPU ms per second, whole browser", (costs) => costs.cpuMsPerSecond.total],
+  ["  the host", (costs) => costs.cpuMsPerSecond.host],
+  ["  each other replica", (costs) => costs.cpuMsPerSecond.follower],
+  ["  each light client or guest", (costs) => costs.cpuMsPerSecond.light],
+  ["messages sent per second, all tabs", (costs) => costs.messagesPerSecond],
+  ["bytes in those messages", (costs) => costs.bytesPerSecond],
+  ["ms to join, median", (costs) => costs.joinMs?.p50],
+  ["ms to join, slowest", (costs) => costs.joinMs?.max],
+  ["gzipped bytes before the last tab's first view", (costs) => costs.firstViewBytes]
+]
+
+const costTable = (columns: Readonly<Record<string, Costs>>): string =>
+  Figures.table([
+    ["", ...Object.keys(columns)],
+    ...costRows.map(([name, read]) => [name, ...Object.values(columns).map((one) => Figures.cell(read(one) ?? null))])
+  ])
+
 const describe = (report: Awaited<ReturnType<typeof measure>>): string =>
   [
-    `${report.tabs} tabs play a small game at 60 Hz without drawing it. The slowest gets ${report.ticksPerSecond} ticks per second.`,
+    `${report.tabs} tabs play a small game ${
+      report.rate === 0 ? "in which nothing happens" : `at ${report.rate} Hz`
+    }, without drawing it.`,
+    costTable({ hostless: report, ...report.beside && { "other clone": report.beside }, "bare star": report.star }),
     Figures.table([
       Figures.titles("milliseconds"),
       Figures.row("between two ticks", report.intervalMs),
@@ -83,15 +142,19 @@ const describe = (report: Awaited<ReturnType<typeof measure>>): string =>
     + "\"Until\" counts from the command that ends the tab."
   ].join("\n\n")
 
-const run = Effect.fnUntraced(function*(given: Given) {
+const run = Effect.fnUntraced(function*(asked: Given) {
+  // A pause in play shows only between ticks.
+  const given = asked.rate === 0 ? { ...asked, rounds: 0, trysteroRounds: 0 } : asked
   const trysteroRounds = Site.hasTrystero() ? given.trysteroRounds : 0
   if (trysteroRounds < given.trysteroRounds) {
     yield* Console.error("Trystero is left out. To compare with it, run \"npm ci --prefix bench/trystero\".")
   }
-  const url = yield* Site.serve(trysteroRounds > 0)
+  const plan = { rate: given.rate, settings: { replicas: Option.getOrUndefined(given.replicas) } }
+  const other = Option.isSome(given.beside) ? yield* Site.serve({ ...plan, checkout: given.beside.value }) : null
+  const site = yield* Site.serve(plan)
   const browser = yield* Chromium.launch(...flags)
   return yield* Effect.tryPromise({
-    try: () => measure(browser, url, { ...given, trysteroRounds }),
+    try: () => measure(browser, site, other, { ...given, trysteroRounds }),
     catch: (error) => new BenchError({ detail: `The tabs stopped playing: ${error}` })
   })
 })
@@ -100,4 +163,4 @@ export const command = Command.make("tabs", options, (given) =>
   Effect.scoped(run(given)).pipe(
     Effect.flatMap(Figures.printReport(given, describe, () => true)),
     Effect.catchAll(ExitCode.complain)
-  )).pipe(Command.withDescription("Measures failover between browser tabs, beside Trystero."))
+  )).pipe(Command.withDescription("Measures CPU time, traffic and failover of browser tabs."))

@@ -1,29 +1,13 @@
 /** Tabs that play while their host keeps ending. */
 import type { Browser } from "playwright-core"
+import { gapsOf, probeOf } from "./Pace.ts"
+import type { Site } from "./Site.ts"
 import * as Tab from "./Tab.ts"
-
-interface View {
-  readonly atMs: number
-  readonly epoch: number
-}
-
-export interface Probe {
-  readonly link: string
-  /** From the start of the navigation. */
-  readonly firstViewMs: number
-  hosts: boolean
-  players: number
-  readonly views: Array<View>
-}
 
 const settleMs = 1_000
 
-const probeOf = ({ page }: Tab.Tab): Promise<Probe> => page.evaluate("probe")
-const gapsOf = (views: ReadonlyArray<View>): ReadonlyArray<number> =>
-  views.slice(1).map(({ atMs }, at) => atMs - views[at]!.atMs)
-
 /** Starts a game. Each tab that ends is replaced by a newcomer. */
-export const start = async (browser: Browser, url: string, count: number) => {
+export const start = async (browser: Browser, { bytesOf, url }: Site, count: number) => {
   const joinsMs: Array<number> = []
   let tabs = [await Tab.open(browser, url)]
   await Tab.until(tabs, "window.probe")
@@ -32,29 +16,30 @@ export const start = async (browser: Browser, url: string, count: number) => {
     while (tabs.length < count) {
       const tab = await Tab.open(browser, link)
       await Tab.until([tab], "window.probe")
-      joinsMs.push((await probeOf(tab)).firstViewMs)
+      joinsMs.push((await probeOf(tab)).firstView.afterMs)
       tabs.push(tab)
     }
     await Tab.until(tabs, `probe.players >= ${count}`)
     await tabs[0]!.page.waitForTimeout(settleMs)
     await Promise.all(tabs.map(({ page }) => page.evaluate("probe.views.length = 0")))
   }
+  await fill()
   return {
     joinsMs,
-    /** The views per second in the slowest tab, and the intervals between views in all tabs. */
-    pace: async (seconds: number) => {
-      await fill()
-      await tabs[0]!.page.waitForTimeout(1_000 * seconds)
-      const all = (await Promise.all(tabs.map(probeOf))).map(({ views }) => views)
-      const rates = all.map((views) => 1_000 * (views.length - 1) / (views.at(-1)!.atMs - views[0]!.atMs))
-      return { perSecond: Math.min(...rates), intervalsMs: all.flatMap(gapsOf) }
+    tabs: (): ReadonlyArray<Tab.Tab> => tabs,
+    /** The size of the files that the newest tab had requested before its first view. */
+    firstViewBytes: async (): Promise<number> => {
+      const tab = tabs.at(-1)!
+      const { atMs } = (await probeOf(tab)).firstView
+      const urls = new Set(tab.requests.filter((one) => one.timing().startTime < atMs).map((one) => one.url()))
+      return Array.from(urls, bytesOf).reduce((total, bytes) => total + bytes, 0)
     },
     /** For the slowest survivor: its longest wait for a view, and the time from the ending to the new host's first view. */
     failover: async (ending: Tab.Ending) => {
       await fill()
       await Tab.until(tabs, "probe.views.length > 0")
       const before = await Promise.all(tabs.map(probeOf))
-      const host = tabs[before.findIndex(({ hosts }) => hosts)]!
+      const host = tabs[before.findIndex(({ role }) => role === "host")]!
       const { epoch } = before[0]!.views.at(-1)!
       const atMs = await host.end(ending)
       tabs = tabs.filter((tab) => tab !== host)
@@ -70,7 +55,6 @@ export const start = async (browser: Browser, url: string, count: number) => {
         pauseMs: Math.max(...after.map(({ pauseMs }) => pauseMs)),
         resumedMs: Math.max(...after.map(({ resumedMs }) => resumedMs))
       }
-    },
-    stop: () => Promise.all(tabs.map(({ page }) => page.context().close()))
+    }
   }
 }

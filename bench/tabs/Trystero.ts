@@ -15,6 +15,6 @@ export const noticeMs = async (browser: Browser, url: string, count: number, end
   const atMs = await leaver!.end(ending)
   await Tab.until(survivors, "leftAtMs.length > 0")
   const times = await Promise.all(survivors.map(({ page }) => page.evaluate<number>("leftAtMs[0]")))
-  await Promise.all(tabs.map(({ page }) => page.context().close()))
+  await Tab.closeAll(tabs)
   return Math.max(...times) - atMs
 }

@@ -4,6 +4,7 @@
  */
 import { Schema } from "effect"
 import { define } from "hostless/games"
+import { rate } from "./rate.js"
 
 const Dot = Schema.Struct({ x: Schema.Int, speed: Schema.Int })
 /** @typedef {{ tick: number, dots: Record<string, typeof Dot.Type> }} State */
@@ -11,7 +12,7 @@ const Dot = Schema.Struct({ x: Schema.Int, speed: Schema.Int })
 export default define({
   name: "dots",
   version: 1,
-  tickRate: 60,
+  tickRate: rate,
   ordering: "tick",
   // A tab that has ended keeps its seat for a while.
   seats: { min: 1, max: 256 },

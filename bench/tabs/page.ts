@@ -1,20 +1,29 @@
 /** A player that draws nothing, keeps moving, and records each tick. */
-import { host } from "../../src/client/host.ts"
+import { host } from "hostless/client"
 import game from "./game.js"
-import type { Probe } from "./Hostless.ts"
+import type { Probe } from "./Pace.ts"
+import { rate } from "./rate.js"
 
-void host({ game }).then((room) => {
-  const probe: Probe = { link: room.link, firstViewMs: performance.now(), hosts: false, players: 0, views: [] }
-  let shownTick = -1
+let isLight = false
+
+// Releases up to 0.4.0 report no role.
+void host({ game, onStatus: (status) => isLight = Reflect.get(status, "role") === "light" }).then((room) => {
+  const probe: Probe = {
+    link: room.link,
+    firstView: { afterMs: performance.now(), atMs: Date.now() },
+    views: [],
+    get role() {
+      return isLight ? "light" : room.connection.host === room.connection.node ? "host" : "follower"
+    },
+    get players() {
+      return room.players.filter(({ away }) => !away).length
+    }
+  }
+  let [shownTick, turns] = [-1, 0]
   room.onView(({ tick }) => {
-    if (tick === shownTick) return
+    if (tick !== shownTick) probe.views.push({ atMs: Date.now(), epoch: room.connection.epoch })
     shownTick = tick
-    const { epoch, host, node } = room.connection
-    probe.hosts = host === node
-    probe.players = room.players.filter(({ away }) => !away).length
-    probe.views.push({ atMs: Date.now(), epoch })
   })
-  let turns = 0
-  setInterval(() => room.setInput(turns++ % 2 === 0 ? 1 : -1), 250)
+  if (rate > 0) setInterval(() => room.setInput(turns++ % 2 === 0 ? 1 : -1), 250)
   Object.assign(window, { probe })
 })

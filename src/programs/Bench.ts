@@ -24,7 +24,7 @@ const studies = [
   study("raft-frames", "Measures Raft commits and elections at increasing frame rates."),
   study("rooms", "Measures how evenly one host ticks many rooms."),
   study("smoothing", "Measures how smoothly and accurately remote objects are drawn."),
-  study("tabs", "Measures failover between browser tabs, beside Trystero."),
+  study("tabs", "Measures CPU time, traffic and failover of browser tabs."),
   study("udp", "Compares links over UDP and TCP at increasing packet loss.")
 ] as const
 

@@ -4,6 +4,7 @@
  */
 import { Schema } from "effect"
 import { Count, Name, PeerId } from "./Ids.ts"
+import { optional } from "./Optional.ts"
 
 /** A node's public key, in hex. */
 export const NodeKey = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/))
@@ -36,12 +37,22 @@ export type Roster = typeof Roster.Type
 /** When a node became a member, or null if it has not met one yet. */
 const Since = Schema.NullOr(Count)
 
-/** Sent over each new link and after each change. `newestMs` is when the newest member that the sender knows joined. */
-export const Report = Schema.Struct({ roster: Roster, sinceMs: Since, newestMs: Count })
-export type Report = typeof Report.Type
-
 export const Member = Schema.Struct({ key: NodeKey, peerId: PeerId, name: Name, sinceMs: Since })
 export type Member = typeof Member.Type
+
+/** Sent over each new link and after each change. `newestMs` is when the newest member that the sender knows joined. */
+export const Report = Schema.Struct({
+  roster: Roster,
+  sinceMs: Since,
+  newestMs: Count,
+  /** Set by a tab that takes part in the directory of cards. */
+  hasCard: optional(Schema.Literal(true)),
+  /** For a peer that does not: the members in the sender's directory. */
+  sighted: optional(Schema.Array(Member).pipe(Schema.maxItems(knownMax))),
+  /** The roster is not in force yet. The receiver only shows it to this member, with which the sender has no link. */
+  onlyFor: optional(PeerId)
+})
+export type Report = typeof Report.Type
 
 /** What a node keeps across restarts. `members` includes the node itself. */
 export const StoredMembers = Schema.Struct({

@@ -13,9 +13,8 @@ const lookEveryMs = 10
 export interface Publisher {
   /** Fails if this node has been removed or locked out. */
   readonly unlessExcluded: Effect.Effect<unknown, MembersError>
-  /** Shows one peer a roster that is not in force yet. */
+  /** Shows one member a roster that is not in force yet. */
   readonly warn: (peer: PeerId, roster: Roster) => Effect.Effect<unknown>
-  readonly isLinked: (peer: PeerId) => boolean
   /** Enforces, stores and sends the current roster. */
   readonly publish: Effect.Effect<void>
 }
@@ -52,7 +51,7 @@ const isOlder = ({ name }: Member): MembersError =>
 export const decisions = Effect.fnUntraced(function*(
   known: KnownMembers,
   nowMs: () => number,
-  { isLinked, publish, unlessExcluded, warn }: Publisher
+  { publish, unlessExcluded, warn }: Publisher
 ): Effect.fn.Return<Omit<MembersService, "excluded">> {
   const oneAtATime = (yield* Effect.makeSemaphore(1)).withPermits(1)
   const by = known.own.key
@@ -78,7 +77,7 @@ export const decisions = Effect.fnUntraced(function*(
     const record = { key: member.key, name: member.name, atMs: nowMs() }
     // The keys are fixed before the warning, so that the node cannot slip in with a new one while it leaves.
     const roster = Rosters.remove(known.roster, by, record, keys())
-    const left = Effect.repeat(Effect.sync(() => isLinked(member.peerId)), {
+    const left = Effect.repeat(Effect.sync(() => known.isOnline(member.key)), {
       schedule: Schedule.spaced(lookEveryMs),
       while: (isThere) => isThere
     })

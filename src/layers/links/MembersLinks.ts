@@ -4,13 +4,16 @@ import { KnownMembers } from "../../core/members/KnownMembers.ts"
 import * as Rosters from "../../core/members/Roster.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { Report, type Roster } from "../../protocol/Members.ts"
+import { knownMax, type Member, Report, type Roster } from "../../protocol/Members.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { ClusterMembers, MembersError, type MembersService, MembersStore } from "../../services/ClusterMembers.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { type Admission, PeerLinks } from "../../services/PeerLinks.ts"
+import { TabPresence } from "../../services/TabPresence.ts"
+import { WiderParty } from "../../services/WiderParty.ts"
+import { Subscribers } from "../queues/Subscribers.ts"
 import { Calls } from "./Calls.ts"
 import { decisions } from "./MemberDecisions.ts"
 
@@ -34,32 +37,50 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
   const nowMs = (): number => Math.floor(clock.unsafeCurrentTimeMillis())
   const known = new KnownMembers({ key: admission.key, peerId, name }, guest, store?.found ?? null, nowMs())
   const keys = new Map<PeerId, string>()
+  const hasCard = (yield* TabPresence)() != null
+  const withoutCard = new Set<PeerId>()
+  let sighted: ReadonlyArray<Member> = []
+  const changes = new Subscribers<void>("members", 1, "sliding")
   const excluded = yield* Deferred.make<never, MembersError>()
   const run = yield* runner("members")
 
   const exclude = (reason: Rosters.Refusal) =>
     Deferred.fail(excluded, new MembersError({ reason, detail: refusals[reason] }))
-  const save = Effect.suspend(() => store?.save(known.stored(nowMs())) ?? Effect.void)
+  const save = Effect.suspend(() => {
+    changes.publish()
+    return store?.save(known.stored(nowMs())) ?? Effect.void
+  })
   const enforce = admission.guard(({ key }) => {
     const refusal = Rosters.refusalOf(known.roster, key)
     return refusal === null ? null : refusals[refusal]
   })
+  const reportFor = (to: PeerId): Report => ({
+    ...known.report,
+    ...hasCard && { hasCard, ...withoutCard.has(to) && { sighted } }
+  })
   /** Repeats the report until the peer confirms it or its link goes down. */
-  const send = (to: PeerId, roster?: Roster) =>
-    Effect.suspend(() =>
-      calls.ask(to, "members", encodeBody({ ...known.report, ...(roster && { roster }) }, "msgpack"))
-    )
+  const send = (to: PeerId, warning?: Pick<Report, "onlyFor" | "roster">) =>
+    Effect.suspend(() => calls.ask(to, "members", encodeBody({ ...reportFor(to), ...warning }, "msgpack")))
       .pipe(
         Effect.repeat({ schedule: Schedule.spaced(askAgainMs), until: (answer) => answer !== null || !keys.has(to) })
       )
   const sendAll = () => Array.from(keys.keys(), (to) => run(send(to)))
+  const warn = (member: PeerId, roster: Roster): Effect.Effect<unknown> =>
+    keys.has(member)
+      ? send(member, { roster })
+      : Effect.forEach([...keys.keys()], (to) => send(to, { roster, onlyFor: member }), { concurrency: "unbounded" })
 
   calls.serve("members", (body, from) => {
     const [report, key] = [readReport(body), keys.get(from)]
     if (report === null || key === undefined) return Effect.succeed(null)
-    const refusal = Rosters.refusalOf(Rosters.merge(known.roster, report.roster), admission.key)
+    const { onlyFor, roster } = report
+    if (onlyFor !== undefined) return Effect.as(send(onlyFor, { roster }), confirmation)
+    const refusal = Rosters.refusalOf(Rosters.merge(known.roster, roster), admission.key)
     if (refusal !== null) return Effect.as(exclude(refusal), confirmation)
+    const lacksSightings = hasCard && report.hasCard !== true && !withoutCard.has(from)
+    if (lacksSightings) withoutCard.add(from)
     if (known.heard(key, report, nowMs())) sendAll()
+    else if (lacksSightings) run(send(from))
     return Effect.as(Effect.zipRight(enforce, save), confirmation)
   })
   yield* enforce
@@ -73,7 +94,9 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
       } else if (keys.has(change.peerId)) {
         known.unlinked(keys.get(change.peerId)!, nowMs())
         keys.delete(change.peerId)
+        withoutCard.delete(change.peerId)
       }
+      changes.publish()
     })
   )
   yield* admission.watchTurnedAway(({ detail, key }) =>
@@ -86,11 +109,10 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
   )
   yield* save
 
-  return ClusterMembers.of({
+  const members = ClusterMembers.of({
     ...yield* decisions(known, nowMs, {
       unlessExcluded: Effect.whenEffect(Deferred.await(excluded), Deferred.isDone(excluded)),
-      warn: send,
-      isLinked: (peer) => keys.has(peer),
+      warn,
       publish: Effect.gen(function*() {
         yield* enforce
         yield* save
@@ -101,6 +123,19 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
       })
     }),
     excluded: Deferred.await(excluded)
+  })
+  return Context.add(Context.make(ClusterMembers, members), WiderParty, {
+    admits: (peer) => known.admits(peer),
+    list: () => known.list(nowMs()),
+    steadyForMs: () => known.steadyForMs(nowMs()),
+    withoutCard: () => known.stored(nowMs()).members.filter((member) => withoutCard.has(member.peerId)),
+    sight: (all) => {
+      if (JSON.stringify(sighted) === JSON.stringify(sighted = all.slice(0, knownMax))) return
+      known.sighted(admission.key, sighted, nowMs())
+      for (const to of withoutCard) run(send(to))
+      run(save)
+    },
+    onChange: (listener) => changes.listen(() => [], listener)
   })
 })
 
@@ -116,11 +151,17 @@ const ofOpenCluster: MembersService = {
   excluded: Effect.never
 }
 
+/** For a cluster that is known to be private, as a tab's is. @internal */
+export const layerPrivate = Layer.provideMerge(
+  Layer.scopedContext(Effect.flatMap(PeerLinks, ({ admission }) => make(admission!))),
+  Calls.layer
+)
+
 /** Provides `ClusterMembers`. In a private cluster it also provides the node's only `Calls`, for `Calls.shared`. */
 export const layer = Layer.unwrapEffect(Effect.map(PeerLinks, ({ admission }) =>
   admission === undefined
     ? Layer.succeedContext(Context.make(ClusterMembers, ofOpenCluster))
-    : Layer.provideMerge(Layer.scoped(ClusterMembers, make(admission)), Calls.layer) as Layer.Layer<
+    : layerPrivate as Layer.Layer<
       ClusterMembers,
       never,
       ClusterConfig | NodeIdentity | Layer.Layer.Context<typeof Calls.layer>

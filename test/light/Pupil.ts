@@ -5,8 +5,7 @@ import type { Browser } from "../evenings/Browser.ts"
 import { type Internet, Tab } from "../evenings/Tab.ts"
 import type { World } from "../evenings/World.ts"
 
-export type Role = "replica" | "light"
-export type TabOptions<G extends AnyGame> = Partial<HostOptions<G>> & { readonly replicas?: number | "all" }
+export type TabOptions<G extends AnyGame> = Partial<HostOptions<G>>
 
 /** An action of the ledger game. It is `unknown` if its tab has closed before the answer. */
 export interface Note {
@@ -45,8 +44,8 @@ export class Pupil<G extends AnyGame = AnyGame> {
     return this.browser.name
   }
 
-  get role(): Role {
-    return (this.status as { role?: Role } | null)?.role ?? "replica"
+  get role() {
+    return this.status?.role
   }
 
   get isAwake() {

@@ -22,6 +22,7 @@ export const searches: ReadonlyArray<Search> = [
   },
   { name: "runners", jobs: [(seed) => `npm run bench -- shards --seed ${seed} --seeds 3 --seconds 40`] },
   { name: "evenings", jobs: [(seed) => `npm run evenings -- --seed ${seed} --minutes 3`] },
+  { name: "classrooms", jobs: [(seed) => `npm run classrooms -- --seed ${seed} --seeds 5`] },
   {
     name: "fuzzers",
     jobs: targets.map(({ name }) => (seed) => `TEST_SEED=${seed} npm run fuzz -- --seconds 20 --only ${quote(name)}`)

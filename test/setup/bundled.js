@@ -1,12 +1,12 @@
-/** `npm run deploys`: runs `main.ts` as one bundle, which is much faster than Vitest's modules. */
+/** Runs the script in the first argument as one bundle, which is much faster than Vitest's modules. */
 import { build } from "esbuild"
 import { rmSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 
-const outfile = join(import.meta.dirname, "../../../node_modules/.cache/hostless-deploys", `${process.pid}.mjs`)
+const outfile = join(import.meta.dirname, "../../node_modules/.cache/hostless-bundled", `${process.pid}.mjs`)
 await build({
-  entryPoints: [join(import.meta.dirname, "main.ts")],
+  entryPoints: process.argv.splice(2, 1),
   outfile,
   bundle: true,
   platform: "node",

@@ -1,8 +1,9 @@
-/** `hostless build`: writes a game as a static site in which every tab is a node. */
+/** `hostless build`: writes a game as a static site that runs in its players' tabs. */
 import { Args, Command, HelpDoc, Options } from "@effect/cli"
 import { Console, Effect, Option, Record, Struct } from "effect"
 import { existsSync } from "node:fs"
 import { resolve } from "node:path"
+import { problemOfReplicas } from "../core/tab/ReplicaCount.ts"
 import { hasSecrets } from "../protocol/View.ts"
 import * as ProjectVite from "../vite/ProjectVite.ts"
 import { compiledMark, writeForNode } from "../vite/Rules.ts"
@@ -34,6 +35,11 @@ const options = {
     "a STUN server, with which players on different networks connect directly (default: none)"
   ),
   ...IceOptions.turn,
+  replicas: OptionChecks.optional(
+    Options.text("replicas"),
+    "N",
+    "how many tabs run the rules and hold the match, or \"all\"; the others are their clients (default: 3)"
+  ),
   scene: OptionChecks.optional(
     Options.text("scene"),
     "FILE",
@@ -130,6 +136,10 @@ const build = (given: Given) =>
           + "Build its app with Vite, and run \"hostless serve\" with --server and --app."
       })
     }
+    const count = Option.getOrUndefined(given.replicas)
+    const replicas = count === undefined || count === "all" ? count : /^\d+$/.test(count) ? Number(count) : NaN
+    const problem = problemOfReplicas(replicas, game)
+    if (problem !== null) return yield* new NodeProgram.StartError({ detail: `--replicas ${problem}` })
     yield* NodeProgram.checkScene(scene)
     yield* NodeProgram.checkApp(app)
     const flags = yield* IceOptions.serversOf(given)
@@ -142,7 +152,7 @@ const build = (given: Given) =>
     const page = yield* Effect.tryPromise({
       try: async () => {
         if (rules !== undefined) await writeRules(file, rules)
-        return Site.write({ ...sources, game, out, preview, servers })
+        return Site.write({ ...sources, game, out, preview, replicas, servers })
       },
       catch: (error) => new NodeProgram.StartError({ detail: (error as Error).message })
     })

@@ -3,6 +3,7 @@ import { JSONSchema, Option } from "effect"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, dirname, extname, join, parse, relative, resolve, sep } from "node:path"
+import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as PageFiles from "../../layers/assets/PageFiles.ts"
 import * as PublicFiles from "../../layers/assets/PublicFiles.ts"
@@ -23,6 +24,7 @@ export interface Plan {
   readonly app: string | undefined
   readonly out: string
   readonly servers: Servers
+  readonly replicas?: ReplicaCount | undefined
   readonly preview?: Preview.Given
 }
 
@@ -171,7 +173,7 @@ const writePage = async (plan: Plan, site: string): Promise<Page> => {
 /** Returns which page it has used, and warnings. A failed build leaves an earlier one as it was. */
 export const write = async (given: Plan): Promise<Pick<Page, "name" | "warnings">> => {
   const plan = { ...given, file: given.file && resolve(given.file) }
-  const { file, game, out, preview = {}, servers } = plan
+  const { file, game, out, preview = {}, replicas, servers } = plan
   checkOut(plan)
   Preview.check(preview)
   const site = Fs.mkdtempSync(join(tmpdir(), "hostless-site-"))
@@ -182,7 +184,8 @@ export const write = async (given: Plan): Promise<Pick<Page, "name" | "warnings"
     const project = file === undefined ? null : ProjectVite.find(file).directory
     Preview.write(site, Preview.of(game, preview, project, join(builtFolder("tab", "exports.json"), "pictures")))
     const ofPages = await markPages(site, node, later)
-    Fs.writeFileSync(join(site, settingsName), `${JSON.stringify({ game: game.name, ...servers }, null, 2)}\n`)
+    const settings = { game: game.name, ...servers, replicas }
+    Fs.writeFileSync(join(site, settingsName), `${JSON.stringify(settings, null, 2)}\n`)
     await Installing.install(site, out)
     return { name, warnings: [...warnings, ...ofPages] }
   } finally {

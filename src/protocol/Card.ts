@@ -8,6 +8,12 @@ import { RulesId } from "./RulesId.ts"
 /** The most tabs that a directory lists. */
 export const cardsMax = 128
 
+const Tabs = Schema.Array(PeerId).pipe(Schema.maxItems(cardsMax))
+
+/** The light clients that should start their engines, and the replicas that should stop theirs. */
+export const Plan = Schema.Struct({ promoted: Tabs, demoted: Tabs })
+export type Plan = typeof Plan.Type
+
 /** A change is sent to every tab, so a card holds nothing that changes all the time. */
 export const Card = Schema.Struct({
   id: PeerId,
@@ -19,6 +25,15 @@ export const Card = Schema.Struct({
 
   /** A `starting` tab is loading or building its engine, and a `replica` runs it. */
   role: Schema.Literal("light", "starting", "replica"),
+  /** The tab's setting. */
+  replicas: optional(Schema.Union(Schema.Int.pipe(Schema.positive()), Schema.Literal("all"))),
+  /** Set by the coordinator while roles are changing. */
+  plan: optional(Plan),
+  /** Whether the tab offers to start its engine without a coordinator (see `core/roles/SelfPromotion`). */
+  bids: optional(Schema.Boolean),
+  isLeaving: optional(Schema.Boolean),
+  /** Whether the browser's storage is failing. */
+  isUnsaved: optional(Schema.Boolean),
   /** Set by a replica that has a host. */
   host: optional(PeerId),
   /** Whether this replica has caught up with a host, so that it could continue the match. */
@@ -33,6 +48,10 @@ export const Card = Schema.Struct({
   isRelayed: optional(Schema.Boolean)
 })
 export type Card = typeof Card.Type
+
+/** The changes since the last message on a link. */
+export const CardNews = Schema.Struct({ cards: Schema.Array(Card).pipe(Schema.maxItems(cardsMax)), gone: Tabs })
+export type CardNews = typeof CardNews.Type
 
 /** A change of a tab's own card. `undefined` removes an optional field. */
 export type CardChange = { readonly [key in Exclude<keyof Card, "id" | "incarnation" | "revision">]?: Card[key] }

@@ -1,5 +1,6 @@
 /** The messages with which nodes find each other and negotiate WebRTC connections. They always travel encrypted. */
 import { Schema } from "effect"
+import { Card } from "./Card.ts"
 import { announcementBytesMax } from "./Discovery.ts"
 import { Count, PeerId } from "./Ids.ts"
 import { NetworkReport } from "./NetworkReport.ts"
@@ -45,6 +46,7 @@ export type Signal = typeof Signal.Type
 export const MeetingBody = Schema.Union(
   Schema.TaggedStruct("discovery", { datagram: bytes(2 * announcementBytesMax) }),
   Signal,
+  Schema.TaggedStruct("bid", { card: Card }),
   Schema.TaggedStruct("network", { peerId: PeerId, report: NetworkReport })
 )
 export type MeetingBody = typeof MeetingBody.Type

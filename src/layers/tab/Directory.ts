@@ -1,5 +1,6 @@
 /** The cards of a party's tabs, as this tab knows them. `DirectoryExchange` keeps them current. */
 import { Context, Effect, Layer, type Scope } from "effect"
+import type { Entry } from "../../core/roles/CardTable.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { Card, CardChange } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -7,14 +8,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 
-export interface Entry {
-  readonly card: Card
-  /**
-   * The best way on which the card has arrived: the tab's own `link`, a `replica` that is linked with it, or only the
-   * `meeting`. Anybody with the invitation can send a card there, including a tab that is not admitted.
-   */
-  readonly via: "link" | "replica" | "meeting"
-}
+export type { Entry }
 
 export interface DirectoryService {
   readonly own: () => Card
@@ -33,6 +27,10 @@ export interface DirectoryService {
 }
 
 export class Directory extends Context.Tag("hostless/tab/Directory")<Directory, DirectoryService>() {}
+
+/** The cards of the other tabs that have been admitted and are linked with the party. */
+export const linkedCards = (directory: DirectoryService): ReadonlyArray<Card> =>
+  [...directory.others().values()].flatMap(({ card, via }) => via === "meeting" ? [] : card)
 
 export const make = (first: Card): DirectoryService => {
   const listeners = new Set<() => void>()

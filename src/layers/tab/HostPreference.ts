@@ -2,19 +2,20 @@
 import { Clock, Effect, Layer } from "effect"
 import { successorOf } from "../../core/tab/HostChoice.ts"
 import { isSame, rulesOf } from "../../core/updates/RulesId.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 
 /** A phone gives a hidden page only a moment before it suspends it. */
 const lookEveryMs = 50
 /** The pause after an offer, so that a successor that does not take over cannot keep the game stalled. */
-const offerAgainMs = 2_000
+export const offerAgainMs = 2_000
 /** How long the winner of an election looks for a better host. */
 const standInMs = 3_000
 
@@ -48,5 +49,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       yield* Effect.sleep(offerAgainMs)
     }
   })
-  yield* organ("host preference", every(lookEveryMs, look))
+  yield* organ("host preference", paced(lookEveryMs, idleMs, look))
 }))

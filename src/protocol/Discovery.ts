@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { Name, PeerId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { Port, protocolVersion } from "./Reachability.ts"
+import { RulesId } from "./RulesId.ts"
 
 export { Port, protocolVersion, Unanswered } from "./Reachability.ts"
 
@@ -37,6 +38,10 @@ export const Announcement = Schema.Struct({
   port: Port,
   /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
+  /** Set by a tab: the rules for which it serves light clients. */
+  serves: optional(RulesId),
+  /** The sender is a light client that has failed to link with the receiver. It is never dialled. */
+  light: optional(Schema.Literal(true)),
   /** The echoed cookie, in an `answer` to `Prove`. */
   proof: optional(Cookie)
 })

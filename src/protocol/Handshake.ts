@@ -49,6 +49,8 @@ export const Introduction = Schema.Struct({
   incarnation: Count,
   /** Random for each start. It distinguishes two processes with the same id, whatever their addresses. */
   process: Nonce,
+  /** Set by a tab that knows light clients. See `EngineRun`. */
+  engineRun: optional(Count),
   name: Name,
   /** The node's own idea of its address. Directly linked peers use the connection's remote address instead. */
   address: IpAddress,

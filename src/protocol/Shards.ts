@@ -99,11 +99,19 @@ export type ShardMessageOf<T extends ShardMessage["_tag"]> = Extract<ShardMessag
 
 export const Callee = Schema.Literal("entity", "storage", "trace", "voters", "presence", "members", "rooms", "party")
 
+/** A message between two tabs that needs no answer. Each channel defines the schema of its bodies. */
+export const Notice = Schema.TaggedStruct("notice", {
+  channel: Schema.String.pipe(Schema.maxLength(16)),
+  body: bytesUpTo(bodyBytesMax)
+})
+export type Notice = typeof Notice.Type
+
 /**
  * A request and its single response, whose body is null if there is no answer. Each callee defines the schemas of its
  * bodies.
  */
 export const CallMessage = Schema.Union(
   Schema.TaggedStruct("call", { id: Count, callee: Callee, body: bytesUpTo(bodyBytesMax) }),
-  Schema.TaggedStruct("answer", { id: Count, body: Schema.NullOr(bytesUpTo(bodyBytesMax)) })
+  Schema.TaggedStruct("answer", { id: Count, body: Schema.NullOr(bytesUpTo(bodyBytesMax)) }),
+  Notice
 )

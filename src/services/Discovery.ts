@@ -1,6 +1,7 @@
 /** Finds other nodes without configured addresses. */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { Announcement } from "../protocol/Discovery.ts"
+import type { PeerId } from "../protocol/Ids.ts"
 import { Told } from "./Told.ts"
 
 /** The fields shared by all errors that report a failure to bind a socket. */
@@ -42,6 +43,10 @@ export interface DiscoveryService {
   readonly places: Stream.Stream<Place>
   /** The addresses that this node was given, with one entry for each place that a name resolves to, or null for none. */
   readonly listed?: () => ReadonlyArray<{ readonly given: string; readonly place: Place | null }>
+  /** Asks all nodes to answer, without announcing this one. Tells the `stranded` that it cannot reach them. @internal */
+  readonly seek?: (stranded: ReadonlyArray<Place>) => void
+  /** Set if the node links with only some of those that it hears, or does not always announce itself. @internal */
+  readonly dialling?: { readonly isWanted: (peerId: PeerId) => boolean; readonly isAnnounced: () => boolean }
   /** Other clusters and games heard in the last 10 s, at most 64. */
   readonly otherGames: Effect.Effect<ReadonlyArray<OtherGame>>
   /** The number of datagrams that were not valid announcements. */

@@ -43,6 +43,8 @@ export interface Peer extends
   readonly rules?: RulesId | undefined
   /** See `Introduction`. @internal */
   readonly undoes?: number | undefined
+  /** See `Introduction`. @internal */
+  readonly engineRun?: number | undefined
 }
 
 /**
@@ -106,6 +108,10 @@ export interface Links {
    * dropped.
    */
   readonly send: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => Effect.Effect<boolean>
+  /** `send` for plain callbacks. @internal */
+  readonly sendNow?: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => boolean
+  /** The bytes in the outbox of the peer's link. @internal */
+  readonly backlogBytes?: (peer: PeerId) => number
   /** Sends one message to several peers, encoding it once. Peers without a link are skipped. */
   readonly broadcast: <C extends Conversation>(
     to: Iterable<PeerId>,

@@ -1,17 +1,15 @@
 /** Runs a `TabNode` for the page that started it. */
-import { Cause, Effect, Exit, type Mailbox, Predicate, Redacted, Stream } from "effect"
+import { Cause, Context, Effect, Exit, type Mailbox, Predicate, Redacted } from "effect"
 import type { FromWorker, Question, Start, ToWorker } from "../client/tab/Messages.ts"
-import { majority } from "../core/raft/Quorum.ts"
 import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
 import type { AnyGame } from "../games/Game.ts"
 import * as SavedStore from "../layers/tab/SavedStore.ts"
 import { removeAll } from "../layers/tab/Store.ts"
-import type { TabEngine } from "../layers/tab/TabEngines.ts"
 import * as TabNode from "../layers/tab/TabNode.ts"
+import { TabRole } from "../layers/tab/TabRole.ts"
 import * as WebRtcWorker from "../layers/webrtc/WebRtcWorker.ts"
 import type { NetworkReport } from "../protocol/NetworkReport.ts"
 import { ClusterMembers, MembersError } from "../services/ClusterMembers.ts"
-import { type ClusterView, GameClient } from "../services/GameClient.ts"
 import { errand, Organs } from "../services/Organs.ts"
 import { Screens } from "../services/Screens.ts"
 import { TabPresence } from "../services/TabPresence.ts"
@@ -33,7 +31,7 @@ const lingerMs = 200
 
 const usualRuleTimeoutMs = 2_000
 
-const noFacts: Facts = {
+export const noFacts: Facts = {
   party: { people: [], isLocked: false },
   standing: "waiting",
   relays: [],
@@ -48,15 +46,8 @@ const noFacts: Facts = {
   routes: null
 }
 
-const factsOf = ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterView): Partial<Facts> => ({
-  diagnoses,
-  hasHost: host !== null,
-  linked: nodes.length - 1,
-  majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
-})
-
 const run = Effect.fnUntraced(
-  function*(engine: TabEngine, game: AnyGame, { ask, inbox, limitRules, openDatabase, post }: Surroundings) {
+  function*(load: TabNode.EngineLoader, game: AnyGame, { ask, inbox, limitRules, openDatabase, post }: Surroundings) {
     const start = (yield* inbox.take) as Start
     const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
     if (start.codeHash !== undefined) limitRules?.(ruleTimeoutMs)
@@ -79,18 +70,20 @@ const run = Effect.fnUntraced(
     learn({ standing: "stored" })
 
     const serve = Effect.gen(function*() {
-      const screens = yield* Screens
-      const { cluster } = yield* GameClient
+      const { engine } = yield* TabRole
       isRunning = true
-      yield* errand("progress reports", Stream.runForEach(cluster, (view) => Effect.sync(() => learn(factsOf(view)))))
+      learn({})
       for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
         if (next._tag === "tab") tab = next.tab
         else if (next._tag === "visitor") visitor = next.visitor
         else if (next._tag === "continue") hasChosen = true
-        else if (next._tag === "client") PortClients.attach(screens, next.port)
+        else if (next._tag === "client") PortClients.attach(Context.get(engine()!, Screens), next.port)
         else if (next._tag === "order") {
           const { port } = next
-          yield* errand("order", Effect.map(carryOut(next), (answer) => port.postMessage(answer, [])))
+          yield* errand(
+            "order",
+            Effect.map(Effect.provide(carryOut(next), engine()!), (answer) => port.postMessage(answer, []))
+          )
         }
       }
       yield* Effect.sleep(lingerMs)
@@ -100,7 +93,9 @@ const run = Effect.fnUntraced(
     const node = TabNode.layer({
       ...start,
       isFounder,
-      engine,
+      load,
+      facts: () => facts,
+      learn,
       game,
       invitation: Redacted.make(start.invitation),
       isConnecting: () => expectsPeers(facts),
@@ -137,11 +132,11 @@ const endOf = (exit: Exit.Exit<void, unknown>): FromWorker => {
 
 /** Runs until the page stops the node or the node fails, and then tells the page. */
 export const serve = (
-  engine: TabEngine,
+  load: TabNode.EngineLoader,
   game: Effect.Effect<AnyGame>,
   surroundings: Surroundings
 ): Effect.Effect<void> =>
   Effect.map(
-    Effect.exit(Effect.flatMap(game, (rules) => run(engine, rules, surroundings))),
+    Effect.exit(Effect.flatMap(game, (rules) => run(load, rules, surroundings))),
     (exit) => surroundings.post(endOf(exit))
   )

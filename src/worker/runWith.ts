@@ -5,6 +5,7 @@ import { install } from "../core/faults/TimeLimit.ts"
 import * as LoopTimer from "../core/tab/LoopTimer.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
+import * as ReplicaLayers from "../layers/tab/ReplicaLayers.ts"
 import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
 import type { TabEngine } from "../layers/tab/TabEngines.ts"
 import { systemClock } from "../webrtc/Clock.ts"
@@ -32,6 +33,12 @@ export const runWith = (engine: TabEngine, game: AnyGame | Promise<AnyGame>): vo
   const inbox = Effect.runSync(Mailbox.make<ToWorker>())
   addEventListener("message", ({ data }: MessageEvent<ToWorker>) => inbox.unsafeOffer(data))
   const rules = Effect.tap(Effect.promise(async () => game), (loaded) => Effect.promise(() => prepare(loaded)))
-  const program = serve(engine, rules, { inbox, post, ask, limitRules, openDatabase: StoreIndexedDb.open })
+  const program = serve(ReplicaLayers.loaded(engine), rules, {
+    inbox,
+    post,
+    ask,
+    limitRules,
+    openDatabase: StoreIndexedDb.open
+  })
   Effect.runFork(Logger.withMinimumLogLevel(program, LogLevel.Warning))
 }

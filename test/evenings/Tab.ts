@@ -5,6 +5,7 @@ import { hostIn } from "../../src/client/tab/Hosting.ts"
 import { type FromWorker, listen, type Question, type ToWorker } from "../../src/client/tab/Messages.ts"
 import type { Page } from "../../src/client/tab/Page.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
+import * as ReplicaLayers from "../../src/layers/tab/ReplicaLayers.ts"
 import * as TabEngines from "../../src/layers/tab/TabEngines.ts"
 import type { TabState } from "../../src/protocol/Beat.ts"
 import * as Bridge from "../../src/webrtc/Bridge.ts"
@@ -205,7 +206,12 @@ export class Tab {
       })
     const program = Effect.flatMap(Mailbox.make<ToWorker>(), (inbox) => {
       listen<ToWorker>(inside, (message) => inbox.unsafeOffer(message))
-      return serve(TabEngines.either, Effect.succeed(game), { inbox, post, ask, openDatabase: this.browser.open })
+      return serve(ReplicaLayers.loaded(TabEngines.either), Effect.succeed(game), {
+        inbox,
+        post,
+        ask,
+        openDatabase: this.browser.open
+      })
     })
     this.world.fork(program, `${this.name} node`, thread)
     outside.start()

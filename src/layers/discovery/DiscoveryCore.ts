@@ -9,6 +9,7 @@ import type { DiscoveryService, Place } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, runner } from "../../services/Organs.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
+import { Overlay } from "../links/Overlay.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as DiscoveryTable from "./DiscoveryTable.ts"
@@ -44,7 +45,7 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   const application = yield* Application
   const clock = yield* Effect.clock
   const table = new DiscoveryTable.DiscoveryTable(
-    { cluster, game: application.name, peerId, name, clientPort: yield* ClientPort },
+    { cluster, game: application.name, peerId, name, clientPort: yield* ClientPort, ...(yield* Overlay)?.announced },
     carrier.address,
     () => clock.unsafeCurrentTimeNanos(),
     carrier.mac
@@ -117,6 +118,9 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   return {
     receive,
     service,
+    /** The datagram with which a light client names itself. */
+    asLight: (place: Place): Uint8Array =>
+      seals[0].seal(DiscoveryTable.encode({ ...table.own("answer", place), light: true })),
     /** Call when this machine's networks change, to announce the node there immediately. */
     moved: () => moved.unsafeOpen()
   }

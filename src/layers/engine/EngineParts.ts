@@ -1,5 +1,6 @@
 /** The parts that all engines share. */
-import { Layer } from "effect"
+import { Context, Effect, Layer } from "effect"
+import { ClusterMembers, type MembersService } from "../../services/ClusterMembers.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import * as FailureDetectorBeats from "../health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../health/StallsWatch.ts"
@@ -9,11 +10,20 @@ import * as HostPlacement from "./HostPlacement.ts"
 import * as Observation from "./Observation.ts"
 import * as Shutdown from "./Shutdown.ts"
 
+/** Set if the node's links, and with them its members, outlive its engine. */
+export class OuterMembers extends Context.Reference<OuterMembers>()("hostless/OuterMembers", {
+  defaultValue: (): MembersService | null => null
+}) {}
+
+const members = Layer.unwrapEffect(
+  Effect.map(OuterMembers, (outer) => outer === null ? MembersLinks.layer : Layer.succeed(ClusterMembers, outer))
+)
+
 /** Admission of peers and their failure detection, routing of relayed links, and detection of this node's own stalls. */
 export const health = LinkWays.layer.pipe(
   Layer.provideMerge(FailureDetectorBeats.layer),
   Layer.provideMerge(StallsWatch.layer),
-  Layer.provideMerge(MembersLinks.layer),
+  Layer.provideMerge(members),
   Layer.provideMerge(Rejections.layer)
 )
 

@@ -28,6 +28,7 @@ const make = Effect.gen(function*() {
   let served = 0
 
   yield* handleEach("calls", (yield* MessageQueues).take("call"), ({ from, message }) => {
+    if (message._tag === "notice") return links.reject(from, "a notice for a node that is not a tab")
     const { id } = message
     if (message._tag === "answer") {
       const call = asked.get(id)

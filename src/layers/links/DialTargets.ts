@@ -41,7 +41,7 @@ export class DialTargets {
   constructor(
     private readonly nowNanos: () => bigint,
     /** Whether a target needs no dial. */
-    private readonly isSatisfied: (target: Target) => boolean,
+    readonly isSatisfied: (target: Target) => boolean,
     /** Whether a target is being dialled now. */
     private readonly isDialled: (target: Target) => boolean
   ) {}

@@ -123,7 +123,7 @@ const dialLoop = <Connection>(
     const { mesh } = managed
     const failing = yield* Schedule.driver(backoff)
     const putOff = yield* Schedule.driver(later)
-    while (!target.hasLeft && !isLinked(managed, target)) {
+    while (!target.hasLeft && !targets.isSatisfied(target)) {
       let pauses: Schedule.ScheduleDriver<unknown> = failing
       if (targets.isForgotten(target)) return targets.remove(target)
       const waitMs = target.expected === null ? 0 : mesh.putOffMs(target.expected)
@@ -168,7 +168,8 @@ export const run = Effect.fnUntraced(function*<Connection>(
   const now = () => clock.unsafeCurrentTimeNanos()
   const dials = yield* FiberMap.make<string>()
 
-  const satisfied = (target: Target): boolean => isLinked(managed, target)
+  const satisfied = (target: Target): boolean =>
+    isLinked(managed, target) || (target.expected !== null && discovery.dialling?.isWanted(target.expected) === false)
   const targets = new DialTargets(now, satisfied, ({ key }) => FiberMap.unsafeHas(dials, key))
 
   const unanswered = Unanswered.make(targets.all, {
@@ -195,7 +196,8 @@ export const run = Effect.fnUntraced(function*<Connection>(
 
   /** Starts dialling after `afterMs`, unless the target is already being dialled. */
   const dialUntilLinked = (target: Target, afterMs: number): Effect.Effect<void> => {
-    const waitMs = target.expected !== null && target.expected < mesh.peerId && !mesh.renewing(target.expected)
+    const isSecond = target.expected !== null && target.expected < mesh.peerId && !mesh.renewing(target.expected)
+    const waitMs = isSecond && discovery.dialling?.isAnnounced() !== false
       ? Math.max(afterMs, isRestarted() ? lostAfterMs : lowerFirstMs)
       : afterMs
     const dialling = watched("peer dialer", Effect.delay(dial(target), waitMs))
@@ -220,8 +222,8 @@ export const run = Effect.fnUntraced(function*<Connection>(
       return instead === null ? dialled : Effect.zipRight(FiberMap.remove(dials, instead.key), dialled)
     })
 
-  const onAnnouncement = ({ address, kind, name, peerId, port }: Announcement): Effect.Effect<void> =>
-    kind === "bye"
+  const onAnnouncement = ({ address, kind, light, name, peerId, port }: Announcement): Effect.Effect<void> =>
+    kind === "bye" || light
       ? Effect.sync(() => targets.left({ address, port }, peerId))
       : hear({ address, port }, peerId, name)
 

@@ -30,6 +30,7 @@ import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
 import { LinkSender } from "./LinkSender.ts"
 import { LinkTable } from "./LinkTable.ts"
+import type { OverlayService } from "./Overlay.ts"
 import type * as OwnIntroduction from "./OwnIntroduction.ts"
 import * as Privacy from "./Privacy.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
@@ -57,6 +58,7 @@ export interface MeshOptions {
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
   readonly affiliation?: AffiliationService
+  readonly overlay?: OverlayService | null
   /** Set in a private cluster. */
   readonly privacy?: Privacy.Privacy | undefined
   readonly otherProtocols?: OtherProtocols.OtherProtocols
@@ -146,7 +148,8 @@ export class LinkMesh implements LinkOwner {
     via: Carriers = []
   ): Link {
     const [address] = Networks.addressesOf(this.options.place.address)
-    const me = { ...this.me, ...this.options.affiliation?.introduce(), address, nonce: this.options.nonce() }
+    const { affiliation, nonce, overlay } = this.options
+    const me = { ...this.me, ...affiliation?.introduce(), ...overlay?.introduce(), address, nonce: nonce() }
     const noise = this.options.privacy?.handshake(role)
     const link = new Link(this, role, expected, this.queues.outbox(), ++this.serial, me, settled, via, noise)
     link.beganAtNanos = this.nowNanos()
@@ -214,7 +217,7 @@ export class LinkMesh implements LinkOwner {
     const linked = this.links.get(other.peerId)
     const verdict = linked && TwinCheck.ofPeer(this.twinOwner, linked, link, other, stage)
     if (verdict !== undefined) return verdict
-    return this.table.judge(link, other, stage)
+    return this.options.overlay?.judge(other) ?? this.table.judge(link, other, stage)
   }
 
   private readonly twinOwner: TwinCheck.TwinOwner = {
@@ -303,12 +306,14 @@ export class LinkMesh implements LinkOwner {
         ? this.relay.take(from, incoming.message)
         : this.invalid(link, "nested relay message")
     }
-    const offered = this.queues.offer(incoming.conversation, { from, message: incoming.message }, bytes)
+    const offered = this.options.overlay?.offer(from, incoming, bytes)
+      ?? this.queues.offer(incoming.conversation, { from, message: incoming.message }, bytes)
     if (offered === "overflow") this.end(link, "abandoned", `the ${incoming.conversation} queue overflowed`)
   }
 
   received(): void {
     for (const inbox of this.inboxes) inbox.deliver()
+    this.options.overlay?.deliver()
   }
 
   invalid(link: Link, detail: string): void {
@@ -348,6 +353,8 @@ export class LinkMesh implements LinkOwner {
         return true
       }
     ),
+    sendNow: (to, conversation, message) => this.sender.send(to, conversation, message),
+    backlogBytes: (peerId) => this.links.get(peerId)?.outbox.bytes() ?? 0,
     broadcast: (to, conversation, message) => Effect.sync(() => this.sender.broadcast(to, conversation, message)),
     reach: (peerId, via) =>
       Effect.suspend(() => {

@@ -11,6 +11,7 @@ import { Affiliation } from "./Affiliation.ts"
 import type { Link } from "./Link.ts"
 import type { DialOutcome } from "./Link.ts"
 import { LinkMesh, type MeshOptions } from "./LinkMesh.ts"
+import { Overlay } from "./Overlay.ts"
 import * as OwnIntroduction from "./OwnIntroduction.ts"
 import * as Privacy from "./Privacy.ts"
 
@@ -46,7 +47,15 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   const affiliation = yield* Affiliation
   const [privacy, otherProtocols] = [yield* Privacy.make(run), yield* OtherProtocols.ofNode]
   const mesh = new LinkMesh(
-    { perAddressMax, affiliation, privacy, tap: yield* MessageTap, otherProtocols, ...options },
+    {
+      perAddressMax,
+      affiliation,
+      overlay: yield* Overlay,
+      privacy,
+      tap: yield* MessageTap,
+      otherProtocols,
+      ...options
+    },
     me,
     yield* MessageQueues,
     nowNanos,

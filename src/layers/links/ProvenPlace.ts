@@ -50,7 +50,7 @@ export const reached = (
 
 /** The peer at the other end of a link. */
 export const peerOf = (other: Introduction, { via, wire }: Link, own: string | null): Peer => {
-  const { eventFormat: theirs = 1, incarnation, name, peerId, preempts, rules, undoes } = other
+  const { engineRun, eventFormat: theirs = 1, incarnation, name, peerId, preempts, rules, undoes } = other
   const seen = wire.ends?.there ?? wire.seen ?? null
   return {
     peerId,
@@ -61,6 +61,7 @@ export const peerOf = (other: Introduction, { via, wire }: Link, own: string | n
     via,
     ...(rules && { rules }),
     ...(undoes !== undefined && { undoes }),
+    ...(engineRun !== undefined && { engineRun }),
     ...(theirs < eventFormat && { eventFormat: theirs })
   }
 }

@@ -8,6 +8,7 @@ import type { Wire } from "./Link.ts"
 import * as LinkDialer from "./LinkDialer.ts"
 import { announce, type LinkNeeds, nonce as randomNonce } from "./LinkPlace.ts"
 import * as ManagedMesh from "./ManagedMesh.ts"
+import { Overlay } from "./Overlay.ts"
 
 /** A source of connections that deliver bytes in order and report when they close. */
 export interface Transport<Connection> extends LinkDialer.Dialling<Connection> {
@@ -62,7 +63,7 @@ export const make = Effect.fnUntraced(function*<Connection>(
   transport: Transport<Connection>,
   { format = "msgpack", nonce = randomNonce }: Options
 ) {
-  const discovery = yield* Discovery
+  const discovery = yield* Effect.flatMap(Discovery, (yield* Overlay)?.discovery ?? Effect.succeed)
   // Opened before the mesh, so that it is still there for the mesh's goodbyes.
   const second = yield* (yield* SecondTransport) ?? Effect.succeed(null)
   const managed = yield* ManagedMesh.make({ place: transport.place, format, nonce })

@@ -59,7 +59,10 @@ export const make = Effect.fnUntraced(function*(store: Store, label: string) {
     keyPair,
     name: `${label}-${peerId.slice(0, 4)}`,
     incarnation: kept.incarnation,
-    acceptedBefore: kept.reign,
+    // Each run of the engine is a start.
+    get acceptedBefore() {
+      return kept.reign
+    },
     accept: (reign) => oneAtATime(Effect.uninterruptible(accept(reign)))
   }
   return { identity, moderator: Encoding.encodeHex(deriveKey(kept.secret, "moderator")) as TokenHash }

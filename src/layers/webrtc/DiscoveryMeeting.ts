@@ -8,23 +8,25 @@ import { Meeting } from "../../services/Meeting.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import * as DiscoveryCore from "../discovery/DiscoveryCore.ts"
 import * as Endpoints from "./Endpoints.ts"
-import { isRollCall, presenceAt } from "./Presence.ts"
+import { isRollCall, presenceAt, rollCall } from "./Presence.ts"
 
 /** The minimum interval between answers to one node. */
 const answerEveryMs = 10_000
+/** The same for roll calls, which are repeated only while the caller lacks a link. */
+const rollCallEveryMs = 1_000
 
 export const make = Effect.gen(function*() {
   const meeting = yield* Meeting
   const clock = yield* Effect.clock
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const answers = new Endpoints.Table(() => ({ atMs: -Infinity }))
+  const answers = new Endpoints.Table(() => ({ atMs: -Infinity, calledAtMs: -Infinity }))
   const macKey = (yield* SecureRandom)(32)
-  const announcing = new Announcing(nowMs())
+  let announcing = new Announcing(nowMs())
   const presence = presenceAt(meeting)
   presence.slackMs = (endpoint) => announcing.slackMs(endpoint, nowMs())
   let { address } = Endpoints.placeOf(meeting.endpoint)
   let announcement: DiscoveryCore.DatagramBuilder | null = null
-  let isLeaving = false
+  let [isLeaving, hasSought] = [false, false]
 
   const reply = (say: DiscoveryCore.DatagramBuilder, to: string): void => {
     const answer = answers.get(to)
@@ -33,10 +35,16 @@ export const make = Effect.gen(function*() {
     answer.atMs = nowMs()
     meeting.send(to, { _tag: "discovery", datagram: say(address) })
   }
+  const answerRollCall = (to: string): void => {
+    const answer = answers.get(to)
+    if (announcement === null || nowMs() - answer.calledAtMs < rollCallEveryMs) return
+    answer.calledAtMs = nowMs()
+    meeting.send(to, { _tag: "discovery", datagram: announcement(address) })
+  }
   const core = yield* DiscoveryCore.make<string>({
     address: () => address,
     broadcast: (say) => {
-      announcement = say
+      announcement = isLeaving ? null : say
       const isDue = isLeaving || announcing.isDue(presence.roster(), nowMs())
       meeting.send(null, { _tag: "discovery", datagram: say(address) }, isDue ? "everywhere" : "mesh")
     },
@@ -47,22 +55,36 @@ export const make = Effect.gen(function*() {
   meeting.listen({
     message: (from, body, isBroadcast) => {
       if (body._tag !== "discovery") return
-      if (!isRollCall(body)) core.receive(body.datagram, from, null)
+      if (isRollCall(body)) return answerRollCall(from)
+      core.receive(body.datagram, from, null)
       // The core does not answer a node of another game or version, which needs an answer to report the mismatch.
       if (isBroadcast && announcement !== null && answers.get(from).atMs === -Infinity) reply(announcement, from)
     },
     relay: ({ url }, isBack) => {
-      if (!isBack || announcement === null) return
-      meeting.send(null, { _tag: "discovery", datagram: announcement(address) }, "everywhere", url)
+      if (!isBack || (announcement === null && !hasSought)) return
+      meeting.send(
+        null,
+        announcement ? { _tag: "discovery", datagram: announcement(address) } : rollCall,
+        "everywhere",
+        url
+      )
     }
   })
 
   const service: DiscoveryService = {
     ...core.service,
+    seek: (stranded) => {
+      hasSought = true
+      meeting.send(null, rollCall)
+      for (const to of stranded.map(Endpoints.of)) {
+        meeting.send(to, { _tag: "discovery", datagram: core.asLight(Endpoints.placeOf(meeting.endpoint)) })
+      }
+    },
     announce: (place) =>
       Effect.gen(function*() {
         address = place.address
         isLeaving = false
+        announcing = new Announcing(nowMs())
         yield* core.service.announce(place)
         // Finalizers run in reverse order, so the goodbye is published.
         yield* Effect.addFinalizer(() => Effect.sync(() => isLeaving = true))

@@ -69,7 +69,7 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
   const reported = { progress: "", routes: "" }
   const report = (isDue: boolean): void => {
     if (onProgress === undefined || table === null) return
-    const progress = endpoint.progress()
+    const progress = { ...endpoint.progress(), ...table.heard() }
     const isNew = JSON.stringify(progress) !== reported.progress
     if (!isNew && !isDue) return
     const routes = table.status()
@@ -93,10 +93,18 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
       const { announcements } = discovery
       const routes = table = new RouteTable(
         endpoint,
-        () => links().map(({ peer, wire }) => ({ peer, session: sessions.get(wire) }))
+        () => links().map(({ peer, wire }) => ({ peer, session: sessions.get(wire) })),
+        discovery.dialling?.isWanted
       )
       presenceAt(endpoint.meeting).roster = () => routes.roster()
-      yield* errand("route table", Stream.runForEach(announcements, (one) => Effect.sync(() => routes.hear(one))))
+      yield* errand(
+        "route table",
+        Stream.runForEach(announcements, (one) =>
+          Effect.sync(() => {
+            routes.hear(one)
+            report(false)
+          }))
+      )
       const reports = Effect.forever(Effect.zipRight(Effect.sync(() => report(true)), Effect.sleep(reportEveryMs)))
       if (onProgress !== undefined) yield* errand("route reports", reports)
       const diagnoses = probe && (yield* Effect.mapInputContext(

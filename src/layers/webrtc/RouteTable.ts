@@ -7,6 +7,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { PeerRoute, RoutesStatus } from "../../protocol/Routes.ts"
 import { carriersOf, type Peer } from "../../services/PeerLinks.ts"
+import type { Progress } from "../../webrtc/Driver.ts"
 import * as Endpoints from "./Endpoints.ts"
 import type { RtcEndpoint } from "./RtcEndpoint.ts"
 import type { RtcSession } from "./RtcSession.ts"
@@ -17,19 +18,37 @@ export interface Linked {
   readonly session: RtcSession | undefined
 }
 
+interface Announced {
+  readonly name: string
+  readonly endpoint: string
+  /** A light client, which has reported that it cannot reach this node. */
+  readonly isLight: boolean
+}
+
 export class RouteTable {
-  private readonly announced = new Map<PeerId, { readonly name: string; readonly endpoint: string }>()
+  private readonly announced = new Map<PeerId, Announced>()
   /** Since when each listed peer has had no route. */
   private waiting = new Map<PeerId, number>()
 
-  constructor(private readonly endpoint: RtcEndpoint, private readonly links: () => ReadonlyArray<Linked>) {}
+  constructor(
+    private readonly endpoint: RtcEndpoint,
+    private readonly links: () => ReadonlyArray<Linked>,
+    private readonly isWanted: (peerId: PeerId) => boolean = () => true
+  ) {}
 
   hear(announcement: Announcement): void {
-    const { kind, name, peerId } = announcement
+    const { kind, light: isLight = false, name, peerId } = announcement
     const endpoint = Endpoints.of(announcement)
-    if (kind !== "bye") return setBounded(this.announced, peerId, { name, endpoint }, 2 * membersMax)
+    if (kind !== "bye") return setBounded(this.announced, peerId, { name, endpoint, isLight }, 2 * membersMax)
     this.announced.delete(peerId)
     this.endpoint.remotes.get(endpoint).hasLeft = true
+  }
+
+  /** Counts the nodes with which this one should link. Light clients are at the meeting too, and do not count. */
+  heard(): Pick<Progress, "heard" | "failed"> {
+    const { isHeard, remotes } = this.endpoint
+    const heard = this.wanted().flatMap(([, one]) => one.isLight ? [] : [remotes.get(one.endpoint)]).filter(isHeard)
+    return { heard: heard.length, failed: heard.filter(({ hasFailed }) => hasFailed).length }
   }
 
   status(): RoutesStatus {
@@ -54,11 +73,16 @@ export class RouteTable {
     const { isHeard, remotes } = this.endpoint
     const routed = new Set(this.links().filter(({ session }) => session?.path !== null).map(({ peer }) => peer.peerId))
     const roster = new Map<string, Standing>()
-    for (const [peerId, { endpoint }] of this.announced) {
+    for (const [peerId, { endpoint, isLight }] of this.wanted()) {
+      if (isLight) continue
       const remote = remotes.get(endpoint)
       if (!remote.hasLeft) roster.set(endpoint, routed.has(peerId) ? "linked" : isHeard(remote) ? "stranded" : "silent")
     }
     return roster
+  }
+
+  private wanted(): ReadonlyArray<readonly [PeerId, Announced]> {
+    return Array.from(this.announced).filter(([peerId]) => this.isWanted(peerId))
   }
 
   private peers(): ReadonlyArray<PeerRoute> {
@@ -68,7 +92,8 @@ export class RouteTable {
       Array.from(links.values()).find(({ session }) => session !== undefined && session.remote === endpoint)?.peer
         .peerId
         ?? null
-    const heard = Array.from(this.announced).filter(([, { endpoint }]) => isHeard(remotes.get(endpoint)))
+    for (const peerId of links.keys()) if (this.announced.get(peerId)?.isLight) this.announced.delete(peerId)
+    const heard = this.wanted().filter(([, { endpoint }]) => isHeard(remotes.get(endpoint)))
     const waited = this.waiting
     this.waiting = new Map()
     return Array.from(new Set([...links.keys(), ...heard.map(([peerId]) => peerId)]), (peerId): PeerRoute => {

@@ -6,13 +6,16 @@ import { tabSettings } from "../../../src/core/tab/Settings.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather, Raftian } from "../../../src/games/index.ts"
 import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
+import * as ReplicaLayers from "../../../src/layers/tab/ReplicaLayers.ts"
 import * as Store from "../../../src/layers/tab/Store.ts"
 import * as StoredGroup from "../../../src/layers/tab/StoredGroup.ts"
 import * as StoredIdentity from "../../../src/layers/tab/StoredIdentity.ts"
 import * as TabEngines from "../../../src/layers/tab/TabEngines.ts"
 import * as TabNode from "../../../src/layers/tab/TabNode.ts"
+import { TabRole } from "../../../src/layers/tab/TabRole.ts"
 import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
+import * as MeetingOver from "../../../src/layers/webrtc/MeetingOver.ts"
 import type { TabState } from "../../../src/protocol/Beat.ts"
 import { type Epoch, GroupId, mainRoom, type SeatToken } from "../../../src/protocol/Ids.ts"
 import { Election } from "../../../src/services/Election.ts"
@@ -22,6 +25,7 @@ import { RaftStorage } from "../../../src/services/RaftStorage.ts"
 import { Replica } from "../../../src/services/Replica.ts"
 import { TabPresence } from "../../../src/services/TabPresence.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { noFacts } from "../../../src/worker/Serving.ts"
 import { invitation } from "../../private/nodes.ts"
 import { slow } from "../../setup/often.ts"
 import { conformance } from "../raft/storageConformance.ts"
@@ -32,12 +36,17 @@ const openTab = Effect.fnUntraced(function*(
   { isConnecting = (): boolean => false, isFounder = false, store = Store.inMemory() } = {}
 ) {
   const tab = { state: "visible" as TabState, isOpen: true, migrationFailure: null as string | null | undefined }
-  const transport = Layer.provideMerge(lan.links, Layer.mergeAll(lan.discovery, lan.beats, MessageQueuesBounded.layer))
+  const transport = Layer.provideMerge(
+    lan.links,
+    Layer.mergeAll(lan.discovery, lan.beats, MeetingOver.layer(() => () => {}), MessageQueuesBounded.layer)
+  )
   // A closed tab saves nothing more.
   const guarded: Store.Store = { ...store, write: (...all) => tab.isOpen ? store.write(...all) : Effect.void }
   const scope = yield* Scope.make()
   const layer = TabNode.layer({
-    engine: TabEngines.either,
+    load: ReplicaLayers.loaded(TabEngines.either),
+    facts: () => noFacts,
+    learn: () => {},
     game,
     invitation,
     isConnecting,
@@ -47,8 +56,9 @@ const openTab = Effect.fnUntraced(function*(
     store: guarded,
     transport
   })
-  const context = yield* Effect.provideService(Layer.buildWithScope(layer, scope), TabPresence, () => tab.state)
-  const { peerId } = Context.get(context, NodeIdentity)
+  const base = yield* Effect.provideService(Layer.buildWithScope(layer, scope), TabPresence, () => tab.state)
+  const context = Context.get(base, TabRole).engine()!
+  const { peerId } = Context.get(base, NodeIdentity)
   const close = Effect.suspend(() => {
     if (!tab.isOpen) return Effect.void
     tab.isOpen = false

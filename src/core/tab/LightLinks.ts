@@ -1,0 +1,58 @@
+/** Decides when a light client calls for replicas, and which of its links it closes. Times are monotonic milliseconds. */
+import type { PeerId } from "../../protocol/Ids.ts"
+import { Announcing, type Roster } from "../routes/Announcing.ts"
+
+/** A link outlives its use for this long, so that the seats on it can move first. */
+const lingerMs = 2_000
+/** A replica that is dialled normally links within this time. */
+const dialMs = 1_500
+const lookEveryMs = 500
+
+export interface Situation {
+  readonly links: ReadonlyArray<{ readonly peerId: PeerId; readonly role: "replica" | "light" }>
+  readonly kept: ReadonlySet<PeerId>
+  readonly isHeard: (peerId: PeerId) => boolean
+}
+
+export interface Steps {
+  readonly close: ReadonlyArray<PeerId>
+  readonly shouldSeek: boolean
+  /** The replicas that answer but have no link. They are told so, since a diagnosis needs both sides. */
+  readonly stranded: ReadonlyArray<PeerId>
+  readonly dueAtMs: number
+}
+
+/** Since when each of these peers has been in the list. */
+const since = (
+  before: ReadonlyMap<PeerId, number>,
+  peers: ReadonlyArray<PeerId>,
+  nowMs: number
+): ReadonlyMap<PeerId, number> => new Map(peers.map((peerId) => [peerId, before.get(peerId) ?? nowMs]))
+
+const olderThan = (ageMs: number, peers: ReadonlyMap<PeerId, number>, nowMs: number): ReadonlyArray<PeerId> =>
+  Array.from(peers).flatMap(([peerId, sinceMs]) => nowMs - sinceMs >= ageMs ? [peerId] : [])
+
+export class LightLinks {
+  private unused: ReadonlyMap<PeerId, number> = new Map()
+  private missing: ReadonlyMap<PeerId, number> = new Map()
+  private search: Announcing | null = null
+
+  next({ isHeard, kept, links }: Situation, nowMs: number): Steps {
+    const replicas = links.flatMap(({ peerId, role }) => role === "replica" ? [peerId] : [])
+    const unused = links.flatMap(({ peerId, role }) => role === "replica" && kept.has(peerId) ? [] : [peerId])
+    const missing = Array.from(kept).filter((peerId) => !replicas.includes(peerId))
+    this.unused = since(this.unused, unused, nowMs)
+    this.missing = since(this.missing, missing, nowMs)
+    const stranded = olderThan(dialMs, this.missing, nowMs).filter(isHeard)
+    const isSearching = stranded.length > 0 || !missing.every(isHeard) || replicas.length + missing.length === 0
+    if (isSearching) this.search ??= new Announcing(nowMs)
+    else this.search = null
+    const roster: Roster = new Map(stranded.map((peerId) => [peerId, "stranded"]))
+    return {
+      close: olderThan(lingerMs, this.unused, nowMs),
+      shouldSeek: this.search?.isDue(roster, nowMs) ?? false,
+      stranded,
+      dueAtMs: isSearching || unused.length + missing.length > 0 ? nowMs + lookEveryMs : Infinity
+    }
+  }
+}

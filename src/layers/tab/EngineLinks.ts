@@ -1,0 +1,78 @@
+/** The links and queues of one run of a tab's engine. They show only the peers whose engines run too. */
+import { Effect, Iterable } from "effect"
+import type { Conversation, MessageOf } from "../../protocol/Conversation.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { Offered, Queues } from "../../services/MessageQueues.ts"
+import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
+import type { Incoming } from "../links/LinkProtocol.ts"
+import { type Inbox, inboxesOf } from "../queues/Inbox.ts"
+import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
+import { Subscribers } from "../queues/Subscribers.ts"
+
+const changesMax = 16_384
+
+export class EngineLinks {
+  /** See `Beat` for `restarts`. */
+  private readonly peers = new Map<PeerId, { readonly peer: Peer; readonly restarts: number }>()
+  private readonly changes = new Subscribers<LinkChange>("engine links", changesMax, "dying")
+  private readonly inboxes: ReadonlyArray<Inbox>
+
+  constructor(private readonly all: Links, private readonly queues: Queues, readonly undoes: number | undefined) {
+    this.inboxes = Object.values(inboxesOf.get(queues) ?? {})
+  }
+
+  up(peer: Peer, restarts: number): void {
+    this.peers.set(peer.peerId, { peer, restarts })
+    this.changes.publish({ _tag: "up", peer })
+  }
+
+  down(peerId: PeerId, reason: DownReason): void {
+    if (this.peers.delete(peerId)) this.changes.publish({ _tag: "down", peerId, reason })
+  }
+
+  /** `isCurrent`: the link's ordered stream has reached this run. Heartbeats bypass that stream. */
+  offer(from: PeerId, { conversation, message }: Incoming, bytes: number, isCurrent: boolean): Offered {
+    const known = this.peers.get(from)
+    if (known === undefined) return "dropped"
+    const isForThisRun = conversation === "beat" ? (message.restarts ?? 0) === known.restarts : isCurrent
+    return isForThisRun ? this.queues.offer(conversation, { from, message }, bytes) : "dropped"
+  }
+
+  deliver(): void {
+    for (const inbox of this.inboxes) inbox.deliver()
+  }
+
+  service(): Links {
+    const { all, changes, peers } = this
+    const sendNow = shortcutOf(all.send)
+    const ups = (): Iterable<LinkChange> => Array.from(peers.values(), ({ peer }) => ({ _tag: "up", peer }))
+    const ifUp = (peerId: PeerId, effect: Effect.Effect<void>): Effect.Effect<void> =>
+      Effect.suspend(() => peers.has(peerId) ? effect : Effect.void)
+    const stamped = <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>): MessageOf<C> => {
+      const restarts = conversation === "beat" ? peers.get(to)!.restarts : 0
+      return restarts === 0 ? message : { ...message, restarts }
+    }
+    return {
+      ...all,
+      peers: Effect.sync(() => Array.from(peers.values(), ({ peer }) => peer)),
+      changes: changes.stream(ups),
+      watch: (observer) => changes.watch(ups, observer),
+      send: withShortcut<Links["send"]>(
+        (to, conversation, message) =>
+          Effect.sync(() => peers.has(to) && all.sendNow!(to, conversation, stamped(to, conversation, message))),
+        (to, conversation, message) => !peers.has(to) || sendNow(to, conversation, stamped(to, conversation, message))
+      ),
+      broadcast: (to, conversation, message) =>
+        all.broadcast(Iterable.filter(to, (peerId) => peers.has(peerId)), conversation, message),
+      // Another replica may hear of a promotion first. The link that already exists must not give way to a relayed one.
+      reach: (peerId, via) =>
+        Effect.flatMap(
+          all.peers,
+          (linked) =>
+            !peers.has(peerId) && linked.some((one) => one.peerId === peerId) ? Effect.void : all.reach(peerId, via)
+        ),
+      renew: (peerId) => ifUp(peerId, all.renew(peerId)),
+      disconnect: (peerId, reason) => ifUp(peerId, all.disconnect(peerId, reason))
+    }
+  }
+}

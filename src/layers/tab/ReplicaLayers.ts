@@ -1,0 +1,93 @@
+/** The layers that a tab runs while it is a replica. They are built anew for each promotion. */
+import { Context, Effect, Layer, Stream } from "effect"
+import { majority } from "../../core/raft/Quorum.ts"
+import type { Facts } from "../../core/tab/Joining.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { ClusterMembers } from "../../services/ClusterMembers.ts"
+import { type ClusterView, GameClient } from "../../services/GameClient.ts"
+import { Journal, noJournal } from "../../services/Journal.ts"
+import { MessageQueues } from "../../services/MessageQueues.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { errand } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { Screens } from "../../services/Screens.ts"
+import { OuterMembers } from "../engine/EngineParts.ts"
+import * as JournalOver from "../journal/JournalOver.ts"
+import { undoneVersion } from "../links/OwnIntroduction.ts"
+import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
+import { noGate } from "../screens/Gate.ts"
+import * as Serving from "../screens/Serving.ts"
+import * as DeferredTicks from "./DeferredTicks.ts"
+import { EngineLinks } from "./EngineLinks.ts"
+import { LinksOfRun } from "./EngineRuns.ts"
+import * as HostPreference from "./HostPreference.ts"
+import * as PartyLinks from "./PartyLinks.ts"
+import * as Returning from "./Returning.ts"
+import * as StoredBots from "./StoredBots.ts"
+import * as StoredDisk from "./StoredDisk.ts"
+import type { TabEngine } from "./TabEngines.ts"
+import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
+import * as TabRecordings from "./TabRecordings.ts"
+import { TabSetup } from "./TabSetup.ts"
+
+/** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
+const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }
+
+/** A tab's store belongs to one match, which a guest too may therefore take along to a new invitation. */
+const asFounder = Layer.effect(ClusterConfig, Effect.map(ClusterConfig, (config) => ({ ...config, guest: false })))
+
+const links = Layer.effectContext(Effect.gen(function*() {
+  const ofRun = new EngineLinks(yield* PeerLinks, yield* MessageQueues, yield* undoneVersion)
+  return Context.add(Context.make(LinksOfRun, ofRun), PeerLinks, ofRun.service())
+})).pipe(Layer.provideMerge(MessageQueuesBounded.layer))
+
+const factsOf = ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterView): Partial<Facts> => ({
+  diagnoses,
+  hasHost: host !== null,
+  linked: nodes.length - 1,
+  majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
+})
+
+const progressReports = Layer.scopedDiscard(Effect.gen(function*() {
+  const [{ cluster }, { learn }] = [yield* GameClient, yield* TabSetup]
+  yield* errand("progress reports", Stream.runForEach(cluster, (view) => Effect.sync(() => learn(factsOf(view)))))
+}))
+
+/** A host hands over when the scope closes. */
+export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
+  Layer.unwrapEffect(Effect.gen(function*() {
+    const [setup, identity, config] = [yield* TabSetup, yield* NodeIdentity, yield* ClusterConfig]
+    const { game, store, timeouts } = setup
+    const isCommitted = game.ordering === "committed"
+    const returning = yield* Returning.make(store, identity.peerId, isCommitted, setup)
+    const ticks = DeferredTicks.make()
+    const below = Layer.mergeAll(
+      Layer.succeed(ClusterConfig, { ...config, listenMs: listenMs ?? timeouts?.listenMs ?? returning.listenMs }),
+      // The copy fixes `acceptedBefore` for this run.
+      Layer.succeed(NodeIdentity, { ...identity }),
+      Layer.effect(OuterMembers, ClusterMembers),
+      returning.before,
+      ticks.before,
+      StoredBots.layer(store)
+    )
+    const stored = isCommitted
+      ? Layer.succeed(Journal, noJournal)
+      : Layer.provide(Layer.scoped(Journal, JournalOver.make(yield* StoredDisk.make(store), journal)), asFounder)
+    return Layer.mergeAll(
+      HostPreference.layer,
+      PartyLinks.layer(setup),
+      TabRecordings.layer,
+      progressReports,
+      returning.after,
+      ticks.after
+    ).pipe(
+      Layer.provideMerge(Layer.scoped(Screens, Serving.make(noGate))),
+      Layer.provideMerge(engine(game, store)),
+      Layer.provideMerge(links),
+      Layer.provideMerge(stored),
+      Layer.provideMerge(below)
+    )
+  }))
+
+/** The loader of an engine whose code is already there. */
+export const loaded = (engine: TabEngine): EngineLoader => Effect.succeed(layer(engine))

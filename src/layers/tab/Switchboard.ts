@@ -1,0 +1,135 @@
+/**
+ * Shares a tab's links between its channels and its engine, and tells its peers when the engine starts or stops.
+ *
+ * A message may still be in flight when its receiver has stopped one engine and started the next. Runs are therefore
+ * numbered, and an engine only gets the messages that a peer has sent after acknowledging its run (see `EngineRun`).
+ */
+import { type Context, Effect, type Scope } from "effect"
+import { EngineRun } from "../../protocol/EngineRun.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { runner } from "../../services/Organs.ts"
+import type { LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
+import type { Refusal } from "../links/LinkProtocol.ts"
+import type { OverlayService } from "../links/Overlay.ts"
+import { inline, Subscribers } from "../queues/Subscribers.ts"
+import { Channels } from "./Channels.ts"
+import type { EngineLinks } from "./EngineLinks.ts"
+import type { TabLinkChange, TabLinks, TabPeer } from "./TabLinks.ts"
+
+const changesMax = 16_384
+const runChannel = "run"
+/** A node that does not know light clients would wait for this tab's heartbeats and votes. */
+const noEngine: Refusal = { reason: "later", detail: "this tab is a light client" }
+
+interface Linked {
+  peer: TabPeer
+  /** The run of this tab's engine that the peer has acknowledged. */
+  seen: number
+}
+
+const tabPeerOf = (peer: Peer): TabPeer => ({
+  ...peer,
+  role: peer.engineRun === 0 ? "light" : "replica",
+  knowsLight: peer.engineRun !== undefined
+})
+
+export class Switchboard {
+  private readonly linked = new Map<PeerId, Linked>()
+  private readonly changes = new Subscribers<TabLinkChange>("tab links", changesMax, "dying")
+  private readonly channels = new Channels((to, notice) =>
+    this.linked.get(to)?.peer.knowsLight === true && this.links.sendNow!(to, "call", notice)
+  )
+  private readonly runs = this.channels.sender<EngineRun>(runChannel)
+  private engine: EngineLinks | null = null
+  private starts = 0
+  /** Both are set by `connect`, before any link comes up. */
+  private links!: Links
+  private fork!: (effect: Effect.Effect<void>) => void
+
+  readonly overlay: Omit<OverlayService, "announced" | "discovery"> = {
+    introduce: () => ({ engineRun: this.run, ...this.undoes }),
+    judge: ({ engineRun }) => engineRun === undefined && this.engine === null ? noEngine : null,
+    offer: (from, incoming, bytes) => {
+      if (incoming.conversation !== "call") {
+        const { peer, seen } = this.linked.get(from)!
+        return this.engine?.offer(from, incoming, bytes, !peer.knowsLight || seen === this.run) ?? "dropped"
+      }
+      if (incoming.message._tag !== "notice") return null
+      if (!this.channels.receive(from, incoming.message)) {
+        this.fork(this.links.reject(from, `invalid message on the channel "${incoming.message.channel}"`))
+      }
+      return "accepted"
+    },
+    deliver: () => this.engine?.deliver()
+  }
+
+  /** Takes the links that were built with `overlay`. */
+  connect(links: Links): Effect.Effect<Context.Tag.Service<TabLinks>, never, Scope.Scope> {
+    return Effect.gen(this, function*() {
+      this.links = links
+      this.fork = yield* runner("tab links")
+      yield* this.channels.open(runChannel, EngineRun, (from, message) => this.onRun(from, message))
+      yield* links.watch(inline((change) => this.onLink(change)))
+      const peers = (): Array<TabPeer> => Array.from(this.linked.values(), ({ peer }) => peer)
+      const service: Context.Tag.Service<TabLinks> = {
+        peers,
+        peer: (peerId) => this.linked.get(peerId)?.peer,
+        watch: (observer) => this.changes.watch(() => peers().map((peer) => ({ _tag: "up", peer })), observer),
+        channel: this.channels.open,
+        backlogBytes: links.backlogBytes!
+      }
+      return service
+    })
+  }
+
+  /** Makes this tab a replica in the eyes of its peers, until the scope closes. */
+  attach(engine: EngineLinks): Effect.Effect<void, never, Scope.Scope> {
+    const change = (next: EngineLinks | null): void => {
+      this.engine = next
+      if (next !== null) this.starts++
+      for (const { peer } of this.linked.values()) {
+        if (peer.knowsLight) this.pair(peer)
+        else this.fork(this.links.disconnect(peer.peerId, "left"))
+      }
+    }
+    return Effect.acquireRelease(Effect.sync(() => change(engine)), () => Effect.sync(() => change(null)))
+  }
+
+  private get run(): number {
+    return this.engine === null ? 0 : this.starts
+  }
+
+  private get undoes(): Pick<EngineRun, "undoes"> {
+    return this.engine?.undoes === undefined ? {} : { undoes: this.engine.undoes }
+  }
+
+  /** Acknowledges the peer's run, and then shows the peer to the engine if both are replicas. */
+  private pair(peer: TabPeer): void {
+    const { engineRun: seen, peerId, role } = peer
+    if (seen === undefined) return this.engine?.up(peer, 0)
+    const isSent = this.runs.send(peerId, { run: this.run, seen, ...this.undoes })
+    if (isSent && role === "replica") this.engine?.up(peer, (this.run - 1) + (seen - 1))
+  }
+
+  private onLink(change: LinkChange): void {
+    if (change._tag === "down") {
+      this.linked.delete(change.peerId)
+      this.engine?.down(change.peerId, change.reason)
+      return this.changes.publish(change)
+    }
+    const peer = tabPeerOf(change.peer)
+    this.linked.set(peer.peerId, { peer, seen: 0 })
+    this.pair(peer)
+    this.changes.publish({ _tag: "up", peer })
+  }
+
+  private onRun(from: PeerId, { run, seen, undoes }: EngineRun): void {
+    const linked = this.linked.get(from)!
+    linked.seen = seen
+    if (run === linked.peer.engineRun) return
+    linked.peer = tabPeerOf({ ...linked.peer, engineRun: run, undoes })
+    this.engine?.down(from, "left")
+    if (run > 0) this.pair(linked.peer)
+    if (this.linked.has(from)) this.changes.publish({ _tag: "role", peer: linked.peer })
+  }
+}

@@ -1,0 +1,128 @@
+/** Discovery by role. A replica announces itself and dials all others. A light client asks who is there, and dials a few. */
+import { type Context, Effect, type Scope, Stream } from "effect"
+import { LightLinks } from "../../core/tab/LightLinks.ts"
+import { ReplicaTable } from "../../core/tab/ReplicaTable.ts"
+import type { Announcement } from "../../protocol/Discovery.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { DiscoveryService } from "../../services/Discovery.ts"
+import { errand, organ, repeatedly } from "../../services/Organs.ts"
+import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
+import { announce } from "../links/LinkPlace.ts"
+import { inline, Subscribers } from "../queues/Subscribers.ts"
+import * as Endpoints from "../webrtc/Endpoints.ts"
+import type { HeardReplica, HeardReplicas } from "./HeardReplicas.ts"
+import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
+
+const waitingMax = 1_024
+
+export class TabDiscovery {
+  private readonly table = new ReplicaTable()
+  private readonly announcements = new Subscribers<Announcement>("tab announcements", waitingMax, "sliding")
+  private readonly lists = new Subscribers<ReadonlyArray<HeardReplica>>("heard replicas", 1, "sliding")
+  private readonly changed = Effect.unsafeMakeLatch(false)
+  private kept: ReadonlySet<PeerId> = new Set()
+  private isReplica = false
+  /** Null in a replica, and until `run`. */
+  private light: LightLinks | null = null
+  /** Set by `wrap`, while the links are built. */
+  private inner!: DiscoveryService
+
+  constructor(private readonly nowMs: () => number) {}
+
+  readonly wrap = (inner: DiscoveryService): Effect.Effect<DiscoveryService, never, Scope.Scope> => {
+    this.inner = inner
+    const listen = Stream.runForEach(inner.announcements, (one) => Effect.sync(() => this.hear(one)))
+    return Effect.as(errand("tab discovery", listen), {
+      ...inner,
+      announce: () => Effect.void,
+      announcements: this.announcements.stream(() => this.announcementsOf(this.table.entries.keys())),
+      dialling: {
+        isWanted: (peerId) => this.isReplica || (this.light !== null && this.kept.has(peerId)),
+        isAnnounced: () => this.isReplica
+      }
+    })
+  }
+
+  readonly service: Context.Tag.Service<HeardReplicas> = {
+    list: () =>
+      Array.from(this.table.entries.values(), ({ announcement, heardAtMs }) => {
+        const { name, peerId, serves = null } = announcement
+        return { peerId, name, endpoint: Endpoints.of(announcement), serves, heardAtMs }
+      }),
+    watch: (observer) => this.lists.watch(() => [this.service.list()], observer),
+    seek: () => this.seek([]),
+    keep: (replicas) => {
+      const before = this.kept
+      this.kept = new Set(replicas)
+      const added = Array.from(this.kept).filter((peerId) => !before.has(peerId))
+      if (this.light === null || (added.length === 0 && before.size === this.kept.size)) return
+      this.dial(added)
+      this.changed.unsafeOpen()
+    }
+  }
+
+  /** Announces this tab and links it with all replicas, until the scope closes. */
+  readonly asReplica: Effect.Effect<void, LinkError, PeerLinks | Scope.Scope> = Effect.gen(this, function*() {
+    yield* Effect.acquireRelease(Effect.sync(() => this.become(true)), () => Effect.sync(() => this.become(false)))
+    yield* announce(this.inner, (yield* PeerLinks).place)
+  })
+
+  /** Call once the tab has its first role. */
+  readonly run: Effect.Effect<void, never, PeerLinks | Scope.Scope | TabLinks> = Effect.gen(this, function*() {
+    const [{ disconnect }, links] = [yield* PeerLinks, yield* TabLinks]
+    const { changed, nowMs, table } = this
+    if (!this.isReplica) this.become(false)
+    yield* links.watch(inline((change) => this.onLink(change)))
+    const step = Effect.gen(this, function*() {
+      changed.unsafeClose()
+      if (table.expire((peerId) => links.peer(peerId) !== undefined, nowMs())) this.lists.publish(this.service.list())
+      const isHeard = (peerId: PeerId): boolean => table.entries.has(peerId)
+      const steps = this.light?.next({ links: links.peers(), kept: this.kept, isHeard }, nowMs())
+      if (steps?.shouldSeek) this.seek(steps.stranded)
+      for (const peerId of steps?.close ?? []) yield* disconnect(peerId, "left")
+      const waitMs = Math.min(table.dueAtMs, steps?.dueAtMs ?? Infinity) - nowMs()
+      yield* waitMs === Infinity ? changed.await : Effect.timeoutOption(changed.await, Math.max(1, Math.ceil(waitMs)))
+    })
+    yield* organ("replica search", repeatedly(step))
+  })
+
+  private become(isReplica: boolean): void {
+    this.isReplica = isReplica
+    this.light = isReplica ? null : new LightLinks()
+    this.dial(isReplica ? this.table.entries.keys() : this.kept)
+    this.changed.unsafeOpen()
+  }
+
+  private hear(announcement: Announcement): void {
+    this.announcements.publish(announcement)
+    if (!this.table.hear(announcement, this.nowMs())) return
+    this.lists.publish(this.service.list())
+    this.changed.unsafeOpen()
+  }
+
+  private seek(stranded: ReadonlyArray<PeerId>): void {
+    this.inner.seek?.(this.announcementsOf(stranded))
+    for (const peerId of this.table.entries.keys()) this.table.doubt(peerId, this.nowMs())
+    this.changed.unsafeOpen()
+  }
+
+  private onLink(change: TabLinkChange): void {
+    if (change._tag === "down") {
+      this.table.doubt(change.peerId, this.nowMs())
+      if (this.light !== null && this.kept.has(change.peerId)) this.dial([change.peerId])
+    } else if (change.peer.role === "light") {
+      // Its own goodbye may be lost, and a tab that has reloaded as a light client sends none.
+      for (const last of this.announcementsOf([change.peer.peerId])) this.hear({ ...last, kind: "bye" })
+    }
+    this.changed.unsafeOpen()
+  }
+
+  /** The dialer only acts on announcements, so it is given the last ones again. */
+  private dial(peers: Iterable<PeerId>): void {
+    for (const announcement of this.announcementsOf(peers)) this.announcements.publish(announcement)
+  }
+
+  private announcementsOf(peers: Iterable<PeerId>): ReadonlyArray<Announcement> {
+    return Array.from(peers).flatMap((peerId) => this.table.entries.get(peerId)?.announcement ?? [])
+  }
+}

@@ -1,0 +1,30 @@
+/** What a tab's node was started with. All of its layers can read it. */
+import { Context } from "effect"
+import type { Facts } from "../../core/tab/Joining.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { Invitation } from "../../protocol/Invitation.ts"
+import type { Timeouts } from "../../services/ClusterConfig.ts"
+import type * as PartyLinks from "./PartyLinks.ts"
+import type * as Returning from "./Returning.ts"
+import type { Store } from "./Store.ts"
+
+export interface Setup extends Returning.Options, PartyLinks.Options {
+  readonly game: AnyGame
+  readonly invitation: Invitation
+  /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
+  readonly isFounder: boolean
+  /** See `RulesId`. */
+  readonly fingerprint?: string | undefined
+  /** The hash of the built rules. A tab of 0.4.0 links only if it has the same one. */
+  readonly codeHash?: string | undefined
+  /** The start of the node's name. */
+  readonly label: string
+  readonly timeouts?: Partial<Timeouts> | undefined
+  /** Belongs to this node alone. */
+  readonly store: Store
+  /** What the page has been told. `learn` changes it. */
+  readonly facts: () => Facts
+  readonly learn: (news: Partial<Facts>) => void
+}
+
+export class TabSetup extends Context.Tag("hostless/tab/TabSetup")<TabSetup, Setup>() {}

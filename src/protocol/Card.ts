@@ -2,6 +2,7 @@
 import { Schema } from "effect"
 import { TabState } from "./Beat.ts"
 import { Count, PeerId } from "./Ids.ts"
+import { MatchPosition } from "./MatchPosition.ts"
 import { optional } from "./Optional.ts"
 import { RulesId } from "./RulesId.ts"
 
@@ -13,6 +14,9 @@ const Tabs = Schema.Array(PeerId).pipe(Schema.maxItems(cardsMax))
 /** The light clients that should start their engines, and the replicas that should stop theirs. */
 export const Plan = Schema.Struct({ promoted: Tabs, demoted: Tabs })
 export type Plan = typeof Plan.Type
+
+/** The most absent tabs that a card names. */
+export const awaitsMax = 4
 
 /** A change is sent to every tab, so a card holds nothing that changes all the time. */
 export const Card = Schema.Struct({
@@ -40,6 +44,15 @@ export const Card = Schema.Struct({
   holdsMatch: optional(Schema.Boolean),
   /** Whether the tab has failed to load the engine. */
   lacksEngine: optional(Schema.Boolean),
+
+  /** How far the tab's copy of the match goes. Set only while it has a copy and no host, as are the next two fields. */
+  position: optional(MatchPosition),
+  /** Some of the absent tabs that may have played on without this one. */
+  awaits: optional(Schema.Array(PeerId).pipe(Schema.maxItems(awaitsMax))),
+  /** Set if the tab has no reason to wait for anybody, or its player has chosen not to. */
+  isReady: optional(Schema.Boolean),
+  /** How many light clients take their checkpoints from this replica. */
+  heirs: optional(Count),
 
   /** Whether the device is too slow to be a replica while any other can. */
   isSlow: optional(Schema.Boolean),

@@ -15,6 +15,8 @@ export const NetworkReport = Schema.Struct({
   hasCredentialsFailed: Schema.Boolean,
   isRelayOnly: Schema.Boolean,
   /** Set in a browser that has no WebRTC. */
-  lacksWebRtc: optional(Schema.Literal(true))
+  lacksWebRtc: optional(Schema.Literal(true)),
+  /** Set while the device cannot keep up, so that its timeouts say nothing about the network. */
+  isOverloaded: optional(Schema.Literal(true))
 })
 export type NetworkReport = typeof NetworkReport.Type

@@ -69,7 +69,7 @@ export const probe = async (gatherer: Gatherer, iceServers: ReadonlyArray<IceSer
   )
   const turnServers = turnServersOf(iceServers)
   const [{ each, together }, allocations] = await Promise.all([
-    gatherer.stun(stunUrls),
+    stunUrls.length === 0 ? { each: [], together: [] } : gatherer.stun(stunUrls),
     Promise.all(turnServers.map(gatherer.turn))
   ])
   const stun = stunUrls.map((url, at) => ({

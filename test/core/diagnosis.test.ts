@@ -80,6 +80,9 @@ describe("the diagnosis", () => {
     [blocked, blocked, "stun-unreachable: stun-unreachable"],
     [blocked, unnamed, "stun-unreachable: stun-unreachable"],
     [unnamed, {}, "no-stun: no-stun"],
+    [{ ...unnamed, isOverloaded: true }, unnamed, "overloaded-here: overloaded-here"],
+    [{ ...blocked, isOverloaded: true }, {}, "overloaded-here: overloaded-here"],
+    [{ ...strict, isOverloaded: true }, strict, "strict-nat-both: strict-nat-both"],
     [{ isRelayOnly: true }, strict, "relay-only-here: relay-only-here"],
     [{ isRelayOnly: true, turn: "refused" }, { turn: "allocated" }, "turn-refused: relay-only-here turn-refused"],
     [{ ...strict, turn: "refused" }, { ...strict, turn: "refused" }, "turn-refused: strict-nat-both turn-refused"],
@@ -112,6 +115,7 @@ describe("the diagnosis", () => {
     assert.equal(codesOf({ stranded: [{ ...bo, network: null }] }), "")
     const stranded = [{ ...bo, network: null, waitedMs: unreportedMs }]
     assert.equal(codesOf({ stranded, network: { ...home, ...blocked } }), "stun-unreachable")
+    assert.equal(codesOf({ stranded, network: { ...home, ...unnamed } }), "no-answer")
     assert.equal(codesOf({ stranded, network: { ...home, turn: "allocated" } }), "no-route")
   })
 

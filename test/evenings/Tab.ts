@@ -69,12 +69,13 @@ class Port {
 export class Tab {
   isOpen = true
   isFrozen = false
+  isSlow = false
   isPublished = (): boolean | null => null
   isOnline = true
   /** The name of the slot that this tab has locked. */
   slot: string | null = null
   state: TabState = "visible"
-  private readonly main: Thread
+  readonly main: Thread
   private readonly threads: Array<Thread>
   private readonly watchers = new Set<{ changed: (state: TabState) => void; closing: () => void }>()
   readonly homes: Array<number> = []
@@ -107,6 +108,7 @@ export class Tab {
       browser: name,
       languages: ["en"],
       state: () => this.state,
+      isSlow: () => this.isSlow,
       isOnline: () => this.isOnline,
       watch: (changed, closing, signal) => {
         const watcher = { changed, closing }

@@ -52,6 +52,9 @@ export type ToWorker =
 export type Question =
   /** Asks the page to probe the network. The reply is a `NetworkReport`. */
   | { readonly _tag: "probe" }
+  /** See `PageThread`. */
+  | { readonly _tag: "echo" }
+  | { readonly _tag: "isSlow" }
   /** Asks the page to record whether the node's database is outdated. */
   | { readonly _tag: "outdated"; readonly isOutdated: boolean }
 

@@ -131,6 +131,10 @@ export class NodeRun {
         return this.end(message.failure, message.isRefused)
       case "probe":
         return void page.probe(settings).then((report) => message.port.postMessage(report, []))
+      case "echo":
+        return message.port.postMessage(null, [])
+      case "isSlow":
+        return message.port.postMessage(page.isSlow(), [])
       case "outdated":
         this.slot.update({ isOutdated: message.isOutdated })
         return message.port.postMessage(null, [])

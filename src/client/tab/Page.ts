@@ -1,8 +1,10 @@
 /** Everything that a tab needs of its browser. A simulation replaces it. */
 import { reportOf } from "../../core/diagnosis/Network.ts"
+import { isSlow } from "../../core/tab/Speed.ts"
 import type { TabState } from "../../protocol/Beat.ts"
 import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 import { gatherer } from "../../webrtc/BrowserProbe.ts"
+import { systemClock } from "../../webrtc/Clock.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
 import { meetingAt, serve } from "../../webrtc/PageBridge.ts"
 import { probeServers } from "../../webrtc/Probe.ts"
@@ -28,6 +30,8 @@ export interface Page extends BrowserProfile {
   readonly browser: string
   readonly languages: ReadonlyArray<string>
   readonly state: () => TabState
+  /** Measures the speed of the main thread. */
+  readonly isSlow: () => boolean
   /** False if the device has no network at all. */
   readonly isOnline: () => boolean
   /** Reports changes of the tab's state, and then its end, until the signal aborts. */
@@ -96,6 +100,7 @@ export const browserPage = (): Page => ({
     .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser",
   languages: navigator.languages,
   state,
+  isSlow: () => isSlow(systemClock.nowMs),
   isOnline: () => navigator.onLine,
   watch,
   channel: () => new MessageChannel(),

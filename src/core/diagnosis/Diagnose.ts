@@ -26,6 +26,8 @@ export type Cause =
   | "nobody"
   | "no-answer"
   | "too-slow"
+  | "overloaded-here"
+  | "overloaded-there"
   | "no-stun"
   | "stun-unreachable"
   | "udp-blocked-here"
@@ -142,7 +144,7 @@ const throughTurn = (sides: ReadonlyArray<NetworkReport>): ReadonlyArray<Cause> 
 
 const only = (code: Cause, peer: string | null = null): Finding => ({ code, causes: [code], peer })
 
-const ofPair = (
+const ofNetworks = (
   here: NetworkReport,
   { isTurnTried, name, negotiatedMs, network: there }: Stranded,
   { isQuotaUsedUp, meetingServers }: Evidence
@@ -154,6 +156,8 @@ const ofPair = (
   const first = direct(here, there)
   if (first.startsWith("no-webrtc")) return only(isQuotaUsedUp ? "quota-used-up" : first, name)
   if (negotiatedMs === null && !first.startsWith("relay-only")) return only("no-answer", name)
+  // Without a server to ask, a probe takes no time. A peer whose report is still missing is not keeping up.
+  if (first === "no-stun" && there === null && !isQuotaUsedUp) return only("no-answer", name)
   const turn = throughTurn(there === null ? [here] : [here, there])
     // Without the peer's report, the fault may be that it has no allocation.
     .filter((cause) => (there !== null && isTurnTried) || cause !== "turn-no-traffic")
@@ -162,6 +166,25 @@ const ofPair = (
   const isBlocked = first.startsWith("udp-blocked")
   const code = fallbacks.find((cause) => !isBlocked || cause !== "turn-unreachable") ?? first
   return { code, causes: [first, ...fallbacks], peer: name }
+}
+
+/** The causes that are inferred only from something not happening in time. */
+const timeouts: ReadonlySet<Cause> = new Set([
+  "no-answer",
+  "too-slow",
+  "no-stun",
+  "no-route",
+  "stun-unreachable",
+  "udp-blocked-here",
+  "udp-blocked-there",
+  "turn-unreachable",
+  "turn-no-traffic"
+])
+
+const ofPair = (here: NetworkReport, peer: Stranded, evidence: Evidence): Finding => {
+  const finding = ofNetworks(here, peer, evidence)
+  const overload = here.isOverloaded ? "overloaded-here" : peer.network?.isOverloaded ? "overloaded-there" : null
+  return overload !== null && timeouts.has(finding.code) ? only(overload, peer.name) : finding
 }
 
 /** The cause for each kind of refusal, with the one that is easiest to fix first. */

@@ -89,6 +89,11 @@ export const english: Wording = {
       "The connection through the meeting server is too slow, or keeps dropping.",
       "One of the devices or networks may be overloaded. Close other tabs and apps, or try another network."
     ],
+    "overloaded-here": ["This device is overloaded.", "Close other tabs and apps. The game keeps trying to connect."],
+    "overloaded-there": [
+      "Their device is overloaded.",
+      "Ask them to close other tabs and apps. The game keeps trying to connect."
+    ],
     "no-stun": [
       "No STUN server is named, so players on different networks cannot find a route to each other.",
       "Play on the same network, or ask the game's developer to name a STUN server. "

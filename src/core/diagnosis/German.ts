@@ -84,6 +84,14 @@ export const german: Wording = {
       "Die Verbindung über den Vermittlungsserver ist zu langsam oder bricht immer wieder ab.",
       "Vielleicht ist eines der Geräte oder Netzwerke überlastet. Schließe andere Tabs und Apps, oder versuche ein anderes Netzwerk."
     ],
+    "overloaded-here": [
+      "Dieses Gerät ist überlastet.",
+      "Schließe andere Tabs und Apps. Das Spiel versucht weiter, sich zu verbinden."
+    ],
+    "overloaded-there": [
+      "Das Gerät der Gegenseite ist überlastet.",
+      "Bitte darum, andere Tabs und Apps zu schließen. Das Spiel versucht weiter, sich zu verbinden."
+    ],
     "no-stun": [
       "Es ist kein STUN-Server angegeben. Spieler in verschiedenen Netzwerken finden deshalb keine Route zueinander.",
       "Spielt im selben Netzwerk oder bitte den Entwickler des Spiels, einen STUN-Server anzugeben. "

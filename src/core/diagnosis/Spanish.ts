@@ -81,6 +81,14 @@ export const spanish: Wording = {
       "La conexión a través del servidor de encuentro es demasiado lenta o se corta a menudo.",
       "Puede que un dispositivo o una red estén sobrecargados. Cierra otras pestañas y aplicaciones, o prueba con otra red."
     ],
+    "overloaded-here": [
+      "Este dispositivo está sobrecargado.",
+      "Cierra otras pestañas y aplicaciones. El juego sigue intentando conectarse."
+    ],
+    "overloaded-there": [
+      "Su dispositivo está sobrecargado.",
+      "Pídele que cierre otras pestañas y aplicaciones. El juego sigue intentando conectarse."
+    ],
     "no-stun": [
       "No se ha indicado ningún servidor STUN, así que los jugadores de redes distintas no encuentran una ruta entre sí.",
       "Jugad en la misma red o pide al desarrollador del juego que indique un servidor STUN. "

@@ -6,6 +6,7 @@ import { Effect, type Fiber, Schedule, Stream } from "effect"
 import { diagnose, type Finding, type RefusalCause, type Stranded } from "../../core/diagnosis/Diagnose.ts"
 import { english } from "../../core/diagnosis/English.ts"
 import { paragraphOf } from "../../core/diagnosis/Explain.ts"
+import { Lag } from "../../core/diagnosis/Lag.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"
@@ -14,6 +15,7 @@ import type { DiscoveryService } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, runner } from "../../services/Organs.ts"
+import { PageThread } from "../../services/PageThread.ts"
 import type { Refusal } from "../links/LinkProtocol.ts"
 import { isNotAdmitted } from "../links/NotAdmitted.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
@@ -22,6 +24,8 @@ import { presenceAt } from "./Presence.ts"
 import type { RouteTable } from "./RouteTable.ts"
 
 const checkEveryMs = 250
+/** While all is well, checks are rarer. */
+const restMs = 1_000
 /** Most connections open sooner, and need no probe. */
 const probeAfterMs = 1_500
 /** The network or its servers may have changed since the last probe. */
@@ -66,26 +70,22 @@ const proberOf = Effect.fnUntraced(function*(probe: Effect.Effect<NetworkReport>
   const run = yield* runner("network probe")
   let probing: Fiber.RuntimeFiber<unknown> | null = null
   let network: NetworkReport | null = null
-  let sentAtMs = -Infinity
+  let sent = { text: "", atMs: -Infinity }
 
-  const probeRepeatedly = Effect.repeat(
-    Effect.map(probe, (report) => {
-      if (JSON.stringify(report) !== JSON.stringify(network)) sentAtMs = -Infinity
-      network = report
-    }),
-    Schedule.spaced(probeEveryMs)
-  )
+  const probeRepeatedly = Effect.repeat(Effect.map(probe, (report) => network = report), Schedule.spaced(probeEveryMs))
 
-  return (stranded: ReadonlyArray<Stranded>): NetworkReport | null => {
+  return (stranded: ReadonlyArray<Stranded>, isOverloaded: boolean): NetworkReport | null => {
     if (!stranded.some(({ refusal, waitedMs }) => refusal === undefined && waitedMs >= probeAfterMs)) {
       probing?.unsafeInterruptAsFork(probing.id())
       probing = network = null
     } else probing ??= run(probeRepeatedly)
     const pauseMs = sendEveryMs + Math.min(...stranded.map(({ slackMs = 0 }) => slackMs))
-    if (network === null || nowMs() - sentAtMs < pauseMs) return network
-    sentAtMs = nowMs()
-    meeting.send(null, { _tag: "network", peerId: self, report: network })
-    return network
+    const report: NetworkReport | null = network && { ...network, ...isOverloaded && { isOverloaded } }
+    const text = JSON.stringify(report)
+    if (text === sent.text && nowMs() - sent.atMs < pauseMs) return report
+    sent = { text, atMs: nowMs() }
+    if (report !== null) meeting.send(null, { _tag: "network", peerId: self, report })
+    return report
   }
 })
 
@@ -108,6 +108,8 @@ export const make = Effect.fnUntraced(function*(
   let [reachedAtMs, isAlone] = [startedAtMs, guest === true]
   let [checkedAtMs, awakeSinceMs] = [startedAtMs, startedAtMs]
   let findings: ReadonlyArray<Finding> = []
+
+  const [lag, page] = [new Lag(), yield* PageThread]
 
   meeting.listen({
     message: (_from, body) => {
@@ -154,14 +156,14 @@ export const make = Effect.fnUntraced(function*(
   }
 
   const check = Effect.gen(function*() {
-    if (nowMs() - checkedAtMs >= frozenMs) awakeSinceMs = nowMs()
+    if (nowMs() - checkedAtMs >= frozenMs && !lag.isOverloaded) awakeSinceMs = nowMs()
     checkedAtMs = nowMs()
     const status = routes.status()
     const [otherGame] = yield* otherGames
     const foreign = otherGame && (otherGame.cluster === cluster ? "other-game" : "other-settings")
     const { peers, relays } = status
     const stranded = strandedIn(status)
-    const network = probeIfStranded(stranded)
+    const network = probeIfStranded(stranded, lag.isOverloaded)
     const atMs = nowMs()
     if (relays.length === 0 || relays.some(({ detail, state }) => state === "connected" && detail === null)) {
       reachedAtMs = atMs
@@ -179,7 +181,11 @@ export const make = Effect.fnUntraced(function*(
     })
     const isNew = ({ code, peer }: Finding): boolean => !before.some((one) => one.code === code && one.peer === peer)
     yield* Effect.forEach(findings.filter(isNew), log, { discard: true })
+    const pauseMs = stranded.length + findings.length === 0 && !isAlone && reachedAtMs === atMs ? restMs : checkEveryMs
+    yield* Effect.sleep(pauseMs)
+    if (stranded.length > 0) yield* page.echo
+    lag.record(pauseMs, nowMs() - atMs - pauseMs)
   })
-  yield* organ("diagnosis", Effect.repeat(check, Schedule.spaced(checkEveryMs)))
+  yield* organ("diagnosis", Effect.forever(check))
   return (): ReadonlyArray<Finding> => findings
 })

@@ -38,9 +38,17 @@ export const needsAuth = (reason: string): boolean => reason.startsWith("auth-re
 
 const reasonOf = (value: unknown): string => typeof value === "string" && value !== "" ? printable(value) : "no reason"
 
+/** Every tab decodes every event of its room, and `Uint8Array.from` is many times slower than this loop. */
+const bytesOf = (base64: string): Uint8Array => {
+  const text = atob(base64)
+  const bytes = new Uint8Array(text.length)
+  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at)
+  return bytes
+}
+
 const eventOf = (subscription: string, { content, id }: { content?: unknown; id?: unknown }): RelayMessage | null =>
   typeof content === "string" && typeof id === "string"
-    ? { _tag: "event", subscription, id, bytes: Uint8Array.from(atob(content), (one) => one.charCodeAt(0)) }
+    ? { _tag: "event", subscription, id, bytes: bytesOf(content) }
     : null
 
 /** Returns null if the message is invalid or unknown. An event's signature is not checked: its content is authenticated. */

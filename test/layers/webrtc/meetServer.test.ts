@@ -1,8 +1,9 @@
 /** The meeting server and the Nostr driver, over real sockets on loopback. */
 import { assert, it } from "@effect/vitest"
-import { Effect, Exit, Logger, LogLevel, Queue, Scope, TestClock } from "effect"
+import { Effect, Exit, Logger, LogLevel, Queue, Redacted, Scope, TestClock } from "effect"
 import { once } from "node:events"
 import { mkdtempSync, writeFileSync } from "node:fs"
+import { Agent, get as httpGet } from "node:http"
 import { type AddressInfo, connect, createServer, type Socket } from "node:net"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -128,6 +129,32 @@ it.scopedLive("counts an IPv6 /48 as one address", () =>
       }))
     assert.deepStrictEqual(answers, [["EOSE", "s"], ["CLOSED", "s", refusals.addressFull], ["EOSE", "s"]])
   }).pipe(Logger.withMinimumLogLevel(LogLevel.Error)))
+
+it.scopedLive("serves a site, credentials and sockets to thirty browsers at one address at once", () =>
+  Effect.gen(function*() {
+    const directory = mkdtempSync(join(tmpdir(), "hostless-site-"))
+    writeFileSync(join(directory, "chunk.js"), "code")
+    const turn = { urls: [`turn:${address}`], secret: Redacted.make("secret") }
+    const port = yield* MeetServer.serve({ address, port: 0, directory, turn, proxies: [] })
+    const headers = { "x-forwarded-for": "198.51.100.1" }
+    const visit = async () => {
+      const agent = new Agent({ keepAlive: true, maxSockets: 6 })
+      const statuses = await Promise.all([...Array(50).fill("/chunk.js"), "/turn"].map(async (path) => {
+        const [response] = await once(httpGet({ host: address, port, path, agent, headers }), "response")
+        return response.resume().statusCode
+      }))
+      // A tab of a separate match also listens on its link's topic.
+      const answers = await Promise.all(["link", "match"].map(async (topic) => {
+        const socket = new WebSocket(`ws://${address}:${port}`, { headers })
+        await once(socket, "open")
+        socket.send(JSON.stringify(["REQ", "s", { "#x": [topic] }]))
+        return JSON.parse((await once(socket, "message"))[0])[0]
+      }))
+      return [...statuses, ...answers]
+    }
+    const results = yield* Effect.promise(() => Promise.all(Array.from({ length: 30 }, visit)))
+    assert.deepStrictEqual([...new Set(results.flat())], [200, "EOSE"])
+  }))
 
 it.scoped("closes a refused client that stays silent, and gives the reason", () =>
   Effect.gen(function*() {

@@ -1,8 +1,11 @@
 /** Runs a `TabNode` for the page that started it. */
 import { Cause, Context, Effect, Exit, type Mailbox, Predicate, Redacted } from "effect"
 import type { FromWorker, Question, Start, ToWorker } from "../client/tab/Messages.ts"
+import { isRelayed } from "../core/roles/Fitness.ts"
 import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
 import type { AnyGame } from "../games/Game.ts"
+import { Directory, type DirectoryService } from "../layers/tab/Directory.ts"
+import { Roles } from "../layers/tab/Roles.ts"
 import * as SavedStore from "../layers/tab/SavedStore.ts"
 import { removeAll } from "../layers/tab/Store.ts"
 import * as TabNode from "../layers/tab/TabNode.ts"
@@ -52,9 +55,11 @@ const run = Effect.fnUntraced(
     const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
     if (start.codeHash !== undefined) limitRules?.(ruleTimeoutMs)
     let [{ tab, visitor }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
+    let directory: DirectoryService | undefined
     const learn = (news: Partial<Facts>): void => {
       facts = { ...facts, ...news }
       if (isRunning) post({ _tag: "facts", facts, isSaved: store.isSaved() })
+      directory?.set({ isRelayed: isRelayed(facts.routes) || undefined, isUnsaved: !store.isSaved() || undefined })
     }
     // A node whose database is outdated has forgotten its epochs, votes and entries, so it starts as a new node.
     const isNewVoter = start.isOutdated && game.ordering === "committed"
@@ -71,10 +76,11 @@ const run = Effect.fnUntraced(
 
     const serve = Effect.gen(function*() {
       const { engine } = yield* TabRole
+      directory = yield* Directory
       isRunning = true
       learn({})
       for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
-        if (next._tag === "tab") tab = next.tab
+        if (next._tag === "tab") directory.set({ tab: tab = next.tab })
         else if (next._tag === "visitor") visitor = next.visitor
         else if (next._tag === "continue") hasChosen = true
         else if (next._tag === "client") PortClients.attach(Context.get(engine()!, Screens), next.port)
@@ -86,7 +92,7 @@ const run = Effect.fnUntraced(
           )
         }
       }
-      yield* Effect.sleep(lingerMs)
+      yield* Effect.zip((yield* Roles).leave, Effect.sleep(lingerMs), { concurrent: true })
     })
 
     const probe = ask({ _tag: "probe" }) as Effect.Effect<NetworkReport>

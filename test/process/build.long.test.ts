@@ -48,6 +48,7 @@ test.each([
   [["gather", "--stun", "https://stun.example"], /--stun takes a URL such as stun:/],
   [["gather", "--scene", "scene.js"], /gather has its own scene/],
   [["gather", "--app", "missing"], /There is no index\.html in missing/],
+  [["gather", "--replicas", "0"], /--replicas must be a whole number of at least 1, or "all"/],
   [["gahter"], /Unknown game "gahter"/]
 ])("refuses %j", async (args, message) => {
   const out = join(temporaryDirectory(), "site")

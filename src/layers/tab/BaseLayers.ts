@@ -1,10 +1,12 @@
 /** The layers that a tab runs above its links in either role. Nothing here may import the engine's code. */
-import { Effect, Layer } from "effect"
+import { Layer } from "effect"
 import * as MembersLinks from "../links/MembersLinks.ts"
-import { TabRole } from "./TabRole.ts"
+import * as Directory from "./Directory.ts"
+import * as DirectoryExchange from "./DirectoryExchange.ts"
+import * as Roles from "./Roles.ts"
 
-const everyTabIsReplica = Layer.effectDiscard(Effect.map(TabRole, ({ start }) => start()))
-
-export const layer = everyTabIsReplica.pipe(
+export const layer = Roles.layer.pipe(
+  Layer.provideMerge(DirectoryExchange.layer),
+  Layer.provideMerge(Directory.layer),
   Layer.provideMerge(MembersLinks.layerPrivate)
 )

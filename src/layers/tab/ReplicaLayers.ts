@@ -17,6 +17,7 @@ import { undoneVersion } from "../links/OwnIntroduction.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import { noGate } from "../screens/Gate.ts"
 import * as Serving from "../screens/Serving.ts"
+import * as Coordinating from "./Coordinating.ts"
 import * as DeferredTicks from "./DeferredTicks.ts"
 import { EngineLinks } from "./EngineLinks.ts"
 import { LinksOfRun } from "./EngineRuns.ts"
@@ -74,6 +75,7 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       ? Layer.succeed(Journal, noJournal)
       : Layer.provide(Layer.scoped(Journal, JournalOver.make(yield* StoredDisk.make(store), journal)), asFounder)
     return Layer.mergeAll(
+      Coordinating.layer,
       HostPreference.layer,
       PartyLinks.layer(setup),
       TabRecordings.layer,

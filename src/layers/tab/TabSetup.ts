@@ -1,6 +1,7 @@
 /** What a tab's node was started with. All of its layers can read it. */
 import { Context } from "effect"
 import type { Facts } from "../../core/tab/Joining.ts"
+import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { Timeouts } from "../../services/ClusterConfig.ts"
@@ -19,6 +20,7 @@ export interface Setup extends Returning.Options, PartyLinks.Options {
   readonly codeHash?: string | undefined
   /** The start of the node's name. */
   readonly label: string
+  readonly replicas?: ReplicaCount | undefined
   readonly timeouts?: Partial<Timeouts> | undefined
   /** Belongs to this node alone. */
   readonly store: Store

@@ -1,0 +1,71 @@
+/** Puts a replica's standing on its card, and runs the `Coordinator` on the replica whose turn it is. */
+import { Effect, Layer } from "effect"
+import { Coordinator } from "../../core/roles/Coordinator.ts"
+import { wantedBy } from "../../core/roles/Fitness.ts"
+import { isSame } from "../../core/updates/RulesId.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { compare } from "../../protocol/Reign.ts"
+import { paced } from "../../services/Activity.ts"
+import { Election } from "../../services/Election.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import { GameServer } from "../../services/GameServer.ts"
+import { organ } from "../../services/Organs.ts"
+import { Replica } from "../../services/Replica.ts"
+import { heldRooms } from "../clients/HeldRooms.ts"
+import { queued } from "../queues/HandleEach.ts"
+import { inline } from "../queues/Subscribers.ts"
+import { Directory, linkedCards } from "./Directory.ts"
+import { offerAgainMs } from "./HostPreference.ts"
+import { TabLinks } from "./TabLinks.ts"
+
+const lookEveryMs = { busy: 200, idle: 500 }
+const withoutHost = { host: undefined, holdsMatch: undefined, plan: undefined }
+
+export const layer = Layer.scopedDiscard(Effect.gen(function*() {
+  const [election, detector, server, replica] = yield* Effect.all([Election, FailureDetector, GameServer, Replica])
+  const [directory, links, clock] = yield* Effect.all([Directory, TabLinks, Effect.clock])
+  const { id: self, rules } = directory.own()
+  let [coordinator, offeredAtMs] = [null as Coordinator | null, -Infinity]
+
+  /** Null unless this tab coordinates. */
+  const situationUnder = Effect.fnUntraced(function*(host: PeerId, hasRooms: boolean) {
+    if (host !== self && links.peer(host)?.knowsLight !== false) return null
+    const all = [directory.own(), ...linkedCards(directory)]
+    const wanted = wantedBy(all)
+    if (wanted === Infinity || replica.update?.().hasRules === false) return null
+    const cards = all.filter((card) => isSame(card.rules, rules))
+    const health = [...(yield* detector.health).values()]
+    const heard = new Set([self, ...health.flatMap(({ peerId, state }) => state === "up" ? peerId : [])])
+    const holders = cards.filter((card) => card.role === "replica" && card.host === host && heard.has(card.id))
+      .flatMap(({ holdsMatch, id }) => holdsMatch || !hasRooms ? id : [])
+    // A Node process knows nothing of roles, so the tab with the lowest id acts for it.
+    if (host !== self && holders.sort()[0] !== self) return null
+    const followers = host === self ? [self, ...yield* server.followers] : holders
+    const inStep = new Set(holders.filter((id) => followers.includes(id)))
+    return { host, cards, wanted, heard, inStep, overloaded: yield* detector.tooSlow }
+  })
+
+  const look = Effect.gen(function*() {
+    const rooms = yield* heldRooms(replica)
+    const { reign, role } = election.now()
+    if (role === "electing" || reign === null) return directory.set(withoutHost)
+    directory.set({ host: reign.host, holdsMatch: rooms.some((room) => compare(room.reign, reign) === 0) })
+    const situation = yield* situationUnder(reign.host, rooms.length > 0)
+    if (situation === null) {
+      coordinator = null
+      return directory.set({ plan: undefined })
+    }
+    const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const { handOverTo, ...plan } = (coordinator ??= new Coordinator()).step(situation, nowMs)
+    directory.set({ plan: plan.promoted.length + plan.demoted.length > 0 ? plan : undefined })
+    if (handOverTo === null || server.handOver === undefined || nowMs - offeredAtMs < offerAgainMs) return
+    if (yield* server.handOver(handOverTo)) offeredAtMs = nowMs
+  })
+
+  yield* Effect.addFinalizer(() => Effect.sync(() => directory.set(withoutHost)))
+  const submit = yield* queued("roles", 1)
+  const lookSoon = (): void => submit(look)
+  yield* directory.watch(lookSoon)
+  yield* election.watch(inline(lookSoon))
+  yield* organ("roles", paced(lookEveryMs.busy, lookEveryMs.idle, Effect.sync(lookSoon)))
+}))

@@ -302,7 +302,7 @@ export class Client {
     this.acts = Acts.viewed(this.acts, shown.view)
     if (seat === null) return
     const nowMs = this.clock.nowMs()
-    this.ping(this.pinging.keepAlive(nowMs, heardEveryMs))
+    this.ping(this.pinging.keepAlive(nowMs, heardEveryMs + (this.session.node?.isQuiet ? pingEveryMs : 0)))
     const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
     this.acts = acts
     if (due !== null) this.connection.send({ _tag: "act", ...due })

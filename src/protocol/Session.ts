@@ -118,6 +118,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   listsChanges: optional(Schema.Literal(true)),
   /** The game has no `step`, so a room sends no views while it is idle. */
   idles: optional(Schema.Literal(true)),
+  /** The periodic ping is enough to show that a player in a match is present. */
+  isQuiet: optional(Schema.Literal(true)),
   /** Whether the game has a bot. */
   hasBots: optional(Schema.Boolean),
   /** Whether a node needs an invitation to join the cluster. */

@@ -134,6 +134,8 @@ export interface HeldSeat {
   readonly grant?: () => Grant | undefined
   /** Another client of this node is taking the seat, so releasing it does not make the player away. @internal */
   readonly handOver?: () => void
+  /** Another node is taking the seat. Once it is released, the player is away only if that takes longer. @internal */
+  readonly moveOn?: (withinMs: number) => void
   /**
    * This seat's private view at the same event as a view from `watch` or `follow`. Null if the game has no
    * `privateView`, or if the token's seat is not in the game there.

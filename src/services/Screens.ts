@@ -2,9 +2,22 @@
 import { Context, type Effect } from "effect"
 import type { Source } from "../core/admission/Source.ts"
 import type { Invitation } from "../protocol/Invitation.ts"
+import type { SavedBot } from "../protocol/Tunnel.ts"
 
 /** Why a node closes a client's connection. */
 export type ScreenEnd = "leaving" | "invalid" | "slow" | "silent"
+
+/** A tab whose bots this node runs. @internal */
+export interface BotOwner {
+  readonly found: ReadonlyArray<SavedBot>
+  readonly save: (bots: ReadonlyArray<SavedBot>) => void
+}
+
+/** @internal */
+export interface TabBots {
+  /** The bots are marked away, unless another node takes their seats within this time. */
+  readonly stop: (withinMs: number) => void
+}
 
 /** The transport's side of a client connection. */
 export interface ScreenSocket {
@@ -13,6 +26,10 @@ export interface ScreenSocket {
    * @default false
    */
   readonly isNearby?: boolean
+  /** Whether the client is the page of another tab. @internal */
+  readonly isTunnelled?: boolean
+  /** The bots of the client's tab, which `runBots` has returned. @internal */
+  readonly bots?: () => TabBots | undefined
   readonly isOpen: () => boolean
   /** Bytes queued but not yet transmitted. */
   readonly bufferedBytes: () => number
@@ -41,6 +58,8 @@ export interface AttachedScreen {
   readonly drained: () => void
   /** The client violated the transport's protocol. This is only counted. */
   readonly broke: () => void
+  /** Call before `gone` if the client continues at another node. See `HeldSeat.moveOn`. @internal */
+  readonly moving?: (withinMs: number) => void
   /** The connection closed. */
   readonly gone: () => void
 }
@@ -55,6 +74,8 @@ export interface ScreensService {
    * then counts as having an address of its own.
    */
   attach(socket: ScreenSocket, source?: Source): AttachedScreen
+  /** @internal */
+  readonly runBots?: (owner: BotOwner) => TabBots
   /** The number of connected clients. */
   readonly count: Effect.Effect<number>
 }

@@ -66,8 +66,11 @@ export type FromWorker =
   | Question & { readonly port: MessagePort }
   | { readonly _tag: "stopped"; readonly failure: string | null; readonly isRefused: boolean }
 
-/** The node sends `open` first. The client echoes `ping`. Either may send `close`. */
-export type PortMessage = Uint8Array | "open" | "ping" | "close"
+/**
+ * The node sends `open` first, and `switch` before the welcome of another replica. The client echoes `switch`, `ping` and
+ * numbers, which count the bytes that it has read. Either may send `close`.
+ */
+export type PortMessage = Uint8Array | number | "open" | "switch" | "ping" | "close"
 
 /** Sends a copy, because posting the bytes themselves would copy the whole buffer behind them. */
 export const postBytes = (port: MessagePort, body: Uint8Array): void => {

@@ -16,11 +16,22 @@ export const portEndpoint = ({ attach, channel, isRunning, order }: OwnNode): En
   open: (events) => {
     const { port1: port, port2: other } = channel()
     const signal = (message: PortMessage): void => port.postMessage(message, [])
+    let isSwitching = false
+    // The session restarts together with its welcome, so that the app never sees it reconnecting.
+    const receive = (body: Uint8Array): void => {
+      if (isSwitching) {
+        isSwitching = false
+        events.opened()
+        signal("switch")
+      }
+      events.message(body)
+    }
     listen<PortMessage>(port, (message) => {
       if (message === "open") events.opened()
-      else if (message === "ping") signal("ping")
+      else if (message === "switch") isSwitching = true
+      else if (message === "ping" || typeof message === "number") signal(message)
       else if (message === "close") events.closed(false)
-      else events.message(message)
+      else receive(message)
     })
     attach(other)
     return {

@@ -22,6 +22,9 @@ export const missingBy = (health: { readonly state: "up" | "suspect" } | undefin
 /** How long a node may be missing before its players are marked away, outside a game of matches. */
 export const absentAfterMs = (missing: Missing): number => missing === "gone" ? 0 : suspectedMsMax
 
+/** How long the player of a seat on a missing node is given to arrive at another, in milliseconds. */
+export type MoveTime = (room: RoomId, seat: SeatRecord) => number
+
 export interface AbsenceTimes extends SeatTimes {
   readonly freezeAfterMs: number
 }
@@ -34,6 +37,7 @@ export interface AttendedRules extends OrderedRules {
 export class Absences {
   /** Whether some nodes have restarted with other rules, and their players wait there for these rooms. */
   isSuperseded = false
+  moveMs: MoveTime = () => 0
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
   /** Committed games measure absence in real time, because their clock advances only on moves. */
   private readonly awaySinceMs = new Map<RoomId, ReadonlyMap<SeatId, number>>()
@@ -114,7 +118,8 @@ export class Absences {
     else this.awaySinceMs.set(room, new Map(away.map(({ seat }) => [seat, before?.get(seat) ?? nowMs])))
   }
 
-  private ifMissing({ match }: RoomState, { node }: SeatRecord, nowMs: number): "away" | null {
+  private ifMissing({ match, room }: RoomState, record: SeatRecord, nowMs: number): "away" | null {
+    const { node } = record
     // A vacant seat stays in its game, but must not hold up the next match.
     if (node === vacantNode) return match !== null && isOpen(match) ? "away" : null
     const absence = this.nodes.get(node)
@@ -123,7 +128,7 @@ export class Absences {
     const afterMs = match !== null
       ? Timeouts.of(this.times, "freezeAfterMs", this.allowanceMs)
       : absentAfterMs(absence.missing)
-    return nowMs - absence.sinceMs >= afterMs ? "away" : null
+    return nowMs - absence.sinceMs >= Math.max(afterMs, this.moveMs(room, record)) ? "away" : null
   }
 
   private ifAway(state: RoomState, { awaySince, seat }: SeatRecord, nowMs: number): "left" | "substituted" | null {

@@ -74,6 +74,8 @@ export interface BotOptions {
   readonly renewal?: Renewal
   /** Called synchronously, before each input is sent and after each acknowledgement is seen. */
   readonly record?: (entry: BotRecord) => void
+  /** Called once the bot has its seat. @internal */
+  readonly onSeat?: (held: HeldSeat) => void
 }
 
 /**
@@ -169,6 +171,7 @@ export const play = (
 
     const held = yield* client.take(options.room, playerOf(options, yield* freshToken))
     yield* Effect.addFinalizer(() => held.leave)
+    options.onSeat?.(held)
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */

@@ -124,7 +124,8 @@ const countHolder = (
   tokenHash: TokenHash,
   quit: Effect.Effect<void>,
   hasLeft: () => boolean,
-  isHandedOver: () => boolean
+  isHandedOver: () => boolean,
+  moveMs: () => number | null
 ): Effect.Effect<unknown, never, Scope.Scope> => {
   const key = keyOf(room, tokenHash)
   // An absent player pauses a match, so report the absence only if the player does not return soon, here or
@@ -142,15 +143,20 @@ const countHolder = (
         ),
         layerScope
       ))
+  const release = Effect.sync(() => {
+    const others = holders.get(key)! - 1
+    if (others === 0) holders.delete(key)
+    else holders.set(key, others)
+  })
+  // A moving seat still counts as held, so that it is not taken for an orphan.
+  const awaitMove = (withinMs: number) =>
+    Scope.extend(
+      errand("moving seat", Effect.interruptible(Effect.delay(Effect.zipRight(release, unlessBack), withinMs))),
+      layerScope
+    )
   return Effect.acquireRelease(
     Effect.sync(() => holders.set(key, (holders.get(key) ?? 0) + 1)),
-    () =>
-      Effect.suspend(() => {
-        const others = holders.get(key)! - 1
-        if (others === 0) holders.delete(key)
-        else holders.set(key, others)
-        return goAway
-      })
+    () => moveMs() === null ? Effect.zipRight(release, goAway) : awaitMove(moveMs()!)
   )
 }
 
@@ -212,7 +218,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const standing = () => standingAt(peerId, claim, record())
     const shownSeat = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
-    let [held, isHandedOver] = [HeldSeats.asked, false]
+    let [held, isHandedOver, moveMs] = [HeldSeats.asked, false, null as number | null]
 
     const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((mine) => requestOf(room, mine, batch))
     const actions = new LocalActions(deps.acting, room, relay)
@@ -281,7 +287,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         return held.end === "gone" ? lose(error) : Effect.void
       }))
     yield* organ("seat refusal watcher", Effect.forever(lookAtRefusal))
-    yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left", () => isHandedOver)
+    yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left", () => isHandedOver, () => moveMs)
 
     const submit = (of: (seat: SeatId) => Request): Effect.Effect<void> =>
       Effect.suspend(() => {
@@ -301,6 +307,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         { haltStrategy: "either" }
       ),
       handOver: () => void (isHandedOver = true),
+      moveOn: (withinMs) => void ([held, moveMs] = [HeldSeats.left(held), withinMs]),
       grant: () => tenure.grant,
       name: () => record()?.profile.name,
       within: (shown) => claim.ownedAmong(stateOf(shown)?.seats ?? [])?.seat ?? null,
@@ -310,6 +317,7 @@ const take = (deps: SeatDeps): Client["take"] =>
       relay,
       present: (isPresent) => Effect.suspend(() => perform(HeldSeats.present(held, isPresent))),
       leave: Effect.suspend(() => {
+        if (moveMs !== null) return Effect.void
         held = HeldSeats.left(held)
         actions.close("the player left the seat")
         const isSeated = (): boolean => record()?.node === peerId

@@ -24,6 +24,7 @@ import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
 import { ScreenActions } from "./ScreenActions.ts"
 import * as ScreenInputs from "./ScreenInputs.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
+import type * as TabBots from "./TabBots.ts"
 
 /** How long to keep trying to open a room. */
 const openWithinMs = 5_000
@@ -66,6 +67,7 @@ const otherVersion = ({ subscription, version }: ScreenSeats.Join): Uint8Array =
 export const make = Effect.fnUntraced(function*(
   feeds: Effect.Effect.Success<ReturnType<typeof RoomFeeds.make>>,
   seats: Effect.Effect.Success<ReturnType<typeof ScreenSeats.make>>,
+  pageBots: Effect.Effect.Success<ReturnType<typeof TabBots.make>>,
   quotas: AddressQuotas,
   gate: Gate,
   metrics: GatewayMetrics,
@@ -75,7 +77,6 @@ export const make = Effect.fnUntraced(function*(
   const game = yield* CurrentGame
   const rejections = yield* Rejections
   const run = yield* runner("client messages")
-  const pageBots = yield* PageBots.make(quotas)
   const submit = yield* queued("client inputs", inputsWaitingMax)
 
   const countRejection = (): void => {

@@ -21,7 +21,7 @@ export const make = (client: Client, screens: ReadonlySet<Screen>, run: (effect:
       const isAwaited = view.match !== null && screen.seating !== null && screen.isPresent
       // A client that does not know of faults does not know of idle rooms either.
       if (!screen.knowsFaults) ticking.add(view.room)
-      else if (isAwaited && nowMs - screen.heardAtMs >= promptAfterMs) screen.send(prompt)
+      else if (isAwaited && screen.silentMs(nowMs) >= promptAfterMs) screen.send(prompt)
     }
     if (ticking.size === 0 || client.keepTicking === undefined) return
     if (Math.abs(nowMs - requestedAtMs) < requestEveryMs) return

@@ -11,12 +11,13 @@ import type { RoomView } from "../../protocol/View.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient } from "../../services/GameClient.ts"
+import { GameClient, type HeldSeat } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import * as BotsPlaying from "../clients/BotsPlaying.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
-import { PageStore, type SavedBot } from "./PageStore.ts"
+import type { SavedBot } from "../../protocol/Tunnel.ts"
+import { PageStore } from "./PageStore.ts"
 import { encode, type Screen } from "./Screen.ts"
 
 /** A node runs one such bot for this many clients of its capacity, and at least `botsLeast`. */
@@ -43,20 +44,18 @@ const peopleIn = ({ seats }: RoomView): number =>
  * Whether a saved bot should return to this room: it still has its seat, or a person who played on this node has. After
  * a graceful shutdown only the latter is true. Otherwise the match has moved on without this node.
  */
-const isExpected = (bot: SavedBot, view: RoomView, self: PeerId): boolean =>
+const isExpected = (hasSeat: boolean, view: RoomView, self: PeerId): boolean =>
   peopleIn(view) > 0 &&
-  Object.values(view.seats).some(({ node, profile }) =>
-    node === self && (profile.bot !== true || profile.name === bot.profile.name)
-  )
+  (hasSeat || Object.values(view.seats).some(({ node, profile }) => node === self && profile.bot !== true))
 
 export const refuse = (screen: Screen, reason: string): void =>
   screen.send(encode({ _tag: "bot-refused", detail: `Cannot add a bot. ${reason}` }))
 
 /** Calls `refused` if the bot never gets a seat. */
-const play = (bot: SavedBot, refused?: (detail: string) => void) => {
+const play = (bot: SavedBot, onSeat: (held: HeldSeat) => void, refused?: (detail: string) => void) => {
   let wasSeated = false
   return Effect.catchAll(
-    BotsPlaying.play({ ...bot, record: () => void (wasSeated = true) }),
+    BotsPlaying.play({ ...bot, onSeat, record: () => void (wasSeated = true) }),
     (error) => Effect.sync(() => wasSeated || error._tag === "BotFailedError" || refused?.(error.message))
   )
 }
@@ -72,6 +71,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const botsMax = Math.max(botsLeast, Math.floor((yield* Capacity).screens / screensPerBot))
   const [allowance, sponsors] = [quotas.allowances.bots, new WeakMap<object, Sponsor>()]
 
+  const seats = new WeakMap<SavedBot, HeldSeat>()
   const saved = new Set(store?.found.bots)
   // Bots that stop because the node does must stay in the file.
   let isStopping = false
@@ -120,7 +120,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     refused?: (detail: string) => void
   ): Fiber.RuntimeFiber<unknown, unknown> => {
     const { room } = bot
-    const fiber = run(play(bot, refused))
+    const fiber = run(play(bot, (held) => seats.set(bot, held), refused))
     const before = byRoom.get(room)
     const inRoom = before ?? { bots: [], people: peopleIn(view) }
     inRoom.bots.push(fiber)
@@ -139,7 +139,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     // The wait for the other nodes has no limit, so the timeout starts once there is a host.
     yield* Stream.runHead(client.watch(mainRoom))
     const shown = yield* client.watch(bot.room).pipe(
-      Stream.filter(({ view }) => isExpected(bot, view, peerId)),
+      Stream.filter(({ view }) => isExpected(client.hasSeat?.(bot.room, bot.token) === true, view, peerId)),
       Stream.runHead,
       Effect.timeoutOption(seatKeptAfterRestartMs),
       Effect.map(Option.flatten)
@@ -170,5 +170,5 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
     allowance.add(holder, 1)
     fiber.addObserver(() => allowance.add(sponsor.holder, -1))
   })
-  return { add }
+  return { add, moveOn: (withinMs: number): void => saved.forEach((bot) => seats.get(bot)?.moveOn?.(withinMs)) }
 })

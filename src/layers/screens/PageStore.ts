@@ -3,9 +3,8 @@
  * it.
  */
 import { Context, type Effect, Schema } from "effect"
-import { Profile, RoomId, SeatToken } from "../../protocol/Ids.ts"
 import { Secret } from "../../protocol/Moving.ts"
-import { BotLevel } from "../../protocol/Session.ts"
+import { SavedBot } from "../../protocol/Tunnel.ts"
 
 const Port = Schema.Int.pipe(Schema.between(0, 65_535))
 
@@ -17,15 +16,6 @@ const Access = Schema.Struct({
   requestedPort: Schema.NullOr(Port)
 })
 export type Access = typeof Access.Type
-
-const SavedBot = Schema.Struct({
-  game: Schema.String,
-  room: RoomId,
-  token: SeatToken,
-  profile: Profile,
-  level: BotLevel
-})
-export type SavedBot = typeof SavedBot.Type
 
 export const Contents = Schema.Struct({ access: Schema.NullOr(Access), bots: Schema.Array(SavedBot) })
 export type Contents = typeof Contents.Type

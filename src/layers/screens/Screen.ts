@@ -5,6 +5,7 @@
 import type { Source } from "../../core/admission/Source.ts"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import * as Path from "../../core/health/Path.ts"
+import { pingEveryMs } from "../../core/screen/Pings.ts"
 import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
 import { ViewSender } from "../../core/screen/ViewSender.ts"
 import type { Account } from "../../protocol/Account.ts"
@@ -96,6 +97,8 @@ export class Screen implements Watcher {
   actions: Actions | null = null
   /** On a dev node, counts the bytes of the views that a player gets. */
   onSent: ((room: string, seat: SeatId, bytes: number, nowMs: number) => void) | undefined
+  /** See `Welcome.isQuiet`. */
+  isQuiet = false
   invalidMessages = 0
   heardAtMs: number
   /** Whether the client has ever sent a valid message. */
@@ -127,6 +130,15 @@ export class Screen implements Watcher {
     this.heardAtMs = this.sinceMs = now()
     this.allowance = new TokenBucket(messagesPerSecond, messagesAtOnce, now())
     this.patience = new TokenBucket(messagesPerSecond, excessMax, now())
+  }
+
+  get bots(): ScreenSocket["bots"] {
+    return this.socket.bots
+  }
+
+  /** For how long the client has owed a keepalive. */
+  silentMs(nowMs: number): number {
+    return nowMs - this.heardAtMs - (this.isQuiet ? pingEveryMs : 0)
   }
 
   get isNearby(): boolean {

@@ -25,7 +25,7 @@ export const hear = (screen: Screen, nowMs: number, run: Run): void => {
 const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run: Run): void => {
   const match = screen.feed?.newest?.view.match ?? null
   if (match === null || screen.seating === null || !screen.isPresent) return
-  if (nowMs - screen.heardAtMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
+  if (screen.silentMs(nowMs) < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
   screen.isPresent = false
   run(screen.seating.held.present(false))
 }

@@ -25,6 +25,7 @@ import { Screen } from "./Screen.ts"
 import * as ScreenNotices from "./ScreenNotices.ts"
 import * as ScreenPresence from "./ScreenPresence.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
+import * as TabBots from "./TabBots.ts"
 import * as Welcomes from "./Welcomes.ts"
 
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
@@ -70,7 +71,8 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     if (message._tag === "list-rooms") cluster.subscribe(screen, message.wish)
     else if (!welcomes.turnsAway(screen, message)) gate.pass(screen, message, handle)
   }
-  const receive = yield* ClientMessages.make(feeds, seats, quotas, { ...gate, entered, pass }, metrics, now)
+  const bots = yield* TabBots.make(quotas)
+  const receive = yield* ClientMessages.make(feeds, seats, bots, quotas, { ...gate, entered, pass }, metrics, now)
   const welcomeAgain = (screen: Screen): void => {
     feeds.unwatch(screen)
     seats.release(screen)
@@ -85,6 +87,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       if (screen.room === null) return
       run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
     })
+    screen.isQuiet = socket.isTunnelled === true && mayIdle(game)
     screen.onSent = dev?.sent
     screens.add(screen)
     metrics.screens(screens.size)
@@ -107,6 +110,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
         rejections.add()
         metrics.rejected(1)
       },
+      moving: (withinMs) => screen.seating?.held.moveOn?.(withinMs),
       gone: () => {
         if (!screens.delete(screen)) return
         quotas.disconnect(screen.source)
@@ -140,6 +144,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     invitation,
     isFull: (source = unnamedSource()) => quotas.isFull(source),
     attach,
+    runBots: bots.runBots,
     count: Effect.sync(() => screens.size)
   })
 })

@@ -43,6 +43,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
       seatKeptMs: keptMs,
       ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
       ...mayIdle(game) && { idles: true },
+      ...screen.isQuiet && { isQuiet: true },
       lateLeaves: true,
       listsChanges: true,
       pingsInInputs: true,

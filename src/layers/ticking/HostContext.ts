@@ -23,6 +23,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Detector, FailureDetector } from "../../services/FailureDetector.ts"
 import { Invariants, type InvariantsService } from "../../services/Invariants.ts"
 import { Journal, type JournalService } from "../../services/Journal.ts"
+import { MovingSeats } from "../../services/MovingSeats.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
@@ -161,7 +162,7 @@ export const make = Effect.gen(function*() {
   const { peerId } = yield* NodeIdentity
   const clock = yield* Clock.clockWith(Effect.succeed)
   const rooms = yield* RoomOrdering
-  return new HostContext(
+  const context = new HostContext(
     peerId,
     yield* ClusterConfig,
     (yield* Capacity).rooms,
@@ -176,4 +177,6 @@ export const make = Effect.gen(function*() {
     rooms.deploying ?? (yield* Deploying.make(rooms.store)),
     (yield* Supervision.ofHost).supervisor
   )
+  context.sequencer.absences.moveMs = yield* MovingSeats
+  return context
 })

@@ -1,0 +1,129 @@
+/**
+ * Chooses the replica that serves a light client, and the ones that it stays linked with. Each client ranks equally fit
+ * replicas in its own random order. That spreads the load without any message, and a new replica draws only its share.
+ */
+import type { PeerId } from "../../protocol/Ids.ts"
+import { setBounded } from "../BoundedMap.ts"
+
+export interface Candidate {
+  readonly id: PeerId
+  readonly isLinked: boolean
+  readonly hasRules: boolean
+  /** Whether it is silent, or about to stop. */
+  readonly isFailing: boolean
+  /** Null until it has caught up with a host. */
+  readonly host: PeerId | null
+  /** Whether it is hidden or slow, or reached only through a relay. */
+  readonly isWeak: boolean
+}
+
+export interface Choice {
+  readonly server: Candidate | null
+  /** The replicas to dial or stay linked with. */
+  readonly kept: ReadonlyArray<PeerId>
+  /** When to choose again, even if nothing changes. */
+  readonly againAtMs: number
+}
+
+/** The next replica is dialled as well after this long: by a client that needs one, and for a spare. */
+const dialMs = { urgent: 4_000, spare: 15_000 }
+/** Clients wait between once and twice this long, so that those of a class do not all dial or move together. */
+const spareAfterMs = 2_000
+const balanceAfterMs = 4_000
+/** An election is over sooner. */
+const hostlessMs = 1_500
+/** A client does not return to a replica that has failed it for this long, which doubles with each failure. */
+const shunnedMs = 30_000
+const rememberedMax = 128
+
+interface History {
+  readonly rank: number
+  /** Since when it has been wanted without a link. */
+  dialledAtMs: number | null
+  wasLinked: boolean
+  failures: number
+  shunnedUntilMs: number
+}
+
+/** Lower is better. */
+const gradeOf = ({ host, isFailing, isWeak }: Candidate): number => isFailing ? 3 : host === null ? 2 : Number(isWeak)
+
+export class ReplicaChoice {
+  private server: PeerId | null = null
+  private spareAtMs: number | null = null
+  private rival: { readonly key: string; readonly sinceMs: number } | null = null
+  private againAtMs = Infinity
+  private readonly histories = new Map<PeerId, History>()
+  private readonly jitter: number
+
+  constructor(private readonly random: () => number) {
+    this.jitter = 1 + random()
+  }
+
+  choose(all: ReadonlyArray<Candidate>, nowMs: number): Choice {
+    this.againAtMs = Infinity
+    const fitting = all.filter(({ hasRules }) => hasRules)
+    // A replica with other rules still admits the tab, and tells it about the party.
+    const ranked = (fitting.length > 0 ? fitting : [...all])
+      .sort((a, b) => gradeOf(a) - gradeOf(b) || this.historyOf(a.id).rank - this.historyOf(b.id).rank)
+    const server = this.serverAmong(ranked.filter(({ hasRules, isLinked }) => hasRules && isLinked), nowMs)
+    this.server = server?.id ?? null
+    const others = ranked.filter((one) => one !== server)
+    const kept = new Set(this.toDial(others, server, nowMs))
+    // A link is given up only once a better one is there.
+    const standIn = [...others, ...all].find((one) => one.isLinked && one !== server)
+    for (const one of [server, standIn]) if (one != null) kept.add(one.id)
+    for (const [id, history] of this.histories) {
+      history.wasLinked = kept.has(id) && all.some((one) => one.id === id && one.isLinked)
+      if (history.wasLinked || !kept.has(id)) history.dialledAtMs = null
+    }
+    return { server, kept: [...kept], againAtMs: this.againAtMs }
+  }
+
+  private serverAmong(usable: ReadonlyArray<Candidate>, nowMs: number): Candidate | null {
+    const [best = null] = usable
+    const [current, { rival }] = [usable.find(({ id }) => id === this.server), this]
+    this.rival = null
+    if (best === null || current === undefined || (current.isFailing && !best.isFailing)) {
+      const failed = this.server && this.historyOf(this.server)
+      if (failed) failed.shunnedUntilMs = nowMs + shunnedMs * 2 ** Math.min(failed.failures++, 6)
+      return best
+    }
+    // The other side of a split would undo what the player has seen.
+    const isSameMatch = best.host !== null && (current.host ?? best.host) === best.host
+    if (best === current || best.isFailing || !isSameMatch) return current
+    const key = `${best.id} ${current.host}`
+    const { sinceMs } = this.rival = rival?.key === key ? rival : { key, sinceMs: nowMs }
+    const atMs = current.host === null
+      ? sinceMs + hostlessMs
+      : Math.max(sinceMs + balanceAfterMs * this.jitter, this.historyOf(best.id).shunnedUntilMs)
+    return this.hasCome(atMs, nowMs) ? best : current
+  }
+
+  /** The best of the other replicas, and the next ones for as long as it cannot be reached. */
+  private toDial(others: ReadonlyArray<Candidate>, server: Candidate | null, nowMs: number): ReadonlyArray<PeerId> {
+    const isUrgent = server === null || server.isFailing
+    if (!isUrgent && !this.hasCome(this.spareAtMs ??= nowMs + spareAfterMs * this.jitter, nowMs)) return []
+    const wanted: Array<PeerId> = []
+    for (const { id, isLinked } of others) {
+      wanted.push(id)
+      if (isLinked) break
+      const history = this.historyOf(id)
+      history.dialledAtMs ??= history.wasLinked ? -Infinity : nowMs
+      if (!this.hasCome(history.dialledAtMs + dialMs[isUrgent ? "urgent" : "spare"], nowMs)) break
+    }
+    return wanted
+  }
+
+  private hasCome(atMs: number, nowMs: number): boolean {
+    if (atMs > nowMs) this.againAtMs = Math.min(this.againAtMs, atMs)
+    return atMs <= nowMs
+  }
+
+  private historyOf(id: PeerId): History {
+    const history = this.histories.get(id)
+      ?? { rank: this.random(), dialledAtMs: null, wasLinked: false, failures: 0, shunnedUntilMs: -Infinity }
+    setBounded(this.histories, id, history, rememberedMax)
+    return history
+  }
+}

@@ -1,5 +1,5 @@
 /** Runs a `TabNode` for the page that started it. */
-import { Cause, Context, Effect, Exit, type Mailbox, Predicate, Redacted } from "effect"
+import { Cause, Effect, Exit, type Mailbox, Predicate, Redacted } from "effect"
 import type { FromWorker, Question, Start, ToWorker } from "../client/tab/Messages.ts"
 import { isRelayed } from "../core/roles/Fitness.ts"
 import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
@@ -10,14 +10,13 @@ import * as SavedStore from "../layers/tab/SavedStore.ts"
 import { removeAll } from "../layers/tab/Store.ts"
 import * as TabNode from "../layers/tab/TabNode.ts"
 import { TabRole } from "../layers/tab/TabRole.ts"
+import { Tunnels } from "../layers/tab/Tunnels.ts"
 import * as WebRtcWorker from "../layers/webrtc/WebRtcWorker.ts"
 import type { NetworkReport } from "../protocol/NetworkReport.ts"
 import { ClusterMembers, MembersError } from "../services/ClusterMembers.ts"
 import { errand, Organs } from "../services/Organs.ts"
-import { Screens } from "../services/Screens.ts"
 import { TabPresence } from "../services/TabPresence.ts"
 import { carryOut } from "./Orders.ts"
-import * as PortClients from "./PortClients.ts"
 
 /** What the node needs of its Worker. */
 export interface Surroundings {
@@ -77,13 +76,14 @@ const run = Effect.fnUntraced(
     const serve = Effect.gen(function*() {
       const { engine } = yield* TabRole
       directory = yield* Directory
+      const tunnels = yield* Tunnels
       isRunning = true
       learn({})
       for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
         if (next._tag === "tab") directory.set({ tab: tab = next.tab })
         else if (next._tag === "visitor") visitor = next.visitor
         else if (next._tag === "continue") hasChosen = true
-        else if (next._tag === "client") PortClients.attach(Context.get(engine()!, Screens), next.port)
+        else if (next._tag === "client") tunnels.attach(next.port)
         else if (next._tag === "order") {
           const { port } = next
           yield* errand(
@@ -92,6 +92,7 @@ const run = Effect.fnUntraced(
           )
         }
       }
+      tunnels.farewell()
       yield* Effect.zip((yield* Roles).leave, Effect.sleep(lingerMs), { concurrent: true })
     })
 

@@ -100,6 +100,7 @@ export const startPlayers = async (machine?: Namespace): Promise<
     const tab = await open(url, {
       ...options,
       prepare: async (page) => {
+        await options.prepare?.(page)
         await page.addInitScript(`globalThis.viewsPerLog = ${viewsPerLog}`)
         page.on("console", (line) => {
           if (line.type() !== "debug") console.log(line.text())

@@ -24,7 +24,11 @@ describe("the choice of replica", () => {
 
   it("adds one spare later", () => {
     const choose = chooser()
-    expect([choose(0, {}, far, far), choose(2_000, {}, far, far), choose(60_000, {}, {}, far)]).toEqual(["a a", "a ab", "a ab"])
+    expect([choose(0, {}, far, far), choose(2_000, {}, far, far), choose(60_000, {}, {}, far)]).toEqual([
+      "a a",
+      "a ab",
+      "a ab"
+    ])
   })
 
   it("leaves a failing replica at once, and is slow to return", () => {

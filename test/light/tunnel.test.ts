@@ -65,90 +65,108 @@ describe("a light client", () => {
   it("plays a match through a promotion and a demotion", among({ match: matchOf(4) }, keepsPlaying))
   slow(it)("does so in a game without step", among({ match: matchOf(4), step: undefined }, keepsPlaying))
 
-  slow(it)("keeps its seat in a full room that newcomers want", among({ seats: { min: 1, max: 4 } }, async (c, light) => {
-    const waiting = await c.join(2, { spectate: "if-full" })
-    serverOf(c, light).crash()
-    for (let round = 0; round < 20; round++) {
-      for (const { room } of waiting) if (room!.seat === null) void room!.join().catch(() => {})
-      await c.world.sleep(250)
-    }
-    await c.check()
-    assert.equal(waiting.filter(({ room }) => room!.seat !== null).length, 1)
-  }))
+  slow(it)(
+    "keeps its seat in a full room that newcomers want",
+    among({ seats: { min: 1, max: 4 } }, async (c, light) => {
+      const waiting = await c.join(2, { spectate: "if-full" })
+      serverOf(c, light).crash()
+      for (let round = 0; round < 20; round++) {
+        for (const { room } of waiting) if (room!.seat === null) void room!.join().catch(() => {})
+        await c.world.sleep(250)
+      }
+      await c.check()
+      assert.equal(waiting.filter(({ room }) => room!.seat !== null).length, 1)
+    })
+  )
 
-  it("is away at once when it closes, and soon after a crash", among({}, async (c, light) => {
-    const other = c.lights.find((one) => one !== light)!
-    light.close()
-    await c.until("it is away", () => viewOf(c.host!).gone.length === 1, 250)
-    other.crash()
-    await c.until("it is away", () => viewOf(c.host!).gone.length === 2, 3_000)
-  }))
+  it(
+    "is away at once when it closes, and soon after a crash",
+    among({}, async (c, light) => {
+      const other = c.lights.find((one) => one !== light)!
+      light.close()
+      await c.until("it is away", () => viewOf(c.host!).gone.length === 1, 250)
+      other.crash()
+      await c.until("it is away", () => viewOf(c.host!).gone.length === 2, 3_000)
+    })
+  )
 
-  slow(it)("is forgiven a stall, and reports an outage", among({}, async (c, light) => {
-    await c.world.sleep(15_000)
-    const seen = observe(c, light)
-    light.tab.freeze(false)
-    await c.world.sleep(1_200)
-    light.tab.thaw()
-    await c.world.sleep(1_000)
-    await seen.check()
-    assert.deepEqual([seen.nodes.length, [...seen.statuses]], [1, ["connected"]])
-    light.tab.loseNetwork()
-    await c.until("it says so", () => light.room!.connection.status === "reconnecting", 5_000)
-    await c.world.sleep(20_000)
-    assert.deepEqual([light.role, light.status!.isReconnecting], ["light", true])
-    light.tab.regainNetwork()
-    await c.act()
-    await c.check()
-  }))
+  slow(it)(
+    "is forgiven a stall, and reports an outage",
+    among({}, async (c, light) => {
+      await c.world.sleep(15_000)
+      const seen = observe(c, light)
+      light.tab.freeze(false)
+      await c.world.sleep(1_200)
+      light.tab.thaw()
+      await c.world.sleep(1_000)
+      await seen.check()
+      assert.deepEqual([seen.nodes.length, [...seen.statuses]], [1, ["connected"]])
+      light.tab.loseNetwork()
+      await c.until("it says so", () => light.room!.connection.status === "reconnecting", 5_000)
+      await c.world.sleep(20_000)
+      assert.deepEqual([light.role, light.status!.isReconnecting], ["light", true])
+      light.tab.regainNetwork()
+      await c.act()
+      await c.check()
+    })
+  )
 
-  it("takes its bot to the next replica and through a reload", among({}, async (c, light) => {
-    const bots = () => light.room?.players.filter(({ away, bot }) => bot && !away).map(({ seat }) => seat) ?? []
-    light.room!.addBot("hard")
-    await c.world.sleep(spareMs)
-    const [seat] = bots()
-    const plays = async () => {
-      await c.settle()
-      const { inputs } = viewOf(light)
-      await c.until("the bot plays", () => viewOf(light).inputs > inputs + 20)
-      assert.deepEqual(bots(), [seat])
-    }
-    serverOf(c, light).crash()
-    await c.world.sleep(10_000)
-    await plays()
-    assert(!viewOf(light).gone.includes(seat!))
-    light.reopen()
-    await plays()
-  }))
+  it(
+    "takes its bot to the next replica and through a reload",
+    among({}, async (c, light) => {
+      const bots = () => light.room?.players.filter(({ away, bot }) => bot && !away).map(({ seat }) => seat) ?? []
+      light.room!.addBot("hard")
+      await c.world.sleep(spareMs)
+      const [seat] = bots()
+      const plays = async () => {
+        await c.settle()
+        const { inputs } = viewOf(light)
+        await c.until("the bot plays", () => viewOf(light).inputs > inputs + 20)
+        assert.deepEqual(bots(), [seat])
+      }
+      serverOf(c, light).crash()
+      await c.world.sleep(10_000)
+      await plays()
+      assert(!viewOf(light).gone.includes(seat!))
+      light.reopen()
+      await plays()
+    })
+  )
 
   const step = (state: { notes: ReadonlyArray<number> }) => state.notes.length > 0 ? assert.fail("a bug") : state
-  slow(it)("starts a suspended second room again", among({ step }, async (c, light) => {
-    await light.room!.join({ room: "side" })
-    light.act()
-    await c.until("the room is suspended", () => light.room!.connection.status === "suspended")
-    serverOf(c, light).close()
-    await c.world.sleep(3_000)
-    assert.equal(light.room!.connection.status, "suspended")
-    await light.room!.restart()
-    await c.settle()
-    assert.deepEqual([light.room!.id, viewOf(light).notes], ["side", []])
-  }))
+  slow(it)(
+    "starts a suspended second room again",
+    among({ step }, async (c, light) => {
+      await light.room!.join({ room: "side" })
+      light.act()
+      await c.until("the room is suspended", () => light.room!.connection.status === "suspended")
+      serverOf(c, light).close()
+      await c.world.sleep(3_000)
+      assert.equal(light.room!.connection.status, "suspended")
+      await light.room!.restart()
+      await c.settle()
+      assert.deepEqual([light.room!.id, viewOf(light).notes], ["side", []])
+    })
+  )
 
   const large = {
     View: Schema.Struct({ ticks: Schema.Int, text: Schema.String }),
     view: ({ ticks }: { ticks: number }) => ({ ticks, text: String(ticks % 10).repeat(ticks < 60 ? 1 : 300_000) })
   }
-  slow(it)("gets large views, and skips them while it is stalled", among(large, async (c, light) => {
-    await c.until("the views are large", () => viewOf(light).ticks > 62)
-    const ticks: Array<number> = []
-    light.room!.onView(() => ticks.push(viewOf(light).ticks))
-    light.tab.freeze(false)
-    await c.world.sleep(1_000)
-    light.tab.thaw()
-    await c.world.sleep(500)
-    assert.equal((light.room!.view as { text: string }).text.length, 300_000)
-    assert(ticks.some((tick, at) => tick - ticks[at - 1]! > 5), String(ticks))
-  }))
+  slow(it)(
+    "gets large views, and skips them while it is stalled",
+    among(large, async (c, light) => {
+      await c.until("the views are large", () => viewOf(light).ticks > 62)
+      const ticks: Array<number> = []
+      light.room!.onView(() => ticks.push(viewOf(light).ticks))
+      light.tab.freeze(false)
+      await c.world.sleep(1_000)
+      light.tab.thaw()
+      await c.world.sleep(500)
+      assert.equal((light.room!.view as { text: string }).text.length, 300_000)
+      assert(ticks.some((tick, at) => tick - ticks[at - 1]! > 5), String(ticks))
+    })
+  )
 
   it("plays through a change of host behind a symmetric NAT, and without WebRTC", () =>
     inClassroom({ game: witness(), isMeet: true, replicas: 2 }, async (c) => {
@@ -158,7 +176,10 @@ describe("a light client", () => {
       c.internet.reach = (...homes) => isAt(without, homes) ? null : isAt(behindNat, homes) ? "turn" : "direct"
       const expectRoutes = () =>
         assert.deepEqual(
-          [behindNat, without].map(({ role, status }) => [role, ...new Set(status!.routes!.peers.flatMap(({ route }) => route ?? []))]),
+          [behindNat, without].map(({ role, status }) => [
+            role,
+            ...new Set(status!.routes!.peers.flatMap(({ route }) => route ?? []))
+          ]),
           [["light", "turn"], ["light", "meet"]]
         )
       await c.settle(2)
@@ -174,16 +195,19 @@ describe("a light client", () => {
       assert.deepEqual(seen.epochs, [without.room!.connection.epoch])
     }))
 
-  slow(it)("spreads over the replicas after a burst, and then stays", () =>
-    inClassroom({ game: witness(), replicas: 3 }, async (c) => {
-      await c.join(1)
-      for (let count = 0; count < 17; count++) c.open()
-      await c.settle(3)
-      await c.world.sleep(20_000)
-      const servers = () => c.lights.map((one) => serverOf(c, one).name)
-      const before = servers()
-      assert.equal(new Set(before).size, 3)
-      await c.world.sleep(20_000)
-      assert.deepEqual([servers(), viewOf(c.host!).gone], [before, []])
-    }))
+  slow(it)(
+    "spreads over the replicas after a burst, and then stays",
+    () =>
+      inClassroom({ game: witness(), replicas: 3 }, async (c) => {
+        await c.join(1)
+        for (let count = 0; count < 17; count++) c.open()
+        await c.settle(3)
+        await c.world.sleep(20_000)
+        const servers = () => c.lights.map((one) => serverOf(c, one).name)
+        const before = servers()
+        assert.equal(new Set(before).size, 3)
+        await c.world.sleep(20_000)
+        assert.deepEqual([servers(), viewOf(c.host!).gone], [before, []])
+      })
+  )
 })

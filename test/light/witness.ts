@@ -10,7 +10,8 @@ const Ints = Schema.Array(Schema.Int)
 const State = Schema.Struct({ notes: Ints, gone: Ints, inputs: Schema.Int, ticks: Schema.Int })
 type State = typeof State.Type
 
-const onAction = (state: State, { note }: { note: number }) => announce({ ...state, notes: [...state.notes, note] }, note)
+const onAction = (state: State, { note }: { note: number }) =>
+  announce({ ...state, notes: [...state.notes, note] }, note)
 const go = (state: State, seat: number) => ({ ...state, gone: [...state.gone, seat] })
 
 export const witness = (changes: object = {}): AnyGame =>

@@ -5,7 +5,15 @@ import { createInterface } from "node:readline"
 import { onTestFailed } from "vitest"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import type { Status } from "../../src/protocol/Status.ts"
-import { ledgerFile, type Player, playing, type Seen, startPlayers, type Viewer } from "../browser/ledger.ts"
+import {
+  ledgerFile,
+  type Player,
+  type PlayerOptions,
+  playing,
+  type Seen,
+  startPlayers,
+  type Viewer
+} from "../browser/ledger.ts"
 import { eventually, node, type Run, temporaryDirectory } from "../process/nodes.ts"
 import type { Home } from "./internet.ts"
 
@@ -30,10 +38,10 @@ export interface Resident extends Viewer {
   readonly prepareKill: () => Promise<() => Promise<void>>
 }
 
-const inTab = async (home: Home): Promise<Resident> => {
+export const inTab = async (home: Home, options: PlayerOptions = {}): Promise<Resident> => {
   const open = await startPlayers(home.machine)
   const player = { seen: [] as Array<Seen> } as Player
-  const join = async (link: string) => void await open(link, {}, player)
+  const join = async (link: string) => void await open(link, options, player)
   return Object.assign(player, {
     kind: "tab" as const,
     home,

@@ -132,6 +132,10 @@ export class Screen implements Watcher {
     this.patience = new TokenBucket(messagesPerSecond, excessMax, now())
   }
 
+  get isTunnelled(): boolean {
+    return this.socket.isTunnelled === true
+  }
+
   get bots(): ScreenSocket["bots"] {
     return this.socket.bots
   }

@@ -50,7 +50,8 @@ export const forward = Effect.fnUntraced(
           // A client ignores the views that follow its room's end.
           if ("ended" in notice) flushViews()
           if ("wasStored" in notice) {
-            storedLosses.hold(notice.room, now(), (screen) => notify(new Set([screen]), notice))
+            // The player of another tab has not seen what this one had stored.
+            storedLosses.hold(notice.room, now(), (screen) => screen.isTunnelled || notify(new Set([screen]), notice))
           } else notify(admitted, notice)
         }))
     )

@@ -87,7 +87,7 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       if (screen.room === null) return
       run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
     })
-    screen.isQuiet = socket.isTunnelled === true && mayIdle(game)
+    screen.isQuiet = screen.isTunnelled && mayIdle(game)
     screen.onSent = dev?.sent
     screens.add(screen)
     metrics.screens(screens.size)

@@ -1,11 +1,13 @@
 /** The layers that a tab runs above its links in either role. Nothing here may import the engine's code. */
 import { Layer } from "effect"
 import * as MembersLinks from "../links/MembersLinks.ts"
+import * as TunnelsLinks from "../tunnel/TunnelsLinks.ts"
 import * as Directory from "./Directory.ts"
 import * as DirectoryExchange from "./DirectoryExchange.ts"
 import * as Roles from "./Roles.ts"
 
 export const layer = Roles.layer.pipe(
+  Layer.provideMerge(TunnelsLinks.layer),
   Layer.provideMerge(DirectoryExchange.layer),
   Layer.provideMerge(Directory.layer),
   Layer.provideMerge(MembersLinks.layerPrivate)

@@ -1,30 +1,23 @@
 /** The layers that a tab runs while it is a replica. They are built anew for each promotion. */
-import { Context, Effect, Layer, Stream } from "effect"
-import { majority } from "../../core/raft/Quorum.ts"
-import type { Facts } from "../../core/tab/Joining.ts"
+import { Context, Effect, Layer } from "effect"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { ClusterMembers } from "../../services/ClusterMembers.ts"
-import { type ClusterView, GameClient } from "../../services/GameClient.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import { Screens } from "../../services/Screens.ts"
 import { OuterMembers } from "../engine/EngineParts.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
 import { undoneVersion } from "../links/OwnIntroduction.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
-import { noGate } from "../screens/Gate.ts"
-import * as Serving from "../screens/Serving.ts"
 import * as Coordinating from "./Coordinating.ts"
+import * as TabScreens from "../tunnel/TabScreens.ts"
 import * as DeferredTicks from "./DeferredTicks.ts"
 import { EngineLinks } from "./EngineLinks.ts"
 import { LinksOfRun } from "./EngineRuns.ts"
 import * as HostPreference from "./HostPreference.ts"
 import * as PartyLinks from "./PartyLinks.ts"
 import * as Returning from "./Returning.ts"
-import * as StoredBots from "./StoredBots.ts"
 import * as StoredDisk from "./StoredDisk.ts"
 import type { TabEngine } from "./TabEngines.ts"
 import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
@@ -42,18 +35,6 @@ const links = Layer.effectContext(Effect.gen(function*() {
   return Context.add(Context.make(LinksOfRun, ofRun), PeerLinks, ofRun.service())
 })).pipe(Layer.provideMerge(MessageQueuesBounded.layer))
 
-const factsOf = ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterView): Partial<Facts> => ({
-  diagnoses,
-  hasHost: host !== null,
-  linked: nodes.length - 1,
-  majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
-})
-
-const progressReports = Layer.scopedDiscard(Effect.gen(function*() {
-  const [{ cluster }, { learn }] = [yield* GameClient, yield* TabSetup]
-  yield* errand("progress reports", Stream.runForEach(cluster, (view) => Effect.sync(() => learn(factsOf(view)))))
-}))
-
 /** A host hands over when the scope closes. */
 export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
   Layer.unwrapEffect(Effect.gen(function*() {
@@ -68,8 +49,7 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       Layer.succeed(NodeIdentity, { ...identity }),
       Layer.effect(OuterMembers, ClusterMembers),
       returning.before,
-      ticks.before,
-      StoredBots.layer(store)
+      ticks.before
     )
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
@@ -79,11 +59,10 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       HostPreference.layer,
       PartyLinks.layer(setup),
       TabRecordings.layer,
-      progressReports,
       returning.after,
       ticks.after
     ).pipe(
-      Layer.provideMerge(Layer.scoped(Screens, Serving.make(noGate))),
+      Layer.provideMerge(TabScreens.layer),
       Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(links),
       Layer.provideMerge(stored),

@@ -3,6 +3,7 @@ import { Context, type Effect, type Scope, type Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { FromReplica } from "../../protocol/Tunnel.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
+import type { Watch } from "../../services/Watch.ts"
 import type { ServedTabs } from "../tunnel/ServedTabs.ts"
 
 export interface Engine {
@@ -17,6 +18,8 @@ export class Tunnels extends Context.Tag("hostless/tab/Tunnels")<Tunnels, {
   readonly attach: (port: MessagePort) => void
   /** The replica that serves the page, which may be this tab. */
   readonly server: () => PeerId | null
+  /** Reports `server` at once, and then every change. */
+  readonly watch: Watch<PeerId | null>
   /** Before a demotion: moves all pages and bots to other replicas. It gives up after a few seconds. */
   readonly vacate: Effect.Effect<void>
   /** Before the tab stops: sends the light clients to other replicas. */

@@ -19,7 +19,9 @@ export const make = Effect.fnUntraced(function*(isFailing: (id: PeerId) => boole
   return (): ReadonlyArray<Candidate> => {
     const [replicas, cards] = [new Map<PeerId, RulesId>(), directory.others()]
     for (const { peerId, serves } of heard.list()) if (serves !== null) replicas.set(peerId, serves)
-    for (const [id, { card, via }] of cards) if (via !== "meeting" && card.role === "replica") replicas.set(id, card.rules)
+    for (const [id, { card, via }] of cards) {
+      if (via !== "meeting" && card.role === "replica") replicas.set(id, card.rules)
+    }
     for (const { knowsLight, peerId, role, rules } of links.peers()) {
       if (knowsLight && role === "replica" && rules !== undefined) replicas.set(peerId, rules)
       else replicas.delete(peerId)

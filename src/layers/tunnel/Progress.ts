@@ -33,7 +33,9 @@ export const make = Effect.gen(function*() {
         const reached = [...directory.others().values()].filter(({ via }) => via !== "meeting").length
         const hasHost = server?.host != null
         // One link reaches the whole party, so the other replicas are neither awaited nor a problem.
-        const diagnoses = routes?.diagnoses?.filter(({ code, peer }) => !hasHost || (peer === null && code !== "nobody"))
+        const diagnoses = routes?.diagnoses?.filter(({ code, peer }) =>
+          code === "nobody" ? !hasHost : peer === null || server === null
+        )
         const linked = reached === 0 ? 0 : Math.max(reached, facts().heard)
         report({ diagnoses: diagnoses ?? [], hasHost, linked, majority: null }, server !== null)
       })

@@ -1,11 +1,12 @@
 /** Implements `Tunnels`: decides who serves this tab's page, whenever a link, a card or the engine changes. */
 import { Effect, Layer, Stream } from "effect"
 import { type Candidate, ReplicaChoice } from "../../core/tunnel/ReplicaChoice.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, repeatedly } from "../../services/Organs.ts"
 import { Alarm } from "../../webrtc/Clock.ts"
-import { inline } from "../queues/Subscribers.ts"
+import { inline, Subscribers } from "../queues/Subscribers.ts"
 import { Directory } from "../tab/Directory.ts"
 import { HeardReplicas } from "../tab/HeardReplicas.ts"
 import { TabRole } from "../tab/TabRole.ts"
@@ -21,13 +22,19 @@ const lookEveryMs = { playing: 5_000, waiting: 1_000 }
 const vacating = { lookEveryMs: 50, withinMs: 5_000 }
 
 const make = Effect.gen(function*() {
-  const [{ peerId: self }, directory, heard, role] = yield* Effect.all([NodeIdentity, Directory, HeardReplicas, TabRole])
+  const [{ peerId: self }, directory, heard, role] = yield* Effect.all([
+    NodeIdentity,
+    Directory,
+    HeardReplicas,
+    TabRole
+  ])
   const [clock, due, progress] = yield* Effect.all([DriverClock.make, Effect.makeLatch(true), Progress.make])
   const changed = (): void => due.unsafeOpen()
   let engine: (Engine & { view: ClusterView | null; vacantUntilMs: number }) | null = null
   const wiring = yield* Wiring.make(clock, () => engine?.tabs ?? null, changed)
   const candidates = yield* Candidates.make(wiring.isFailing)
   const [{ page }, alarm, choice] = [wiring, new Alarm(clock, changed), new ReplicaChoice(clock.random)]
+  const servers = new Subscribers<PeerId | null>("the serving replica", 16, "sliding")
   let [wasServed, isStopping, kept] = [false, false, ""]
 
   const chooseOther = (): Candidate | null => {
@@ -50,8 +57,9 @@ const make = Effect.gen(function*() {
   const choose = Effect.suspend(() => {
     due.unsafeClose()
     if (isStopping) return Effect.void
-    const other = otherServer()
+    const [before, other] = [page.server, otherServer()]
     page.moveTo(other?.id ?? (engine && self))
+    if (page.server !== before) servers.publish(page.server)
     wasServed ||= page.server !== null
     wiring.watchLinks()
     if (other !== null || engine === null) return progress.ofLight(other)
@@ -84,7 +92,7 @@ const make = Effect.gen(function*() {
     mine.vacantUntilMs = clock.nowMs() + Wiring.leavingMs
     wiring.announceLeaving()
     changed()
-    while (mine === engine && clock.nowMs() < untilMs && (mine.tabs.ids.length > 0 || (yield* mine.hasSeats))) {
+    while (clock.nowMs() < untilMs && (mine.tabs.ids.length > 0 || (yield* mine.hasSeats))) {
       yield* Effect.sleep(vacating.lookEveryMs)
     }
   })
@@ -92,6 +100,7 @@ const make = Effect.gen(function*() {
   return Tunnels.of({
     attach: (port) => page.attach(port),
     server: () => page.server,
+    watch: (observer) => servers.watch(() => [page.server], observer),
     farewell: () => {
       isStopping = true
       if (engine !== null) wiring.announceLeaving()

@@ -9,7 +9,9 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import type { Clock } from "../../webrtc/Clock.ts"
 import { inline } from "../queues/Subscribers.ts"
 import { PageStore } from "../screens/PageStore.ts"
+import * as StoredBots from "../tab/StoredBots.ts"
 import { type TabLinkChange, TabLinks, type TabPeer } from "../tab/TabLinks.ts"
+import { TabSetup } from "../tab/TabSetup.ts"
 import { OwnPage } from "./OwnPage.ts"
 import * as Probing from "./Probing.ts"
 import type { ServedTabs } from "./ServedTabs.ts"
@@ -19,7 +21,8 @@ export const leavingMs = 10_000
 
 /** `served` returns null without an engine. `changed` asks for a new choice of replica, soon. */
 export const make = Effect.fnUntraced(function*(clock: Clock, served: () => ServedTabs | null, changed: () => void) {
-  const [{ peerId: self }, links, mesh, store] = yield* Effect.all([NodeIdentity, TabLinks, PeerLinks, PageStore])
+  const [{ peerId: self }, links, mesh, setup] = yield* Effect.all([NodeIdentity, TabLinks, PeerLinks, TabSetup])
+  const store = yield* Effect.provide(PageStore, StoredBots.layer(setup.store))
   const run = yield* runner("tunnels")
   const leavingUntilMs = new Map<PeerId, number>()
 

@@ -67,4 +67,8 @@ export const CardNews = Schema.Struct({ cards: Schema.Array(Card).pipe(Schema.ma
 export type CardNews = typeof CardNews.Type
 
 /** A change of a tab's own card. `undefined` removes an optional field. */
-export type CardChange = { readonly [key in Exclude<keyof Card, "id" | "incarnation" | "revision">]?: Card[key] }
+export type CardChange = {
+  readonly [key in Exclude<keyof Card, "id" | "incarnation" | "revision">]?:
+    | Card[key]
+    | (undefined extends Card[key] ? undefined : never)
+}

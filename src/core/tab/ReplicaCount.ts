@@ -2,7 +2,7 @@
 
 export type ReplicaCount = number | "all"
 
-export const usualReplicas: ReplicaCount = "all"
+export const usualReplicas: ReplicaCount = 3
 
 /** What is wrong with the setting, as the rest of a sentence that begins with its name. Null if it is valid or unset. */
 export const problemOfReplicas = (

@@ -122,6 +122,19 @@ describe("joining by code", () => {
     assert.equal(wordsOf("🐶 🔧 👍 🏠", [language]), some)
   })
 
+  it("lets thirty guests who type the code together wait their turn", async () => {
+    const ada = table()
+    const joining = []
+    for (; joining.length < 30; await pass(100)) joining.push(ada.join())
+    for (let left = 30; left > 0; left -= attemptsMax) {
+      await pass(20_000)
+      assert.lengthOf(ada.offer.guests, Math.min(left, attemptsMax))
+      for (const { admit } of ada.offer.guests) admit()
+    }
+    await pass()
+    assert.deepEqual(await Promise.all(joining), joining.map(() => ({ fragment })))
+  })
+
   it("limits the attempts that are not admitted, but not the guests who are", async () => {
     const ada = table()
     for (const decision of [...Array(10).fill("admit"), ...Array(attemptsMax).fill("decline")] as Array<"admit">) {

@@ -80,6 +80,9 @@ export class Doorkeeper {
 
   private begin(attempt: string, nowMs: number): CodeMessage {
     const open = [...this.attempts.values()].filter(({ verdict }) => verdict?._tag !== "admitted")
+    // When a crowd types the code, the rest wait their turn. They get no key yet, so that is no guess.
+    const mustWait = open.length >= attemptsMax && !this.isExhausted && this.guests(nowMs).length > 0
+    if (mustWait) return { _tag: "pending", attempt }
     this.isExhausted ||= open.length >= attemptsMax
     const reason = this.endAt(nowMs)
     if (reason !== null) return { _tag: "refused", attempt, reason }

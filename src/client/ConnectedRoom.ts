@@ -30,6 +30,7 @@ import { invalid, Seating } from "./Seating.ts"
 import { SeatQueue } from "./SeatQueue.ts"
 import { defaultName } from "./Seats.ts"
 import type { Restart } from "./tab/NodeInTab.ts"
+import { SeatReporter } from "./tab/SeatReporter.ts"
 import type { TabStatus } from "./tab/TabStatus.ts"
 import type { Endpoint, NodeRequest } from "./Transport.ts"
 
@@ -65,6 +66,7 @@ export class ConnectedRoom implements Room {
   private readonly changes = new Listeners<void>()
   private readonly errors = new Listeners<ClientError>()
 
+  private readonly reporter: SeatReporter | null
   private readonly unwatchTab: ReadonlyArray<() => void>
 
   constructor(private readonly setup: Setup, private readonly opening: Opening) {
@@ -104,6 +106,7 @@ export class ConnectedRoom implements Room {
           : this.positionIn(this.client.session.room)
     })
     this.queue = new SeatQueue(this.client, tab?.node, game)
+    this.reporter = tab && new SeatReporter(tab.node)
     this.keeper = opening.index && new MatchKeeper(this, opening, opening.index)
     this.passing = new PassingOver(this.client, opening.nodes, setup.relocate !== undefined)
     this.events = new Events(this.client)
@@ -367,6 +370,8 @@ export class ConnectedRoom implements Room {
       this.client.play.placed(output.message.isPaused)
     } else if (output._tag === "viewed") {
       this.news.showing(this.opening.tab?.node.place.match ?? "")
+      const { seat, shown } = this.client.play
+      if (shown !== null) this.reporter?.viewed(shown.view, seat)
       this.takeTurns(this.client.isReady)
     }
     this.refresh()
@@ -377,7 +382,8 @@ export class ConnectedRoom implements Room {
   }
 
   private seated(seat: SeatId): void {
-    const { name } = this.seating.wanted.profile
+    const { profile: { name }, room, token } = this.seating.wanted
+    if (token !== null) this.reporter?.seated({ room, seat, token, name })
     this.seating.seated(seat)
     this.finder.quick.wait()
     this.queue.leave()

@@ -86,5 +86,9 @@ export interface RoomSession extends Omit<Room, keyof RoomState | "game" | "fram
     readonly invite: () => void
     /** The name of the player at the node with this name, or null. */
     readonly playerAt: (node: string) => string | null
+    /** Whether this is the id of the tab itself. The node that serves the tab may be another's. */
+    readonly isOwn?: (peerId: string) => boolean
+    /** The seats of the player at the tab with this id. A seat's `node` only names the tab that serves it. */
+    readonly seatsAt?: (peerId: string) => ReadonlyArray<number>
   } | null
 }

@@ -1,6 +1,7 @@
 /** Derives the public values of a room from a client. */
 import { majority } from "../core/raft/Quorum.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
+import { seenFrom } from "../core/tab/Viewpoint.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
 import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
@@ -126,7 +127,9 @@ export const stateOf = (
     connection: stable(before?.connection, connectionOf(client, shown.epoch, around)),
     moderation: stable(before?.moderation, {
       isModerator: mayDecide &&
-        cluster?.rooms.some(({ isOurs, room }) => isOurs === true && room === shown.view.room) === true,
+        seenFrom(around.tab?.party, cluster)?.rooms.some(({ isOurs, room }) =>
+            isOurs === true && room === shown.view.room
+          ) === true,
       isLocked: shown.view.moderation?.isLocked === true
     }),
     link: around.link

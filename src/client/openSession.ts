@@ -3,6 +3,8 @@ import { Struct } from "effect"
 import { predicts } from "../core/prediction/PredictedRules.ts"
 import { offered } from "../core/screen/KeptSeats.ts"
 import type { Viewed } from "../core/screen/ViewCodec.ts"
+import type { Party } from "../core/tab/Joining.ts"
+import { ownId, seatsOf, seenFrom } from "../core/tab/Viewpoint.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { isPrepared, prepare } from "../games/Prepare.ts"
 import type { Elsewhere } from "../protocol/Session.ts"
@@ -28,12 +30,15 @@ export interface SessionOptions
   readonly relocate?: ((to: Elsewhere) => Promise<boolean>) | undefined
 }
 
-const detailsOf = ({ client, news: { lastChange }, queue }: ConnectedRoom): SessionDetails => {
+const detailsOf = (
+  { client, news: { lastChange }, queue }: ConnectedRoom,
+  party: Party | undefined
+): SessionDetails => {
   const { clock, cluster, link, play: { ledger, mispredicted, seat, shown }, session } = client
   return {
     link,
     node: session.node,
-    cluster,
+    cluster: seenFrom(party, cluster),
     lastChange,
     room: session.room,
     view: shown?.view ?? null,
@@ -91,6 +96,11 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       storage: tab.node.storage,
       invite: tab.invite!,
       playerAt: (name) => tab.node.party.people.find(({ node }) => node === name)?.name ?? null,
+      isOwn: (peerId) => ownId(tab.node.party) === peerId,
+      seatsAt: (peerId) => {
+        const [person, view] = [tab.node.party.people.find(({ id }) => id === peerId), client.play.shown?.view]
+        return person && view ? seatsOf(person, view) : []
+      },
       get link() {
         return tab.node.link
       },
@@ -116,7 +126,7 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
       return room.state && room
     },
     get details() {
-      return detailsOf(room)
+      return detailsOf(room, tab?.node.party)
     },
     get recentRoom() {
       return seats.kept.find((kept) => client.cluster?.rooms.some((one) => one.room === kept.room))?.room ?? null

@@ -4,6 +4,7 @@ import { TabState } from "./Beat.ts"
 import { Count, PeerId } from "./Ids.ts"
 import { MatchPosition } from "./MatchPosition.ts"
 import { optional } from "./Optional.ts"
+import { PartyCard } from "./Party.ts"
 import { RulesId } from "./RulesId.ts"
 
 /** The most tabs that a directory lists. */
@@ -26,6 +27,7 @@ export const Card = Schema.Struct({
   revision: Count,
   rules: RulesId,
   tab: TabState,
+  party: optional(PartyCard),
 
   /** A `starting` tab is loading or building its engine, and a `replica` runs it. */
   role: Schema.Literal("light", "starting", "replica"),

@@ -97,7 +97,18 @@ export const ShardMessage = Schema.Union(
 export type ShardMessage = typeof ShardMessage.Type
 export type ShardMessageOf<T extends ShardMessage["_tag"]> = Extract<ShardMessage, { readonly _tag: T }>
 
-export const Callee = Schema.Literal("entity", "storage", "trace", "voters", "presence", "members", "rooms", "party")
+export const Callee = Schema.Literal(
+  "entity",
+  "storage",
+  "trace",
+  "voters",
+  "presence",
+  "members",
+  "rooms",
+  "party",
+  "move",
+  "orders"
+)
 
 /** A message between two tabs that needs no answer. Each channel defines the schema of its bodies. */
 export const Notice = Schema.TaggedStruct("notice", {

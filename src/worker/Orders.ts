@@ -1,56 +1,57 @@
 /** The operator's routes of a Node process that also make sense in a tab. */
-import { Effect, Schema } from "effect"
+import { Context, Effect, Schema } from "effect"
 import type { Answer, Order } from "../client/tab/Messages.ts"
 import { PartyLinks } from "../layers/tab/PartyLinks.ts"
-import { TabRecordings } from "../layers/tab/TabRecordings.ts"
-import { RoomId } from "../protocol/Ids.ts"
+import { PartyMoves } from "../layers/tab/PartyMoves.ts"
+import { RoomOrders } from "../layers/tab/RoomOrders.ts"
+import { TabRole } from "../layers/tab/TabRole.ts"
+import { PeerId, RoomId } from "../protocol/Ids.ts"
 import { Measure } from "../protocol/Moderation.ts"
+import { RecordingRequest, type RoomOrder } from "../protocol/RoomOrders.ts"
 import { ClusterMembers } from "../services/ClusterMembers.ts"
 import { Election } from "../services/Election.ts"
-import { GameClient } from "../services/GameClient.ts"
-import { Replica } from "../services/Replica.ts"
+import { Moderator } from "../services/Moderator.ts"
 
-type Needs = ClusterMembers | Election | GameClient | PartyLinks | Replica | TabRecordings
+type Needs = ClusterMembers | PartyLinks | PartyMoves | RoomOrders | TabRole
 
-const readModeration = Schema.decode(Schema.parseJson(Schema.Struct({ room: RoomId, measure: Measure })))
+const Moderation = Schema.parseJson(Schema.Struct({ room: RoomId, measure: Measure }))
 
-const readRecordingRequest = Schema.decode(
-  Schema.parseJson(Schema.Struct({ room: RoomId, key: Schema.optional(Schema.String) }))
-)
+const read = <A>(schema: Schema.Schema<A, string>, body: string, detail: string) =>
+  Effect.mapError(Schema.decode(schema)(body), () => ({ detail }))
 
-const recordings = Effect.fnUntraced(function*(body: string, wanted: "file" | "list") {
-  const { key, room } = yield* Effect.mapError(readRecordingRequest(body), () => ({ detail: "Invalid room or key." }))
-  const { file, list } = yield* TabRecordings
-  if (wanted === "list") return list(room)
-  const found = file(room, key)
-  return typeof found === "string" ? yield* Effect.fail({ detail: found }) : found.file
+const inRooms = (order: RoomOrder) => Effect.flatMap(RoomOrders, (orders) => orders.carryOut(order))
+
+const recordings = Effect.fnUntraced(function*(body: string, _tag: "recording" | "recordings") {
+  return yield* inRooms({ _tag, ...yield* read(Schema.parseJson(RecordingRequest), body, "Invalid room or key.") })
 })
 
-/** Removes a node and frees its seats. They stay reserved if another node moderates their rooms. */
-const removePlayer = Effect.fnUntraced(function*(id: string) {
-  const [client, members, replica] = yield* Effect.all([GameClient, ClusterMembers, Replica])
-  yield* members.remove(id)
-  for (const { room, seats } of yield* replica.rooms) {
-    for (const { seat } of seats.filter(({ node }) => node === id)) {
-      yield* Effect.ignore(client.moderate(room, { _tag: "remove", seat }))
-    }
-  }
+const moderate = Effect.fnUntraced(function*(body: string) {
+  const request = yield* read(Moderation, body, "Invalid moderation request.")
+  return yield* inRooms({ _tag: "moderate", moderator: yield* Moderator, ...request })
+})
+
+/** Removes a tab and frees its player's seats. Without a replica the removal still holds, and the seats expire later. */
+const removePlayer = Effect.fnUntraced(function*(body: string) {
+  const member = yield* read(PeerId, body, "Invalid member.")
+  const seats = (yield* PartyLinks).seatsOf(member)
+  yield* (yield* ClusterMembers).remove(member)
+  yield* Effect.ignore(inRooms({ _tag: "vacate", moderator: yield* Moderator, member, ...seats && { seats } }))
+})
+
+/** A game that can wait for a majority has no light clients. */
+const recover = Effect.gen(function*() {
+  const engine = (yield* TabRole).engine()
+  const isUnderWay = engine !== null && (yield* Context.get(engine, Election).recover)
+  return isUnderWay || (yield* Effect.fail({ detail: "The game is not waiting for any tab." }))
 })
 
 const route = ({ body, path }: Order): Effect.Effect<unknown, { readonly detail: string }, Needs> => {
   const [name, query] = path.split("?")
   switch (name) {
     case "api/recover":
-      return Effect.filterOrFail(
-        Effect.flatMap(Election, ({ recover }) => recover),
-        (isUnderWay) => isUnderWay,
-        () => ({ detail: "The game is not waiting for any tab." })
-      )
+      return recover
     case "api/moderate":
-      return Effect.flatMap(
-        Effect.mapError(readModeration(body), () => ({ detail: "Invalid moderation request." })),
-        ({ measure, room }) => Effect.flatMap(GameClient, ({ moderate }) => moderate(room, measure))
-      )
+      return moderate(body)
     case "api/members":
       return Effect.flatMap(ClusterMembers, ({ list }) => list)
     case "api/members/lock":
@@ -62,11 +63,11 @@ const route = ({ body, path }: Order): Effect.Effect<unknown, { readonly detail:
     case "api/party/remove":
       return removePlayer(body)
     case "api/party/move":
-      return Effect.flatMap(PartyLinks, ({ move }) => move(body))
+      return Effect.flatMap(PartyMoves, ({ move }) => move(body))
     case "api/recordings":
-      return recordings(body, "list")
+      return recordings(body, "recordings")
     case "api/recording":
-      return recordings(body, "file")
+      return recordings(body, "recording")
     default:
       return Effect.fail({ detail: "A node in a tab cannot do that." })
   }

@@ -5,11 +5,11 @@ import { isRelayed } from "../core/roles/Fitness.ts"
 import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { Directory, type DirectoryService } from "../layers/tab/Directory.ts"
+import { PartyLinks } from "../layers/tab/PartyLinks.ts"
 import { Roles } from "../layers/tab/Roles.ts"
 import * as SavedStore from "../layers/tab/SavedStore.ts"
 import { removeAll } from "../layers/tab/Store.ts"
 import * as TabNode from "../layers/tab/TabNode.ts"
-import { TabRole } from "../layers/tab/TabRole.ts"
 import { Tunnels } from "../layers/tab/Tunnels.ts"
 import * as WebRtcWorker from "../layers/webrtc/WebRtcWorker.ts"
 import type { NetworkReport } from "../protocol/NetworkReport.ts"
@@ -53,7 +53,7 @@ const run = Effect.fnUntraced(
     const start = (yield* inbox.take) as Start
     const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
     if (start.codeHash !== undefined) limitRules?.(ruleTimeoutMs)
-    let [{ tab, visitor }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
+    let [{ tab }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
     let directory: DirectoryService | undefined
     const learn = (news: Partial<Facts>): void => {
       facts = { ...facts, ...news }
@@ -74,22 +74,20 @@ const run = Effect.fnUntraced(
     learn({ standing: "stored" })
 
     const serve = Effect.gen(function*() {
-      const { engine } = yield* TabRole
       directory = yield* Directory
       const tunnels = yield* Tunnels
+      const party = yield* PartyLinks
       isRunning = true
       learn({})
       for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
         if (next._tag === "tab") directory.set({ tab: tab = next.tab })
-        else if (next._tag === "visitor") visitor = next.visitor
+        else if (next._tag === "visitor") party.introduce(next.visitor)
+        else if (next._tag === "seat") party.claim(next.seat)
         else if (next._tag === "continue") hasChosen = true
         else if (next._tag === "client") tunnels.attach(next.port)
         else if (next._tag === "order") {
           const { port } = next
-          yield* errand(
-            "order",
-            Effect.map(Effect.provide(carryOut(next), engine()!), (answer) => port.postMessage(answer, []))
-          )
+          yield* errand("order", Effect.map(carryOut(next), (answer) => port.postMessage(answer, [])))
         }
       }
       tunnels.farewell()
@@ -108,7 +106,6 @@ const run = Effect.fnUntraced(
       isConnecting: () => expectsPeers(facts),
       takeChoice: () => hasChosen && !(hasChosen = false),
       onWait: learn,
-      visitor: () => visitor,
       onParty: ({ standing, ...rest }) =>
         learn({ ...rest, standing: standing === "waiting" ? withoutRooms : standing }),
       onMove: (invitation) => post({ _tag: "move", invitation: Redacted.value(invitation) }),

@@ -1,3 +1,4 @@
+import { Record } from "effect"
 import { assert, describe, it } from "vitest"
 import { diagnose, type Evidence } from "../../src/core/diagnosis/Diagnose.ts"
 import { Matches, type Own } from "../../src/core/tab/Matches.ts"
@@ -5,6 +6,7 @@ import { mayTake, mustGiveWay, type Table } from "../../src/core/tab/Turns.ts"
 import { Pong } from "../../src/games/Pong.ts"
 import { causeOf } from "../../src/layers/webrtc/Diagnosing.ts"
 import { RefusalReason } from "../../src/protocol/Handshake.ts"
+import type { PeerId } from "../../src/protocol/Ids.ts"
 import type { Signpost, Standing } from "../../src/protocol/Party.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
 
@@ -45,6 +47,36 @@ describe("the matches of a link", () => {
     }
   })
 
+  it.each([["waiting", "b"], ["played", null]] as const)(
+    "thirty %s tabs find another match with few signposts",
+    (standing, follow) => {
+      const tabs = Array.from({ length: 60 }, (_, at) => ({
+        matches: new Matches(at < 30 ? "" : "b", String(at), 0),
+        state: { ...own(at < 30 ? standing : "played"), isQuiet: at % 30 >= 3 }
+      }))
+      const run = (fromMs: number, toMs: number) => {
+        let count = 0
+        for (let nowMs = fromMs; nowMs < toMs; nowMs += 500) {
+          for (const caller of tabs) {
+            const said = [caller.matches.due(caller.state, nowMs) ?? []].flat()
+            for (const one of said) {
+              said.push(
+                ...tabs.flatMap(({ matches, state }) => matches.hear(one, state, nowMs) ?? [])
+              )
+            }
+            count += said.length
+          }
+        }
+        return count
+      }
+      assert.isBelow(run(0, 2_000), 2 * tabs.length)
+      for (const { matches } of tabs.slice(0, 30)) assert.equal(matches.toFollow(standing, 2_000), follow)
+      if (follow !== null) return
+      assert.isBelow(run(2_000, 62_000), 100)
+      for (const { matches } of tabs) assert.lengthOf(matches.others(62_000), 1)
+    }
+  )
+
   it("a usual game calls once, and again after a freeze", () => {
     const matches = new Matches("", "0", 0)
     const times = [...Array.from({ length: 1_000 }, (_, at) => at * 500), 600_000]
@@ -74,6 +106,16 @@ describe("taking turns", () => {
   it("does not set off a chain, however late the reports are", () => {
     assert.isEmpty(giving(table([2, 3], { 4: 0, 1: 2 })))
     assert.isEmpty(giving(table([2, 3, 4], { 4: 0, 1: 2 })))
+  })
+
+  it("tells a waiting replica from the clients that it serves, also before a new seat is claimed", () => {
+    const served = (one: Table): Table => ({
+      ...one,
+      others: one.others.map((other) => ({ ...other, seats: [] })),
+      view: { ...one.view, seats: Record.map(one.view.seats, (seat) => ({ ...seat, node: "4" as PeerId })) }
+    })
+    assert.deepEqual(giving(served(table([1, 2, 3], { 4: 0 }))), [1])
+    assert.isEmpty(giving(served(table([2, 3, 4], { 5: 0, 1: 2 }))))
   })
 
   it("leaves a free seat to the player who has waited longer", () => {

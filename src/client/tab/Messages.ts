@@ -1,5 +1,5 @@
 /** The messages between a page and the Worker that runs its node. Both come from one build, so none is validated. */
-import type { Facts } from "../../core/tab/Joining.ts"
+import type { Facts, OwnSeat } from "../../core/tab/Joining.ts"
 import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { TabState } from "../../protocol/Beat.ts"
 import type { Visitor } from "../../protocol/Party.ts"
@@ -39,6 +39,7 @@ export type ToWorker =
   | Start
   | { readonly _tag: "tab"; readonly tab: TabState }
   | { readonly _tag: "visitor"; readonly visitor: Visitor }
+  | { readonly _tag: "seat"; readonly seat: OwnSeat }
   /** A client's connection. It carries `PortMessage`s. */
   | { readonly _tag: "client"; readonly port: MessagePort }
   /** The port receives the `Answer`. */

@@ -3,7 +3,7 @@
  * changes to another match of its link, and when the match moves to a new link.
  */
 import { Redacted } from "effect"
-import type { Party } from "../../core/tab/Joining.ts"
+import type { OwnSeat, Party } from "../../core/tab/Joining.ts"
 import type { Own } from "../../core/tab/Matches.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import type { Found, Place } from "../../protocol/InvitationLink.ts"
@@ -142,7 +142,11 @@ export class NodeInTab implements Owner {
     this.run.post({ _tag: "visitor", visitor })
   }
 
-  /** Call before an action is sent. The tab then never leaves this match without being asked. */
+  claim(seat: OwnSeat): void {
+    this.run.post({ _tag: "seat", seat })
+  }
+
+  /** Call before an action is sent, or once an input is applied. The tab then never leaves this match without being asked. */
   willPlay(): void {
     if (this.restarting !== null) return
     const { slot } = this.run
@@ -160,7 +164,7 @@ export class NodeInTab implements Owner {
     return this.order({ path: "api/recover", body: "" })
   }
 
-  /** Moves the match and the linked tabs to a new link, and unlocks it. The answer lists the ids of the nodes left behind. */
+  /** Moves the match and the open tabs to a new link, and unlocks it. The answer lists the ids of the nodes left behind. */
   async move(): Promise<Answer> {
     const invitation = Invitation.create()
     const answer = await this.order({ path: "api/party/move", body: Redacted.value(invitation) })

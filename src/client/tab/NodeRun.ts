@@ -103,8 +103,7 @@ export class NodeRun {
 
   /** Hands over if this tab is the host, and stops the node. */
   stop(): void {
-    const nowMs = this.owner.page.clock.dateMs()
-    if (this.matches.others(nowMs).length > 0) this.tell(this.matches.farewell(nowMs))
+    this.tell(this.matches.farewell(this.owner.own(), this.owner.page.clock.dateMs()))
     this.isStopping = true
     this.post({ _tag: "stop" })
     this.owner.page.clock.after(stopMs, () => this.end(null))
@@ -114,9 +113,8 @@ export class NodeRun {
     this.running.abort({ failure, isRefused } satisfies Ending)
   }
 
-  private rankSpare({ hasHost, hasInput, linked }: Facts): void {
-    if (hasInput === true) this.slot.update({ isSpare: false })
-    else if (hasHost || linked > 0) this.slot.update({ isLast: linked === 0 })
+  private rankSpare({ hasHost, linked }: Facts): void {
+    if (hasHost || linked > 0) this.slot.update({ isLast: linked === 0 })
   }
 
   private tell(signpost: Signpost | null): void {

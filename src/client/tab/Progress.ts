@@ -2,7 +2,7 @@
 import { explain } from "../../core/diagnosis/Explain.ts"
 import { wordingFor } from "../../core/diagnosis/Languages.ts"
 import { type Facts, type Stage, stageOf } from "../../core/tab/Joining.ts"
-import type { Own } from "../../core/tab/Matches.ts"
+import { isQuiet, type Own } from "../../core/tab/Matches.ts"
 import { sleep } from "../../webrtc/Clock.ts"
 import type { NodeRun } from "./NodeRun.ts"
 import type { Page } from "./Page.ts"
@@ -50,7 +50,12 @@ export class Progress {
     const standing = this.standingOf(facts, stage)
     this.hostedSinceMs = hasHost ? this.hostedSinceMs ?? clock.nowMs() : null
     const isSettled = clock.nowMs() - (this.hostedSinceMs ?? Infinity) >= settleMs && facts.standing !== "stored"
-    this.own = { standing, hasHost: isSettled, players: online.flatMap(({ name }) => name ?? []) }
+    this.own = {
+      standing,
+      hasHost: isSettled,
+      players: online.flatMap(({ name }) => name ?? []),
+      isQuiet: isQuiet(online)
+    }
     this.hasPlayed ||= hasHost
 
     const isAlone = stage === "nobody" || (stage === "searching" && waitedMs >= ownMatchFirstMs)

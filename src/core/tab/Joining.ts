@@ -1,6 +1,7 @@
 /** Turns what a tab's node knows into the stage that its player sees. */
 import type { Diagnosis } from "../../protocol/Diagnosis.ts"
-import type { Standing, Visitor } from "../../protocol/Party.ts"
+import type { SeatToken } from "../../protocol/Ids.ts"
+import type { SeatClaim, Standing, Visitor } from "../../protocol/Party.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"
 
 /**
@@ -29,28 +30,35 @@ export interface Majority {
   readonly of: number
 }
 
+/** A seat of this tab's player. `token` is its first one, and never leaves the tab. */
+export interface OwnSeat extends Pick<SeatClaim, "name" | "room" | "seat"> {
+  readonly token: SeatToken
+}
+
 /** A node of the match, with its player. */
 export interface Person extends Visitor {
   /** The node's id and name. */
   readonly id: string
   readonly node: string
+  /** The seats that its own player has taken. Without them, all seats at the node count as its own. */
+  readonly seats?: ReadonlyArray<{ readonly room: string; readonly seat: number }> | undefined
   readonly isSelf: boolean
   readonly isOnline: boolean
   readonly isModerator: boolean
 }
 
 export interface Party {
-  /** The nodes that are linked, or were in the last ten minutes, oldest first. */
+  /** The nodes that are online, or were in the last ten minutes, oldest first. */
   readonly people: ReadonlyArray<Person>
   readonly isLocked: boolean
+  /** The rooms that this tab moderates. */
+  readonly moderated?: ReadonlyArray<string>
 }
 
 export interface Facts {
   readonly party: Party
   /** `stored`: the node has a log that it cannot read until a majority is back. */
   readonly standing: Standing | "stored"
-  /** Whether a player at this node has sent an input. */
-  readonly hasInput?: boolean
   readonly relays: ReadonlyArray<{ readonly state: "connecting" | "connected" | "failed" }>
   /** The numbers of nodes that have announced themselves, that could not be connected to, and that are linked. */
   readonly heard: number

@@ -3,14 +3,17 @@
  * have started without the founder. Only a tab that has nothing to lose changes by itself. Times are dates in milliseconds,
  * because a phone's monotonic clock stops while it sleeps.
  */
-import { playersListedMax, type Signpost, type Standing } from "../../protocol/Party.ts"
+import { echoesMax, playersListedMax, type Signpost, type Standing } from "../../protocol/Party.ts"
 import { TokenBucket } from "../admission/TokenBucket.ts"
+import type { Person } from "./Joining.ts"
 
 export interface Own {
   readonly standing: Standing
   /** A match without a host is not advertised. */
   readonly hasHost: boolean
   readonly players: ReadonlyArray<string>
+  /** Whether other tabs speak for this match. This one then only calls to verify what it has overheard. */
+  readonly isQuiet?: boolean
 }
 
 export interface Other extends Pick<Signpost, "match" | "standing" | "players"> {
@@ -33,6 +36,13 @@ const waitingPauseMs = { first: 4_000, most: 120_000 }
 /** After a pause this long between two calls of `due`, the tab was frozen and may have missed a call. */
 const frozenMs = 3_000
 const othersMax = 16
+/** Answers beyond such a burst are collected, and sent as one. */
+const answersAtOnce = 6
+const speakersMax = 3
+
+/** The oldest tabs speak for their match. A node that claims no seats may be a Node process, which has no signposts. */
+export const isQuiet = (online: ReadonlyArray<Pick<Person, "isSelf" | "seats">>): boolean =>
+  online.filter(({ seats }) => seats !== undefined).findIndex(({ isSelf }) => isSelf) >= speakersMax
 
 /** Positive if `a` is the one to join. A match only ever rises in this order, so two tabs never swap places. */
 const compare = (a: Pick<Other, "match" | "standing">, b: Pick<Other, "match" | "standing">): number =>
@@ -44,10 +54,15 @@ export class Matches {
   private calledAtMs = -Infinity
   private pauseMs = waitingPauseMs.first
   private advertised = ""
+  /** The stamps that await an answer, by tab. */
+  private readonly owed = new Map<string, Signpost["stamp"]>()
+  /** Whether this tab has overheard a match that must answer its own call before it counts. */
+  private mustVerify = false
+  private verifiedAtMs = -Infinity
 
   /** `tab` is random. */
   constructor(private readonly match: string, private readonly tab: string, private lookedAtMs: number) {
-    this.answers = new TokenBucket(1, 16, lookedAtMs)
+    this.answers = new TokenBucket(1, answersAtOnce, lookedAtMs)
   }
 
   /** Makes the next `due` return a call, for a meeting server that has just connected. */
@@ -55,8 +70,11 @@ export class Matches {
     this.calledAtMs = -Infinity
   }
 
-  /** The call to send now, if any. Ask about twice a second. */
+  /** The call or the collected answers to send now, if any. Ask about twice a second. */
   due(own: Own, nowMs: number): Signpost | null {
+    const [first, ...echoes] = this.owed.values()
+    this.owed.clear()
+    if (first !== undefined) return { ...this.signpost("confirm", first, own, nowMs), echoes }
     const call = this.signpost("call", null, own, nowMs)
     const isAwake = Math.abs(nowMs - this.lookedAtMs) >= frozenMs
     const [news, hasOthers] = [JSON.stringify([call.standing, call.players]), this.others(nowMs).length > 0]
@@ -64,26 +82,36 @@ export class Matches {
     const usualMs = own.standing === "waiting" ? this.pauseMs : this.match === "" ? Number.MAX_VALUE : callEveryMs
     const pauseMs = hasOthers ? Math.min(usualMs, checkEveryMs) : usualMs
     this.lookedAtMs = nowMs
-    if (!isAwake && !isNews && nowMs - this.calledAtMs < pauseMs) return null
+    const isDue = own.isQuiet === true
+      ? this.mustVerify && nowMs - this.verifiedAtMs >= echoWithinMs
+      : isAwake || isNews || nowMs - this.calledAtMs >= pauseMs
+    if (!isDue) return null
+    if (this.mustVerify) this.verifiedAtMs = nowMs
+    this.mustVerify = false
     if (this.calledAtMs !== -Infinity) this.pauseMs = Math.min(2 * this.pauseMs, waitingPauseMs.most)
     this.calledAtMs = nowMs
     this.advertised = news
     return call
   }
 
-  /** The last call of a tab that stops. */
-  farewell(nowMs: number): Signpost {
+  /** The last call of a tab that stops, if another match needs it. */
+  farewell(own: Own, nowMs: number): Signpost | null {
+    if (own.isQuiet === true || this.others(nowMs).length === 0) return null
     return this.signpost("call", null, { standing: "waiting", hasHost: false, players: [] }, nowMs)
   }
 
   /** Returns the answer to send, if any. */
-  hear({ echo, kind, match, players, stamp, standing }: Signpost, own: Own, nowMs: number): Signpost | null {
+  hear(
+    { echo, echoes = [], kind, match, players, stamp, standing }: Signpost,
+    own: Own,
+    nowMs: number
+  ): Signpost | null {
     if (match === this.match) {
       const isCovered = kind === "call" && standing !== "waiting" && own.hasHost && this.calledAtMs !== -Infinity
       if (isCovered) this.calledAtMs = nowMs
       return null
     }
-    const isEcho = echo?.tab === this.tab && Math.abs(nowMs - echo.atMs) <= echoWithinMs
+    const isEcho = [echo, ...echoes].some((one) => one?.tab === this.tab && Math.abs(nowMs - one.atMs) <= echoWithinMs)
     const before = this.others(nowMs).find((other) => other.match === match)
     if (standing !== "waiting" && (before !== undefined || (isEcho && this.known.size < othersMax))) {
       this.known.set(match, {
@@ -97,10 +125,18 @@ export class Matches {
       this.known.set(match, { ...before, heardAtMs: Math.min(before.heardAtMs, nowMs - keptMs + doubtedMs) })
       this.callSoon()
     }
+    if (own.isQuiet === true) {
+      const confirmedAtMs = this.known.get(match)?.confirmedAtMs
+      const isVerified = confirmedAtMs !== undefined && (own.standing === "played" || nowMs - confirmedAtMs <= recentMs)
+      if (standing !== "waiting" && (isEcho || !isVerified)) this.mustVerify = !isEcho
+      return null
+    }
     // A reply from a tab that waits needs a confirmation, but not one that says the same.
     const isOwed = kind === "call" ? own.hasHost || standing !== "waiting" : kind === "reply" && isEcho && own.hasHost
-    if (!isOwed || !this.answers.take(1, nowMs)) return null
-    return this.signpost(kind === "call" ? "reply" : "confirm", stamp, own, nowMs)
+    if (!isOwed) return null
+    if (this.answers.take(1, nowMs)) return this.signpost(kind === "call" ? "reply" : "confirm", stamp, own, nowMs)
+    if (this.owed.size <= echoesMax) this.owed.set(stamp.tab, stamp)
+    return null
   }
 
   /** The other matches that are running, best first. */

@@ -2,14 +2,15 @@
  * Lets a party that is larger than a room take turns. When a match is over, the players who have been seated longest make
  * way for those who wait. Each tab decides for its own player, from the same view.
  */
-import type { Queued } from "../../protocol/Party.ts"
 import type { RoomView } from "../../protocol/View.ts"
+import type { Person } from "./Joining.ts"
+import { seatsOf } from "./Viewpoint.ts"
 
 export interface Table {
   readonly view: Pick<RoomView, "match" | "room" | "seats">
   readonly seatsMax: number
   /** The other tabs. */
-  readonly others: ReadonlyArray<{ readonly id: string; readonly queued: Queued | null }>
+  readonly others: ReadonlyArray<Pick<Person, "id" | "queued" | "seats">>
 }
 
 /** Bots and absent players give up their seats anyway. */
@@ -18,10 +19,14 @@ const takenIn = ({ seats }: Table["view"]): ReadonlyArray<number> =>
 
 /** The free seats that are left once all who have waited since before `round` have one. It may be negative. */
 const spareSeats = ({ others, seatsMax, view }: Table, round: number): number => {
-  // A tab's report may lag behind the view.
-  const seated = new Set<string>(Object.values(view.seats).flatMap(({ away, node }) => away ? [] : [node]))
-  const ahead = others.filter(({ id, queued }) => queued?.room === view.room && queued.round < round && !seated.has(id))
-  return seatsMax - takenIn(view).length - ahead.length
+  const taken = takenIn(view)
+  const tabs = others.map((one) => ({ ...one, held: seatsOf(one, view).filter((seat) => taken.includes(seat)) }))
+  const ahead = tabs.filter(({ held, queued }) =>
+    queued?.room === view.room && queued.round < round && held.length === 0
+  )
+  // A tab's report may lag behind the view, so a new seat without a known owner counts for a tab that still seems to wait.
+  const known = new Set([...view.match?.players ?? [], ...tabs.flatMap(({ held }) => held)])
+  return seatsMax - taken.length - Math.max(0, ahead.length - taken.filter((seat) => !known.has(seat)).length)
 }
 
 /** Whether a seat is left for a player who has waited since `round`. */

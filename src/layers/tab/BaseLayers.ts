@@ -4,11 +4,16 @@ import * as MembersLinks from "../links/MembersLinks.ts"
 import * as TunnelsLinks from "../tunnel/TunnelsLinks.ts"
 import * as Directory from "./Directory.ts"
 import * as DirectoryExchange from "./DirectoryExchange.ts"
+import * as PartyLinks from "./PartyLinks.ts"
+import * as PartyMoves from "./PartyMoves.ts"
 import * as Roles from "./Roles.ts"
+import * as RoomOrders from "./RoomOrders.ts"
 
 export const layer = Roles.layer.pipe(
   Layer.provideMerge(TunnelsLinks.layer),
   Layer.provideMerge(DirectoryExchange.layer),
+  Layer.provideMerge(PartyLinks.layer),
+  Layer.provideMerge(Layer.merge(PartyMoves.layer, RoomOrders.layer)),
   Layer.provideMerge(Directory.layer),
   Layer.provideMerge(MembersLinks.layerPrivate)
 )

@@ -1,5 +1,5 @@
 /** Keeps the `Directory` current: it exchanges cards over the tab's links, and those of bidders through the meeting. */
-import { Effect, Layer } from "effect"
+import { Effect, Layer, Struct } from "effect"
 import { bidEveryMs, CardTable } from "../../core/roles/CardTable.ts"
 import { CardNews } from "../../protocol/Card.ts"
 import { Meeting } from "../../services/Meeting.ts"
@@ -31,7 +31,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   }
   const bid = (): void => {
     if (!directory.own().bids) return
-    meeting.send(null, { _tag: "bid", card: directory.own() })
+    meeting.send(null, { _tag: "bid", card: Struct.omit(directory.own(), "party") })
     bidAtMs = clock.nowMs()
     bidding.set(bidAtMs + bidEveryMs)
   }

@@ -1,123 +1,143 @@
-/** Tells a tab who else is in its match, seated or not, and carries the moderator's request to move to a new link. */
-import { Context, Effect, Either, Layer } from "effect"
-import type { RoomState } from "../../core/Room.ts"
-import type { Facts, Party } from "../../core/tab/Joining.ts"
-import { describe, isSame, rulesOf } from "../../core/updates/RulesId.ts"
+/** Tells a tab who else is in its match, seated or not, and puts its own player on its card. */
+import { Context, Effect, Layer, Struct } from "effect"
+import { hashToken } from "../../core/SeatTokens.ts"
+import type { Facts, OwnSeat } from "../../core/tab/Joining.ts"
+import type { Card } from "../../protocol/Card.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import * as Invitation from "../../protocol/Invitation.ts"
-import { PartyCall, type Visitor } from "../../protocol/Party.ts"
+import {
+  companionsMax,
+  PartyCall,
+  type PartyCard,
+  type RoomsOutline,
+  type SeatClaim,
+  type Visitor
+} from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { ClusterMembers, MembersError } from "../../services/ClusterMembers.ts"
-import { CurrentGame } from "../../services/CurrentGame.ts"
-import { every, organ, runner } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
-import { Replica } from "../../services/Replica.ts"
-import { heldRooms } from "../clients/HeldRooms.ts"
+import { Moderator } from "../../services/Moderator.ts"
+import { organ, repeatedly, runner } from "../../services/Organs.ts"
+import { WiderParty } from "../../services/WiderParty.ts"
 import { Calls } from "../links/Calls.ts"
+import { Directory } from "./Directory.ts"
+import { PartyMoves } from "./PartyMoves.ts"
+import * as StoredPlayers from "./StoredPlayers.ts"
+import { TabSetup } from "./TabSetup.ts"
 
-export interface Options {
-  /** What this tab says of its player. */
-  readonly visitor?: (() => Visitor) | undefined
-  /** Called whenever a value changes. `standing` is `waiting` while the node has no room. */
-  readonly onParty?:
-    | ((
-      facts: Pick<Facts, "hasInput" | "lacksRules" | "migrationFailure" | "otherRules" | "party" | "standing">
-    ) => void)
-    | undefined
-  /** Called when the moderator asks this tab to continue under a new invitation. */
-  readonly onMove?: ((invitation: Invitation.Invitation) => void) | undefined
+interface OwnRooms extends RoomsOutline, Pick<Facts, "lacksRules" | "migrationFailure"> {
+  /** The name on the newest seat at each node. */
+  readonly names: Readonly<Record<string, string>>
 }
 
 export class PartyLinks extends Context.Tag("hostless/tab/PartyLinks")<PartyLinks, {
-  /** Asks all linked tabs to continue under this invitation. Returns the ids of the members that have not confirmed it. */
-  readonly move: (invitation: string) => Effect.Effect<ReadonlyArray<PeerId>, MembersError>
+  readonly introduce: (visitor: Visitor) => void
+  readonly claim: (seat: OwnSeat) => void
+  /** Takes the state of the engine's rooms, or null when the engine stops. */
+  readonly setRooms: (rooms: OwnRooms | null) => void
+  /** See `PlayerRecords`. */
+  readonly nameOf: (member: PeerId) => string | null
+  readonly seatsOf: (member: PeerId) => ReadonlyArray<SeatClaim> | undefined
 }>() {}
 
-const lookEveryMs = 300
-/** A Node process never answers, so a report is not repeated for ever. */
-const tries = 4
 const readCall = bodyReader(PartyCall)
 const confirmation = new Uint8Array(0)
 
-const people = ({ seats }: RoomState): RoomState["seats"] => seats.filter(({ profile }) => profile.bot !== true)
+/** The page remembers whether a match that is only stored has been played. */
+const standingWithoutRooms = ({ position, role }: Card): Facts["standing"] =>
+  position !== undefined ? "fresh" : role === "light" ? "waiting" : "stored"
 
-/** Whether leaving would lose more than one player's seat. */
-const hasPlay = (room: RoomState): boolean =>
-  people(room).length > 1 || room.nextSeat > 2 || room.seats.some(({ lastInput }) => lastInput > 0)
-
-const make = Effect.fnUntraced(function*({ onMove, onParty, visitor }: Options) {
-  const [calls, links, members, replica] = yield* Effect.all([Calls, PeerLinks, ClusterMembers, Replica])
-  const ownRules = rulesOf(yield* CurrentGame)
-  const run = yield* runner("party calls")
-  const visitors = new Map<PeerId, Visitor>()
-  /** What each linked peer has been sent. */
-  const sent = new Map<PeerId, string>()
-  let reported = ""
-
-  const ask = (to: PeerId, call: () => PartyCall): Effect.Effect<boolean> =>
-    Effect.suspend(() => calls.ask(to, "party", encodeBody(call(), "msgpack"))).pipe(
-      Effect.filterOrFail((answer) => answer !== null),
-      Effect.tapError(() => Effect.sleep(lookEveryMs)),
-      Effect.retry({ times: tries - 1 }),
-      Effect.isSuccess
-    )
-  const moderator = Effect.map(members.list, (list) => list.members.find(({ isModerator }) => isModerator))
+const make = Effect.gen(function*() {
+  const [calls, directory, members, moves] = yield* Effect.all([Calls, Directory, WiderParty, PartyMoves])
+  const [{ onParty, store, visitor }, moderator, clock] = yield* Effect.all([TabSetup, Moderator, Effect.clock])
+  const [run, changed] = [yield* runner("party calls"), yield* Effect.makeLatch(false)]
+  const { players, save } = yield* StoredPlayers.make(store)
+  const self = directory.own().id
+  /** What each linked node without a card has been told of this tab's player. */
+  let told = new Map<PeerId, string>()
+  let [rooms, reported] = [null as OwnRooms | null, ""]
+  /** The last one stays while a light client has no replica. */
+  let outline: RoomsOutline | undefined
+  players.update(self, { seats: players.of(self).seats ?? [], ...visitor })
 
   calls.serve("party", (body, from) =>
-    Effect.gen(function*() {
+    Effect.sync(() => {
       const call = readCall(body)
-      if (call?._tag === "visitor") visitors.set(from, { name: call.name, queued: call.queued })
-      if (call?._tag !== "move") return call && confirmation
-      const invitation = Either.getOrNull(Invitation.parse(call.invitation))
-      if (invitation === null || onMove === undefined || (yield* moderator)?.peerId !== from) return null
-      onMove(invitation)
+      if (call?._tag !== "visitor") return call !== null && moves.accept(call.invitation, from) ? confirmation : null
+      players.update(from, { name: call.name, queued: call.queued })
+      changed.unsafeOpen()
       return confirmation
     }))
-  yield* links.watch((change) => Effect.sync(() => change._tag === "down" && sent.delete(change.peerId)))
 
-  const look = Effect.gen(function*() {
-    const own = (): Visitor => visitor?.() ?? { name: null, queued: null }
-    for (const { peerId } of yield* links.peers) {
-      if (sent.get(peerId) === JSON.stringify(own())) continue
-      sent.set(peerId, JSON.stringify(own()))
-      run(ask(peerId, () => ({ _tag: "visitor", ...own() })))
-    }
-    const [list, rooms] = [yield* Effect.orDie(members.list), yield* heldRooms(replica)]
-    for (const id of visitors.keys()) if (!list.members.some(({ peerId }) => peerId === id)) visitors.delete(id)
-    const seats = rooms.flatMap(people)
-    const party: Party = {
-      isLocked: list.isLocked,
-      people: list.members.map(({ isModerator, isOnline, isSelf, name: node, peerId: id }) => {
-        const told = isSelf ? own() : visitors.get(id)
-        const name = seats.findLast((seat) => seat.node === id)?.profile.name ?? told?.name ?? null
-        return { id, node, name, queued: isOnline ? told?.queued ?? null : null, isSelf, isOnline, isModerator }
-      })
-    }
-    const standing = rooms.some(hasPlay) ? "played" : rooms.length > 0 ? "fresh" : "waiting"
-    const update = replica.update?.()
-    const lacksRules = update?.hasRules === false
-    const migrationFailure = lacksRules ? null : rooms.flatMap(({ room }) => update?.problemOf(room) ?? [])[0] ?? null
-    const otherRules = (yield* links.peers).flatMap(({ rules = ownRules }) =>
-      isSame(rules, ownRules) ? [] : describe(rules)
+  const readCards = (): void => {
+    const cards = [...directory.others().values()].flatMap(({ card: { id, party }, via }) =>
+      via !== "meeting" && party?.member.peerId === id ? party : []
     )
-    const self = party.people.find(({ isSelf }) => isSelf)?.id
-    const hasInput = seats.some(({ lastInput, node }) => node === self && lastInput > 0)
-    const facts = { party, standing, hasInput, lacksRules, otherRules, migrationFailure } as const
+    const linked = new Set([self, ...members.withoutCard().map(({ peerId }) => peerId)])
+    const all = [...cards.flatMap(({ companions = [] }) => companions), ...cards]
+    members.sight(all.map(({ member }) => member))
+    for (const { member: { peerId }, name, queued, seats } of all) {
+      if (!linked.has(peerId)) players.update(peerId, { name, queued, ...seats && { seats } })
+    }
+    const outlines = [rooms, ...cards.map((card) => card.rooms)]
+    // An engine that has just started has no rooms yet.
+    outline = outlines.find((one) => one != null && one.standing !== "waiting") ?? rooms ?? outline
+  }
+
+  const writeCard = (): void => {
+    const [own, others] = [players.of(self), members.withoutCard()]
+    const call = { _tag: "visitor", name: own.name, queued: own.queued }
+    for (const { peerId } of others) {
+      players.update(peerId, { name: rooms?.names[peerId] ?? players.of(peerId).name })
+      if (told.get(peerId) !== JSON.stringify(call)) run(calls.ask(peerId, "party", encodeBody(call, "msgpack")))
+    }
+    told = new Map(others.map(({ peerId }) => [peerId, JSON.stringify(call)]))
+    const member = members.list().members.find(({ isSelf }) => isSelf)
+    if (member === undefined) return
+    const companions = others.slice(0, companionsMax).map((one) => ({ member: one, ...players.of(one.peerId) }))
+    const party: PartyCard = {
+      member: Struct.pick(member, "key", "peerId", "name", "sinceMs"),
+      ...own,
+      ...rooms && { rooms: Struct.pick(rooms, "standing", "moderators") },
+      ...companions.length > 0 && { companions }
+    }
+    directory.set({ party })
+  }
+
+  const update = (): void => {
+    changed.unsafeClose()
+    readCards()
+    writeCard()
+    const list = members.list()
+    players.keep(list)
+    save()
+    const { moderators = [], standing = standingWithoutRooms(directory.own()) } = outline ?? {}
+    const { lacksRules = false, migrationFailure = null } = rooms ?? {}
+    const moderated = moderators.flatMap((one) => one.moderator === moderator ? one.room : [])
+    const party = { isLocked: list.isLocked, people: players.people(list), moderated }
+    const facts = { party, standing, lacksRules, migrationFailure }
     if (reported !== (reported = JSON.stringify(facts))) onParty?.(facts)
-  })
-  yield* organ("party", every(lookEveryMs, look))
+  }
+
+  yield* directory.watch(() => changed.unsafeOpen())
+  yield* members.onChange(() => changed.unsafeOpen())
+  writeCard()
+  const nextChange = Effect.suspend(() => Effect.timeoutOption(changed.await, members.steadyForMs()))
+  yield* organ("party", repeatedly(Effect.map(nextChange, update)))
 
   return PartyLinks.of({
-    move: Effect.fnUntraced(function*(invitation) {
-      if ((yield* moderator)?.isSelf !== true) {
-        return yield* new MembersError({ reason: "moderator", detail: "Only the moderator can move the game." })
-      }
-      const others = (yield* members.list).members.filter(({ isSelf }) => !isSelf).map(({ peerId }) => peerId)
-      const stays = (id: PeerId) => Effect.negate(ask(id, () => ({ _tag: "move", invitation })))
-      return yield* Effect.filter(others, stays, { concurrency: "unbounded" })
-    })
+    introduce: (news) => {
+      players.update(self, news)
+      changed.unsafeOpen()
+    },
+    claim: ({ token, ...seat }) => {
+      players.claim(self, { ...seat, tokenHash: hashToken(token), atMs: Math.floor(clock.unsafeCurrentTimeMillis()) })
+      changed.unsafeOpen()
+    },
+    setRooms: (now) => {
+      if (JSON.stringify(rooms) !== JSON.stringify(rooms = now)) changed.unsafeOpen()
+    },
+    nameOf: (member) => players.nameOf(member),
+    seatsOf: (member) => players.seatsOf(member)
   })
 })
 
-export const layer = (options: Options) => Layer.provide(Layer.scoped(PartyLinks, make(options)), Calls.shared)
+export const layer = Layer.scoped(PartyLinks, make)

@@ -14,14 +14,14 @@ import * as Coordinating from "./Coordinating.ts"
 import * as TabScreens from "../tunnel/TabScreens.ts"
 import * as DeferredTicks from "./DeferredTicks.ts"
 import { EngineLinks } from "./EngineLinks.ts"
+import * as EngineOrders from "./EngineOrders.ts"
 import { LinksOfRun } from "./EngineRuns.ts"
 import * as HostPreference from "./HostPreference.ts"
-import * as PartyLinks from "./PartyLinks.ts"
+import * as PartyRooms from "./PartyRooms.ts"
 import * as Returning from "./Returning.ts"
 import * as StoredDisk from "./StoredDisk.ts"
 import type { TabEngine } from "./TabEngines.ts"
 import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
-import * as TabRecordings from "./TabRecordings.ts"
 import { TabSetup } from "./TabSetup.ts"
 
 /** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
@@ -57,8 +57,8 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
     return Layer.mergeAll(
       Coordinating.layer,
       HostPreference.layer,
-      PartyLinks.layer(setup),
-      TabRecordings.layer,
+      PartyRooms.layer,
+      EngineOrders.layer,
       returning.after,
       ticks.after
     ).pipe(

@@ -2,15 +2,11 @@
 import { Context, type Effect, type Layer } from "effect"
 import type { Screens } from "../../services/Screens.ts"
 import type { Watch } from "../../services/Watch.ts"
-import type { PartyLinks } from "./PartyLinks.ts"
 import type { TabEngine } from "./TabEngines.ts"
-import type { TabRecordings } from "./TabRecordings.ts"
 
 export type EngineServices =
   | Layer.Layer.Success<ReturnType<TabEngine>>
-  | PartyLinks
   | Screens
-  | TabRecordings
 
 /** Peers see a replica from the end of `starting` to the end of `stopping`, in which a host hands over. */
 export type Phase = "light" | "starting" | "replica" | "stopping"

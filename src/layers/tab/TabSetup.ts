@@ -4,12 +4,12 @@ import type { Facts } from "../../core/tab/Joining.ts"
 import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
+import type { Visitor } from "../../protocol/Party.ts"
 import type { Timeouts } from "../../services/ClusterConfig.ts"
-import type * as PartyLinks from "./PartyLinks.ts"
 import type * as Returning from "./Returning.ts"
 import type { Store } from "./Store.ts"
 
-export interface Setup extends Returning.Options, PartyLinks.Options {
+export interface Setup extends Returning.Options {
   readonly game: AnyGame
   readonly invitation: Invitation
   /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
@@ -22,6 +22,14 @@ export interface Setup extends Returning.Options, PartyLinks.Options {
   readonly label: string
   readonly replicas?: ReplicaCount | undefined
   readonly timeouts?: Partial<Timeouts> | undefined
+  /** What this tab says of its player at first. */
+  readonly visitor?: Visitor | undefined
+  /** Called whenever a value changes. `standing` is `waiting` while the tab knows of no room. */
+  readonly onParty?:
+    | ((facts: Pick<Facts, "lacksRules" | "migrationFailure" | "party" | "standing">) => void)
+    | undefined
+  /** Called when the moderator asks this tab to continue under a new invitation. */
+  readonly onMove?: ((invitation: Invitation) => void) | undefined
   /** Belongs to this node alone. */
   readonly store: Store
   /** What the page has been told. `learn` changes it. */

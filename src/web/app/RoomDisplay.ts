@@ -57,7 +57,7 @@ export class RoomDisplay {
     this.registry.set(state.hostName, cluster?.host == null ? null : this.machineOf(cluster.host))
     const view = this.session.details.view
     if (view === null) return
-    const hosting = isShowing(view.room) ? null : seatAtHost(cluster, view)
+    const hosting = isShowing(view.room) ? null : seatAtHost(cluster, view, this.session.tab?.seatsAt)
     const players = new Map<number, ScenePlayer>()
     for (const [key, { away, profile }] of Object.entries(view.seats)) {
       players.set(Number(key), { seat: Number(key), ...profile, away, hosts: Number(key) === hosting })
@@ -80,7 +80,8 @@ export class RoomDisplay {
   machineOf(node: Parameters<typeof machineOf>[0]): string {
     // In the demo every node is on this machine, so they go by their names.
     if (this.registry.get(state.demoUrl) !== null) return node.name
-    if (this.session.tab !== null) return node.self ? words.machines.this : this.deviceOf(node.name)
+    const { tab } = this.session
+    if (tab !== null) return tab.isOwn?.(node.peerId) ? words.machines.this : this.deviceOf(node.name)
     return machineOf(node, this.session.details.view?.seats ?? {}, Place.isAtThisMachine)
   }
 

@@ -25,10 +25,18 @@ export const machineOf = ({ name, peerId, self }: Machine, seats: RoomView["seat
   return self ? words.machines.yours(called) : called
 }
 
-/** The seat to label as host: the lowest one at the host's node. Null when the host is a dedicated server. */
-export const seatAtHost = (cluster: Pick<Cluster, "host" | "nodes"> | null, { seats }: RoomView): number | null => {
+/**
+ * The seat to label as host: the lowest one at the host's node. Null when the host is a dedicated server.
+ * Between tabs, `seatsAt` leaves out the light clients that the host serves.
+ */
+export const seatAtHost = (
+  cluster: Pick<Cluster, "host" | "nodes"> | null,
+  { seats }: RoomView,
+  seatsAt?: (node: PeerId) => ReadonlyArray<number>
+): number | null => {
   const host = cluster?.nodes.find(({ peerId }) => peerId === cluster.host?.peerId)
   if (host === undefined || host.clientPort !== null) return null
   const there = Object.entries(seats).flatMap(([seat, { node }]) => node === host.peerId ? [Number(seat)] : [])
+    .filter((seat) => seatsAt?.(host.peerId).includes(seat) ?? true)
   return there.length === 0 ? null : Math.min(...there)
 }

@@ -1,0 +1,46 @@
+/** Carries out `RoomOrders` on a replica, each with the authority of the tab that gave it. */
+import { Effect, Layer } from "effect"
+import type { SeatRecord } from "../../protocol/Event.ts"
+import type { TokenHash } from "../../protocol/Ids.ts"
+import type { RoomOrder } from "../../protocol/RoomOrders.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { GameServer } from "../../services/GameServer.ts"
+import { Replica } from "../../services/Replica.ts"
+import * as Moderating from "../clients/Moderating.ts"
+import { type Result, RoomOrders } from "./RoomOrders.ts"
+import * as TabRecordings from "./TabRecordings.ts"
+
+type Vacate = Extract<RoomOrder, { readonly _tag: "vacate" }>
+
+const belongsTo = ({ member, seats }: Vacate, { node, profile, tokenHash }: SeatRecord): boolean =>
+  seats === undefined || profile.bot === true ? node === member : seats.some((one) => one.tokenHash === tokenHash)
+
+export const layer = Layer.scopedDiscard(Effect.gen(function*() {
+  const [orders, replica, server, { repeatMs }] = yield* Effect.all([RoomOrders, Replica, GameServer, ClusterConfig])
+  const recordings = yield* TabRecordings.make
+  const moderateAs = (moderator: TokenHash | null) => Moderating.make(replica, server, moderator, repeatMs)
+
+  /** The seats stay reserved if another tab moderates their room. */
+  const vacate = Effect.fnUntraced(function*(order: Vacate) {
+    for (const { room, seats } of yield* replica.rooms) {
+      for (const { seat } of seats.filter((record) => belongsTo(order, record))) {
+        yield* Effect.ignore(moderateAs(order.moderator)(room, { _tag: "remove", seat }))
+      }
+    }
+  })
+
+  yield* orders.serve((order): Result => {
+    switch (order._tag) {
+      case "moderate":
+        return moderateAs(order.moderator)(order.room, order.measure)
+      case "vacate":
+        return vacate(order)
+      case "recordings":
+        return Effect.succeed(recordings.list(order.room))
+      case "recording": {
+        const found = recordings.file(order.room, order.key)
+        return typeof found === "string" ? Effect.fail({ detail: found }) : Effect.succeed(found.file)
+      }
+    }
+  })
+}))

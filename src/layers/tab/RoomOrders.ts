@@ -1,0 +1,114 @@
+/** Has an order carried out by this tab's engine or, on a light client, by a replica's. */
+import { Context, Effect, Exit, type Fiber, Layer, Random, type Scope } from "effect"
+import { setBounded } from "../../core/BoundedMap.ts"
+import { isSame } from "../../core/updates/RulesId.ts"
+import { joined } from "../../protocol/Bytes.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { answerBytesMax, AnswerPiece, OrderCall, pieceBytesMax, type RoomOrder } from "../../protocol/RoomOrders.ts"
+import { runner } from "../../services/Organs.ts"
+import { Calls } from "../links/Calls.ts"
+import { Directory } from "./Directory.ts"
+
+export type Result = Effect.Effect<unknown, { readonly detail: string }>
+
+export class RoomOrders extends Context.Tag("hostless/tab/RoomOrders")<RoomOrders, {
+  readonly carryOut: (order: RoomOrder) => Result
+  /** Lets an engine carry out the orders of this tab and of light clients, until the scope closes. */
+  readonly serve: (handle: (order: RoomOrder) => Result) => Effect.Effect<void, never, Scope.Scope>
+}>() {}
+
+interface Answer {
+  readonly isDone: boolean
+  readonly bytes: Uint8Array
+}
+
+/** How long an order waits for a replica that answers. */
+const patienceMs = 10_000
+const askAgainMs = 200
+/** The orders of light clients whose answers a replica keeps until they are fetched. */
+const pendingMax = 8
+
+const [readCall, readPiece] = [bodyReader(OrderCall), bodyReader(AnswerPiece)]
+const answerOf = (isDone: boolean, text: string): Answer => {
+  const bytes = new TextEncoder().encode(text)
+  return bytes.length <= answerBytesMax ? { isDone, bytes } : answerOf(false, "The answer is too large to send.")
+}
+const unanswered = { detail: "This tab is not connected to the game at the moment. Try again." }
+
+/** Null if the engine has stopped first. */
+const awaited = (fiber: Fiber.Fiber<Answer>): Effect.Effect<Answer | null> =>
+  Effect.map(fiber.await, Exit.getOrElse(() => null))
+
+const make = Effect.gen(function*() {
+  const [calls, directory, clock] = yield* Effect.all([Calls, Directory, Effect.clock])
+  const pending = new Map<string, Fiber.Fiber<Answer>>()
+  let start: ((order: RoomOrder) => Fiber.Fiber<Answer>) | null = null
+
+  calls.serve("orders", (body, from) => {
+    const call = readCall(body)
+    if (call === null || start === null) return Effect.succeed(null)
+    const [name, end] = [`${from} ${call.id}`, call.offset + pieceBytesMax]
+    const fiber = pending.get(name) ?? (call.offset === 0 ? start(call.order) : null)
+    if (fiber === null) return Effect.succeed(null)
+    setBounded(pending, name, fiber, pendingMax)
+    return Effect.map(awaited(fiber), (answer) => {
+      if (answer === null) return null
+      const { bytes, isDone } = answer
+      if (end >= bytes.length) pending.delete(name)
+      return encodeBody({ isDone, totalBytes: bytes.length, bytes: bytes.subarray(call.offset, end) }, "msgpack")
+    })
+  })
+
+  /** The keys of recordings differ between replicas, so the choice is stable. */
+  const replica = (): PeerId | undefined =>
+    [...directory.others().values()].flatMap(({ card, via }) =>
+      via === "link" && card.role === "replica" && isSame(card.rules, directory.own().rules) ? card.id : []
+    ).sort()[0]
+
+  const fetchFrom = Effect.fnUntraced(function*(to: PeerId, id: number, order: RoomOrder) {
+    const pieces: Array<Uint8Array> = []
+    for (let offset = 0;; offset += pieceBytesMax) {
+      const body = yield* calls.ask(to, "orders", encodeBody({ id, order, offset }, "msgpack"))
+      const piece = body && readPiece(body)
+      if (piece === null || piece.bytes.length > pieceBytesMax) return null
+      pieces.push(piece.bytes)
+      if (offset + pieceBytesMax >= piece.totalBytes) return { isDone: piece.isDone, bytes: joined(pieces) }
+    }
+  })
+
+  return RoomOrders.of({
+    carryOut: Effect.fnUntraced(function*(order) {
+      const [id, endMs] = [yield* Random.nextIntBetween(0, 2 ** 30), clock.unsafeCurrentTimeMillis() + patienceMs]
+      for (; clock.unsafeCurrentTimeMillis() < endMs; yield* Effect.sleep(askAgainMs)) {
+        const to = replica()
+        const answer = start !== null ? yield* awaited(start(order)) : to && (yield* fetchFrom(to, id, order))
+        if (!answer) continue
+        const text = new TextDecoder().decode(answer.bytes)
+        if (!answer.isDone) return yield* Effect.fail({ detail: text })
+        return yield* Effect.try({
+          try: (): unknown => JSON.parse(text),
+          catch: () => ({ detail: "Another tab has sent an invalid answer." })
+        })
+      }
+      return yield* Effect.fail(unanswered)
+    }),
+    serve: Effect.fnUntraced(function*(handle) {
+      const run = yield* runner("room orders")
+      start = (order) =>
+        run(Effect.match(handle(order), {
+          onSuccess: (result) => answerOf(true, JSON.stringify(result ?? null)),
+          onFailure: ({ detail }) => answerOf(false, detail)
+        }))
+      yield* Effect.addFinalizer(() =>
+        Effect.sync(() => {
+          start = null
+          pending.clear()
+        })
+      )
+    })
+  })
+})
+
+export const layer = Layer.effect(RoomOrders, make)

@@ -7,6 +7,7 @@ import { Directory } from "./Directory.ts"
 import { put } from "./Store.ts"
 import { type Phase, TabRole } from "./TabRole.ts"
 import { TabSetup } from "./TabSetup.ts"
+import { Tunnels } from "./Tunnels.ts"
 
 const key = "role"
 /** After this long, a tab that is still loading the engine gives way to others. */
@@ -19,13 +20,13 @@ const triesMax = 3
 
 export const make = Effect.fnUntraced(function*(clock: Clock) {
   const [directory, role, { isFounder, learn, store }] = yield* Effect.all([Directory, TabRole, TabSetup])
-  const run = yield* runner("starting the engine")
+  const [{ vacate }, run] = [yield* Tunnels, yield* runner("starting the engine")]
   const { incarnation, replicas } = directory.own()
   let [[, stored] = []] = yield* Effect.orDie(store.read(key))
   // Releases up to 0.4.0 stored no role, and all their tabs were replicas.
   const startsAsReplica = replicas === "all" ||
     (stored === undefined ? isFounder || incarnation > 1 : stored !== "light")
-  let [isWanted, failures, failuresAlone] = [startsAsReplica, 0, 0]
+  let [isWanted, isVacating, failures, failuresAlone] = [startsAsReplica, false, 0, 0]
   let reported: string | null = null
 
   const show = (phase: Phase): void => {
@@ -70,10 +71,16 @@ export const make = Effect.fnUntraced(function*(clock: Clock) {
       show("starting")
       role.start()
     },
-    demote: (): void => {
-      if (role.phase() !== "replica") return
-      isWanted = false
-      role.stop()
+    /** Another replica may fail while the clients move, so `isSurplus` is asked again afterwards. */
+    demote: (isSurplus: () => boolean): void => {
+      if (isVacating || !isWanted || role.phase() !== "replica") return
+      isVacating = true
+      run(Effect.map(vacate, () => {
+        isVacating = false
+        if (!isSurplus()) return
+        isWanted = false
+        role.stop()
+      }))
     }
   }
 })

@@ -43,13 +43,14 @@ const make = Effect.gen(function*() {
     if (String(otherRules) !== String(setup.facts().otherRules ?? [])) setup.learn({ otherRules })
   }
 
+  const view = (): PartyView => ({ own: directory.own(), others: linkedCards(directory), host: directory.host() })
   const look = (): void => {
-    const party = { own: directory.own(), others: linkedCards(directory), host: directory.host() }
+    const party = view()
     reportRules(party)
     if (party.own.isLeaving) return awaitsSuccessor(party) ? undefined : mayLeave.unsafeOpen()
     const order = orderFor(party)
     if (order === "replica") changes.promote()
-    else if (order === "light") changes.demote()
+    else if (order === "light") changes.demote(() => orderFor(view()) === "light")
     if (directory.isSettled()) return
     if (party.own.role === "replica" || party.own.lacksEngine || (order === null && staysLight(party))) {
       directory.settle()

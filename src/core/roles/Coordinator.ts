@@ -99,14 +99,15 @@ export class Coordinator {
       const isSilent = role === "light" || (holdsMatch === true && !heard.has(id))
       const state = isSilent ? "silent" : inStep.has(id) ? "ready" : "syncing"
       if (state !== engine.state) Object.assign(engine, { state, stateSinceMs: nowMs })
-      if (state === "ready") engine.isOverdue = false
-      else if (!engine.isOverdue && nowMs - engine.stateSinceMs >= patienceMs[state] * factor) {
+      if (state === "ready" && engine.isOverdue) {
+        engine.isOverdue = false
+        // It loses its seniority, so that its successor stays.
+        engines.delete(id)
+        engines.set(id, engine)
+      } else if (state !== "ready" && !engine.isOverdue && nowMs - engine.stateSinceMs >= patienceMs[state] * factor) {
         engine.isOverdue = true
         this.backOff()
         if (state === "syncing" || role === "light") this.unreliable.add(id)
-        // If it returns, its successor stays.
-        engines.delete(id)
-        engines.set(id, engine)
       }
       // If several are overloaded, the game or their common machine is the cause, and another tab would do no better.
       const isOddOneOut = overloaded.length === 1 && overloaded[0] === id && heard.size > 1

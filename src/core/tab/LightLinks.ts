@@ -6,12 +6,16 @@ import { Announcing, type Roster } from "../routes/Announcing.ts"
 const lingerMs = 2_000
 /** A replica that is dialled normally links within this time. */
 const dialMs = 1_500
+/** A roll call that a known replica has not answered is repeated, so that one lost message does not make it seem gone. */
+const askAgainMs = 3_000
 const lookEveryMs = 500
 
 export interface Situation {
   readonly links: ReadonlyArray<{ readonly peerId: PeerId; readonly role: "replica" | "light" }>
   readonly kept: ReadonlySet<PeerId>
   readonly isHeard: (peerId: PeerId) => boolean
+  /** Whether a known replica is about to be forgotten. */
+  readonly isInDoubt: boolean
 }
 
 export interface Steps {
@@ -36,8 +40,9 @@ export class LightLinks {
   private unused: ReadonlyMap<PeerId, number> = new Map()
   private missing: ReadonlyMap<PeerId, number> = new Map()
   private search: Announcing | null = null
+  private soughtAtMs = -Infinity
 
-  next({ isHeard, kept, links }: Situation, nowMs: number): Steps {
+  next({ isHeard, isInDoubt, kept, links }: Situation, nowMs: number): Steps {
     const replicas = links.flatMap(({ peerId, role }) => role === "replica" ? [peerId] : [])
     const unused = links.flatMap(({ peerId, role }) => role === "replica" && kept.has(peerId) ? [] : [peerId])
     const missing = Array.from(kept).filter((peerId) => !replicas.includes(peerId))
@@ -48,9 +53,12 @@ export class LightLinks {
     if (isSearching) this.search ??= new Announcing(nowMs)
     else this.search = null
     const roster: Roster = new Map(stranded.map((peerId) => [peerId, "stranded"]))
+    const isRepeat = isInDoubt && replicas.length === 0 && nowMs - this.soughtAtMs >= askAgainMs
+    const shouldSeek = this.search !== null && (this.search.isDue(roster, nowMs) || isRepeat)
+    if (shouldSeek) this.soughtAtMs = nowMs
     return {
       close: olderThan(lingerMs, this.unused, nowMs),
-      shouldSeek: this.search?.isDue(roster, nowMs) ?? false,
+      shouldSeek,
       stranded,
       dueAtMs: isSearching || unused.length + missing.length > 0 ? nowMs + lookEveryMs : Infinity
     }

@@ -24,7 +24,7 @@ const sourceOfLink = ({ role, via: [carrier], wire }: Link): Source =>
   role === "dialer"
     ? { name: "dialled", isHere: true }
     : carrier === undefined
-    ? sourceOf(wire.ends?.there ?? "")
+    ? sourceOf(wire.ends?.there ?? wire.announced ?? "")
     : { name: carrier, isHere: true }
 
 export class LinkTable {

@@ -7,6 +7,7 @@
 import { type Context, Effect, type Scope } from "effect"
 import { EngineRun } from "../../protocol/EngineRun.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { membersMax } from "../../protocol/ReignRef.ts"
 import { runner } from "../../services/Organs.ts"
 import type { LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import type { Refusal } from "../links/LinkProtocol.ts"
@@ -20,6 +21,9 @@ const changesMax = 16_384
 const runChannel = "run"
 /** A node that does not know light clients would wait for this tab's heartbeats and votes. */
 const noEngine: Refusal = { reason: "later", detail: "this tab is a light client" }
+/** A replica with this many links takes no more light clients, so that it can still link with a new replica. */
+export const lightLinksMax = membersMax - 8
+const full: Refusal = { reason: "full", detail: `the game is full (${lightLinksMax} devices at one replica)` }
 
 interface Linked {
   peer: TabPeer
@@ -48,7 +52,10 @@ export class Switchboard {
 
   readonly overlay: Omit<OverlayService, "announced" | "discovery"> = {
     introduce: () => ({ engineRun: this.run, ...this.undoes }),
-    judge: ({ engineRun }) => engineRun === undefined && this.engine === null ? noEngine : null,
+    judge: ({ engineRun, peerId }) => {
+      if (engineRun === undefined) return this.engine === null ? noEngine : null
+      return engineRun === 0 && this.linked.size >= lightLinksMax && !this.linked.has(peerId) ? full : null
+    },
     offer: (from, incoming, bytes) => {
       if (incoming.conversation !== "call") {
         const { peer, seen } = this.linked.get(from)!

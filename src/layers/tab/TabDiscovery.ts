@@ -77,7 +77,8 @@ export class TabDiscovery {
       changed.unsafeClose()
       if (table.expire((peerId) => links.peer(peerId) !== undefined, nowMs())) this.lists.publish(this.service.list())
       const isHeard = (peerId: PeerId): boolean => table.entries.has(peerId)
-      const steps = this.light?.next({ links: links.peers(), kept: this.kept, isHeard }, nowMs())
+      const isInDoubt = table.dueAtMs < Infinity
+      const steps = this.light?.next({ links: links.peers(), kept: this.kept, isHeard, isInDoubt }, nowMs())
       if (steps?.shouldSeek) this.seek(steps.stranded)
       for (const peerId of steps?.close ?? []) yield* disconnect(peerId, "left")
       const waitMs = Math.min(table.dueAtMs, steps?.dueAtMs ?? Infinity) - nowMs()

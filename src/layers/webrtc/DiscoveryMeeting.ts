@@ -2,6 +2,7 @@
 import { hmac } from "@noble/hashes/hmac.js"
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Layer } from "effect"
+import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { Announcing } from "../../core/routes/Announcing.ts"
 import { Discovery, type DiscoveryService } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
@@ -12,14 +13,15 @@ import { isRollCall, presenceAt, rollCall } from "./Presence.ts"
 
 /** The minimum interval between answers to one node. */
 const answerEveryMs = 10_000
-/** The same for roll calls, which are repeated only while the caller lacks a link. */
-const rollCallEveryMs = 1_000
+/** The rate limit on answers to one caller's roll calls. A light client takes a replica that does not answer for gone. */
+const rollCallLimits = { perSecond: 2, burst: 4 }
 
 export const make = Effect.gen(function*() {
   const meeting = yield* Meeting
   const clock = yield* Effect.clock
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const answers = new Endpoints.Table(() => ({ atMs: -Infinity, calledAtMs: -Infinity }))
+  const answers = new Endpoints.Table(() => ({ atMs: -Infinity }))
+  const rollCalls = new SourceBuckets(rollCallLimits.perSecond, rollCallLimits.burst)
   const macKey = (yield* SecureRandom)(32)
   let announcing = new Announcing(nowMs())
   const presence = presenceAt(meeting)
@@ -36,9 +38,7 @@ export const make = Effect.gen(function*() {
     meeting.send(to, { _tag: "discovery", datagram: say(address) })
   }
   const answerRollCall = (to: string): void => {
-    const answer = answers.get(to)
-    if (announcement === null || nowMs() - answer.calledAtMs < rollCallEveryMs) return
-    answer.calledAtMs = nowMs()
+    if (announcement === null || !rollCalls.take(to, 1, nowMs())) return
     meeting.send(to, { _tag: "discovery", datagram: announcement(address) })
   }
   const core = yield* DiscoveryCore.make<string>({

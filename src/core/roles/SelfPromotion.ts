@@ -32,7 +32,7 @@ const spreadMs = 500
 /** How long a bid must have been the best. */
 const unopposedMs = 1_200
 /** A tab that hears nobody may have lost its own network. Its connections to meeting servers fail within this time. */
-export const aloneMs = 13_000
+export const aloneMs = 15_000
 /** After a longer pause between two steps, the tab was frozen and what it has heard is stale. */
 const stepMsMax = 3_000
 

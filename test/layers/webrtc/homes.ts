@@ -8,6 +8,8 @@ import { channelClosed, Kind, type MeetingEvent, type RtcEvent } from "../../../
 
 /** The one-way delay between any two machines. */
 export const delayMs = 20
+/** How long a relay's client takes at most to give up a connection that it has checked. */
+const failMs = 12_500
 const url = "ws://meet"
 
 type Reach = "direct" | "turn" | null
@@ -38,10 +40,13 @@ export const make = Effect.fnUntraced(
     const nowMs = (): number => clock.unsafeCurrentTimeMillis()
     const agenda: Array<{ readonly atMs: number; readonly act: () => void }> = []
     const later = (act: () => void): void => void agenda.push({ atMs: nowMs() + delayMs, act })
+    const failures: typeof agenda = []
     const frames = new FrameRelay({ roomBytes, totalBytes: 1e12 })
     yield* Effect.forkScoped(Effect.forever(Effect.delay(
       Effect.sync(() => {
-        while (agenda[0] !== undefined && agenda[0].atMs <= nowMs()) agenda.shift()!.act()
+        for (const list of [agenda, failures]) {
+          while (list[0] !== undefined && list[0].atMs <= nowMs()) list.shift()!.act()
+        }
         frames.report(nowMs())
       }),
       delayMs / 2
@@ -134,7 +139,13 @@ export const make = Effect.fnUntraced(
           internet.frames.push(bytes)
           if (isAt(from) && internet.passes()) later(() => session.receive(() => readToServer(bytes), nowMs()))
         }
-        const check = (): void => void (socket = isAt(socket.from) ? socket : connect())
+        const check = (): void => {
+          if (!home(n).isOffline) return void (socket = isAt(socket.from) ? socket : connect())
+          const checked = socket
+          const status = { url, state: "failed", detail: "no answer" } as const
+          const act = () => socket === checked && members.delete(checked.hear) && emit({ _tag: "relay", status })
+          failures.push({ atMs: nowMs() + failMs, act })
+        }
         home(n).checks.add(check)
         return (command) => {
           if (command._tag === "close") {

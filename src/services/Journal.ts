@@ -23,6 +23,10 @@ export interface JournalService {
     readonly isWhole: boolean
     /** The highest related version that has run on this storage, while its rooms still have to be undone. @internal */
     readonly highestVersion?: number
+    /** Set if this tab has followed the match until now, as a light client, so that this is no restart. @internal */
+    readonly isCurrent?: boolean
+    /** How much play light clients may have given up when they continued without their replicas. @internal */
+    readonly abandonedMs?: number
     /** @deprecated Never set, because the host migrates the rooms. */
     readonly before?: ReadonlyArray<RoomState>
     /** @deprecated Never set. These rooms are in `rooms`. */

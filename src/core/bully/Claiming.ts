@@ -61,6 +61,7 @@ export const claim = (
 ): void => {
   if (draft.awaitsMatch) return awaitHost(draft)
   if (draft.isHeldBack && ended.length === 0) return holdBack(draft)
+  if (ended.length === 0) draft.raise(draft.moment.unseenEpoch?.() ?? 0)
   const { accepted, highest, self } = draft.state
   const ref: ReignRef = { epoch: (highest + 1) as Epoch, host: self }
   const base = baseOf(draft.state)

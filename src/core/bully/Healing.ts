@@ -10,9 +10,12 @@ import { follows, hosts } from "./State.ts"
 
 /** Peers that have not yet answered a new reign count if they were in a reign that it ended. */
 const weightOf = ({ moment, state }: Draft): Weight.Weight => {
-  let members = 1
+  const tabsAt = (node: PeerId): number => 1 + (moment.lightClientsAt?.(node) ?? 0)
+  let members = tabsAt(state.self)
   for (const [id, { live, reported }] of state.peers) {
-    if (follows(state, id) || (live && state.over.some((ended) => Reigns.equals(ended, reported)))) members++
+    if (follows(state, id) || (live && state.over.some((ended) => Reigns.equals(ended, reported)))) {
+      members += tabsAt(id)
+    }
   }
   const { seated, seq } = moment.weight
   const recoveries = state.accepted?.recoveries

@@ -189,6 +189,12 @@ export interface Moment {
   readonly now: number
   /** The weight of this node's reign. `outranksUpTo` is set for a stored match (see `ColdStart.outranksUpTo`). */
   readonly weight: Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number }
+  /** How many light clients a node serves. They count when a split heals. @internal */
+  readonly lightClientsAt?: (node: PeerId) => number
+  /** Whether any tab of this match has been a light client. @internal */
+  readonly hadLightClients?: () => boolean
+  /** The highest epoch that others may have used while this node was a light client. @internal */
+  readonly unseenEpoch?: () => number
   /** How long a peer has been silent, in milliseconds. */
   readonly silentMs: (peer: PeerId) => number
   /**

@@ -13,6 +13,8 @@ export const onStalled = (draft: Draft): void => {
   if (phase._tag === "claiming") return wait(draft)
   if (phase._tag !== "hosting" && !offered) return
   const live = livePeers(draft.state)
+  // The light clients of an only replica may have continued without it.
+  if (live.length === 0 && draft.isHeldBack && draft.moment.hadLightClients?.()) return stepDown(draft)
   if (live.length === 0) return
   draft.set({ nonce: draft.state.nonce + 1 })
   draft.enter(

@@ -34,7 +34,16 @@ export interface Restart {
   readonly isIdle?: () => boolean
   /** Whether the head is this node's stored log, unchanged since the restart, and should replace a peer's. */
   readonly prevailsOver?: (head: Head) => boolean
+  /** See `mayBeAbandoned`. @internal */
+  readonly abandonedTicks?: number
 }
+
+/**
+ * Light clients that lose all their replicas continue from a checkpoint, and give up the play after it. So the log of a
+ * replica that returns is longer at first, and a lead of less than `ticks` must not undo what they have played since.
+ */
+export const mayBeAbandoned = (stored: Head, other: Head | undefined, ticks: number = 0): boolean =>
+  ticks > 0 && other !== undefined && other.seed === stored.seed && lengthOf(stored) < lengthOf(other) + ticks
 
 /** Whether every peer that has answered still has its log as it found it. */
 export const areRestored = (answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>): boolean =>

@@ -22,6 +22,7 @@ import { Stalls } from "../../services/Stalls.ts"
 import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import { HeldBack, waking } from "./HeldBack.ts"
+import { LightClients } from "./LightClients.ts"
 import * as Overtaking from "./Overtaking.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
@@ -108,7 +109,7 @@ export const layer = Layer.scoped(
     const queues = yield* MessageQueues
     const detector = yield* FailureDetector
     const [stalls, woken] = [yield* Stalls, yield* waking]
-    const medium = yield* Medium
+    const [medium, lightClients] = [yield* Medium, yield* LightClients]
     const { check } = yield* Invariants
     const [inspector, logSent] = [yield* Inspector, yield* makeLogSent]
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -155,7 +156,7 @@ export const layer = Layer.scoped(
     const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
       const health = yield* healthOf(detector, woken.isRecent())
       const now = Number(clock.unsafeCurrentTimeNanos()) / 1e6
-      const result = step(state, input, { now, weight: weigh(), ...health })
+      const result = step(state, input, { now, weight: weigh(), ...health, ...lightClients })
       state = result.state
       check("bully", invariants, state)
       for (const output of result.outputs) {

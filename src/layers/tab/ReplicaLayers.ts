@@ -10,13 +10,15 @@ import { OuterMembers } from "../engine/EngineParts.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
 import { undoneVersion } from "../links/OwnIntroduction.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
-import * as Coordinating from "./Coordinating.ts"
 import * as TabScreens from "../tunnel/TabScreens.ts"
+import * as CheckpointSender from "./CheckpointSender.ts"
+import * as Coordinating from "./Coordinating.ts"
 import * as DeferredTicks from "./DeferredTicks.ts"
 import { EngineLinks } from "./EngineLinks.ts"
 import * as EngineOrders from "./EngineOrders.ts"
 import { LinksOfRun } from "./EngineRuns.ts"
 import * as HostPreference from "./HostPreference.ts"
+import * as InheritedJournal from "./InheritedJournal.ts"
 import * as PartyRooms from "./PartyRooms.ts"
 import * as Returning from "./Returning.ts"
 import * as StoredDisk from "./StoredDisk.ts"
@@ -41,7 +43,8 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
     const [setup, identity, config] = [yield* TabSetup, yield* NodeIdentity, yield* ClusterConfig]
     const { game, store, timeouts } = setup
     const isCommitted = game.ordering === "committed"
-    const returning = yield* Returning.make(store, identity.peerId, isCommitted, setup)
+    const inherit = yield* InheritedJournal.prepare
+    const [returning, checkpoints] = [yield* Returning.make, yield* CheckpointSender.make]
     const ticks = DeferredTicks.make()
     const below = Layer.mergeAll(
       Layer.succeed(ClusterConfig, { ...config, listenMs: listenMs ?? timeouts?.listenMs ?? returning.listenMs }),
@@ -53,12 +56,18 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
     )
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
-      : Layer.provide(Layer.scoped(Journal, JournalOver.make(yield* StoredDisk.make(store), journal)), asFounder)
+      : JournalOver.make(yield* StoredDisk.make(store), journal).pipe(
+        Effect.flatMap(inherit),
+        Effect.map(checkpoints.observe),
+        Layer.scoped(Journal),
+        Layer.provide(asFounder)
+      )
     return Layer.mergeAll(
       Coordinating.layer,
       HostPreference.layer,
       PartyRooms.layer,
       EngineOrders.layer,
+      checkpoints.layer,
       returning.after,
       ticks.after
     ).pipe(

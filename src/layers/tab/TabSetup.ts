@@ -6,10 +6,18 @@ import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { Visitor } from "../../protocol/Party.ts"
 import type { Timeouts } from "../../services/ClusterConfig.ts"
-import type * as Returning from "./Returning.ts"
 import type { Store } from "./Store.ts"
 
-export interface Setup extends Returning.Options {
+interface WaitHooks {
+  /** Whether the transport is still connecting to other nodes. A returning tab then waits for them. */
+  readonly isConnecting?: (() => boolean) | undefined
+  /** Whether the player has chosen, since the last call, to continue without the absent players. */
+  readonly takeChoice?: (() => boolean) | undefined
+  /** Called whenever the wait changes. */
+  readonly onWait?: ((wait: Pick<Facts, "absent" | "isReconnecting">) => void) | undefined
+}
+
+export interface Setup extends WaitHooks {
   readonly game: AnyGame
   readonly invitation: Invitation
   /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */

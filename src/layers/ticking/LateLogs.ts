@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
-import { displaces, justBegunSeq, overtakes } from "../../core/sync/ColdStart.ts"
+import { displaces, justBegunSeq, mayBeAbandoned, overtakes } from "../../core/sync/ColdStart.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { HostContext } from "./HostContext.ts"
@@ -13,6 +13,7 @@ type Activate = (mine: Hosting, peer: PeerId, heads: ReadonlyArray<Head>) => Eff
 /** Whether a peer's stored log replaces the host's. */
 const prevails = ({ game, rooms, store }: HostContext, mine: Hosting, stored: Head): boolean => {
   const own = store.head(stored.room)
+  if (mayBeAbandoned(stored, own, rooms.restart?.abandonedTicks)) return false
   return displaces(stored, own, justBegunSeq(game.tickRate))
     || (rooms.restart !== null && overtakes(stored, own, mine.reign))
 }

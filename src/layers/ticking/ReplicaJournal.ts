@@ -49,7 +49,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const deleted = (yield* BackendHooks)?.deleted
   const { tickRate } = yield* CurrentGame
   const { acceptedBefore, peerId } = yield* NodeIdentity
-  const { ends, isWhole, rooms: found } = journal.found
+  const { abandonedMs = 0, ends, isCurrent = false, isWhole, rooms: found } = journal.found
 
   // If the node has lost its identity file, its journal has a higher epoch than any that it would claim.
   const isOwn = ({ reign }: Pick<Head, "reign">) => acceptedBefore !== null && compare(reign, acceptedBefore) <= 0
@@ -60,9 +60,9 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
         + "\"hostless replay list\" shows them."
     )
   }
-  const restored = new Restored(rooms, peerId, tickRate)
-  const justBegun = ColdStart.justBegunSeq(tickRate)
-  let isAsFound = true
+  const restored = new Restored(isCurrent ? [] : rooms, peerId, tickRate)
+  const [justBegun, abandonedTicks] = [ColdStart.justBegunSeq(tickRate), abandonedMs * tickRate / 1_000]
+  let isAsFound = !isCurrent
   let isIdle = true
   for (const end of ends.filter(isOwn)) folding.conclude(end)
   const blocking = yield* Blocking.make(folding, quorum)
@@ -74,7 +74,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     () => ({ ranMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6 })
   )
   const startedMs = ranMs()
-  const restart: ColdStart.Restart | null = rooms.length === 0 ? null : {
+  const restart: ColdStart.Restart | null = rooms.length === 0 || isCurrent ? null : {
+    abandonedTicks,
     ranMs: () => ranMs() - startedMs,
     others: [...new Set(others)].filter((id) => id !== peerId),
     isIdle: () => isIdle,
@@ -82,6 +83,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
       const own = rooms.find(({ room }) => room === head.room)
       return own !== undefined && own === folding.rooms.get(own.room)?.state
         && ColdStart.prevails(headOf(own), head, justBegun)
+        && !ColdStart.mayBeAbandoned(headOf(own), head, abandonedTicks)
     }
   }
   if (restart !== null) yield* Effect.logInfo("restored from the journal", { rooms: rooms.map(({ room }) => room) })
@@ -105,7 +107,8 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     precedence: (): { readonly outranksUpTo?: number } => {
       if (restart === null || restart.ranMs() > ColdStart.justBegunMs) return {}
       const resumed = rooms.filter(({ room, seed }) => folding.rooms.get(room)?.state.seed === seed)
-      return { outranksUpTo: ColdStart.outranksUpTo(Math.max(0, ...resumed.map(ColdStart.lengthOf)), justBegun) }
+      const length = Math.max(0, ...resumed.map(ColdStart.lengthOf)) - abandonedTicks
+      return { outranksUpTo: ColdStart.outranksUpTo(length, justBegun) }
     },
     /**
      * A node that accepted a reign before its restart may have held events that no other node has. A snapshot does not

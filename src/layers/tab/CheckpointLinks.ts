@@ -1,0 +1,79 @@
+/** Subscribes a light client to its replica's checkpoints and keeps them. On a replica, it lists the subscribers. */
+import { Context, Effect, Layer } from "effect"
+import { Assembler } from "../../core/checkpoints/Parts.ts"
+import { Rota } from "../../core/checkpoints/Rota.ts"
+import { CheckpointMessage, type CheckpointPart } from "../../protocol/Checkpoint.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { runner } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { inline } from "../queues/Subscribers.ts"
+import { Company } from "./Company.ts"
+import { Directory } from "./Directory.ts"
+import { StoredCheckpoint } from "./StoredCheckpoint.ts"
+import { type Channel, TabLinks } from "./TabLinks.ts"
+import { TabRole } from "./TabRole.ts"
+import { Tunnels } from "./Tunnels.ts"
+
+export class CheckpointLinks extends Context.Tag("hostless/tab/CheckpointLinks")<CheckpointLinks, {
+  readonly rota: Rota
+  /** Opens when the rota's next turn may have come closer. */
+  readonly due: Effect.Latch
+  readonly channel: Channel<CheckpointPart>
+}>() {}
+
+/** Lets the page's first view from a replica go ahead of the checkpoint. */
+const firstViewMs = 250
+
+const make = Effect.gen(function*() {
+  const [links, directory, role, company] = yield* Effect.all([TabLinks, Directory, TabRole, Company])
+  const [stored, { reject }, run] = yield* Effect.all([StoredCheckpoint, PeerLinks, runner("checkpoints")])
+  const [tunnels, rota, due] = [yield* Tunnels, new Rota(), Effect.unsafeMakeLatch(false)]
+  let source: { readonly id: PeerId; readonly parts: Assembler; isAnswered: boolean } | null = null
+
+  const list = (client: PeerId, isSubscribed: boolean): void => {
+    if (isSubscribed) rota.add(client)
+    else rota.remove(client)
+    due.unsafeOpen()
+    directory.set({ heirs: rota.size || undefined })
+  }
+  const channel = yield* links.channel("checkpoints", CheckpointMessage, (from, message) => {
+    if (message._tag !== "part") return list(from, message._tag === "subscribe")
+    if (source?.id !== from || role.phase() !== "light") return
+    const checkpoint = source.parts.add(message)
+    if (checkpoint === null) return
+    if (checkpoint === "damaged") return void run(reject(from, "a checkpoint does not match its checksum"))
+    source.isAnswered = true
+    stored.replace(checkpoint)
+    company.look(true)
+  })
+
+  const subscribe = (): void => {
+    if (source === null) return
+    source.isAnswered = false
+    channel.send(source.id, { _tag: "subscribe" })
+  }
+  const choose = (): void => {
+    const server = role.phase() === "light" ? tunnels.server() : null
+    const id = server !== null && links.peer(server) !== undefined ? server : null
+    if (id === (source?.id ?? null)) return
+    if (source !== null) channel.send(source.id, { _tag: "unsubscribe" })
+    source = id === null ? null : { id, parts: new Assembler(), isAnswered: false }
+    if (id !== null) run(Effect.delay(Effect.sync(subscribe), firstViewMs))
+  }
+  yield* links.watch(inline((change) => {
+    if (change._tag === "down") {
+      if (change.peerId === source?.id) source = null
+      list(change.peerId, false)
+    }
+    choose()
+  }))
+  yield* role.watch(inline(choose))
+  yield* tunnels.watch(inline(choose))
+  // After a freeze, only a new checkpoint shows that this tab has missed nothing.
+  company.onTick(() => {
+    if (source?.isAnswered === true && company.lastSeen.away !== null) subscribe()
+  })
+  return CheckpointLinks.of({ rota, due, channel })
+})
+
+export const layer = Layer.scoped(CheckpointLinks, make)

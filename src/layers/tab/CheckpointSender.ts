@@ -1,0 +1,133 @@
+/** Sends a replica's rooms to its light clients, when `core/checkpoints/Rota` says so. */
+import { Effect, Layer } from "effect"
+import { type Contents, ContentsEncoder } from "../../core/checkpoints/Contents.ts"
+import { partsOf, sumOf } from "../../core/checkpoints/Parts.ts"
+import type { Change } from "../../core/checkpoints/Rota.ts"
+import { hasConsequences } from "../../core/journal/Durability.ts"
+import type { RoomState } from "../../core/Room.ts"
+import { ticksOf } from "../../core/Stepless.ts"
+import { mayRun } from "../../core/updates/RulesId.ts"
+import { type Checkpoint, checkpointBytesMax, checkpointFormat, partBytesMax } from "../../protocol/Checkpoint.ts"
+import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import { positionOf } from "../../protocol/MatchPosition.ts"
+import { storedPartOf } from "../../protocol/Reign.ts"
+import type { RulesId } from "../../protocol/RulesId.ts"
+import { Election } from "../../services/Election.ts"
+import type { JournalService } from "../../services/Journal.ts"
+import { organ } from "../../services/Organs.ts"
+import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
+import { CheckpointLinks } from "./CheckpointLinks.ts"
+import { Company } from "./Company.ts"
+import { Directory } from "./Directory.ts"
+import { TabLinks } from "./TabLinks.ts"
+
+/** Gives a move the time to be shown, and its views the time to leave. */
+const settleMs = 50
+const retryMs = 250
+const partEveryMs = 30
+/** A client whose link has more than this waiting misses its turn. */
+const backlogBytesMax = 4 * partBytesMax
+/** The most that a stopping replica sends to all its clients together. */
+const lastBytesMax = 4 * 1024 * 1024
+
+/** Each room's latest state, and the number of its latest move. */
+type Latest = Map<RoomId, { state: RoomState; moveSeq: number }>
+
+/** The rooms as clients may see them. Those of other rules are never shown here, and go as they are. */
+const contentsOf = ({ blocking, store }: RoomOrderingService, rules: RulesId): Contents => ({
+  rooms: store.ids().flatMap((room) => {
+    const { shown, state } = store.get(room)!
+    return (mayRun(rules, state) ? shown : state) ?? []
+  }),
+  ends: store.heads().filter(({ ended }) => ended === true),
+  blocked: blocking?.rooms.heads ?? []
+})
+
+const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: Latest) {
+  const [{ channel, due, rota }, links, election] = yield* Effect.all([CheckpointLinks, TabLinks, Election])
+  const [{ lastSeen }, directory, clock] = yield* Effect.all([Company, Directory, Effect.clock])
+  const [{ rules }, encoder] = [directory.own(), new ContentsEncoder()]
+  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const warnOfSize = yield* Effect.once(Effect.logWarning(
+    `The rooms exceed ${checkpointBytesMax} bytes, so light clients get no copy of them. Set "replicas" to "all".`
+  ))
+
+  /** Null while this replica cannot be sure that it has the present match. */
+  const take = (): Checkpoint | null => {
+    const { reign, role } = election.now()
+    if (reign === null || role === "electing" || lastSeen.away !== null) return null
+    const contents = contentsOf(ordering, rules)
+    if (!contents.rooms.some(({ room }) => room === mainRoom)) return null
+    const [body, position] = [encoder.encode(contents), positionOf([...contents.rooms, ...contents.ends])!]
+    const header = { format: checkpointFormat, reign: storedPartOf(reign), rules, position }
+    return { ...header, bytes: body.length, sum: sumOf(body), body }
+  }
+  /** Events that are not shown yet need another checkpoint. */
+  const noteUnshown = (): void => {
+    for (const [room, { moveSeq, state }] of latest) {
+      const held = ordering.store.get(room)
+      const shownSeq = held === undefined || !mayRun(rules, state) ? Infinity : held.shown?.seq ?? 0
+      if (shownSeq < state.seq) rota.changed(shownSeq < moveSeq ? "move" : "tick")
+    }
+  }
+  const canTake = (client: PeerId): boolean => links.backlogBytes(client) <= backlogBytesMax
+  const transfer = Effect.fnUntraced(function*(client: PeerId, checkpoint: Checkpoint) {
+    for (const part of partsOf(checkpoint)) {
+      if (part.header === null) {
+        do yield* Effect.sleep(partEveryMs)
+        while (!canTake(client))
+      }
+      if (!channel.send(client, part)) return
+    }
+  })
+  const serveNext = Effect.gen(function*() {
+    due.unsafeClose()
+    const [turn, atMs] = [rota.next(canTake), nowMs()]
+    const woken = Effect.zipRight(due.await, Effect.sleep(settleMs))
+    if (turn === null) return yield* rota.behind.length > 0 ? Effect.sleep(retryMs) : woken
+    if (turn.atMs > atMs) return yield* Effect.timeoutOption(woken, Math.ceil(turn.atMs - atMs))
+    const checkpoint = take()
+    if (checkpoint === null) return yield* Effect.sleep(retryMs)
+    rota.served({ ...turn, atMs }, { bytes: checkpoint.bytes, encodingMs: nowMs() - atMs })
+    noteUnshown()
+    yield* checkpoint.bytes > checkpointBytesMax ? warnOfSize : transfer(turn.client, checkpoint)
+  })
+
+  yield* Effect.addFinalizer(() =>
+    Effect.sync(() => {
+      const checkpoint = rota.behind.length > 0 ? take() : null
+      if (checkpoint === null) return
+      const clients = rota.behind.filter(canTake).slice(0, Math.floor(lastBytesMax / checkpoint.bytes))
+      for (const part of partsOf(checkpoint)) channel.broadcast(clients, part)
+    })
+  )
+  yield* organ("checkpoint sender", Effect.forever(serveNext))
+})
+
+/** For one run of the engine. Every change of a room passes its journal, so `observe` that, and put `layer` above it. */
+export const make = Effect.map(CheckpointLinks, ({ due, rota }) => {
+  const latest: Latest = new Map()
+  const changed = (change: Change): void => void (rota.changed(change) && due.unsafeOpen())
+  return {
+    observe: (journal: JournalService): JournalService => ({
+      ...journal,
+      append: (state, event) => {
+        journal.append(state, event)
+        const known = latest.get(state.room)
+        const isTick = known && event && ticksOf(event) > 0 && !hasConsequences(known.state, state)
+        if (isTick) known.state = state
+        else if (state.ended) latest.delete(state.room)
+        else latest.set(state.room, { state, moveSeq: state.seq })
+        changed(isTick ? "tick" : "move")
+      },
+      conclude: (end) => {
+        journal.conclude(end)
+        latest.delete(end.room)
+        changed("move")
+      }
+    }),
+    layer: Layer.scopedDiscard(
+      Effect.flatMap(Effect.serviceOption(RoomOrdering), Effect.transposeMapOption((rooms) => send(rooms, latest)))
+    )
+  }
+})

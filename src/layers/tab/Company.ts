@@ -1,0 +1,151 @@
+/**
+ * Tracks, in either role, which tabs this one has to wait for after it was closed or frozen (see
+ * `core/tab/LastSeenPeers`). It stores them, reports them to the page, and puts them on the tab's card.
+ */
+import { Context, Effect, Layer, Schema, type Scope } from "effect"
+import { connectMs } from "../../core/tab/Joining.ts"
+import { LastSeenPeers, type Peer } from "../../core/tab/LastSeenPeers.ts"
+import { usualReplicas } from "../../core/tab/ReplicaCount.ts"
+import type { Linked } from "../../core/tab/Settings.ts"
+import { isRelated } from "../../core/updates/RulesId.ts"
+import { awaitsMax, type Card } from "../../protocol/Card.ts"
+import { PeerId } from "../../protocol/Ids.ts"
+import type { MatchPosition } from "../../protocol/MatchPosition.ts"
+import { every, organ } from "../../services/Organs.ts"
+import { WiderParty } from "../../services/WiderParty.ts"
+import { inline } from "../queues/Subscribers.ts"
+import { Directory } from "./Directory.ts"
+import { PartyLinks } from "./PartyLinks.ts"
+import { StoredCheckpoint } from "./StoredCheckpoint.ts"
+import * as StoredValues from "./StoredValues.ts"
+import { TabLinks } from "./TabLinks.ts"
+import { TabSetup } from "./TabSetup.ts"
+
+const keys = { linked: "company", present: "present", hadLightClients: "light-clients" }
+const lookEveryMs = 1_000
+/** Tabs that are open are normally found within this time, so the player is not asked about them earlier. */
+const askAfterMs = 4_000
+/** A shorter freeze is not shown to the player while there is a host. */
+const noticedMs = 3_000
+/** A light client that has had no host for this long may have been cut off from a match that went on. */
+const cutOffAfterMs = 30_000
+
+type Nodes = ReadonlyMap<PeerId, Peer>
+
+/** What a running engine knows better than the directory. */
+export interface EngineView {
+  readonly nodes: () => Nodes
+  readonly hasHost: () => boolean
+  readonly position: () => MatchPosition | null
+}
+
+export class Company extends Context.Tag("hostless/tab/Company")<Company, {
+  readonly lastSeen: LastSeenPeers
+  /** As of the tab's previous run. */
+  readonly linked: Linked
+  /** Whether the party has ever had more tabs than replicas. */
+  readonly hadLightClients: () => boolean
+  /** The other tabs that are present and belong to this match. */
+  readonly cards: () => ReadonlyArray<Card>
+  readonly absent: (nodes?: Nodes) => ReadonlyArray<PeerId>
+  readonly isConnecting: () => boolean
+  /** When this tab lost its host, or else started, by the monotonic clock. Null while it has a host. */
+  readonly hostlessSinceMs: () => number | null
+  /** `hasPlayed`: this tab's copy of the match has just caught up with a host. */
+  readonly look: (hasPlayed?: boolean) => void
+  /** Calls the listener once a second. */
+  readonly onTick: (listener: () => void) => void
+  readonly attach: (engine: EngineView) => Effect.Effect<void, never, Scope.Scope>
+}>() {}
+
+const make = Effect.gen(function*() {
+  const [setup, directory, links, party] = yield* Effect.all([TabSetup, Directory, TabLinks, WiderParty])
+  const [stored, { nameOf }, clock] = yield* Effect.all([StoredCheckpoint, PartyLinks, Effect.clock])
+  const { game, replicas = usualReplicas, store } = setup
+  const values = yield* StoredValues.make(store, "company record")
+  const read = (key: string) => Effect.orElseSucceed(values.read(key), () => null)
+  const [wasLinked, present] = [yield* read(keys.linked), yield* read(keys.present)]
+  let hadLightClients = (yield* read(keys.hadLightClients)) === true
+  // The monotonic clock of a phone stops while it sleeps.
+  const nowMs = (): number => clock.unsafeCurrentTimeMillis()
+  const monotonicMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const { id: self, rules } = directory.own()
+  const lastSeen = new LastSeenPeers(self, Schema.is(Schema.Array(PeerId))(present) ? present : [], nowMs())
+  const [last, listeners] = [{ record: String(present), wait: "" }, [] as Array<() => void>]
+  let [engine, hostlessSinceMs]: [EngineView | null, number | null] = [null, monotonicMs()]
+
+  const cards = (): ReadonlyArray<Card> =>
+    [...directory.others().values()].filter(({ card, via }) =>
+      party.admits(card.id) && isRelated(rules, card.rules) && (via !== "meeting" || card.position !== undefined)
+    ).map(({ card }) => card)
+  const peersOf = (nodes = engine?.nodes() ?? null): Nodes => lastSeen.peersOf(cards(), nodes, nowMs())
+  const absentOf = (peers: Nodes): ReadonlyArray<PeerId> => lastSeen.absent(peers).filter(party.admits)
+  const isConnecting = (): boolean =>
+    lastSeen.away !== null && nowMs() - lastSeen.backAtMs < connectMs && setup.isConnecting?.() === true
+    && (engine !== null || links.peers().length === 0)
+
+  const report = (absent: ReadonlyArray<PeerId>, hasHost: boolean): void => {
+    const isAsking = absent.length > 0 && !hasHost && nowMs() - lastSeen.backAtMs >= askAfterMs && !isConnecting()
+    const isBehind = !hasHost || (engine !== null && lastSeen.frozenForMs >= noticedMs)
+    const wait = {
+      absent: isAsking ? absent.map(nameOf) : null,
+      isReconnecting: lastSeen.away === "frozen" && isBehind
+    }
+    if (last.wait !== (last.wait = JSON.stringify(wait))) setup.onWait?.(wait)
+  }
+  const publish = (peers: Nodes, hasHost: boolean): void => {
+    const position = hasHost ? null : engine === null ? stored.position() : engine.position()
+    const awaits = position === null ? [] : lastSeen.missing(peers).filter(party.admits).sort().slice(0, awaitsMax)
+    directory.set({
+      position: position ?? undefined,
+      awaits: awaits.length > 0 ? awaits : undefined,
+      isReady: (position !== null && awaits.length === 0) || undefined
+    })
+  }
+  const look = (hasPlayed = false): void => {
+    lastSeen.look(nowMs())
+    const [peers, hasHost] = [peersOf(), engine?.hasHost() ?? directory.host() !== null]
+    hostlessSinceMs = hasHost ? null : hostlessSinceMs ?? monotonicMs()
+    if (engine === null && monotonicMs() - (hostlessSinceMs ?? Infinity) >= cutOffAfterMs) lastSeen.cutOff()
+    if (hasPlayed && hasHost) lastSeen.played(peers, nowMs())
+    if (setup.takeChoice?.() === true) lastSeen.dismiss()
+    const record = lastSeen.record(peers)
+    if (last.record !== (last.record = String(record))) values.write(keys.present, record)
+    if (!hadLightClients && replicas !== "all" && directory.others().size >= replicas) {
+      values.write(keys.hadLightClients, hadLightClients = true)
+    }
+    report(absentOf(peers), hasHost)
+    publish(peers, hasHost)
+  }
+
+  yield* links.watch(inline(() => values.write(keys.linked, links.peers().length > 0 ? "last" : "earlier")))
+  // A committed game waits for its majority instead.
+  if (game.ordering !== "committed") {
+    look()
+    listeners.push(look)
+    yield* directory.watch(look)
+    yield* organ("company", every(lookEveryMs, Effect.sync(() => listeners.forEach((listener) => listener()))))
+  }
+
+  return Company.of({
+    lastSeen,
+    linked: wasLinked === undefined ? "never" : wasLinked === "earlier" ? "earlier" : "last",
+    hadLightClients: () => hadLightClients,
+    cards,
+    absent: (nodes) => {
+      lastSeen.look(nowMs())
+      return lastSeen.away === null ? [] : absentOf(peersOf(nodes))
+    },
+    isConnecting,
+    hostlessSinceMs: () => hostlessSinceMs,
+    look,
+    onTick: (listener) => void listeners.push(listener),
+    attach: (view) =>
+      Effect.acquireRelease(
+        Effect.sync(() => void (engine = view)),
+        () => Effect.sync(() => [engine, lastSeen.suspectAfterMs] = [null, null])
+      )
+  })
+})
+
+export const layer = Layer.scoped(Company, make)

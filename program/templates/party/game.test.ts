@@ -82,3 +82,19 @@ test("a late player gets a turn, and the match ends after the last one", () => {
   expect([...drawers]).toEqual([ada, bo, cleo, dev])
   expect(room.view.players[dev].wins).toBe(3)
 })
+
+test("thirty players get their own avatars, short rounds and a fair share for drawing", () => {
+  const room = testRoom(game, { players: Array.from({ length: 30 }, (_, at) => `P${at}`), options: { rounds: 2 } })
+  expect(new Set(Object.values(room.view.players).map(({ avatar }) => avatar)).size).toBe(30)
+  const drawers: Array<number> = []
+  room.tick()
+  while (!room.outcome.over) {
+    const drawer = room.view.drawer!
+    drawers.push(drawer)
+    room.send(drawer, { _tag: "choose", index: 0 })
+    for (const seat of room.seats) room.send(seat, { _tag: "guess", text: room.state.word })
+    expect(room.view.players[drawer].gained).toBeLessThanOrEqual(rules.drawerPointsMax)
+    room.tick(rules.revealSeconds * tickRate)
+  }
+  expect(drawers).toEqual(room.seats.slice(0, 2 * rules.turnsPerRound))
+})

@@ -39,6 +39,7 @@ export default define({
   initial: (_seed, { rounds }, random, lobby) => ({
     picks: lobby?.picks ?? {},
     used: lobby?.used ?? [],
+    drawers: lobby?.drawers ?? [],
     players: {},
     rounds,
     round: 1,

@@ -75,6 +75,8 @@ export const State = Schema.Struct({
   /** The positions of the letters that are given away as time runs out. */
   hints: Schema.Array(Schema.Int),
   used: Words,
+  /** The seats that have drawn, also in earlier matches. The latest comes last. */
+  drawers: Schema.Array(Seat),
   random: SecretRandom.Schema
 })
 export type State = typeof State.Type

@@ -2,8 +2,10 @@
 export const tickRate = 10
 
 export const rules = {
-  players: { min: 2, max: 8 },
+  players: { min: 2, max: 30 },
   roundsMax: 5,
+  /** With more players than this, not everyone draws in each round. */
+  turnsPerRound: 8,
   chooseSeconds: 12,
   drawSeconds: 75,
   revealSeconds: 5,
@@ -12,8 +14,9 @@ export const rules = {
   /** A right guess earns `guessPoints`, and up to `speedPoints` more for being early. */
   guessPoints: 100,
   speedPoints: 400,
-  /** For the drawer, per right guess. */
+  /** For the drawer, per right guess. In a large party it is less, so that a turn earns at most `drawerPointsMax`. */
   drawerPoints: 150,
+  drawerPointsMax: 600,
   guessLength: 30,
   /** The width and height of the paper. */
   paperSize: 1000,
@@ -22,6 +25,7 @@ export const rules = {
   pointsPerDrawing: 5000
 }
 
+/** Players share avatars only if there are too few. */
 export const avatars = [
   { name: "Fox", emoji: "🦊", color: "#ffb37a" },
   { name: "Frog", emoji: "🐸", color: "#a5e887" },
@@ -32,7 +36,32 @@ export const avatars = [
   { name: "Panda", emoji: "🐼", color: "#9cebd6" },
   { name: "Owl", emoji: "🦉", color: "#e6c9a8" },
   { name: "Crab", emoji: "🦀", color: "#ffc2b8" },
-  { name: "Penguin", emoji: "🐧", color: "#b8c6ff" }
+  { name: "Penguin", emoji: "🐧", color: "#b8c6ff" },
+  { name: "Cat", emoji: "🐱", color: "#8fd8ff" },
+  { name: "Dog", emoji: "🐶", color: "#a5e887" },
+  { name: "Lion", emoji: "🦁", color: "#d3b5ff" },
+  { name: "Tiger", emoji: "🐯", color: "#9cebd6" },
+  { name: "Koala", emoji: "🐨", color: "#ffa8c9" },
+  { name: "Rabbit", emoji: "🐰", color: "#b8c6ff" },
+  { name: "Pig", emoji: "🐷", color: "#9cebd6" },
+  { name: "Cow", emoji: "🐮", color: "#a5e887" },
+  { name: "Monkey", emoji: "🐵", color: "#ffe680" },
+  { name: "Mouse", emoji: "🐭", color: "#ffb37a" },
+  { name: "Bear", emoji: "🐻", color: "#8fd8ff" },
+  { name: "Wolf", emoji: "🐺", color: "#ffc2b8" },
+  { name: "Turtle", emoji: "🐢", color: "#ffe680" },
+  { name: "Bee", emoji: "🐝", color: "#b8c6ff" },
+  { name: "Butterfly", emoji: "🦋", color: "#ffc2b8" },
+  { name: "Ladybird", emoji: "🐞", color: "#a5e887" },
+  { name: "Snail", emoji: "🐌", color: "#d3b5ff" },
+  { name: "Dolphin", emoji: "🐬", color: "#ffa8c9" },
+  { name: "Shark", emoji: "🦈", color: "#ffb37a" },
+  { name: "Elephant", emoji: "🐘", color: "#ffe680" },
+  { name: "Giraffe", emoji: "🦒", color: "#8fd8ff" },
+  { name: "Zebra", emoji: "🦓", color: "#ffa8c9" },
+  { name: "Hedgehog", emoji: "🦔", color: "#9cebd6" },
+  { name: "Parrot", emoji: "🦜", color: "#e6c9a8" },
+  { name: "Dinosaur", emoji: "🦖", color: "#ffb37a" }
 ]
 
 export const inks = [
@@ -53,7 +82,8 @@ export const avatarsOf = (picks: Readonly<Record<string, number>>, seats: Readon
   const given: Record<string, number> = {}
   for (const seat of [...seats.filter((one) => one in picks), ...seats.filter((one) => !(one in picks))]) {
     let avatar = picks[seat] ?? (seat - 1) % avatars.length
-    while (Object.values(given).includes(avatar)) avatar = (avatar + 1) % avatars.length
+    const taken = Object.values(given)
+    while (taken.length < avatars.length && taken.includes(avatar)) avatar = (avatar + 1) % avatars.length
     given[seat] = avatar
   }
   return given

@@ -17,18 +17,22 @@ export const change = (state: State, seat: number, fields: Partial<Player>): Sta
 const award = (state: State, seat: number, points: number) =>
   change(state, seat, { score: state.players[seat].score + points, gained: state.players[seat].gained + points })
 
-/** Everyone who is connected draws once per round. That includes players who join during the round. */
+/** The player who has waited longest draws next. A round ends when everyone has drawn, or after `turnsPerRound`. */
 export const nextTurn = (state: State): State => {
   const present = seatsOf(state).filter((seat) => !state.players[seat].isAway)
+    .sort((a, b) => state.drawers.indexOf(a) - state.drawers.indexOf(b))
   if (present.length === 0) return state
-  const waiting = present.find((seat) => state.players[seat].drewIn < state.round)
+  const hasDrawn = (seat: number) => state.players[seat].drewIn === state.round
+  const isFull = seatsOf(state).filter(hasDrawn).length >= rules.turnsPerRound
+  const waiting = isFull ? undefined : present.find((seat) => !hasDrawn(seat))
   if (waiting === undefined && state.round >= state.rounds) return { ...state, phase: "over" }
   const [drawer, round] = waiting === undefined ? [present[0], state.round + 1] : [waiting, state.round]
   const [fresh, random] = SecretRandom.shuffle(state.random, words.filter((word) => !state.used.includes(word)))
   const players = Record.map(state.players, (player) => ({ ...player, gained: 0 }))
   const turn = { drawer, round, players, random, choices: fresh.slice(0, 3), word: "", strokes: [], guesses: [] }
+  const drawers = [...state.drawers.filter((seat) => seat !== drawer && seat in players), drawer]
   const timer = rules.chooseSeconds * tickRate
-  return change({ ...state, ...turn, phase: "choosing", timer, absence: 0 }, drawer, { drewIn: round })
+  return change({ ...state, ...turn, drawers, phase: "choosing", timer, absence: 0 }, drawer, { drewIn: round })
 }
 
 export const choose = (state: State, index: number): State => {
@@ -64,7 +68,8 @@ export const guess = (state: State, seat: number, text: string) => {
   const next = { ...state, guesses: [...state.guesses, line].slice(-12) }
   if (verdict === "wrong") return next
   const points = rules.guessPoints + 10 * Math.round(rules.speedPoints / 10 * state.timer / drawTicks)
-  const scored = award(award(next, seat, points), state.drawer, rules.drawerPoints)
+  const share = Math.min(rules.drawerPoints, Math.floor(rules.drawerPointsMax / (seatsOf(state).length - 1)))
+  const scored = award(award(next, seat, points), state.drawer, share)
   return Object.values(scored.players).every((one) => one.gained > 0 || one.isAway) ? endTurn(scored) : scored
 }
 

@@ -15,6 +15,8 @@ export const Lobby = ({ room }: RoomProps) => {
   const isFirst = own !== null && own === players[0]?.seat
   const isOver = match.stage === "over"
   const rounds = Number(match.options?.rounds)
+  const present = players.filter(({ away }) => !away)
+  const readyCount = present.filter(({ ready }) => ready).length
   const missing = rules.players.min - players.length
   return (
     <main className="lobby">
@@ -27,20 +29,10 @@ export const Lobby = ({ room }: RoomProps) => {
       <p className="hint">
         {rounds === 1 ? "1 round" : `${rounds} rounds`} · {missing > 0
           ? `Waiting for ${missing} more ${missing === 1 ? "player" : "players"}`
-          : `The ${isOver ? "next " : ""}game starts when everyone is ready`}
+          : `The ${isOver ? "next " : ""}game starts when everyone is ready (${readyCount} of ${present.length})`}
       </p>
-      <ul className="roster people">
-        {players.map(({ away, name, ready, seat, self }) => (
-          <li key={seat} data-away={away} data-done={ready}>
-            <Avatar avatar={picks[seat]} />
-            <span className="name">{name}{self && " (you)"}</span>
-            <small>{away ? "Away" : ready ? "Ready!" : "Not ready"}</small>
-            {isFirst && !self && <Remove room={room} name={name} seat={seat} />}
-          </li>
-        ))}
-      </ul>
       {own !== null && (
-        <fieldset className="choices">
+        <fieldset className="choices avatars">
           <legend>Your avatar</legend>
           {avatars.map(({ name }, avatar) => (
             <button
@@ -69,6 +61,16 @@ export const Lobby = ({ room }: RoomProps) => {
         </fieldset>
       )}
       {error && <p className="problem" role="alert">{error.message}</p>}
+      <ul className="roster people">
+        {players.map(({ away, name, ready, seat, self }) => (
+          <li key={seat} data-away={away} data-done={ready} data-self={self}>
+            <Avatar avatar={picks[seat]} />
+            <span className="name">{name}{self && " (you)"}</span>
+            <small>{away ? "Away" : ready ? "Ready!" : "Not ready"}</small>
+            {isFirst && !self && <Remove room={room} name={name} seat={seat} />}
+          </li>
+        ))}
+      </ul>
     </main>
   )
 }

@@ -31,7 +31,7 @@ export const Scores = ({ room }: RoomProps) => {
   return (
     <ol className="scores people">
       {ranked(players).map(({ avatar, gained, isAway, name, score, seat, wins }) => (
-        <li key={seat} data-away={isAway} data-done={gained > 0 && seat !== drawer}>
+        <li key={seat} data-away={isAway} data-done={gained > 0 && seat !== drawer} data-self={seat === own}>
           <Avatar avatar={avatar} />
           <span className="name">
             {name} {seat === drawer && "✏️"} {wins > 0 && <small title="Games won">🏆 {wins}</small>}
@@ -47,6 +47,8 @@ export const Scores = ({ room }: RoomProps) => {
 
 export const Podium = ({ room }: RoomProps) => {
   const all = ranked(useView(room).players)
+  const ownSeat = useSeat(room)
+  const rest = all.filter(({ seat }, index) => index >= 3 && (index < 8 || seat === ownSeat))
   const best = all.filter(({ place }) => place === 1).map(({ name }) => name)
   return (
     <section className="podium">
@@ -60,7 +62,7 @@ export const Podium = ({ room }: RoomProps) => {
           </li>
         ))}
       </ol>
-      <p>{all.slice(3).map(({ name, place, score }) => `${place}. ${name} (${score})`).join(" · ")}</p>
+      <p>{rest.map(({ name, place, score }) => `${place}. ${name} (${score})`).join(" · ")}</p>
     </section>
   )
 }

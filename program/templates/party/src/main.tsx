@@ -1,6 +1,6 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
 import type { ClientError } from "hostless/client"
-import { useMatch, useReload, useRoom, useSeat } from "hostless/react"
+import { useMatch, usePlayers, useReload, useRoom, useSeat } from "hostless/react"
 import { StrictMode, useEffect, useState } from "react"
 import { createRoot } from "react-dom/client"
 import game from "../game.ts"
@@ -15,6 +15,7 @@ import { Logo, Welcome } from "./Welcome.tsx"
 const Room = ({ isTv, room }: RoomProps & { isTv: boolean }) => {
   const { secondsLeft, stage } = useMatch(room)!
   const seat = useSeat(room)
+  const isCrowd = usePlayers(room).length > 8
   const [error, setError] = useState<ClientError | null>(null)
   // Notices offers to take back a seat that has moved to another screen.
   useEffect(() => room.onError((failure) => setError(failure.reason === "token" ? null : failure)), [room])
@@ -33,7 +34,7 @@ const Room = ({ isTv, room }: RoomProps & { isTv: boolean }) => {
   }
   const isOpen = stage === "lobby" || stage === "over"
   return (
-    <div className={isTv ? "room tv" : "room phone"} data-stage={stage}>
+    <div className={isTv ? "room tv" : "room phone"} data-stage={stage} data-crowd={isCrowd}>
       <header>
         <Logo />
         <button className="quiet" onClick={() => confirm("Leave this game?") && leave()}>Leave</button>

@@ -5,8 +5,14 @@ import type { Party, Person } from "../../core/tab/Joining.ts"
 import { actions, button, type Child, element, Live, text } from "./elements.ts"
 import { listed, words } from "./words.ts"
 
+/** A longer list scrolls, and shows how many are online. */
+const rowsShown = 4
+
 export class PartyList {
   readonly live = new Live()
+  private readonly list = element("ul", { className: "players", ariaLabel: words.party.title, ariaLive: "off" })
+  /** The member whose removal awaits a second press. */
+  private confirming: string | null = null
   private message: string | null = null
   /** Whether a removed player knows the current link. */
   private isLinkKnown = false
@@ -17,16 +23,28 @@ export class PartyList {
   update(): void {
     const { party } = this.node
     const shown = party.people.map(({ id, isModerator, isOnline, name }) => [id, isModerator, isOnline, name])
-    this.live.show([shown, party.isLocked, this.message, this.isLinkKnown, this.isBusy], () => this.content(party))
+    const { list, live } = this
+    const [{ scrollTop }, focused] = [list, list.querySelector<HTMLElement>(":focus")?.dataset["member"]]
+    live.show(
+      [shown, party.isLocked, this.message, this.isLinkKnown, this.isBusy, this.confirming],
+      () => this.content(party)
+    )
+    // In a large party somebody often comes or goes, which must not disturb the moderator.
+    if (list.scrollTop !== scrollTop) list.scrollTop = scrollTop
+    if (focused !== undefined) {
+      list.querySelector<HTMLElement>(`[data-member="${focused}"]`)?.focus({ preventScroll: true })
+    }
   }
 
   private content({ isLocked, people }: Party): ReadonlyArray<Child> {
     const mayDecide = !this.isBusy && people.some(({ isModerator, isSelf }) => isModerator && isSelf)
     const lock = (): Promise<void> =>
       this.act(this.node.order({ path: `api/members/${isLocked ? "unlock" : "lock"}`, body: "" }))
-    const rows = people.map((person) => this.row(person, mayDecide))
+    this.list.replaceChildren(...people.map((person) => this.row(person, mayDecide)))
     return [
-      people.length > 1 && element("ul", { className: "players", ariaLabel: words.party.title }, ...rows),
+      people.length > rowsShown &&
+      text(`${words.party.title}: ${people.filter(({ isOnline }) => isOnline).length}`, "quiet"),
+      people.length > 1 && this.list,
       this.message !== null && text(this.message, "note"),
       isLocked && text(this.isLinkKnown ? words.party.moveWhy : words.party.locked, "note"),
       mayDecide && (people.length > 1 || isLocked) && actions(
@@ -38,13 +56,14 @@ export class PartyList {
 
   private row({ id, isOnline, isSelf, name: given }: Person, mayDecide: boolean): HTMLElement {
     const name = given ?? words.party.unnamed
-    const remove = button("secondary small", words.party.remove, (pressed) => {
-      if (pressed.textContent !== words.party.forSure) {
-        return void (pressed.textContent = pressed.ariaLabel = words.party.forSure)
-      }
+    const isAsking = this.confirming === id
+    const remove = button("secondary small", isAsking ? words.party.forSure : words.party.remove, () => {
+      this.confirming = isAsking ? null : id
+      if (!isAsking) return this.update()
       void this.act(this.node.order({ path: "api/party/remove", body: id }), () => this.isLinkKnown = true)
     })
-    remove.setAttribute("aria-label", words.party.removeName(name))
+    remove.dataset["member"] = id
+    if (!isAsking) remove.setAttribute("aria-label", words.party.removeName(name))
     const label = element("b", {}, isSelf ? words.party.you(name) : name)
     return element(
       "li",

@@ -1,10 +1,15 @@
 /** Members, moderation and moves in a party with light clients. */
+import { Effect, Schema } from "effect"
 import assert from "node:assert/strict"
 import { describe, it } from "vitest"
 import type { ConnectedRoom } from "../../src/client/ConnectedRoom.ts"
 import { getRecording, listRecordings } from "../../src/client/index.ts"
+import { define } from "../../src/games/Game.ts"
+import { ClusterMembers } from "../../src/services/ClusterMembers.ts"
+import { testRoom } from "../../src/testkit/index.ts"
 import { slow } from "../setup/often.ts"
 import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
+import { startProcess } from "./Process.ts"
 
 type Pupil = Classroom["pupils"][number]
 
@@ -17,6 +22,8 @@ const remove = async (by: Pupil, { name }: Pupil) => {
   assert.deepEqual(await order(by, "api/party/remove", id), done)
 }
 const names = (all: ReadonlyArray<{ readonly name: string | null }>) => all.map(({ name }) => name).join()
+
+const recorded = async ({ room }: Pupil) => testRoom(ledgerGame, { recording: await getRecording(room!) }).view
 
 const allList = (c: Classroom, moderator: Pupil) =>
   c.until(`all list the party, and ${moderator.name} as its moderator`, () =>
@@ -42,18 +49,21 @@ const gather = async (c: Classroom, count: number, replicas = 3) => {
 }
 
 describe("a party with light clients", () => {
-  it("with every tab a replica, lists its players, removes one and moves", () =>
-    inClassroom({ replicas: "all" }, async (c) => {
-      const [ada, bo, cy] = await c.join(3) as [Pupil, Pupil, Pupil]
-      await allList(c, ada)
-      await remove(ada, bo)
-      await isRefused(c, bo)
-      assert.equal((await nodeOf(ada).move()).text, "[]")
-      await c.until("both have moved", () => cy.room!.link === ada.room!.link)
-      await c.act()
-      assert.equal(names(cy.room!.players), "P1,P3")
-      await c.check()
-    }))
+  slow(it)(
+    "with every tab a replica, lists its players, removes one and moves",
+    () =>
+      inClassroom({ replicas: "all" }, async (c) => {
+        const [ada, bo, cy] = await c.join(3) as [Pupil, Pupil, Pupil]
+        await allList(c, ada)
+        await remove(ada, bo)
+        await isRefused(c, bo)
+        assert.equal((await nodeOf(ada).move()).text, "[]")
+        await c.until("both have moved", () => cy.room!.link === ada.room!.link)
+        await c.act()
+        assert.equal(names(cy.room!.players), "P1,P3")
+        await c.check()
+      })
+  )
 
   it("leaves a room's moderation with the founder's tab in either role, and gives any tab its recordings", () =>
     inClassroom({ replicas: 1 }, async (c) => {
@@ -71,7 +81,7 @@ describe("a party with light clients", () => {
       await ada.room!.remove(others[1].firstSeat!)
       assert.equal(names(ada.room!.players), "P1,P2")
       assert.deepEqual(await listRecordings(ada.room!), [])
-      assert.match(await getRecording(ada.room!), /"notes"/)
+      assert.deepEqual(await recorded(ada), ada.room!.view)
       await assert.rejects(getRecording(ada.room!, { key: "none" }), /no recording with that key/)
     }))
 
@@ -158,6 +168,54 @@ describe("a party with light clients", () => {
       })
   )
 
+  slow(it)(
+    "has a Node process as its moderator, whose lock admits the light clients",
+    () =>
+      inClassroom({ replicas: 2 }, async (c) => {
+        const [ada] = await c.join(1) as [Pupil]
+        const inProcess = await startProcess(c)
+        await c.until("the process is a member", () => nodeOf(ada).party.people.length === 2)
+        await c.join(5)
+        ada.close()
+        const moderatorOf = (pupil: Pupil) => nodeOf(pupil).party.people.find(({ isModerator }) => isModerator)?.node
+        await c.until("the process moderates", () => c.awake.every((one) => moderatorOf(one) === "process"), 45_000)
+        const target = c.lights[0]!
+        const { id } = nodeOf(target).party.people.find(({ isSelf }) => isSelf)!
+        await inProcess(Effect.flatMap(ClusterMembers, (members) => members.remove(id)))
+        await isRefused(c, target)
+        await isRefused(c, c.open())
+        c.lights[0]!.reopen()
+        await c.settle(2)
+        await c.act()
+        await c.check()
+      })
+  )
+
+  slow(it)("takes turns between players who wait, whichever tab serves them", () => {
+    const game = define({
+      ...ledgerGame,
+      seats: { min: 2, max: 2 },
+      match: {
+        Options: Schema.Struct({}),
+        defaults: {},
+        players: () => ({ min: 2, max: 2 }),
+        absence: () => "forfeit"
+      },
+      outcome: ({ notes }) => ({ standings: [], winner: null, over: notes.length > 0 })
+    })
+    return inClassroom({ replicas: 1, game, spectate: "if-full" }, async (c) => {
+      await c.join(3)
+      const seated = () => c.awake.filter(({ room }) => room!.seat !== null)
+      for (const next of ["P2,P3", "P1,P3", "P1,P2"]) {
+        for (const { room } of seated()) room!.setReady(true)
+        await c.until("the match runs", () => c.host!.room!.match!.stage === "playing")
+        await c.act(seated().slice(0, 1))
+        await c.world.sleep(12_000)
+        assert.equal(names(seated()), next)
+      }
+    })
+  })
+
   slow(it)("moves thirty tabs", () =>
     inClassroom({ replicas: 3 }, async (c) => {
       const ada = await gather(c, 30)
@@ -192,7 +250,7 @@ describe("a party with light clients", () => {
     return inClassroom({ replicas: 1, game: { ...ledgerGame, initial: () => ({ notes }) } }, async (c) => {
       const [, bo] = await c.join(2) as [Pupil, Pupil]
       assert.equal(bo.role, "light")
-      assert((await getRecording(bo.room!)).replaceAll(/\s/g, "").includes(String(notes)))
+      assert.deepEqual(await recorded(bo), { notes })
     })
   })
 })

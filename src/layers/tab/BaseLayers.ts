@@ -14,12 +14,13 @@ import * as StoredCheckpoint from "./StoredCheckpoint.ts"
 
 export const layer = Roles.layer.pipe(
   Layer.provideMerge(CheckpointLinks.layer),
+  Layer.provideMerge(RoomOrders.layer),
   Layer.provideMerge(TunnelsLinks.layer),
   Layer.provideMerge(DirectoryExchange.layer),
   Layer.provideMerge(Company.layer),
   Layer.provideMerge(StoredCheckpoint.layer),
   Layer.provideMerge(PartyLinks.layer),
-  Layer.provideMerge(Layer.merge(PartyMoves.layer, RoomOrders.layer)),
+  Layer.provideMerge(PartyMoves.layer),
   Layer.provideMerge(Directory.layer),
   Layer.provideMerge(MembersLinks.layerPrivate)
 )

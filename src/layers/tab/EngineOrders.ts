@@ -12,8 +12,8 @@ import * as TabRecordings from "./TabRecordings.ts"
 
 type Vacate = Extract<RoomOrder, { readonly _tag: "vacate" }>
 
-const belongsTo = ({ member, seats }: Vacate, { node, profile, tokenHash }: SeatRecord): boolean =>
-  seats === undefined || profile.bot === true ? node === member : seats.some((one) => one.tokenHash === tokenHash)
+const belongsTo = ({ member, seats }: Vacate, { node, tokenHash }: SeatRecord): boolean =>
+  seats === undefined ? node === member : seats.some((one) => one.tokenHash === tokenHash)
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [orders, replica, server, { repeatMs }] = yield* Effect.all([RoomOrders, Replica, GameServer, ClusterConfig])

@@ -1,15 +1,15 @@
-/** Has an order carried out by this tab's engine or, on a light client, by a replica's. */
+/** Has an order carried out by the replica that serves this tab's page, which may be the tab itself. */
 import { Context, Effect, Exit, type Fiber, Layer, Random, type Scope } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
-import { isSame } from "../../core/updates/RulesId.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { answerBytesMax, AnswerPiece, OrderCall, pieceBytesMax, type RoomOrder } from "../../protocol/RoomOrders.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { Calls } from "../links/Calls.ts"
-import { Directory } from "./Directory.ts"
+import { Tunnels } from "./Tunnels.ts"
 
 export type Result = Effect.Effect<unknown, { readonly detail: string }>
 
@@ -42,7 +42,8 @@ const awaited = (fiber: Fiber.Fiber<Answer>): Effect.Effect<Answer | null> =>
   Effect.map(fiber.await, Exit.getOrElse(() => null))
 
 const make = Effect.gen(function*() {
-  const [calls, directory, clock] = yield* Effect.all([Calls, Directory, Effect.clock])
+  const [calls, tunnels, clock] = yield* Effect.all([Calls, Tunnels, Effect.clock])
+  const { peerId: self } = yield* NodeIdentity
   const pending = new Map<string, Fiber.Fiber<Answer>>()
   let start: ((order: RoomOrder) => Fiber.Fiber<Answer>) | null = null
 
@@ -61,12 +62,6 @@ const make = Effect.gen(function*() {
     })
   })
 
-  /** The keys of recordings differ between replicas, so the choice is stable. */
-  const replica = (): PeerId | undefined =>
-    [...directory.others().values()].flatMap(({ card, via }) =>
-      via === "link" && card.role === "replica" && isSame(card.rules, directory.own().rules) ? card.id : []
-    ).sort()[0]
-
   const fetchFrom = Effect.fnUntraced(function*(to: PeerId, id: number, order: RoomOrder) {
     const pieces: Array<Uint8Array> = []
     for (let offset = 0;; offset += pieceBytesMax) {
@@ -82,8 +77,8 @@ const make = Effect.gen(function*() {
     carryOut: Effect.fnUntraced(function*(order) {
       const [id, endMs] = [yield* Random.nextIntBetween(0, 2 ** 30), clock.unsafeCurrentTimeMillis() + patienceMs]
       for (; clock.unsafeCurrentTimeMillis() < endMs; yield* Effect.sleep(askAgainMs)) {
-        const to = replica()
-        const answer = start !== null ? yield* awaited(start(order)) : to && (yield* fetchFrom(to, id, order))
+        const to = tunnels.server() ?? self
+        const answer = to !== self ? yield* fetchFrom(to, id, order) : start && (yield* awaited(start(order)))
         if (!answer) continue
         const text = new TextDecoder().decode(answer.bytes)
         if (!answer.isDone) return yield* Effect.fail({ detail: text })

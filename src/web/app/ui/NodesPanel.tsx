@@ -23,7 +23,8 @@ const Part = ({ node: { behind, role, state } }: { readonly node: Row }): JSX.El
   return role === "host" ? <b>{words.nodes.host}</b> : <>{words.nodes.peer}</>
 }
 
-const Node = ({ node }: { readonly node: Row }): JSX.Element => (
+/** Round trips are measured by the node that serves this page, which for a light client is another tab's. */
+const Node = ({ isServing, node }: { readonly node: Row; readonly isServing?: boolean }): JSX.Element => (
   <tr className={node.state === "down" ? "node-down" : ""} data-route={node.route}>
     <th scope="row">
       <i className={`lamp lamp-${node.state}`} aria-hidden="true" />
@@ -38,7 +39,7 @@ const Node = ({ node }: { readonly node: Row }): JSX.Element => (
     </td>
     <td className="number">{node.epoch ?? "–"}</td>
     <td className="number">
-      {node.self || node.state === "down" ? "–" : node.rttMs === null ? "…" : ms(node.rttMs)}
+      {isServing || node.state === "down" ? "–" : node.rttMs === null ? "…" : ms(node.rttMs)}
     </td>
   </tr>
 )
@@ -94,7 +95,9 @@ export const NodesPanel = (): JSX.Element => {
               </tr>
             </thead>
             <tbody>
-              {nodes.map((one) => <Node key={one.peerId} node={one} />)}
+              {nodes.map((one) => (
+                <Node key={one.peerId} node={one} isServing={one.self || (isInSite && one.name === node?.name)} />
+              ))}
               {unlisted.map((name, index) => <Node key={index} node={{ ...offline, name }} />)}
             </tbody>
           </table>

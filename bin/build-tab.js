@@ -105,6 +105,7 @@ const [chunks, qr] = await Promise.all([
       shell: "src/web/shell/main.ts",
       "built-in-tick": "src/worker/builtInTick.ts",
       "built-in-committed": "src/worker/builtInCommitted.ts",
+      engine: "src/worker/tickEngine.ts",
       "run-tick": "src/worker/ownTick.ts",
       "run-committed": "src/worker/ownCommitted.ts",
       ...libraries

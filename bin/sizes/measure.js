@@ -44,6 +44,7 @@ const measureSites = () => {
     const [code, worker] = [/\.(?:js|css|html)$/, /^hostless-\w+[\\/](?!shell).*\.js$/]
     return {
       "site of the arena, gzipped bytes": arena(code),
+      "site of the arena without the engine, gzipped bytes": arena(code) - arena(/^assets[\\/]engine-.*\.js$/),
       "site of Gather, gzipped bytes": gather(code),
       "Worker of Gather, gzipped bytes": gather(worker),
       "Worker of Raftian, gzipped bytes": raftian(worker)

@@ -195,7 +195,9 @@ export const reach = async <A>(
   })
   try {
     room.start(found)
-    return await begin(room, opening)
+    const result = await begin(room, opening)
+    tab?.node.viewed()
+    return result
   } catch (error) {
     room.close()
     throw error

@@ -141,6 +141,10 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
   }
   internals.set(session, room)
   news.handedOver()
+  const unsubscribe = room.subscribe(() => {
+    unsubscribe()
+    tab?.node.viewed()
+  })
   room.start(first)
   return session
 }

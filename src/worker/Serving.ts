@@ -6,6 +6,7 @@ import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { Directory, type DirectoryService } from "../layers/tab/Directory.ts"
 import { PartyLinks } from "../layers/tab/PartyLinks.ts"
+import * as Preloading from "../layers/tab/Preloading.ts"
 import { Roles } from "../layers/tab/Roles.ts"
 import * as SavedStore from "../layers/tab/SavedStore.ts"
 import { removeAll } from "../layers/tab/Store.ts"
@@ -15,6 +16,7 @@ import * as WebRtcWorker from "../layers/webrtc/WebRtcWorker.ts"
 import type { NetworkReport } from "../protocol/NetworkReport.ts"
 import { ClusterMembers, MembersError } from "../services/ClusterMembers.ts"
 import { errand, Organs } from "../services/Organs.ts"
+import { PageThread } from "../services/PageThread.ts"
 import { TabPresence } from "../services/TabPresence.ts"
 import { carryOut } from "./Orders.ts"
 
@@ -79,10 +81,13 @@ const run = Effect.fnUntraced(
       const party = yield* PartyLinks
       isRunning = true
       learn({})
+      const viewed = yield* Effect.makeLatch()
+      yield* errand("engine preload", Preloading.after(viewed.await))
       for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
         if (next._tag === "tab") directory.set({ tab: tab = next.tab })
         else if (next._tag === "visitor") party.introduce(next.visitor)
         else if (next._tag === "seat") party.claim(next.seat)
+        else if (next._tag === "viewed") viewed.unsafeOpen()
         else if (next._tag === "continue") hasChosen = true
         else if (next._tag === "client") tunnels.attach(next.port)
         else if (next._tag === "order") {
@@ -116,6 +121,10 @@ const run = Effect.fnUntraced(
       Effect.raceFirst(Effect.flatMap(Organs, ({ failure }) => failure)),
       Effect.raceFirst(Effect.flatMap(ClusterMembers, ({ excluded }) => excluded)),
       Effect.provide(node),
+      Effect.provideService(PageThread, {
+        echo: ask({ _tag: "echo" }),
+        isSlow: Effect.map(ask({ _tag: "isSlow" }), Boolean)
+      }),
       Effect.provideService(TabPresence, () => tab)
     )
   },

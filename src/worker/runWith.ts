@@ -5,9 +5,8 @@ import { install } from "../core/faults/TimeLimit.ts"
 import * as LoopTimer from "../core/tab/LoopTimer.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
-import * as ReplicaLayers from "../layers/tab/ReplicaLayers.ts"
 import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
-import type { TabEngine } from "../layers/tab/TabEngines.ts"
+import type { EngineLoader } from "../layers/tab/TabNode.ts"
 import { systemClock } from "../webrtc/Clock.ts"
 import { serve } from "./Serving.ts"
 
@@ -29,16 +28,10 @@ const limitRules = (limitMs: number): void => {
   install(timer)
 }
 
-export const runWith = (engine: TabEngine, game: AnyGame | Promise<AnyGame>): void => {
+export const runWith = (load: EngineLoader, game: AnyGame | Promise<AnyGame>): void => {
   const inbox = Effect.runSync(Mailbox.make<ToWorker>())
   addEventListener("message", ({ data }: MessageEvent<ToWorker>) => inbox.unsafeOffer(data))
   const rules = Effect.tap(Effect.promise(async () => game), (loaded) => Effect.promise(() => prepare(loaded)))
-  const program = serve(ReplicaLayers.loaded(engine), rules, {
-    inbox,
-    post,
-    ask,
-    limitRules,
-    openDatabase: StoreIndexedDb.open
-  })
+  const program = serve(load, rules, { inbox, post, ask, limitRules, openDatabase: StoreIndexedDb.open })
   Effect.runFork(Logger.withMinimumLogLevel(program, LogLevel.Warning))
 }

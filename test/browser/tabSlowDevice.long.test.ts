@@ -1,8 +1,9 @@
 /** A friend with a slow phone follows the link. */
-import { describe, test } from "vitest"
+import { assert, describe, test } from "vitest"
+import { eventually } from "../process/nodes.ts"
 import { join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { meetAt, profiles } from "./party.ts"
+import { meetAt, move, profiles } from "./party.ts"
 import { buildSite, entered, startGame } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", () => {
@@ -17,5 +18,28 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
     })
     await entered(slow)
     await until(founder, ({ view }, seat) => view?.seats[seat]?.profile.name === "Di", await join(slow, "Di"))
+  })
+
+  test("a device that is twelve times slower plays as a light client, although a replica is missing", async () => {
+    const open = await profiles()
+    const founder = await open(await meetAt(await buildSite("gather"), "--room-quota", "0"))
+    const link = await startGame(founder)
+    const [warnings, loaded]: [Array<string>, Array<string>] = [[], []]
+    founder.on("console", (message) => warnings.push(message.text()))
+    const slow = await open(link, async (page) => {
+      page.on("console", (message) => warnings.push(message.text()))
+      page.on("requestfinished", (request) => loaded.push(request.url()))
+      const session = await page.context().newCDPSession(page)
+      await session.send("Emulation.setCPUThrottlingRate", { rate: 12 })
+    })
+    await entered(slow)
+    await until(founder, ({ view }, seat) => view?.seats[seat]?.profile.name === "Di", await join(slow, "Di"))
+    await move(slow)
+    assert.equal(await founder.evaluate(() => window.__hostless?.cluster?.nodes.length), 1)
+    assert.notInclude(warnings.join(), "no-stun")
+
+    const preloads = [founder, slow].map((page) => page.locator("link[href$='/engine.js']").count())
+    assert.deepEqual(await Promise.all(preloads), [1, 0])
+    await eventually("the engine to load", async () => loaded.find((url) => url.endsWith("/engine.js")) ?? null)
   })
 })

@@ -70,6 +70,7 @@ export class Tab {
   isOpen = true
   isFrozen = false
   isSlow = false
+  load = ReplicaLayers.loaded(TabEngines.either)
   isPublished = (): boolean | null => null
   isOnline = true
   /** The name of the slot that this tab has locked. */
@@ -208,7 +209,7 @@ export class Tab {
       })
     const program = Effect.flatMap(Mailbox.make<ToWorker>(), (inbox) => {
       listen<ToWorker>(inside, (message) => inbox.unsafeOffer(message))
-      return serve(ReplicaLayers.loaded(TabEngines.either), Effect.succeed(game), {
+      return serve(Effect.suspend(() => this.load), Effect.succeed(game), {
         inbox,
         post,
         ask,

@@ -4,6 +4,9 @@ import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { TabState } from "../../protocol/Beat.ts"
 import type { Visitor } from "../../protocol/Party.ts"
 
+/** The name of a Worker that will probably start a game, and so loads its engine at once. */
+export const foundersWorker = "hostless founder"
+
 export interface Start {
   readonly _tag: "start"
   readonly invitation: string
@@ -44,6 +47,8 @@ export type ToWorker =
   | { readonly _tag: "client"; readonly port: MessagePort }
   /** The port receives the `Answer`. */
   | Order & { readonly _tag: "order"; readonly port: MessagePort }
+  /** The page has its first view. */
+  | { readonly _tag: "viewed" }
   /** Continue without the absent players. */
   | { readonly _tag: "continue" }
   /** Hand over, save and stop. */

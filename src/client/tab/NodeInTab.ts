@@ -146,6 +146,11 @@ export class NodeInTab implements Owner {
     this.run.post({ _tag: "seat", seat })
   }
 
+  /** Call at the first view. A light client then loads its engine. */
+  viewed(): void {
+    this.run.post({ _tag: "viewed" })
+  }
+
   /** Call before an action is sent, or once an input is applied. The tab then never leaves this match without being asked. */
   willPlay(): void {
     if (this.restarting !== null) return

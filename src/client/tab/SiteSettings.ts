@@ -2,6 +2,7 @@
 import { problemOfReplicas, type ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import { readJson } from "../../webrtc/Http.ts"
 import { ClientError } from "../ClientError.ts"
+import { foundersWorker } from "./Messages.ts"
 
 /** The contents of `hostless.json`. */
 export interface SiteSettings {
@@ -61,5 +62,6 @@ export const readSite = async (folder: string, signal: AbortSignal | null = null
   }
 }
 
-/** Starts the Worker that `hostless build` wrote. */
-export const siteWorker = (folder: string): Worker => new Worker(`${folder}node.js`, { type: "module" })
+/** Starts the Worker that `hostless build` wrote. Like `loading.js`, it takes a page without an invitation for a founder's. */
+export const siteWorker = (folder: string): Worker =>
+  new Worker(`${folder}node.js`, { type: "module", name: /h1-/i.test(location.href) ? "hostless" : foundersWorker })

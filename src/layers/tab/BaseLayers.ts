@@ -10,6 +10,7 @@ import * as PartyLinks from "./PartyLinks.ts"
 import * as PartyMoves from "./PartyMoves.ts"
 import * as Roles from "./Roles.ts"
 import * as RoomOrders from "./RoomOrders.ts"
+import * as SpeedCheck from "./SpeedCheck.ts"
 import * as StoredCheckpoint from "./StoredCheckpoint.ts"
 
 export const layer = Roles.layer.pipe(
@@ -21,6 +22,7 @@ export const layer = Roles.layer.pipe(
   Layer.provideMerge(StoredCheckpoint.layer),
   Layer.provideMerge(PartyLinks.layer),
   Layer.provideMerge(PartyMoves.layer),
+  Layer.provideMerge(SpeedCheck.layer),
   Layer.provideMerge(Directory.layer),
   Layer.provideMerge(MembersLinks.layerPrivate)
 )

@@ -5,13 +5,17 @@ import { ReplicaTable } from "../../core/tab/ReplicaTable.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { DiscoveryService } from "../../services/Discovery.ts"
+import { Meeting } from "../../services/Meeting.ts"
 import { errand, organ, repeatedly } from "../../services/Organs.ts"
 import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { announce } from "../links/LinkPlace.ts"
 import { inline, Subscribers } from "../queues/Subscribers.ts"
 import * as Endpoints from "../webrtc/Endpoints.ts"
+import { presenceAt } from "../webrtc/Presence.ts"
 import type { HeardReplica, HeardReplicas } from "./HeardReplicas.ts"
 import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
+
+type Needs = Meeting | PeerLinks | Scope.Scope | TabLinks
 
 const waitingMax = 1_024
 
@@ -68,8 +72,9 @@ export class TabDiscovery {
   })
 
   /** Call once the tab has its first role. */
-  readonly run: Effect.Effect<void, never, PeerLinks | Scope.Scope | TabLinks> = Effect.gen(this, function*() {
+  readonly run: Effect.Effect<void, never, Needs> = Effect.gen(this, function*() {
     const [{ disconnect }, links] = [yield* PeerLinks, yield* TabLinks]
+    presenceAt(yield* Meeting).isLight = (peerId) => links.peer(peerId)?.role === "light"
     const { changed, nowMs, table } = this
     if (!this.isReplica) this.become(false)
     yield* links.watch(inline((change) => this.onLink(change)))

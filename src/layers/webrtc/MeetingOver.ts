@@ -16,6 +16,7 @@ import * as Endpoints from "./Endpoints.ts"
 import { MeetFrames } from "./MeetFrames.ts"
 import * as MeetingCipher from "./MeetingCipher.ts"
 import { MeetingWarnings } from "./MeetingWarnings.ts"
+import { presenceAt } from "./Presence.ts"
 
 const readEnvelope = bodyReader(MeshEnvelope)
 
@@ -29,7 +30,8 @@ const handlingOf = (to: string | null, body: MeetingBody): Pick<Publish, "purpos
 const meshOf = (
   endpoint: string,
   cipher: ReturnType<typeof MeetingCipher.make>,
-  listeners: ReadonlySet<MeetingListener>
+  listeners: ReadonlySet<MeetingListener>,
+  lightClients: () => ReadonlyArray<string>
 ) => {
   // These are separate, so that a copy from a server does not stop the one in the mesh.
   const senders = new Endpoints.Table(() => ({ delivered: new ReplayWindow(128), forwarded: new ReplayWindow(128) }))
@@ -37,10 +39,18 @@ const meshOf = (
 
   /**
    * Sends a message to the neighbours that have not been sent it yet, so in a full mesh nobody forwards a broadcast.
-   * The addressee never counts as covered, because it may be the connection to it that has failed.
+   * The addressee never counts as covered, because it may be the connection to it that has failed. Those who are
+   * `spared` get only the messages that are addressed to them.
    */
-  const spread = (sealed: Uint8Array, to: string | null, before: ReadonlyArray<string>): void => {
-    const targets = Array.from(neighbours).filter((one) => !before.includes(one.endpoint))
+  const spread = (
+    sealed: Uint8Array,
+    to: string | null,
+    before: ReadonlyArray<string>,
+    spared: ReadonlyArray<string> = lightClients()
+  ): void => {
+    const targets = Array.from(neighbours).filter((one) =>
+      !before.includes(one.endpoint) && (one.endpoint === to || !spared.includes(one.endpoint))
+    )
     if (targets.length === 0) return
     const covered = Array.from(new Set([...before, endpoint, ...targets.map((one) => one.endpoint)]))
       .filter((one) => one !== to).slice(0, membersMax + 1)
@@ -90,7 +100,12 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const cipher = MeetingCipher.make(signalling, randomBytes)
   const endpoint = Endpoints.random(randomBytes)
   const listeners = new Set<MeetingListener>()
-  const { addNeighbour, isNeighbour, receive, spread } = meshOf(endpoint, cipher, listeners)
+  const { addNeighbour, isNeighbour, receive, spread } = meshOf(
+    endpoint,
+    cipher,
+    listeners,
+    () => presenceAt(service).lightClients()
+  )
   const relays = new Map<string, RelayStatus>()
   const clock = yield* Effect.clock
   const warn = (message: string): void => void run(Effect.logWarning(message))
@@ -140,7 +155,9 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     endpoint,
     send: (to, body, route = "everywhere", url) => {
       const sealed = cipher.seal({ from: endpoint, to, number: ++number, body })
-      spread(sealed, to, [])
+      // Without a meeting server, a light client may be the only way between two replicas.
+      const needsAll = route === "everywhere" && !Array.from(relays.values()).some(({ state }) => state === "connected")
+      spread(sealed, to, [], needsAll ? [] : undefined)
       if (route === "everywhere") control({ _tag: "publish", bytes: sealed, url, ...handlingOf(to, body) })
     },
     listen: (listener) => void listeners.add(listener),

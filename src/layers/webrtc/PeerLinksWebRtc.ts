@@ -96,7 +96,12 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
         () => links().map(({ peer, wire }) => ({ peer, session: sessions.get(wire) })),
         discovery.dialling?.isWanted
       )
-      presenceAt(endpoint.meeting).roster = () => routes.roster()
+      const presence = presenceAt(endpoint.meeting)
+      presence.roster = () => routes.roster()
+      presence.lightClients = () =>
+        links().filter(({ peer }) => presence.isLight(peer.peerId)).flatMap(({ wire }) =>
+          sessions.get(wire)?.remote ?? []
+        )
       yield* errand(
         "route table",
         Stream.runForEach(announcements, (one) =>

@@ -1,11 +1,16 @@
 /** What a node's discovery and its links tell each other about who is at a meeting. They are built separately. */
 import type { Roster } from "../../core/routes/Announcing.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import type { MeetingBody } from "../../protocol/Meeting.ts"
 import type { MeetingService } from "../../services/Meeting.ts"
 
 interface Presence {
   /** Set by the links. */
   roster: () => Roster
+  /** Set by a tab: whether a linked peer is a light client. */
+  isLight: (peerId: PeerId) => boolean
+  /** Set by the links: the endpoints of those peers. */
+  lightClients: () => ReadonlyArray<string>
   /** Set by discovery: how much longer than usual a node may be silent and still be there. */
   slackMs: (endpoint: string) => number
 }
@@ -13,7 +18,8 @@ interface Presence {
 const presences = new WeakMap<MeetingService, Presence>()
 
 export const presenceAt = (meeting: MeetingService): Presence => {
-  const presence = presences.get(meeting) ?? { roster: () => new Map(), slackMs: () => 0 }
+  const presence = presences.get(meeting) ??
+    { roster: () => new Map(), isLight: () => false, lightClients: () => [], slackMs: () => 0 }
   presences.set(meeting, presence)
   return presence
 }

@@ -11,7 +11,11 @@ import { browsers } from "../../vite/Rules.ts"
 import { withLoopGuards } from "./LoopGuards.ts"
 
 /** The paths of the entries in the site, and the `code` of the rules' modules without that of packages. */
-export type Entries = Readonly<Record<"shell" | "worker" | "rules", string>> & { readonly code: ReadonlyArray<string> }
+export type Entries = Readonly<Record<"shell" | "worker" | "rules", string>> & {
+  /** Missing if the Worker includes its engine. */
+  readonly engine?: string
+  readonly code: ReadonlyArray<string>
+}
 
 export const isApp = ({ build, root }: Vite.ResolvedConfig): boolean =>
   existsSync(join(root, "index.html")) || JSON.stringify(build.rollupOptions.input ?? "").includes(".html\"")
@@ -36,8 +40,10 @@ const modulesFrom = (
 
 const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: Entries) => void): Vite.Plugin => {
   const library = join(createRequire(file).resolve("hostless"), "..")
-  const worker = join(library, "worker", game.ordering === "committed" ? "ownCommitted.js" : "ownTick.js")
-  const modules = { shell: join(library, "web/shell/main.js"), worker, rules: file }
+  const node: Readonly<Record<string, string>> = game.ordering === "committed"
+    ? { worker: join(library, "worker/ownCommitted.js") }
+    : { worker: join(library, "worker/ownTick.js"), engine: join(library, "worker/tickEngine.js") }
+  const modules = { shell: join(library, "web/shell/main.js"), ...node, rules: file }
   const code: Array<string> = []
   /** The rules and their packages, except those on which the node itself runs. */
   let guarded: ReadonlySet<string> = new Set()
@@ -90,7 +96,9 @@ const warningOfSize = (kilobytesMax: number): Vite.Plugin => ({
   config: () => ({ build: { chunkSizeWarningLimit: Infinity } }),
   writeBundle(_options, bundle) {
     for (const file of Object.values(bundle)) {
-      if (file.type !== "chunk" || file.moduleIds.some((id) => id.endsWith("/worker/runWith.js"))) continue
+      if (file.type !== "chunk" || file.moduleIds.some((id) => /\/worker\/(?:runWith|tickEngine)\.js$/.test(id))) {
+        continue
+      }
       const kilobytes = Math.round(file.code.length / 1_000)
       if (kilobytes <= kilobytesMax) continue
       this.warn(`${file.fileName} is ${kilobytes} kB. Split it with import(), or raise build.chunkSizeWarningLimit.`)

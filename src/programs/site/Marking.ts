@@ -25,10 +25,12 @@ const resourcesOf = (html: string): ReadonlyArray<string> =>
 /** `later` has the modules that the page itself loads on demand, but always needs. Returns warnings. */
 export const markPages = async (
   site: string,
-  { codeHash, fingerprint, name: folder }: NodeFolder,
+  { codeHash, engine, fingerprint, name: folder }: NodeFolder,
   later: ReadonlyArray<string>
 ): Promise<ReadonlyArray<string>> => {
   const needed = [...await closureOf(site, [`${folder}/shell.js`, `${folder}/node.js`, ...later])]
+  const ofEngine = [...await closureOf(site, engine === null ? [] : [posix.join(folder, engine)])]
+  const forFounders = JSON.stringify(ofEngine.filter((one) => !needed.includes(one)).map((one) => `./${one}`))
   return Fs.readdirSync(site, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html")).flatMap(
     (path) => {
       const html = Fs.readFileSync(join(site, path), "utf8")
@@ -40,10 +42,11 @@ export const markPages = async (
         .map((one) => `<link rel="modulepreload" fetchpriority="low" href="${Html.escaped(top + one)}">`)
       const rules = Object.entries({ rules: codeHash, fingerprint })
         .map(([name, hash]) => hash === null ? "" : `<meta name="hostless-${name}" content="${hash}">`).join("")
+      const data = path === "index.html" ? ` data-engine="${Html.escaped(forFounders)}"` : ""
       const loading = Html.withHeadTags(
         html,
         "end",
-        `${rules}<script async src="${top}${folder}/loading.js"></script>${preloads.join("")}`
+        `${rules}<script async src="${top}${folder}/loading.js"${data}></script>${preloads.join("")}`
       )
       Fs.writeFileSync(
         join(site, path),

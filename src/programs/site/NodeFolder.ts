@@ -17,6 +17,8 @@ export interface NodeFolder {
   readonly files: ReadonlyMap<string, string>
   /** The file that exports the user's own game. */
   readonly rules: string | null
+  /** The module that the Worker loads on demand, relative to this folder. Null if the Worker includes its engine. */
+  readonly engine: string | null
   /** A hash of the built code of the user's own rules, which tabs of 0.4.0 compare. */
   readonly codeHash: string | null
   /** See `RulesId`. */
@@ -76,23 +78,26 @@ const rulesOf = async (file: string, prebuilt: string): Promise<RulesFiles.Modul
   }
 }
 
+/** The argument for `ImportEngine`. */
+const importing = (engine: string | null): string => engine === null ? "" : `, (query) => import("${engine}" + query)`
+
 /** The import is dynamic because rules with a top-level `await` would delay `runNode` past the page's first message. */
-const ownEntry = ({ name }: AnyGame, worker: string, rules: string): string =>
+const ownEntry = ({ name }: AnyGame, worker: string, rules: string, engine: string | null): string =>
   `import { runNode } from "${worker}"
 
 const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof value.step === "function"
-runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].find(isGame)))
+runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].find(isGame))${importing(engine)})
 `
 
-const builtInEntry = ({ name, ordering }: AnyGame): string =>
-  `import { runBuiltIn } from "./built-in-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
+const builtInEntry = ({ name, ordering }: AnyGame, engine: string | null): string =>
+  `import { runBuiltIn } from "./built-in-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)}${importing(engine)})\n`
 
 /** `code` has the modules of the user's own rules. */
 const folderOf = (
   game: AnyGame,
   prebuilt: string,
   own: Files,
-  rules: string | null,
+  { engine, rules }: Pick<NodeFolder, "engine" | "rules">,
   code?: Iterable<string>
 ): NodeFolder => {
   const files = new Map([...read(prebuilt, ["licences.md", "loading.js", "shell.css"]), ...own])
@@ -101,34 +106,34 @@ const folderOf = (
     : hashOf(Array.from(code, (text) => text.replaceAll("\r\n", "\n")).sort(), 12)
   // Tabs with different fingerprints find out by this name which of them has to reload.
   const fingerprint = sourceOf(game)?.fingerprint ?? null
-  return { name: `hostless-${hashOf([...files, fingerprint], 12)}`, files, rules, codeHash, fingerprint }
+  return { name: `hostless-${hashOf([...files, fingerprint], 12)}`, files, rules, engine, codeHash, fingerprint }
 }
 
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
 export const make = async (game: AnyGame, file: string | undefined, prebuilt: string): Promise<NodeFolder> => {
+  // Every tab of a committed game is a replica.
+  const [worker, ...lazy] = game.ordering === "committed" ? ["run-committed"] : ["run-tick", "engine"]
+  const engine = lazy.length === 0 ? null : "./engine.js"
   if (file === undefined) {
-    const files = withChunks(prebuilt, [`built-in-${game.ordering}`])
-    return folderOf(game, prebuilt, [...files, ["node.js", builtInEntry(game)]], null)
+    const files = withChunks(prebuilt, [`built-in-${game.ordering}`, ...lazy])
+    return folderOf(game, prebuilt, [...files, ["node.js", builtInEntry(game, engine)]], { engine, rules: null })
   }
   const { entry, sources } = await rulesOf(file, prebuilt)
-  const engine = game.ordering === "committed" ? "run-committed" : "run-tick"
-  const node = ownEntry(game, `./${engine}.js`, `./${entry}`)
-  const files = withChunks(prebuilt, [engine, ...RulesFiles.libraries.values()])
+  const node = ownEntry(game, `./${worker}.js`, `./${entry}`, engine)
+  const files = withChunks(prebuilt, [worker, ...lazy, ...RulesFiles.libraries.values()])
   const guarded: Files = await Promise.all(
     Array.from(sources, async ([name, text]) => [name, String(await withLoopGuards(text))] as const)
   )
-  return folderOf(game, prebuilt, [...files, ...guarded, ["node.js", node]], entry, sources.values())
+  return folderOf(game, prebuilt, [...files, ...guarded, ["node.js", node]], { engine, rules: entry }, sources.values())
 }
 
 /** The folder of a site whose app was built with the shell, the Worker and the rules. */
-export const leadingTo = ({ code, rules, shell, worker }: Entries, game: AnyGame, prebuilt: string): NodeFolder =>
-  folderOf(
-    game,
-    prebuilt,
-    [
-      ["shell.js", `export * from "../${shell}"\n`],
-      ["node.js", ownEntry(game, `../${worker}`, `../${rules}`)]
-    ],
-    null,
-    code
-  )
+export const leadingTo = (entries: Entries, game: AnyGame, prebuilt: string): NodeFolder => {
+  const { code, rules, shell, worker } = entries
+  const engine = entries.engine === undefined ? null : `../${entries.engine}`
+  const files: Files = [
+    ["shell.js", `export * from "../${shell}"\n`],
+    ["node.js", ownEntry(game, `../${worker}`, `../${rules}`, engine)]
+  ]
+  return folderOf(game, prebuilt, files, { engine, rules: null }, code)
+}

@@ -3,6 +3,13 @@
  * as a file.
  */
 {
+  // A founder needs the engine at once. A guest's Worker loads it later.
+  const engine = /h1-/i.test(location.href) ? null : document.currentScript?.dataset["engine"]
+  for (const href of engine ? JSON.parse(engine) : []) {
+    document.head.append(
+      Object.assign(document.createElement("link"), { rel: "modulepreload", fetchPriority: "low", href })
+    )
+  }
   const show = (/** @type {string} */ text) => {
     const note = document.createElement("p")
     note.id = "hostless-loading"

@@ -1,0 +1,53 @@
+/** Six tabs of 0.4.0, all of them replicas, have stored a match. */
+import assert from "node:assert/strict"
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { it } from "vitest"
+import { slow } from "../setup/often.ts"
+import { type Classroom, inClassroom } from "./Classroom.ts"
+import { decode, restore, type StoredParties } from "./StoredParty.ts"
+
+const file = join(import.meta.dirname, "../compat/releases/0.4.0/tabs/parties.json.gz")
+
+/** The tabs return the next day in this order, and continue with three replicas. */
+const resume = async (classroom: Classroom, how: keyof StoredParties, order: string, apartMs: number) => {
+  const { link, notes, pupils } = decode(readFileSync(file))[how]
+  Object.assign(classroom, { link, noteCount: notes.length })
+  for (const stored of [...order].map((digit) => pupils[Number(digit) - 1]!)) {
+    classroom.open({}, Object.assign(restore(stored), { aheadMs: 86_400_000 })).firstSeat = stored.seat
+    await classroom.world.sleep(apartMs)
+  }
+  await classroom.settle(3, 60_000)
+  assert.deepEqual(classroom.host!.room!.view.notes, notes)
+  await classroom.act()
+  await classroom.check()
+}
+
+it("a match that six tabs of 0.4.0 stored continues with three replicas", () =>
+  inClassroom({}, (classroom: Classroom) => resume(classroom, "crashed together", "123456", 0)))
+
+for (
+  const [how, order] of [
+    ["crashed together", "415263"],
+    ["left in turn", "123456"],
+    ["left in turn", "654321"],
+    ["left in turn", "2461"]
+  ] as const
+) {
+  slow(it)(
+    `tabs of 0.4.0 that ${how} return in the order ${order}, and outlive their replicas`,
+    () =>
+      inClassroom({}, async (classroom: Classroom) => {
+        await resume(classroom, how, order, 3_000)
+        const { lights, replicas, world } = classroom
+        await world.sleep(5_000)
+        for (const replica of replicas) replica.crash()
+        await classroom.settle(lights.length)
+        await classroom.act()
+        for (const replica of replicas) replica.reopen()
+        await classroom.settle(3, 60_000)
+        assert.deepEqual(await classroom.check({ mayLose: true }), [])
+        assert.equal(classroom.host!.room!.view.notes.length, classroom.noteCount)
+      })
+  )
+}

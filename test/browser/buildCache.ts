@@ -14,6 +14,7 @@ const inputs = [
   "src",
   "package.json",
   "package-lock.json",
+  "test/browser/fixture/classroom",
   "test/browser/fixture/ledger",
   "test/browser/ledger.ts",
   "test/browser/templatePages.ts",

@@ -3,33 +3,36 @@ import { build } from "esbuild"
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import type { Namespace } from "../nat/namespace.ts"
 import { complete, root } from "../process/commands.ts"
 import { eventually, node, program, temporaryDirectory } from "../process/nodes.ts"
 import { cached } from "./buildCache.ts"
 import { configure, startBrowser, type Tab, type TabOptions, timeouts } from "./tabs.ts"
 
-export const ledgerFile = fileURLToPath(new URL("fixture/ledger/game.js", import.meta.url))
+const gameFileOf = (name: string): string => join(import.meta.dirname, "fixture", name, "game.js")
 
-const writeSite = async (site: string): Promise<void> => {
+export const ledgerFile = gameFileOf("ledger")
+
+const writeSite = async (file: string, site: string): Promise<void> => {
   const app = temporaryDirectory()
-  const entryPoints = [join(ledgerFile, "../app.js")]
+  const entryPoints = [join(file, "../app.js")]
   await build({ entryPoints, outdir: app, bundle: true, splitting: true, minify: true, format: "esm" })
   writeFileSync(
     join(app, "index.html"),
     `<!doctype html><link rel="icon" href="data:,"><script type="module" src="app.js"></script>`
   )
-  await complete(root, node, program, "build", ledgerFile, "--app", app, "--out", site)
+  await complete(root, node, program, "build", file, "--app", app, "--out", site)
 }
 
 /** Returns the directory of a site whose players meet at these relays. */
-export const buildLedger = async (...relays: ReadonlyArray<string>): Promise<string> => {
+export const buildFixture = async (name: string, ...relays: ReadonlyArray<string>): Promise<string> => {
   const site = temporaryDirectory()
-  await cached("ledger", site, () => writeSite(site))
+  await cached(name, site, () => writeSite(gameFileOf(name), site))
   configure(site, { relays, timeouts })
   return site
 }
+
+export const buildLedger = (...relays: ReadonlyArray<string>): Promise<string> => buildFixture("ledger", ...relays)
 
 export interface Seen {
   readonly tick: number

@@ -105,6 +105,8 @@ export interface TabOptions {
   readonly isPhone?: boolean
   /** Whether to draw at the display's full rate. */
   readonly isSmooth?: boolean
+  /** Whether it shares no storage with the other tabs, and so finds them only at a relay. */
+  readonly hasOwnProfile?: boolean
 }
 
 const flags = [
@@ -159,10 +161,11 @@ export const startBrowser = async (
   const context = browser.contexts()[0]!
   context.setDefaultTimeout(Number(process.env["TAB_PATIENCE_MS"] ?? 120_000))
 
-  return async (link, { isPhone = false, isSmooth = false, prepare } = {}) => {
+  return async (link, { hasOwnProfile = false, isPhone = false, isSmooth = false, prepare } = {}) => {
+    const own = hasOwnProfile && await control.send("Target.createBrowserContext")
     const [page, { targetId }] = await Promise.all([
       context.waitForEvent("page"),
-      control.send("Target.createTarget", { url: "about:blank", newWindow: true, width: 960, height: 760 })
+      control.send("Target.createTarget", { url: "about:blank", newWindow: true, width: 960, height: 760, ...own })
     ])
     const session = await context.newCDPSession(page)
     const errors: Array<string> = []

@@ -64,7 +64,10 @@ export class Client {
   private acts = Acts.initial
   private pings: ReadonlyArray<number> = []
   private readonly pinging = new Pings()
-  private timers: ReadonlyArray<() => void> = []
+  private stopPings = (): void => {}
+  private stopFlushes = (): void => {}
+  /** Until when the node was idle; infinity while it is. */
+  private restedUntilMs = -Infinity
   private readonly actions = new Map<number, (error: ClientError | null) => void>()
   private lastAction = 0
   private readonly outputs: Array<Session.Output> = []
@@ -121,14 +124,17 @@ export class Client {
 
   start(endpoint: Endpoint): void {
     void this.connection.run(endpoint)
-    this.timers = [
-      repeat(this.clock, pingEveryMs, () => this.ping(this.pinging.periodic(this.clock.nowMs()))),
-      repeat(this.clock, flushEveryMs, () => this.flush())
-    ]
+    this.stopPings = repeat(this.clock, pingEveryMs, () => {
+      this.ping(this.pinging.periodic(this.clock.nowMs()))
+      if (this.isResting) this.flush()
+    })
+    this.stopFlushes = repeat(this.clock, flushEveryMs, () => this.flush())
   }
 
   close(): void {
-    for (const stop of this.timers) stop()
+    this.rest(false)
+    this.stopPings()
+    this.stopFlushes()
     this.signIn.reset(false)
     this.connection.close()
     this.put({ _tag: "close" })
@@ -201,8 +207,21 @@ export class Client {
   /** How long the game has appeared to be stalled, judging by the last view. */
   silentMs(nowMs: number): number {
     const isHosted = this.link.standing._tag === "open" && this.cluster?.host != null
-    const mayRest = this.play.isCommitted || this.session.node?.idles === true
-    return this.play.isRecorded || (mayRest && isHosted) ? 0 : nowMs - this.play.viewedAtMs
+    const mayRest = this.play.isCommitted || this.session.node?.idles === true || this.isResting
+    const sinceMs = Math.max(this.play.viewedAtMs, this.isResting ? -Infinity : this.restedUntilMs)
+    return this.play.isRecorded || (mayRest && isHosted) ? 0 : nowMs - sinceMs
+  }
+
+  private get isResting(): boolean {
+    return this.restedUntilMs === Infinity
+  }
+
+  /** Any request wakes an idle node, so nothing needs to be resent quickly meanwhile. */
+  private rest(isResting: boolean): void {
+    if (isResting === this.isResting) return
+    this.restedUntilMs = isResting ? Infinity : this.clock.nowMs()
+    this.stopFlushes()
+    if (!isResting) this.stopFlushes = repeat(this.clock, flushEveryMs, () => this.flush())
   }
 
   /** Listeners may call back into the client, so outputs are queued to keep them in order. */
@@ -227,6 +246,7 @@ export class Client {
         this.actions.get(output.id)?.(output.error && new ClientError(output.error.reason, output.error.detail))
         return void this.actions.delete(output.id)
       case "welcomed":
+        this.rest(false)
         this.pings = []
         this.pinging.inInputs = output.node.pingsInInputs === true
         this.play.reconnected()
@@ -234,6 +254,7 @@ export class Client {
         this.events.output(output)
         return this.signIn.enter(this.session.room)
       case "viewed":
+        this.play.idles = this.session.node?.idles === true || this.restedUntilMs > this.play.viewedAtMs
         this.play.viewed(
           output.shown,
           Session.seatIn(this.session, output.shown.view),
@@ -265,8 +286,10 @@ export class Client {
     if (message._tag === "cluster") this.cluster = message
     else if (message._tag === "signed-in" || message._tag === "signed-out") this.signIn.answered(message)
     else if (message._tag === "bot-refused") this.events.error(new ClientError("busy", message.detail))
-    else if (message._tag === "prompt") this.attendMatch()
-    else if (message._tag === "pong") {
+    else if (message._tag === "prompt") {
+      this.rest(message.rests === true)
+      this.attendMatch(true)
+    } else if (message._tag === "pong") {
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)
       this.play.predictor?.measured(this.pings.at(-1)! + (this.cluster?.host?.rttMs ?? 0))
@@ -296,13 +319,14 @@ export class Client {
   }
 
   /** Runs on each view or prompt rather than on a timer, because browsers throttle timers in hidden tabs. */
-  private attendMatch(): void {
+  private attendMatch(isPrompted = false): void {
     const { seat, shown } = this.play
     if (shown?.view.match == null) return
     this.acts = Acts.viewed(this.acts, shown.view)
     if (seat === null) return
     const nowMs = this.clock.nowMs()
-    this.ping(this.pinging.keepAlive(nowMs, heardEveryMs + (this.session.node?.isQuiet ? pingEveryMs : 0)))
+    const silentMsMax = heardEveryMs + (this.session.node?.isQuiet ? pingEveryMs : 0)
+    if (isPrompted || !this.isResting) this.ping(this.pinging.keepAlive(nowMs, silentMsMax))
     const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
     this.acts = acts
     if (due !== null) this.connection.send({ _tag: "act", ...due })

@@ -428,7 +428,6 @@ export class ConnectedRoom implements Room {
     if (mismatch !== null) return this.end(mismatch)
     this.error = null
     this.passing.reset()
-    this.client.play.idles = node.idles === true
     if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
       this.client.use({ ...this.setup, game }, node.tickRate)
     }
@@ -478,7 +477,7 @@ export class ConnectedRoom implements Room {
         this.shown,
         client.session.actions,
         confirmed.seat,
-        client.session.node?.idles
+        client.play.idles
       )
       const state = this.state = { ...confirmed, ...predicted }
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)

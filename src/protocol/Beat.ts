@@ -46,7 +46,9 @@ export const Beat = Schema.Struct({
    * follower.
    */
   rests: optional(Schema.Literal(true)),
-  /** Set if the sender is a runner or gateway without work. `patient`: its peers may slow down. */
+  /** The sender receives a steady stream from the recipient, which it counts as heartbeats. */
+  flows: optional(Schema.Literal(true)),
+  /** Set if the sender is a runner, gateway or tab without work. `patient`: its peers may slow down. */
   idle: optional(Schema.Literal("idle", "patient")),
   /** Set if the sender runs in a browser tab. */
   tab: optional(TabState),

@@ -258,8 +258,11 @@ export const Refused = Schema.TaggedStruct("refused", {
   last: optional(Schema.NullOr(Action.Result))
 })
 
-/** Asks a silent player in an idle room for a keepalive. */
-const Prompt = Schema.TaggedStruct("prompt", {})
+/**
+ * Asks a silent player in an idle room for a keepalive. With `rests`, the node is idle until a prompt without it: views
+ * pause, and it needs no other keepalives.
+ */
+const Prompt = Schema.TaggedStruct("prompt", { rests: optional(Schema.Literal(true)) })
 
 /** A dev node has put the room into a position, or continues from one. It precedes the views that it concerns. */
 const RoomPlaced = Schema.TaggedStruct("room-placed", { isPaused: Schema.Boolean })

@@ -1,4 +1,4 @@
-/** Lets periodic tasks slow down while their cluster is idle. Only runners and gateways ever are. */
+/** Lets periodic tasks slow down while their cluster is idle. Only runners, gateways and tabs ever are. */
 import { Context, Duration, Effect } from "effect"
 import type { IdleStep } from "../core/standby/Idleness.ts"
 import type { PeerId } from "../protocol/Ids.ts"
@@ -6,6 +6,8 @@ import { repeatedly } from "./Organs.ts"
 
 /** See `core/standby/Idleness`. */
 export interface ActivityService {
+  /** A tab is idle while its rooms do not change, whereas other processes are idle only without rooms. */
+  readonly isTab: boolean
   /** Reports work, which returns the whole cluster to full speed at once. */
   readonly stir: () => void
   /** Adds a condition that counts as work. It is only checked four times a second, so `stir` if that is too late. */
@@ -32,6 +34,9 @@ export class Activity extends Context.Reference<Activity>()("hostless/Activity",
 
 /** The interval of a task that has nothing to do while the cluster is idle. */
 export const idleMs = 2_000
+
+/** The interval between an idle tab's heartbeats. */
+export const tabIdleMs = 500
 
 /** Like `every`, but runs the effect only every `restMs` while the cluster is idle. */
 export const paced = <E, R>(

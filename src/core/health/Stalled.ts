@@ -9,6 +9,7 @@
  */
 import { equals } from "../../protocol/Reign.ts"
 import { isAtRest, type Linked, type Output, type Sight, type State } from "./State.ts"
+import * as Traffic from "./Traffic.ts"
 
 /** The multiples of `stalledAfterMs` after which an idle link is redialled and closed. */
 const renewShare = 0.5
@@ -47,7 +48,8 @@ const lookAtLinks = <P extends Linked>(state: State<P>, { now, streamed }: Sight
   const { lookedAt, options: { stalledAfterMs, suspectAfterMs }, peers, sent } = state
   const outputs: Array<Output<P>> = []
   for (const [peerId, entry] of peers) {
-    if (sent % hereEvery === 0 && !isAtRest(entry)) outputs.push({ _tag: "here", peerId })
+    const isExcused = isAtRest(entry) || Traffic.isMutual(entry) || (state.countsTraffic && state.isPatient)
+    if (sent % hereEvery === 0 && !isExcused) outputs.push({ _tag: "here", peerId })
     const bytes = streamed(peerId)
     // Draw no conclusion if the transport counts no bytes or the peer is not heard at all.
     const isHeard = bytes > 0 && now - entry.heardAt < suspectAfterMs

@@ -102,6 +102,9 @@ export interface Watched<P extends Linked> {
    */
   rests: boolean
   offeredSince: number | null
+  /** Whether the peer's last heartbeat reported steady traffic, and for how many ticks its own has arrived (see `Traffic`). */
+  flows?: boolean
+  fedLooks?: number
   /** The bytes received over its link. `streamedAt` is when that last grew, or when the idle timer was reset. */
   streamed: number
   streamedAt: number
@@ -127,6 +130,8 @@ export interface State<P extends Linked> {
   lookedAt: number
   /** Whether this node's last heartbeats allowed its peers to slow down, so that their silence means nothing. */
   isPatient?: boolean
+  /** Whether traffic may stand in for heartbeats. */
+  countsTraffic?: boolean
   /** Until when this node assumes that its own network has failed (see `CutOff`). */
   cutOffUntil: number
 }
@@ -168,6 +173,7 @@ export type BeatContent = Pick<
   | "behind"
   | "leaving"
   | "rests"
+  | "flows"
   | "tab"
   | "reach"
   | "awaits"

@@ -22,6 +22,7 @@ import {
   type Watched
 } from "./State.ts"
 import * as Timeouts from "./Timeouts.ts"
+import * as Traffic from "./Traffic.ts"
 
 /**
  * The maximum age, in heartbeat intervals beyond the round trip, of the latest datagram known to have arrived. The
@@ -85,7 +86,7 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: 
     known.slackMs = slackOf(state, path)
     known.heardAt = known.echoedAt = known.streamedAt = now
     known.suspect = false
-    known.leaving = known.rests = false
+    known.leaving = known.rests = known.flows = false
     known.offeredSince = null
     return
   }
@@ -156,10 +157,11 @@ const onHeard = <P extends Linked>(
     ]
   }
   if (beat.number <= entry.heardNumber && !isTrueCount(entry, beat.number)) return outputs ?? nothing
-  if (endsCut(entry, beat) && !entry.rests) (outputs ??= []).push({ _tag: "renew", peerId: from })
+  if (endsCut(entry, beat) && !entry.rests && !entry.flows) (outputs ??= []).push({ _tag: "renew", peerId: from })
   entry.heardNumber = beat.number
   entry.heardNumberAt = now
   entry.rests = beat.rests === true
+  entry.flows = beat.flows === true
   entry.tab = beat.tab
   entry.awaits = beat.awaits
   entry.reach = beat.reach
@@ -232,6 +234,7 @@ const measure = <P extends Linked>(
 const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<Output<P>> => {
   const { options, peers } = state
   const { now } = sight
+  for (const entry of peers.values()) Traffic.look(state, entry, sight)
   const mayRest = Resting.mayRest(state, now)
   for (const entry of peers.values()) {
     entry.offeredSince = mayRest && Resting.offersRest(state, entry, now) ? entry.offeredSince ?? state.sent + 1 : null
@@ -242,6 +245,7 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
   state.lookedAt = now
   const reach = reachOf(state)
   for (const entry of peers.values()) {
+    if (Traffic.replacesBeat(state, entry)) continue
     if (!isAtRest(entry) || Resting.isDue(state, entry)) outputs.push(beatTo(state, entry, reach, now))
   }
   for (const [peerId, entry] of peers) {
@@ -324,6 +328,7 @@ const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, reach: Rea
       ...(eventsBehind === null ? {} : { behind: eventsBehind }),
       ...(leaving ? { leaving } : {}),
       ...(entry.offeredSince === null ? {} : { rests: true }),
+      ...(Traffic.isSteady(entry) && { flows: true }),
       ...(reach === null ? {} : { reach })
     },
     way

@@ -45,13 +45,20 @@ export class TooSlow {
     this.paces = new Map(Array.from(sent(), ([id, count]) => [id, this.next(this.paces.get(id), count)]))
   }
 
+  /** Call instead of `look` while nodes may be slow on purpose. Each keeps its verdict until it is measured again. */
+  pause(): void {
+    this.looks = []
+    this.paces = new Map(Array.from(this.paces, ([id, pace]) => [id, { ...pace, sent: [], slowSpans: 0 }]))
+  }
+
   private next(before: Pace | undefined, count: number): Pace {
     if (before === undefined) return { sent: [count], slowSpans: 0, isTooSlow: false, isWell: false }
+    if (before.sent.length === 0) return { ...before, sent: [count] }
     const sent = [...before.sent.slice(-wellSpans), count]
     const share = (spans: number): number =>
       (count - sent.at(-1 - spans)!) * this.beatEveryMs / (this.looks.at(-1)! - this.looks.at(-1 - spans)!)
     const slowSpans = share(1) > 0 && share(1) < slowShare ? before.slowSpans + 1 : 0
-    const isWell = sent.length > wellSpans && share(wellSpans) >= wellShare
+    const isWell = sent.length > wellSpans ? share(wellSpans) >= wellShare : before.isWell
     return { sent, slowSpans, isTooSlow: slowSpans >= slowSpansMin || (before.isTooSlow && !isWell), isWell }
   }
 }

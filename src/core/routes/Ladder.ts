@@ -11,8 +11,13 @@ const ranks: { readonly [route in Route]: number } = { direct: 0, player: 1, tur
 
 /** A path is quiet after two missed heartbeats, plus half its round trip, since peers wait longer on long paths. */
 const quietMs = 125
+const wakeMs = 25
 /** The intervals between pings: normally, on a chosen path that is in doubt, and while looking for another. */
 const pingMs = { usual: 1_000, doubt: 100, search: 250 }
+/** A direct path without frequent heartbeats is pinged only this often, or once a message has gone unanswered. */
+const sparseMs = { every: 10_000, unanswered: 1_100 }
+/** This many messages without a pause are a stream. */
+const streamLength = 10
 /** A search slows down to the usual interval after this long. */
 const searchMs = 10_000
 /** A path is down when pings go unanswered for two round trips plus this; or plus `oneWayMs` if it still delivers. */
@@ -103,6 +108,11 @@ export class Ladder<P extends Path> {
   /** When the chosen path was last in doubt or missing, after the first one came up. */
   troubledAt = -Infinity
   private heartbeatAt = -Infinity
+  /** When the current run of frequent heartbeats began. */
+  private frequentAt = -Infinity
+  /** When the first message was sent since the chosen path last delivered, and how many packets it has delivered in a row. */
+  private unansweredSince = Infinity
+  private streak = 0
   /** When the chosen path was last found quiet. */
   quietAt = -Infinity
   /** The last round trip on any path, even a late one. */
@@ -123,12 +133,41 @@ export class Ladder<P extends Path> {
     return this.chosen?.route === "direct" && !this.chosen.isSlow && !this.isInDoubt(now)
   }
 
+  /** Whether nothing is awaited, so that the next review is not urgent. */
+  isCalm(now: number): boolean {
+    if (this.isInDoubt(now) || this.chosen!.pingedAt === -Infinity) return false
+    for (const { isUp, waitingSince } of this.paths) if (isUp && waitingSince !== null) return false
+    return true
+  }
+
+  heard(path: P, now: number): void {
+    if (path === this.chosen) {
+      this.streak = now - path.heardAt < quietMs ? this.streak + 1 : 0
+      this.unansweredSince = Infinity
+    } else if (this.chosen !== null && now - this.chosen.pingedAt >= pingMs.usual) {
+      // The peer may have lost the chosen path.
+      this.chosen.pingedAt = -Infinity
+    }
+    path.heardAt = now
+  }
+
+  /** Call before sending a message. If the peer's stream has stopped, the next review pings. */
+  sending(now: number): void {
+    this.unansweredSince = Math.min(this.unansweredSince, now)
+    if (this.chosen === null || this.streak < streamLength || now - this.chosen.heardAt <= quietMs) return
+    this.streak = 0
+    if (now - this.chosen.pingedAt >= pingMs.usual) this.chosen.pingedAt = -Infinity
+  }
+
   /** Call before sending a heartbeat. Frequent heartbeats are mutual, so silence then means trouble. */
   beat(now: number): void {
     const isFrequent = now - this.heartbeatAt < quietMs
     this.heartbeatAt = now
+    if (!isFrequent) this.frequentAt = now
     const { heardAt = now, rttMs } = this.chosen ?? {}
-    if (isFrequent && now - heardAt > quietMs + (rttMs ?? 0) / 2) this.quietAt = now
+    // After a pause, the peer speeds up only once it has heard this node do so.
+    const isAnswerDue = now - this.frequentAt > (rttMs ?? 0) + wakeMs
+    if (isFrequent && isAnswerDue && now - heardAt > quietMs + (rttMs ?? 0) / 2) this.quietAt = now
   }
 
   /** The paths on which to send now. */
@@ -168,12 +207,15 @@ export class Ladder<P extends Path> {
     const doubtMs = Math.max(pingMs.doubt, this.paceMs(now))
     const soonMs = Math.max(pingMs.search, doubtMs)
     const everyMs = isInDoubt && now - this.connectedAt < searchMs ? soonMs : pingMs.usual
+    const isBeating = this.heartbeatAt > this.frequentAt && now - this.heartbeatAt < quietMs
+    const isSparse = isSettled && !isBeating && now - this.unansweredSince < sparseMs.unanswered
+    const chosenMs = isSparse ? sparseMs.every : pingMs.usual
     const all = Array.from(this.paths)
     const isUntried = ({ heardAt, isUp, route }: P): boolean =>
       route === "player" && !isUp && now - heardAt > pingMs.usual
     const due = all.filter((path) => {
       if (path === this.chosen) {
-        return now - path.pingedAt >= (isInDoubt || path.isOverdue(0, now) ? doubtMs : pingMs.usual)
+        return now - path.pingedAt >= (isInDoubt || path.isOverdue(0, now) ? doubtMs : chosenMs)
       }
       // A direct pair must cost other players and the meeting server nothing.
       if (isSettled && (path.route === "player" || path.route === "meet")) {

@@ -60,6 +60,7 @@ export class Multipath {
 
   send(bytes: Uint8Array, now: number): void {
     if (this.keptBytes === 0) this.progressAt = now
+    this.ladder.sending(now)
     this.sequence.add(bytes)
     this.flush(now)
   }
@@ -70,7 +71,7 @@ export class Multipath {
   }
 
   receive(path: Carrier, { kind, number, payload, received }: Packet, now: number): void {
-    path.heardAt = now
+    this.ladder.heard(path, now)
     const isProgress = this.sequence.acknowledge(received)
     if (isProgress) this.progressAt = now
     switch (kind) {
@@ -102,7 +103,7 @@ export class Multipath {
     if (isProgress) this.flush(now)
   }
 
-  /** Call about ten times a second, and whenever the paths have changed. */
+  /** Call about ten times a second unless the ladder is calm, and whenever the paths have changed. */
   review(now: number): void {
     this.ladder.choose(now)
     for (const path of this.ladder.pings(now)) this.ping(path, now)

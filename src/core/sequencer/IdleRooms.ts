@@ -4,19 +4,25 @@
  *
  * The first tick after any other event is logged too. It ends a match that is over, completes a failover, and carries the
  * hash by which followers check the state in which the room stays.
+ *
+ * Idle tabs do the same for a `step` that changes nothing, but log an event every second, because such a game's app may
+ * show the tick number.
  */
 import { isEmptyTick } from "../../protocol/Recording.ts"
 import { developmentOf } from "../faults/Development.ts"
 import { revisionOf } from "../faults/Revision.ts"
 import type { AnyRules, Draft, Event, RoomState } from "../Room.ts"
 import { isDue } from "../RoomTime.ts"
-import { idlesNow } from "../Stepless.ts"
+import { idlesNow, mayIdle } from "../Stepless.ts"
+import { isUnchanged } from "./Stillness.ts"
 
 /** How often an idle room is checked for changes that neither its state nor a request announces, such as a clock's jump. */
 const checkEveryMs = 500
 
 /** How long one `keep-ticking` request lasts. */
 const tickingMs = 2_000
+
+const stillEveryMs = 1_000
 
 interface Count {
   /** The ticks that have passed since the room's clock was at `clock`. */
@@ -28,6 +34,8 @@ interface Count {
   /** How many more ticks need no check, and how many more have to be ordered one by one. */
   unchecked: number
   demanded: number
+  /** In a game with `step`, the state before the last tick, if that was empty. */
+  before?: RoomState | undefined
 }
 
 /** Whether the host sends the hash of the state after these events. */
@@ -38,8 +46,17 @@ export class IdleRooms {
   /** A lineage keeps its identity while one host has the room in memory, which is how long a count is valid. */
   private readonly counts = new WeakMap<RoomState["lineage"], Count>()
 
-  /** `olderPeers` cannot read `idled`. */
-  constructor(private readonly game: AnyRules, private readonly olderPeers: ReadonlySet<unknown>) {}
+  /** `olderPeers` cannot read `idled`. `isResting` returns whether all nodes are idle tabs, and is null outside a tab. */
+  constructor(
+    private readonly game: AnyRules,
+    private readonly olderPeers: ReadonlySet<unknown>,
+    readonly isResting: (() => boolean) | null = null
+  ) {}
+
+  /** Whether every tick is ordered at present. */
+  get ordersAll(): boolean {
+    return !mayIdle(this.game) && this.isResting?.() !== true
+  }
 
   /** The ticks that the room's clock lacks. No time passes in a room that is suspended or paused. */
   skipped(state: RoomState): number {
@@ -55,11 +72,21 @@ export class IdleRooms {
 
   /** Counts a tick and returns true if the last check has found that it can be skipped. */
   skips(state: RoomState): boolean {
-    const count = this.counts.get(state.lineage)
-    if (count?.seq !== state.seq || count.unchecked <= 0 || this.olderPeers.size > 0) return false
-    count.unchecked--
-    count.skipped++
+    if (this.skippable(state) <= 0) return false
+    this.skip(state, 1)
     return true
+  }
+
+  /** How many more ticks need no check. */
+  skippable(state: RoomState): number {
+    const count = this.counts.get(state.lineage)
+    return count?.seq !== state.seq || this.olderPeers.size > 0 || this.ordersAll ? 0 : count.unchecked
+  }
+
+  skip(state: RoomState, ticks: number): void {
+    const count = this.countOf(state)
+    count.unchecked -= ticks
+    count.skipped += ticks
   }
 
   /** Has the room's next tick checked. */
@@ -80,6 +107,18 @@ export class IdleRooms {
   /** The events to order in the place of a tick's `drafts`. `dueInTicks` counts from the room's clock. */
   tick(state: RoomState, drafts: ReadonlyArray<Draft>, dueInTicks: number): ReadonlyArray<Draft> {
     if (drafts.length === 0 || !this.mayLog(state)) return drafts
+    if (mayIdle(this.game)) return this.condensed(state, drafts, dueInTicks)
+    const count = this.countOf(state)
+    const { before } = count
+    const isStill = !this.ordersAll && before?.seq === state.seq - 1 && isUnchanged(before, state)
+    const events = isStill
+      ? this.condensed(state, drafts, Math.min(dueInTicks, this.ticksIn(stillEveryMs)))
+      : [...this.catchUp(state), ...drafts]
+    if (events.length > 0) count.before = events.length === 1 && isEmptyTick(drafts[0]!) ? state : undefined
+    return events
+  }
+
+  private condensed(state: RoomState, drafts: ReadonlyArray<Draft>, dueInTicks: number): ReadonlyArray<Draft> {
     const [count, revision] = [this.countOf(state), revisionOf(this.game)]
     const ticks = this.skipped(state) + 1
     const isEmpty = count.demanded === 0 && isEmptyTick(drafts.at(-1)!)
@@ -109,7 +148,8 @@ export class IdleRooms {
   }
 
   private mayLog({ closing, ended, paused, sealed }: RoomState): boolean {
-    return this.olderPeers.size === 0 && !ended && (closing ?? paused ?? sealed) === undefined && idlesNow(this.game)
+    return this.olderPeers.size === 0 && !ended && (closing ?? paused ?? sealed) === undefined &&
+      (idlesNow(this.game) || !mayIdle(this.game))
   }
 
   private ticksIn(ms: number): number {

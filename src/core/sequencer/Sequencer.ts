@@ -63,11 +63,12 @@ export class Sequencer {
     /** Milliseconds since 1970. */
     private readonly wallMs: () => number,
     private readonly supervisor: Supervisor,
-    readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 }
+    readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 },
+    isResting: IdleRooms["isResting"] = null
   ) {
     this.absences = new Absences(game, settings)
     this.isInput = guards.get(game) ?? guards.set(game, guard(game.Input)).get(game)!
-    this.idle = mayIdle(game) ? new IdleRooms(game, supervisor.olderPeers) : null
+    this.idle = mayIdle(game) || isResting !== null ? new IdleRooms(game, supervisor.olderPeers, isResting) : null
     this.substitutes = new Substitutes(game)
   }
 
@@ -197,7 +198,8 @@ export class Sequencer {
     if (this.skips(state)) return none
     const drafts = this.ticked(state, nowMs, keepsSeats, takesInputs)
     if (this.idle === null) return drafts
-    const events = this.idle.tick(state, drafts, dueInTicks(this.game, state, this.absences.periods(state)))
+    const due = this.idle.ordersAll ? 1 : dueInTicks(this.game, state, this.absences.periods(state))
+    const events = this.idle.tick(state, drafts, due)
     if (!takesInputs || this.substitutes.playIn(state)) this.idle.check(state)
     return events
   }

@@ -1,5 +1,5 @@
 /**
- * Decides when a cluster without rooms may slow down. Times are monotonic milliseconds.
+ * Decides when a cluster without work may slow down. Times are monotonic milliseconds.
  *
  * A process that slows down looks dead to a peer that expects the full rate, so it takes three steps. Heartbeats
  * announce the first two.
@@ -19,14 +19,15 @@ export type IdleStep = NonNullable<Beat["idle"]>
 export const slowEveryMs = 250
 export const slowBeatEveryMs = 1_000
 const idleAfterMs = 2_000
-const missedAfterMs = slowBeatEveryMs + 200
+/** A heartbeat that is this late is missed. */
+const lateMs = 200
 
 export class Idleness {
   /** The step that this process last announced, unless it has been withdrawn since. */
   step: IdleStep | undefined
   private readonly peers = new Map<PeerId, { readonly step: IdleStep | undefined; readonly heardAtMs: number }>()
 
-  constructor(private workedAtMs: number) {}
+  constructor(private workedAtMs: number, private readonly beatEveryMs: number) {}
 
   get isSlow(): boolean {
     if (this.step !== "patient") return false
@@ -53,7 +54,7 @@ export class Idleness {
 
   /** Whether this process has no work and misses no peer. If not, it withdraws its step. Call it every `slowEveryMs`. */
   look(nowMs: number): boolean {
-    const isMissing = [...this.peers.values()].some(({ heardAtMs }) => nowMs - heardAtMs >= missedAfterMs)
+    const isMissing = [...this.peers.values()].some(({ heardAtMs }) => nowMs - heardAtMs >= this.beatEveryMs + lateMs)
     const isIdle = !isMissing && nowMs - this.workedAtMs >= idleAfterMs
     if (!isIdle) this.step = undefined
     return isIdle

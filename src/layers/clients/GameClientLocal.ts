@@ -1,6 +1,7 @@
 /** `GameClient` on a node. Views come from the node's own replica, and inputs go to the current host. */
 import { Duration, Effect, Layer, SubscriptionRef } from "effect"
 import { mainRoom } from "../../protocol/Ids.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
@@ -61,7 +62,7 @@ export const layer = Layer.scoped(
       if (rules !== (rules = JSON.stringify(replica.update?.() ?? null))) changed.unsafeOpen()
     }
     yield* organ("deploy watcher", every(rulesEveryMs, Effect.map(deploying.await, checkRules)))
-    yield* organ("cluster view timer", every(clusterEveryMs, changed.open))
+    yield* organ("cluster view timer", paced(clusterEveryMs, idleMs, changed.open))
     yield* organ(
       "cluster view",
       Effect.forever(Effect.gen(function*() {

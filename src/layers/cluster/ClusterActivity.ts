@@ -19,11 +19,16 @@ interface Resting {
   readonly resume: (effect: Effect.Effect<void>) => void
 }
 
-const make = Effect.gen(function*() {
+interface Options extends Pick<ActivityService, "isTab"> {
+  /** The interval between heartbeats while the process is slow. */
+  readonly beatEveryMs: number
+}
+
+export const make = Effect.fnUntraced(function*({ beatEveryMs, isTab }: Options) {
   const clock = yield* Effect.clock
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const wallMs = () => clock.unsafeCurrentTimeMillis() + earlyMs
-  const idleness = new Idleness(nowMs())
+  const idleness = new Idleness(nowMs(), beatEveryMs)
   const conditions: Array<() => boolean> = []
   const resting = new Set<Resting>()
   const anyResting = Effect.unsafeMakeLatch(false)
@@ -53,18 +58,20 @@ const make = Effect.gen(function*() {
   yield* organ("idle timer", repeatedly(Effect.zipRight(anyResting.whenOpen(untilWakeUp), wakeUp)))
 
   const aligned = (pauseMs: number): Effect.Effect<void> | null => {
-    const ms = alignedPauseMs(pauseMs, clock.unsafeCurrentTimeMillis())
+    // A browser may coarsen its wall clock.
+    const ms = isTab ? null : alignedPauseMs(pauseMs, clock.unsafeCurrentTimeMillis())
     return ms === null ? null : clock.sleep(Duration.millis(ms))
   }
 
   return {
+    isTab,
     stir: () => {
       idleness.worked(nowMs())
       changed()
     },
     busyWhile: (isBusy) => void conditions.push(isBusy),
     isPatient: () => idleness.step === "patient",
-    slowMs: () => isSlow ? slowBeatEveryMs : 0,
+    slowMs: () => isSlow ? beatEveryMs : 0,
     rest: (pauseMs, restMs) =>
       !isSlow ? aligned(pauseMs) : Effect.async((resume) => {
         if (!isSlow && pauseMs < restMs) return resume(Effect.void)
@@ -91,7 +98,7 @@ const make = Effect.gen(function*() {
   } satisfies ActivityService as ActivityService
 })
 
-export const layer: Layer.Layer<never> = Layer.scoped(Activity, make)
+export const layer: Layer.Layer<never> = Layer.scoped(Activity, make({ beatEveryMs: slowBeatEveryMs, isTab: false }))
 
-/** For the layers of runners and gateways, which are always built on `layer`. */
+/** For the layers of runners, gateways and tabs, which always have one. */
 export const service: Effect.Effect<ActivityService> = Effect.map(Activity, (activity) => activity!)

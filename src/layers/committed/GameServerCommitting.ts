@@ -6,6 +6,7 @@ import { Clock, Duration, Effect, Either, Layer, PubSub, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import { equals, ref, type ReignRef } from "../../protocol/Reign.ts"
+import { Activity, idleMs, paced } from "../../services/Activity.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -14,7 +15,7 @@ import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer, refusalsMax } from "../../services/GameServer.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, every, organ, repeatedly, runner } from "../../services/Organs.ts"
+import { errand, organ, repeatedly, runner } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 import * as Supervision from "../faults/Supervision.ts"
@@ -124,8 +125,9 @@ const startHousekeeping = Effect.fnUntraced(
     yield* organ("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, queueDue])))
     yield* organ(
       "housekeeping timer",
-      every(
+      paced(
         config.repeatMs,
+        idleMs,
         Effect.sync(() => {
           const { reign, role } = election.now()
           if (role === "host") changed.unsafeOpen()
@@ -204,10 +206,11 @@ export const layer = Layer.scoped(
       wanted: (room) => housekeeping.keepOpen(room)
     })
 
-    const opening = yield* openings
+    const [opening, activity] = [yield* openings, yield* Activity]
     const nobody: ReignRef = { epoch: 0 as ReignRef["epoch"], host: self }
     const submit = (say: (reign: ReignRef) => InputMessage) =>
       Effect.flatMap(opening, (opening) => {
+        activity?.stir()
         const { reign } = election.now()
         requests.take(say(reign === null ? nobody : ref(reign)), opening)
         return work.open

@@ -3,10 +3,11 @@ import { Clock, Effect } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { PeerStatus, Status } from "../../protocol/Status.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 
 /** A node is shown as waiting only after this long, so that a normal failover does not flicker. */
 const waitingAfterMs = 750
@@ -57,6 +58,6 @@ export const make = Effect.gen(function*() {
     }
     return states
   })
-  yield* organ("node state poller", every(lookEveryMs, look))
+  yield* organ("node state poller", paced(lookEveryMs, idleMs, look))
   return look
 })

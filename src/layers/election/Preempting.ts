@@ -2,10 +2,11 @@
 import { Effect, PubSub, Stream } from "effect"
 import { preemptor } from "../../core/Preemption.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { ElectionService, HandOverWish } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 import { inline } from "../queues/Subscribers.ts"
 
 /** Emits the member that this node should hand over to, for as long as there is one. */
@@ -40,6 +41,6 @@ export const handoverTargets = Effect.fnUntraced(function*(election: Pick<Electi
     const to = preemptor(standing.reign.host, ready, standing, { tooSlow, well })
     if (to !== undefined) yield* PubSub.publish(wished, { to })
   })
-  yield* organ("preemption", every(repeatMs, look))
+  yield* organ("preemption", paced(repeatMs, idleMs, look))
   return Stream.fromPubSub(wished)
 })

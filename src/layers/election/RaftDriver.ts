@@ -11,12 +11,13 @@ import type { Cut } from "../../protocol/Event.ts"
 import { type PeerId, Seq } from "../../protocol/Ids.ts"
 import { ref, type ReignRef } from "../../protocol/Reign.ts"
 import type { ElectionStatus } from "../../protocol/Status.ts"
+import { paced, tabIdleMs } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, every, organ, watched } from "../../services/Organs.ts"
+import { errand, organ, watched } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, type Guard, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Stalls } from "../../services/Stalls.ts"
@@ -160,7 +161,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
     "election stall watcher",
     Stream.runForEach(stalls.changes, () => post({ _tag: "look" }))
   )
-  yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
+  yield* organ("election timer", paced(config.repeatMs, tabIdleMs, post({ _tag: "look" })))
 
   const wishes = by === "bully" && config.preempt ? yield* Preempting.handoverTargets(standings.service) : Stream.empty
   const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost, hasNoticed }

@@ -3,6 +3,7 @@
  * running, because a stalled node could not have heard the answer that it is waiting for.
  */
 import { Effect } from "effect"
+import { idleMs, whileIdle } from "../../services/Activity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 
@@ -20,6 +21,8 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
   const work = Effect.unsafeMakeLatch(false)
 
   const next = Effect.gen(function*() {
+    // Only a host's repetitions run in an idle cluster.
+    yield* whileIdle(idleMs)
     const nowMs = ranMs()
     const soonestMs = Math.min(...Array.from(settings.values(), ({ dueAtMs }) => dueAtMs))
     if (soonestMs === Infinity) {

@@ -4,12 +4,13 @@ import { Placement } from "../../core/health/Placement.ts"
 import { type Candidate, isAsFit } from "../../core/tab/HostChoice.ts"
 import type { Reach } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 
 const lookEveryMs = 1_000
@@ -46,7 +47,7 @@ export const run = Effect.gen(function*() {
       new_worst_rtt_ms: followers.get(to)?.worstMs
     })
   })
-  yield* organ("host placement", every(lookEveryMs, look))
+  yield* organ("host placement", paced(lookEveryMs, idleMs, look))
 })
 
 export const layer = Layer.scopedDiscard(run)

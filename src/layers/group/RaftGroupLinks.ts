@@ -6,6 +6,7 @@ import { Clock, Effect, Exit, Layer, Scope, Stream } from "effect"
 import { longestOf } from "../../core/health/Path.ts"
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
@@ -147,7 +148,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     if (change._tag === "up") yield* links.send(change.peer.peerId, "group", state.presence())
   }))
   yield* organ("group messages", Effect.forever(Effect.map(queues.take("group"), hear)))
-  yield* organ("group timer", every(lookEveryMs, Effect.sync(look)))
+  yield* organ("group timer", paced(lookEveryMs, idleMs, Effect.sync(look)))
   yield* organ("group reports", every(reportEveryMs, reports.log))
   yield* organ("group membership", Effect.orDie(run))
 

@@ -118,6 +118,7 @@ export const layer = Layer.scoped(
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
+    state.countsTraffic = activity?.isTab === true
     const clock = yield* Clock.clockWith(Effect.succeed)
     const tooSlow = new TooSlow(config.beatEveryMs)
     let held = () => 0
@@ -202,7 +203,8 @@ export const layer = Layer.scoped(
     yield* organ(
       "failure detector",
       repeatedly(Effect.suspend(() => {
-        tooSlow.look(Number(clock.unsafeCurrentTimeNanos()) / 1e6, () => beatsOf(identity.peerId, state))
+        if (state.isPatient) tooSlow.pause()
+        else tooSlow.look(Number(clock.unsafeCurrentTimeNanos()) / 1e6, () => beatsOf(identity.peerId, state))
         idle = activity?.announce()
         const beats = advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received ?? (() => 0) })
         // Set afterwards: the tick that ends this node's patience still excuses the silence before it.

@@ -1,9 +1,10 @@
 /** Pings clients, and marks a player as absent while the client is silent. */
 import { Effect, Schedule } from "effect"
 import * as Timeouts from "../../core/health/Timeouts.ts"
-import { idleMs, paced } from "../../services/Activity.ts"
+import { Activity, idleMs, paced, tabIdleMs } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { organ } from "../../services/Organs.ts"
+import { RestingClients } from "./RestingClients.ts"
 import type { Screen } from "./Screen.ts"
 
 /** How often clients are pinged. */
@@ -22,28 +23,42 @@ export const hear = (screen: Screen, nowMs: number, run: Run): void => {
 }
 
 /** Marks a player as absent after `freezeAfterMs` of silence, which pauses the match. */
-const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run: Run): void => {
+const lookForSilent = (screen: Screen, silentMs: number, freezeAfterMs: number, run: Run): void => {
   const match = screen.feed?.newest?.view.match ?? null
   if (match === null || screen.seating === null || !screen.isPresent) return
-  if (screen.silentMs(nowMs) < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
+  if (silentMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
   screen.isPresent = false
   run(screen.seating.held.present(false))
 }
 
 /** `onCheck` runs after each check for silent players. */
 export const monitor = Effect.fnUntraced(
-  function*(screens: ReadonlySet<Screen>, now: () => number, run: Run, onCheck: (nowMs: number) => void) {
+  function*(
+    screens: ReadonlySet<Screen>,
+    now: () => number,
+    run: Run,
+    onCheck: (nowMs: number, isResting: boolean) => void
+  ) {
     const { freezeAfterMs } = yield* ClusterConfig
+    const activity = yield* Activity
+    const resting = activity?.isTab ? new RestingClients(activity, screens) : null
     const ping = Effect.sync(() => screens.forEach((screen) => screen.ping()))
     const check = Effect.sync(() => {
       const nowMs = now()
+      resting?.look(nowMs)
+      const awakeMs = nowMs - (resting?.excusedUntilMs ?? -Infinity)
       for (const screen of screens) {
         screen.pongIfLate(nowMs)
-        lookForSilent(screen, nowMs, freezeAfterMs, run)
+        lookForSilent(
+          screen,
+          Math.min(screen.silentMs(nowMs), awakeMs),
+          freezeAfterMs,
+          run
+        )
       }
-      onCheck(nowMs)
+      onCheck(nowMs, resting?.isResting === true)
     })
     yield* organ("client pings", Effect.repeat(ping, Schedule.spaced(pingEveryMs)))
-    yield* organ("silent player check", paced(silenceEveryMs, idleMs, check))
+    yield* organ("silent player check", paced(silenceEveryMs, resting === null ? idleMs : tabIdleMs, check))
   }
 )

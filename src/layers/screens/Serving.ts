@@ -7,6 +7,7 @@ import { Effect, Stream } from "effect"
 import type { Source } from "../../core/admission/Source.ts"
 import { mayIdle } from "../../core/Stepless.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import { Activity } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
@@ -27,6 +28,11 @@ import * as ScreenPresence from "./ScreenPresence.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
 import * as TabBots from "./TabBots.ts"
 import * as Welcomes from "./Welcomes.ts"
+
+const unnamedSources = (): () => Source => {
+  let count = 0
+  return () => ({ name: `client ${++count}`, isHere: false })
+}
 
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const client = yield* GameClient
@@ -79,10 +85,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     welcomes.greet(screen)
   }
 
-  let unnamed = 0
-  const unnamedSource = (): Source => ({ name: `client ${++unnamed}`, isHere: false })
-
+  const [activity, unnamedSource] = [yield* Activity, unnamedSources()]
   const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
+    if (activity?.isTab) activity.stir()
     const screen = new Screen(socket, quotas.connect(source), metrics, now, (_, { seat }) => {
       if (screen.room === null) return
       run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
@@ -134,9 +139,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   )
   const storedLosses = yield* ScreenNotices.forward(client, admitted, now, feeds.showAll)
   const attendIdle = mayIdle(game) ? IdleClients.make(client, screens, run) : null
-  yield* ScreenPresence.monitor(screens, now, run, (nowMs) => {
+  yield* ScreenPresence.monitor(screens, now, run, (nowMs, isResting) => {
     storedLosses.deliver(screens, nowMs)
-    attendIdle?.(nowMs)
+    if (!isResting) attendIdle?.(nowMs)
   })
   yield* Effect.addFinalizer(() => Effect.sync(() => screens.forEach((screen) => screen.end("leaving"))))
 

@@ -22,6 +22,7 @@ import * as InheritedJournal from "./InheritedJournal.ts"
 import * as PartyRooms from "./PartyRooms.ts"
 import * as Returning from "./Returning.ts"
 import * as StoredDisk from "./StoredDisk.ts"
+import * as TabActivity from "./TabActivity.ts"
 import type { TabEngine } from "./TabEngines.ts"
 import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
 import { TabSetup } from "./TabSetup.ts"
@@ -51,6 +52,7 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       // The copy fixes `acceptedBefore` for this run.
       Layer.succeed(NodeIdentity, { ...identity }),
       Layer.effect(OuterMembers, ClusterMembers),
+      TabActivity.layer,
       returning.before,
       ticks.before
     )
@@ -64,6 +66,7 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       )
     return Layer.mergeAll(
       Coordinating.layer,
+      TabActivity.monitor,
       HostPreference.layer,
       PartyRooms.layer,
       EngineOrders.layer,

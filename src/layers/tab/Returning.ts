@@ -6,10 +6,11 @@ import { listenMsAfter } from "../../core/tab/Settings.ts"
 import type { Card } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { comparePositions, type MatchPosition, positionOf } from "../../protocol/MatchPosition.ts"
+import { paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { HeldBack } from "../election/HeldBack.ts"
 import { LightClients } from "../election/LightClients.ts"
@@ -22,6 +23,8 @@ import { StoredCheckpoint } from "./StoredCheckpoint.ts"
 type Health = ReadonlyMap<PeerId, PeerHealth>
 
 const lookEveryMs = 100
+/** A longer pause would look like a freeze. */
+const idleLookEveryMs = 250
 /** How long a promoted tab that has lost its host gives other replicas to show up. */
 const rollCallMs = 1_000
 /** The replicas may have changed hosts after the last checkpoint, so a tab that continues from it leaves out these epochs. */
@@ -82,7 +85,7 @@ export const make = Effect.gen(function*() {
       // Starting an engine can stall a slow device, which is no freeze.
       if (!isPromoted) lastSeen.suspectAfterMs = suspectAfterMs
     })
-    yield* organ("returning", every(lookEveryMs, look))
+    yield* organ("returning", paced(lookEveryMs, idleLookEveryMs, look))
   })
 
   return {

@@ -8,17 +8,19 @@ import { held } from "../../core/replica/Weighing.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { SeatRefused } from "../../protocol/Input.ts"
 import { equals, ref } from "../../protocol/Reign.ts"
+import { idleMs, paced } from "../../services/Activity.ts"
 import { Election, type Standing } from "../../services/Election.ts"
 import { GameServer, refusalsMax, type Server } from "../../services/GameServer.ts"
 import { Medium } from "../../services/Medium.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { Moderator } from "../../services/Moderator.ts"
-import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
+import { errand, organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
 import { BackendHooks } from "./BackendHooks.ts"
 import { DevHooks } from "./DevHooks.ts"
+import { Doze } from "./Doze.ts"
 import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
 import { Hosting, type IsSure } from "./Hosting.ts"
@@ -127,8 +129,8 @@ export const layer = Layer.scoped(
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
     /** Open while there may be rooms to tick. */
     const running = yield* Effect.makeLatch(false)
-    const mutex = yield* Effect.makeSemaphore(1)
-    const alone = mutex.withPermits(1)
+    const doze = new Doze(context)
+    const alone = doze.ending((yield* Effect.makeSemaphore(1)).withPermits(1))
 
     const ordering = Ordering.make(context, yield* Moderator)
     const isSure: IsSure = (mine) => Effect.map(stalls.lastEnd, (atMs) => mine.isSure(election, atMs))
@@ -183,16 +185,17 @@ export const layer = Layer.scoped(
     const askAgain = alone(syncing.askAgain)
     yield* organ(
       "sync retries",
-      every(config.repeatMs, Effect.suspend(() => context.hosting === null ? Effect.void : askAgain))
+      paced(config.repeatMs, idleMs, Effect.suspend(() => context.hosting === null ? Effect.void : askAgain))
     )
     yield* handleMessages(syncing, seating, alone)
     yield* organ(
       "tick loop",
-      TickLoop.make(context, { election, medium, running, stalls, tick: (mine) => alone(ordering.tick(mine)) })
+      TickLoop.make(context, { doze, election, medium, running, stalls, tick: (mine) => alone(ordering.tick(mine)) })
     )
 
     const submit: Server["submit"] = (say) =>
       Effect.suspend((): Effect.Effect<void> => {
+        doze.stir()
         const { reign, role } = election.now()
         if (reign === null || role === "electing") return Effect.void
         const message = say(ref(reign))
@@ -202,6 +205,7 @@ export const layer = Layer.scoped(
 
     return {
       submit: withShortcut(submit, (say) => {
+        doze.stir()
         const { reign, role } = election.now()
         return reign !== null && role === "host" && seating.takeOwn(say(ref(reign)))
       }),

@@ -17,6 +17,7 @@ import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { ProgressMessage, SyncAnswer } from "../../protocol/Replication.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
+import { Activity, type ActivityService } from "../../services/Activity.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -89,6 +90,7 @@ export class HostContext {
     readonly rooms: RoomOrderingService,
     readonly journal: JournalService,
     readonly invariants: InvariantsService,
+    readonly activity: ActivityService | null,
     /** Monotonic milliseconds. */
     readonly nowMs: () => number,
     /** Milliseconds since 1970. */
@@ -96,7 +98,8 @@ export class HostContext {
     readonly deploying: Deploying.Deploying,
     readonly supervisor: Supervisor
   ) {
-    this.sequencer = new Sequencer(game, config, wallMs, supervisor)
+    const isResting = activity && ((): boolean => activity.slowMs() > 0)
+    this.sequencer = new Sequencer(game, config, wallMs, supervisor, undefined, isResting)
   }
 
   get buffers(): Map<RoomId, InputBuffer> {
@@ -172,6 +175,7 @@ export const make = Effect.gen(function*() {
     rooms,
     yield* Journal,
     yield* Invariants,
+    yield* Activity,
     () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
     () => clock.unsafeCurrentTimeMillis(),
     rooms.deploying ?? (yield* Deploying.make(rooms.store)),

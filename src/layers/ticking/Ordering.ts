@@ -45,7 +45,7 @@ const send = (
     return Effect.zipRight(links.broadcast(newer, "replication", whole), toOlder)
   }
   if (!isPackable(logs)) return links.broadcast(followers.appliers, "replication", whole)
-  const { asked, plain, unasked } = followers.audience(isTick && sequencer.idle === null)
+  const { asked, plain, unasked } = followers.audience(isTick && sequencer.idle?.ordersAll !== false)
   const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
   if (asked.length + unasked.length === 0) return toPlain
   const bits = logsCodec(game.Input).pack({ epoch: reign.epoch, logs })

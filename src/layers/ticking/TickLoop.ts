@@ -4,6 +4,7 @@ import type { ElectionService } from "../../services/Election.ts"
 import type { MediumService } from "../../services/Medium.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import type { StallsService } from "../../services/Stalls.ts"
+import type { Doze } from "./Doze.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import { Pace } from "./Pace.ts"
@@ -18,7 +19,8 @@ const sleepMaxMs = 100
 /** Never ends. `running` is open while there may be rooms to tick. */
 export const make = (
   context: HostContext,
-  { election, medium, running, stalls, tick }: {
+  { doze, election, medium, running, stalls, tick }: {
+    readonly doze: Doze
     readonly election: ElectionService
     readonly medium: MediumService
     readonly running: Effect.Latch
@@ -67,5 +69,10 @@ export const make = (
       mine.nextTickAt += periodMs
       if (nowMs() - mine.nextTickAt > ticksBehindMax * periodMs) mine.nextTickAt = nowMs()
       if (mine.nextTickAt - nowMs() <= restMs) yield* Effect.yieldNow()
+      const dozing = doze.begin(mine)
+      if (dozing === null) continue
+      pace.paused()
+      yield* dozing
+      restedAtMs = nowMs()
     }
   })

@@ -32,8 +32,8 @@ export const dialLimits = { perSecond: 0.2, burst: 6 }
 const heardMs = 15_000
 /** How long a stopping node waits for its last messages to arrive. */
 const leaveMs = 250
-/** The interval at which sessions check their routes. */
-const reviewEveryMs = 100
+/** The interval at which sessions check their routes, and the one while all are calm. */
+const reviewEveryMs = { usual: 100, calm: 500 }
 /** The interval at which the relays are checked while a peer is cut off. */
 const checkEveryMs = 1_000
 const iceErrorsMax = 32
@@ -90,6 +90,7 @@ export class RtcEndpoint implements SessionOwner {
   private readonly rate: TokenBucket
   private readonly redials = new SourceBuckets(dialLimits.perSecond, dialLimits.burst)
   private dialled = 0
+  private nextReview = { isCalm: true, cancel: (): void => {} }
   private checkedAtMs = -Infinity
 
   constructor(
@@ -161,6 +162,20 @@ export class RtcEndpoint implements SessionOwner {
       if (session.isHealing) session.connections.moved(this.nowMs())
       else session.connections.repeatOffer()
     }
+  }
+
+  hurry(): void {
+    if (this.nextReview.isCalm) this.reviewAfter(0)
+  }
+
+  private reviewAfter(ms: number): void {
+    this.nextReview.cancel()
+    const cancel = this.after(ms, () => {
+      this.nextReview = { isCalm: false, cancel: () => {} }
+      this.review()
+      this.reviewAfter(reviewEveryMs[this.all().every(({ isCalm }) => isCalm) ? "calm" : "usual"])
+    })
+    this.nextReview = { isCalm: ms === reviewEveryMs.calm, cancel }
   }
 
   review(): void {
@@ -245,6 +260,7 @@ export class RtcEndpoint implements SessionOwner {
   private begin(role: RtcRole, remote: string, number: number): RtcSession {
     const session = new RtcSession(this, role, remote, number, this.remotes.get(remote))
     this.sessions.set(remote, [...this.sessions.get(remote) ?? [], session])
+    this.hurry()
     return session
   }
 
@@ -292,7 +308,6 @@ export const make = Effect.fnUntraced(function*(driver: RtcDriver, changed: () =
       changed()
     }
   })
-  run(Effect.forever(Effect.delay(Effect.sync(() => endpoint.review()), reviewEveryMs)))
 
   yield* Effect.addFinalizer(() =>
     Effect.gen(function*() {

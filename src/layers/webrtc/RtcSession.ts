@@ -31,6 +31,8 @@ const goodbye = encode({ kind: PacketKind.goodbye, number: 0, received: 0, paylo
 
 export interface SessionOwner extends Dependencies {
   readonly detours: Detours
+  /** A session is no longer calm. */
+  readonly hurry: () => void
   readonly opened: (session: RtcSession, stream: RtcStream) => void
   readonly failed: (session: RtcSession, detail: string) => void
   /** The peer's tab is closing. */
@@ -100,7 +102,11 @@ export class RtcSession implements Session {
 
   readonly isLive = (): boolean => this.open !== null && this.path !== null && !this.isHealing
 
-  /** Call about ten times a second, and whenever a detour has appeared or gone. */
+  get isCalm(): boolean {
+    return this.connections.isBare || (this.channel.ladder.isCalm(this.owner.nowMs()) && !this.isHealing)
+  }
+
+  /** Call about ten times a second unless it is calm, and whenever a detour has appeared or gone. */
   review(): void {
     if (this.phase === "closed" || this.connections.keys === null) return
     const now = this.owner.nowMs()
@@ -163,6 +169,7 @@ export class RtcSession implements Session {
   removed({ path }: RtcConnection): void {
     this.channel.ladder.paths.delete(path)
     this.channel.ladder.choose(this.owner.nowMs())
+    this.owner.hurry()
   }
 
   ended({ isOpen, path }: RtcConnection, detail: string): void {
@@ -181,6 +188,7 @@ export class RtcSession implements Session {
     if (this.phase === "closed") return
     if (packet.kind === PacketKind.goodbye) return this.onMessage(Uint8Array.of(Kind.goodbye))
     this.channel.receive(path, packet, this.owner.nowMs())
+    if (path !== this.channel.ladder.chosen) this.owner.hurry()
     if (this.open === null && this.path !== null) this.stream()
   }
 
@@ -205,6 +213,7 @@ export class RtcSession implements Session {
       this.channel.send(command.bytes, now)
       if (this.channel.keptBytes > keptBytesMax) this.close("the peer does not acknowledge its messages")
     }
+    if (!this.channel.ladder.isCalm(now)) this.owner.hurry()
   }
 
   /** Opens the stream, unless it is open already. */

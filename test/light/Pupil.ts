@@ -100,7 +100,10 @@ export class Pupil<G extends AnyGame = AnyGame> {
 
   close(how: "close" | "crash" = "close") {
     this.log(`* ${how}`)
+    const { length } = this.rollbacks
     this.tab.close(how)
+    // Nobody reads a notice in a page that is closing, so the next page must repeat it.
+    this.rollbacks.length = length
     for (const note of this.notes) if (note.state === "pending") note.state = "unknown"
   }
 
@@ -144,7 +147,7 @@ export class Pupil<G extends AnyGame = AnyGame> {
   private readonly onStatus = (status: TabStatus) => {
     const [role, stage] = [this.role, this.status?.stage]
     this.status = status
-    if (role !== this.role && this.room !== null) this.roleChanges++
+    if (role !== this.role && this.room !== null && status.stage !== "stopped") this.roleChanges++
     if (role !== this.role || stage !== status.stage) this.log(`${this.role} ${status.stage} ${status.failure ?? ""}`)
     this.options.onStatus?.(status)
   }

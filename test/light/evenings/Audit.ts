@@ -35,6 +35,11 @@ export class Audit {
     look()
   }
 
+  /** The tabs that must continue by themselves, whoever else stops. */
+  get present() {
+    return this.classroom.awake.filter((player) => this.recordOf(player).isPresent)
+  }
+
   get counts() {
     const { pupils } = this.classroom
     return {
@@ -56,16 +61,18 @@ export class Audit {
   stopping(player: Player) {
     const { replicas, world } = this.classroom
     this.look(player, 0)
-    const { isPresent } = this.recordOf(player)
+    const { isPresent, replicaForMs } = this.recordOf(player)
     Object.assign(this.recordOf(player), { stuckForMs: 0, replicaForMs: 0, isPresent: false })
-    if (player.role !== "replica" || !isPresent) return
+    if (!isPresent) return
     const holders = replicas.filter((one) => this.recordOf(one).replicaForMs >= syncMs).length
-    this.risks.stopped({ atMs: world.nowMs, wasHost: player.isHost, holders })
+    if (replicaForMs < syncMs) this.risks.lightStopped(world.nowMs)
+    if (player.role === "replica") this.risks.stopped({ atMs: world.nowMs, wasHost: player.isHost, holders })
+    if (this.present.length === 0) this.risks.allStopped()
   }
 
   /** Call this when a player continues without the others. */
   choosing(player: Player) {
-    this.risks.chose(this.classroom.world.nowMs, this.recordOf(player).playedAtMs)
+    this.risks.chose(this.classroom.world.nowMs, this.recordOf(player).playedAtMs, this.records.size)
   }
 
   /** With everybody back, the party must come to rest with this many replicas. */
@@ -105,6 +112,7 @@ export class Audit {
     const [record, atMs] = [this.recordOf(player), this.classroom.world.nowMs]
     if (error ?? status?.failure) this.fail("playable", `${name} has stopped: ${error ?? status?.failure}`)
     if (role === "light") record.replicaForMs = 0
+    if (player.isHost) this.risks.hostedAtMs = atMs
     if (player.isPlaying) {
       Object.assign(record, { playedAtMs: atMs, stuckForMs: 0, isPresent: true })
       if (role === "replica") record.replicaForMs += passedMs

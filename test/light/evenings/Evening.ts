@@ -20,7 +20,7 @@ export const planOf = (seed: number) => ({
 })
 export type Plan = ReturnType<typeof planOf>
 
-const weights = { join: 2, return: 4, hide: 3, freeze: 2, close: 3, crash: 2, reload: 2, wipeOut: 1.5, breakUp: 0.5 }
+const weights = { join: 2, return: 4, hide: 3, freeze: 2, close: 3, crash: 2, reload: 2, wipeOut: 3, breakUp: 0.7 }
 
 export class Evening {
   readonly audit: Audit
@@ -39,6 +39,13 @@ export class Evening {
     if (player.role === "replica") this.causes++
     this.audit.stopping(player)
     player[how]()
+  }
+
+  /** Waits until the remaining tabs have a host. The audit notices if they never get one. */
+  async takeover() {
+    const { audit, classroom } = this
+    const isOver = () => audit.finding !== null || audit.present.length === 0 || classroom.host !== undefined
+    await classroom.world.until(isOver, 60_000)
   }
 
   async playRandomly() {
@@ -85,7 +92,7 @@ export class Evening {
       world.after(chance.between(200, chance.pick([3_000, 20_000])), () => tab.isFrozen && player.thaw())
     } else if (event === "wipeOut") {
       for (const replica of replicas) this.stop(replica, chance.happens(0.8) ? "crash" : "close")
-      if (chance.happens(0.6)) await world.sleep(6_000)
+      if (chance.happens(0.7)) await this.takeover()
     } else if (event === "breakUp") await this.inBurst(chance.shuffled(awake), (one) => this.stop(one, "close"))
     else this.stop(player, event === "reload" ? "reopen" : event)
   }

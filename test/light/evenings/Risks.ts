@@ -2,16 +2,18 @@
 
 /** Play this recent may be on only the host and one other replica. It includes the way to a light client. */
 const recentMs = 250
-/** The greatest age of play that a light client's checkpoint may lack. */
-export const checkpointMs = 2_500
+/** Light clients get checkpoints in turn, so each one that stops may put the rest this much further behind. */
+const turnMs = 500
+/** A replica stops giving turns to a silent client within this long. */
+const silentMs = 5_000
 /** A replica that stops this soon after the host has not passed its log on. */
 const failoverMs = 2_000
 
 export interface Risk {
-  readonly cause: string
+  readonly cause: "all replicas" | "two replicas" | "a choice"
   readonly atMs: number
   /** Play that was first shown between these times may be undone. */
-  readonly fromMs: number
+  fromMs: number
   readonly toMs: number
 }
 
@@ -23,7 +25,10 @@ export interface Stop {
 }
 
 export class Risks {
-  readonly all: Array<Risk> = []
+  all: Array<Risk> = []
+  /** When a tab was last seen hosting. */
+  hostedAtMs = 0
+  private readonly lightStopsMs: Array<number> = []
   private readonly stops: Array<Stop> = []
 
   /** A replica has closed, crashed or frozen. */
@@ -32,15 +37,26 @@ export class Risks {
     this.stops.push(stop)
     const together = this.stops.filter((one) => one.atMs >= atMs - failoverMs)
     const host = together.find(({ wasHost }) => wasHost)
-    const add = (cause: string, ageMs: number, lastMs: number) =>
+    const add = (cause: Risk["cause"], ageMs: number, lastMs: number) =>
       this.all.push({ cause, atMs, fromMs: (host ?? stop).atMs - ageMs, toMs: lastMs + recentMs })
-    if (holders === 0) add("the last replica has stopped", checkpointMs, atMs)
-    else if (host !== undefined && together.length > 1) add("two replicas have stopped", recentMs, host.atMs)
+    const turns = 1 + this.lightStopsMs.filter((ms) => ms >= atMs - silentMs).length
+    if (holders === 0) add("all replicas", recentMs + turns * turnMs, atMs)
+    else if (host !== undefined && together.length > 1) add("two replicas", recentMs, host.atMs)
+  }
+
+  lightStopped(atMs: number) {
+    this.lightStopsMs.push(atMs)
+    for (const risk of this.all) if (risk.cause === "all replicas" && risk.atMs >= this.hostedAtMs) risk.fromMs -= turnMs
+  }
+
+  /** Nobody is left to continue, so the match waits for the replicas that stopped since it last had a host. */
+  allStopped() {
+    this.all = this.all.filter(({ atMs, cause }) => cause === "a choice" || atMs < this.hostedAtMs)
   }
 
   /** A player continues without the others. Either side may lose what followed that player's checkpoint. */
-  chose(atMs: number, playedAtMs: number) {
-    this.all.push({ cause: "a choice", atMs, fromMs: playedAtMs - checkpointMs, toMs: Infinity })
+  chose(atMs: number, playedAtMs: number, tabs: number) {
+    this.all.push({ cause: "a choice", atMs, fromMs: playedAtMs - tabs * turnMs, toMs: Infinity })
   }
 
   covers(shownAtMs: number) {

@@ -71,7 +71,19 @@ const sidebars = {
     "Contribute": [
       "project/contributing.md",
       ...guide(
-        ...["index", "modules", "walks", "rooms", "timelines", "updates", "tabs", "webrtc", "servers", "cluster"].map((
+        ...[
+          "index",
+          "modules",
+          "walks",
+          "rooms",
+          "timelines",
+          "updates",
+          "tabs",
+          "tunnels",
+          "webrtc",
+          "servers",
+          "cluster"
+        ].map((
           name
         ) => `architecture/${name}`)
       ),

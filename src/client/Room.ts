@@ -107,6 +107,8 @@ export interface ConnectionState {
   readonly fault?: { readonly kind: "suspended" | "view"; readonly message: string; readonly canRestart: boolean }
   /** Set while another device or tab has taken this client's seat. Tell the player, and offer `playHere()`. */
   readonly isSuperseded?: true
+  /** In a tab that is a light client, the name of the replica that serves it. `node` is still the tab's own. */
+  readonly servedBy?: string
   /** The names of the node that the client uses and of the room's host. */
   readonly node: string | null
   readonly host: string | null

@@ -83,6 +83,7 @@ const faultMessages = {
 const connectionOf = (client: Client, epoch: number, around: Around): ConnectionState => {
   const { cluster, pingMs, session: { fault, node, seat } } = client
   const { host, isStorageFailing, missing, servers, trouble, voters = 0 } = cluster ?? {}
+  const own = around.tab?.party.people.find(({ isSelf }) => isSelf)
   const status = statusOf(client, around)
   return {
     status,
@@ -93,6 +94,8 @@ const connectionOf = (client: Client, epoch: number, around: Around): Connection
       },
     ...around.isSuperseded && !around.isClosed && { isSuperseded: true },
     node: node?.name ?? null,
+    // Apps compare `node` with `host` to find out whether their own tab hosts.
+    ...own && node && own.id !== node.peerId && { node: own.node, servedBy: node.name },
     host: host?.name ?? null,
     ...around.tab && { hostPlayer: around.tab.party.people.find(({ id }) => id === host?.peerId)?.name ?? null },
     epoch,

@@ -18,6 +18,7 @@ const among = (changes: object, story: Story, options = {}) => () =>
     light.hide()
     await c.settle(2)
     assert.equal(light.role, "light")
+    assert.equal(c.awake.filter(({ room }) => room!.connection.node === room!.connection.host).length, 1)
     await story(c, light)
   })
 
@@ -46,10 +47,24 @@ describe("a light client", () => {
   slow(it)("outlives its replica as a spectator", among({}, outlives("close", spareMs), { spectate: true }))
   slow(it)("outlives its replica with prediction", among({ prediction: true }, outlives("crash", spareMs)))
 
-  const keepsPlaying: Story = async (c, light) => {
+  const startMatch = async (c: Classroom<AnyGame>) => {
     for (const { room } of c.awake) room!.setReady()
     await c.until("the match is on", () => c.awake.every(({ room }) => room!.match?.stage === "playing"))
     await c.world.sleep(3_000)
+  }
+  const outlivesLink: Story = async (c, light) => {
+    await startMatch(c)
+    const seen = observe(c, light)
+    c.cut([light], [serverOf(c, light)])
+    await c.world.sleep(10_000)
+    await seen.check()
+    assert.deepEqual([[...seen.stages], [...seen.statuses]], [["playing"], ["connected"]])
+  }
+  slow(it)("plays a match on when only its link fails", among({ match: matchOf(4) }, outlivesLink))
+  slow(it)("plays an idle one on too", among({ match: matchOf(4), step: undefined }, outlivesLink))
+
+  const keepsPlaying: Story = async (c, light) => {
+    await startMatch(c)
     const server = serverOf(c, light)
     const [seen, statuses] = [observe(c, light), new Set<string>()]
     for (const { room } of c.awake) room!.subscribe(({ connection }) => statuses.add(connection.status))
@@ -60,7 +75,7 @@ describe("a light client", () => {
     assert.deepEqual([[...seen.stages], viewOf(light).gone], [["playing"], []])
     assert(!statuses.has("reconnecting"))
     light.crash()
-    await c.until("the match pauses", () => server.room!.match?.stage !== "playing", 2_000)
+    await c.until("the match pauses", () => server.room!.match?.stage !== "playing", 2_500)
   }
   it("plays a match through a promotion and a demotion", among({ match: matchOf(4) }, keepsPlaying))
   slow(it)("does so in a game without step", among({ match: matchOf(4), step: undefined }, keepsPlaying))

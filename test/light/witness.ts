@@ -47,14 +47,14 @@ export const matchOf = (players: number) => ({
 export const viewOf = ({ room }: Pupil) => room!.view as State
 
 export const serverOf = ({ replicas }: Classroom<AnyGame>, { room }: Pupil) =>
-  replicas.find((one) => one.room!.connection.node === room!.connection.node)!
+  replicas.find((one) => one.room!.connection.node === room!.connection.servedBy)!
 
 /** Lets a pupil act several times a second. `check` ends that, and compares the events with the ledger. */
 export const observe = (classroom: Classroom<AnyGame>, pupil: Pupil) => {
   const room = pupil.room!
-  const [statuses, stages, nodes] = [new Set<string>(), new Set<string | undefined>(), [room.connection.node]]
+  const [statuses, stages, nodes] = [new Set<string>(), new Set<string | undefined>(), [room.connection.servedBy]]
   const [events, epochs] = [[] as Array<unknown>, [] as Array<number>]
-  room.subscribe(({ connection: { node, status }, match }) => {
+  room.subscribe(({ connection: { servedBy: node, status }, match }) => {
     statuses.add(status)
     stages.add(match?.stage)
     if (node !== nodes.at(-1)) nodes.push(node)

@@ -26,7 +26,9 @@ export const hear = (screen: Screen, nowMs: number, run: Run): void => {
 const lookForSilent = (screen: Screen, silentMs: number, freezeAfterMs: number, run: Run): void => {
   const match = screen.feed?.newest?.view.match ?? null
   if (match === null || screen.seating === null || !screen.isPresent) return
-  if (silentMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
+  // A light client whose link has failed needs time to notice that, and to reach its spare.
+  const moveMs = screen.isTunnelled ? freezeAfterMs : 0
+  if (silentMs - moveMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
   screen.isPresent = false
   run(screen.seating.held.present(false))
 }

@@ -21,13 +21,15 @@ export const layer = Layer.scoped(
     yield* directory.watch(() => {
       const cards = [...directory.others().values()].flatMap(({ card, via }) => via === "meeting" ? [] : card)
       for (const card of cards) if (card.role === "replica") setBounded(lastCards, card.id, card, cardsMax)
-      hasSeenLight ||= [directory.own(), ...cards].some(({ party, role }) => role === "light" && party?.seats.length)
+      hasSeenLight ||= [directory.own(), ...cards].some(({ party, role }) => role === "light" && party?.seats?.length)
     })
-    const moveTime: MoveTime = (room, { node, seat }) => {
+    const moveTime: MoveTime = (room, { node, tokenHash }) => {
       const card = lastCards.get(node)
       if (card === undefined || !hasSeenLight) return 0
       const isDemoted = directory.others().get(node)?.card.role === "light"
-      return !isDemoted && card.party?.seats.some((own) => own.room === room && own.seat === seat) ? 0 : moveMs
+      return !isDemoted && card.party?.seats?.some((own) => own.room === room && own.tokenHash === tokenHash)
+        ? 0
+        : moveMs
     }
     return moveTime
   })

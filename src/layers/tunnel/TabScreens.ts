@@ -1,5 +1,6 @@
 /** The engine's side of `Tunnels`. */
 import { Effect, Layer } from "effect"
+import { AddressLimits, type PerAddress, usual } from "../../services/AddressLimits.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -15,11 +16,17 @@ import { ServedTabs } from "./ServedTabs.ts"
 /** The node has no bots of its own, because each tab brings its own along. */
 const noBots: Store = { found: { access: null, bots: [] }, save: () => Effect.void }
 
+/** A replica's own page has no quotas, so an app should not meet these in ordinary play. */
+const perTab: PerAddress = { ...usual, seats: 64, rooms: 32 }
+
 export const layer = Layer.scoped(
   Screens,
   Effect.gen(function*() {
     const [{ cluster }, { peerId }, replica, tunnels] = yield* Effect.all([GameClient, NodeIdentity, Replica, Tunnels])
-    const screens = yield* Effect.provideService(Serving.make(noGate), PageStore, noBots)
+    const screens = yield* Serving.make(noGate).pipe(
+      Effect.provideService(PageStore, noBots),
+      Effect.provideService(AddressLimits, perTab)
+    )
     yield* tunnels.serveWith({
       cluster,
       tabs: new ServedTabs(screens, peerId, moveMsOf(yield* ClusterConfig), tunnels.toTab),

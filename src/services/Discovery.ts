@@ -46,7 +46,12 @@ export interface DiscoveryService {
   /** Asks all nodes to answer, without announcing this one. Tells the `stranded` that it cannot reach them. @internal */
   readonly seek?: (stranded: ReadonlyArray<Place>) => void
   /** Set if the node links with only some of those that it hears, or does not always announce itself. @internal */
-  readonly dialling?: { readonly isWanted: (peerId: PeerId) => boolean; readonly isAnnounced: () => boolean }
+  readonly dialling?: {
+    readonly isWanted: (peerId: PeerId) => boolean
+    readonly isAnnounced: () => boolean
+    /** The last announcement of each node that should be dialled now. It does not show that the node is still there. */
+    readonly requests: Stream.Stream<Announcement>
+  }
   /** Other clusters and games heard in the last 10 s, at most 64. */
   readonly otherGames: Effect.Effect<ReadonlyArray<OtherGame>>
   /** The number of datagrams that were not valid announcements. */

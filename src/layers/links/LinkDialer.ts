@@ -232,6 +232,9 @@ export const run = Effect.fnUntraced(function*<Connection>(
 
   yield* errand("announcement dialer", Stream.runForEach(discovery.announcements, onAnnouncement))
   if (discovery.namesakes) yield* errand("twin dialer", Stream.runForEach(discovery.namesakes, onAnnouncement))
+  if (discovery.dialling) {
+    yield* errand("request dialer", Stream.runForEach(discovery.dialling.requests, onAnnouncement))
+  }
   yield* errand("static address dialer", Stream.runForEach(discovery.places, (place) => hear(place, null, "")))
   // Redial after a short delay: a peer is rarely back at once, and a failover may need the time. A peer that left is
   // redialled too. Its goodbye announcement stops the dialling, unless it has already returned.

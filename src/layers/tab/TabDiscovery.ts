@@ -22,6 +22,7 @@ const waitingMax = 1_024
 export class TabDiscovery {
   private readonly table = new ReplicaTable()
   private readonly announcements = new Subscribers<Announcement>("tab announcements", waitingMax, "sliding")
+  private readonly requests = new Subscribers<Announcement>("dial requests", waitingMax, "sliding")
   private readonly lists = new Subscribers<ReadonlyArray<HeardReplica>>("heard replicas", 1, "sliding")
   private readonly changed = Effect.unsafeMakeLatch(false)
   private kept: ReadonlySet<PeerId> = new Set()
@@ -42,7 +43,8 @@ export class TabDiscovery {
       announcements: this.announcements.stream(() => this.announcementsOf(this.table.entries.keys())),
       dialling: {
         isWanted: (peerId) => this.isReplica || (this.light !== null && this.kept.has(peerId)),
-        isAnnounced: () => this.isReplica
+        isAnnounced: () => this.isReplica,
+        requests: this.requests.stream(() => [])
       }
     })
   }
@@ -123,9 +125,8 @@ export class TabDiscovery {
     this.changed.unsafeOpen()
   }
 
-  /** The dialer only acts on announcements, so it is given the last ones again. */
   private dial(peers: Iterable<PeerId>): void {
-    for (const announcement of this.announcementsOf(peers)) this.announcements.publish(announcement)
+    for (const announcement of this.announcementsOf(peers)) this.requests.publish(announcement)
   }
 
   private announcementsOf(peers: Iterable<PeerId>): ReadonlyArray<Announcement> {

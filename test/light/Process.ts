@@ -10,16 +10,19 @@ import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../src/services/CurrentGame.ts"
 import { Journal, noJournal } from "../../src/services/Journal.ts"
 import { NodeIdentity } from "../../src/services/NodeIdentity.ts"
+import type { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { Classroom } from "./Classroom.ts"
 
-type Runner = <A, E>(effect: Effect.Effect<A, E, Layer.Layer.Success<typeof EngineBully.layer>>) => Promise<A>
+type Runner = <A, E>(
+  effect: Effect.Effect<A, E, Layer.Layer.Success<typeof EngineBully.layer> | PeerLinks>
+) => Promise<A>
 
 /** Resolves to a function that runs effects in the process. */
 export const startProcess = ({ game, internet, link, world }: Classroom): Promise<Runner> => {
   const keyPair = keyPairOf(new Uint8Array(32).fill(7))
   const identity = { keyPair, peerId: idOfKey(keyPair.publicKey), name: "process", incarnation: 1 }
   const node = EngineBully.layer.pipe(
-    Layer.provide(WebRtcWorker.layerOver(internet.driversOf(internet.homes++), {})),
+    Layer.provideMerge(WebRtcWorker.layerOver(internet.driversOf(internet.homes++), {})),
     Layer.provide([
       ClusterConfig.layer({ ...tabSettings, invitation: Link.parse(link!).invitation, guest: true }),
       CurrentGame.layer(game),

@@ -1,36 +1,10 @@
 /** Engines that start and stop in tabs that stay open, and the other nodes that a light client may find. */
-import { Effect, Either, Fiber, Layer } from "effect"
+import { Effect, Fiber } from "effect"
 import { assert, it } from "vitest"
-import { tabSettings } from "../../src/core/tab/Settings.ts"
-import * as EngineBully from "../../src/layers/engine/EngineBully.ts"
-import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
-import * as WebRtcWorker from "../../src/layers/webrtc/WebRtcWorker.ts"
-import * as InvitationLink from "../../src/protocol/InvitationLink.ts"
-import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
-import { CurrentGame } from "../../src/services/CurrentGame.ts"
-import { type Links, PeerLinks } from "../../src/services/PeerLinks.ts"
-import { idOf } from "../../src/testing/LinkNodes.ts"
+import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { often, slow } from "../setup/often.ts"
-import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
-
-/** A node without light clients, as `WebRtcNode` makes one. */
-const startProcess = ({ internet, link, world }: Classroom) => {
-  const invitation = InvitationLink.clusterOf(Either.getOrThrow(InvitationLink.read(link!)))
-  const node = EngineBully.layer.pipe(
-    Layer.provideMerge(WebRtcWorker.layerOver(internet.driversOf(internet.homes++), {})),
-    Layer.provide([
-      ClusterConfig.layer({ ...tabSettings, invitation, guest: true }),
-      CurrentGame.layer(ledgerGame),
-      NodeIdentityFixed.layer({ peerId: idOf(1), name: "process" })
-    ])
-  )
-  return new Promise<Links>((resolve) =>
-    world.fork(
-      Effect.map(PeerLinks, resolve).pipe(Effect.zipRight(Effect.never), Effect.provide(node), Effect.orDie),
-      "process"
-    )
-  )
-}
+import { inClassroom, ledgerGame } from "./Classroom.ts"
+import { startProcess } from "./Process.ts"
 
 it("two tabs swap roles again and again on one connection, and leave no fiber behind", () =>
   inClassroom({ replicas: 1 }, async (c) => {
@@ -56,7 +30,7 @@ slow(it)(
   () =>
     inClassroom({ replicas: 2 }, async (c) => {
       await c.join(5)
-      const process = await startProcess(c)
+      const process = await (await startProcess(c))(PeerLinks)
       const isLinkedWithReplicas = () => {
         const linked = Effect.runSync(process.peers).map(({ name }) => name.split("-")[0])
         return linked.length === 2 && String(linked.sort()) === String(c.replicas.map(({ name }) => name))

@@ -24,7 +24,7 @@ const lightTab = Effect.fnUntraced(function*(internet: Internet, n: number, kept
   const clock = yield* Effect.clock
   const switchboard = new Switchboard()
   const discovery = new TabDiscovery(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
-  const overlay = { ...switchboard.overlay, announced: {}, discovery: discovery.wrap }
+  const overlay = { ...switchboard.overlay, discovery: discovery.wrap }
   const { links } = yield* Effect.provideService(
     node({ ...internet.driversOf(n), probe: Effect.never }, n),
     Overlay,

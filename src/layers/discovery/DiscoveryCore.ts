@@ -9,11 +9,11 @@ import type { DiscoveryService, Place } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, runner } from "../../services/Organs.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
-import { Overlay } from "../links/Overlay.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as DiscoveryTable from "./DiscoveryTable.ts"
 import * as SealedCalls from "./SealedCalls.ts"
+import { ServedRules } from "./ServedRules.ts"
 
 /** Delays between the first announcements, in milliseconds. They are repeated quickly because datagrams can be lost. */
 const startPausesMs = [50, 100, 250]
@@ -42,10 +42,10 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   const { incarnation, name, peerId } = yield* NodeIdentity
   const { announceEveryMs, cluster, invitation } = yield* ClusterConfig
   const seals = SealedCalls.ofNode(invitation, yield* SecureRandom)
-  const application = yield* Application
+  const [application, serves] = [yield* Application, yield* ServedRules]
   const clock = yield* Effect.clock
   const table = new DiscoveryTable.DiscoveryTable(
-    { cluster, game: application.name, peerId, name, clientPort: yield* ClientPort, ...(yield* Overlay)?.announced },
+    { cluster, game: application.name, peerId, name, clientPort: yield* ClientPort, ...(serves && { serves }) },
     carrier.address,
     () => clock.unsafeCurrentTimeNanos(),
     carrier.mac

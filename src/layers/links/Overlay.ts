@@ -1,6 +1,5 @@
 /** Lets a node's engine start and stop above links that outlive it, as in a browser tab. */
 import { Context, type Effect, type Scope } from "effect"
-import type { Announcement } from "../../protocol/Discovery.ts"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { DiscoveryService } from "../../services/Discovery.ts"
@@ -8,8 +7,6 @@ import type { Offered } from "../../services/MessageQueues.ts"
 import type { Incoming, Refusal } from "./LinkProtocol.ts"
 
 export interface OverlayService {
-  /** What the node adds to its announcements. */
-  readonly announced: Pick<Announcement, "serves">
   /** Wraps the discovery that the links use, to control when the node announces itself and whom it dials. */
   readonly discovery: (inner: DiscoveryService) => Effect.Effect<DiscoveryService, never, Scope.Scope>
   /** What the node adds to its introduction. */

@@ -50,7 +50,7 @@ export class Switchboard {
   private links!: Links
   private fork!: (effect: Effect.Effect<void>) => void
 
-  readonly overlay: Omit<OverlayService, "announced" | "discovery"> = {
+  readonly overlay: Omit<OverlayService, "discovery"> = {
     introduce: () => ({ engineRun: this.run, ...this.undoes }),
     judge: ({ engineRun, peerId }) => {
       if (engineRun === undefined) return this.engine === null ? noEngine : null

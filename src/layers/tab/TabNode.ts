@@ -18,6 +18,7 @@ import { labelled } from "../../services/NodeLabels.ts"
 import { Organs } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
+import { ServedRules } from "../discovery/ServedRules.ts"
 import { Affiliation } from "../links/Affiliation.ts"
 import { Overlay } from "../links/Overlay.ts"
 import * as BaseLayers from "./BaseLayers.ts"
@@ -83,11 +84,8 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
         introduce: () => codeHash === undefined ? {} : { fingerprint: codeHash },
         judge: () => null
       }),
-      Layer.succeed(Overlay, {
-        ...switchboard.overlay,
-        announced: { serves: rulesOf(game) },
-        discovery: discovery.wrap
-      }),
+      Layer.succeed(Overlay, { ...switchboard.overlay, discovery: discovery.wrap }),
+      Layer.succeed(ServedRules, rulesOf(game)),
       Layer.succeed(HeardReplicas, discovery.service),
       Layer.succeed(TabRole, runs.service),
       Layer.succeed(TabSetup, setup),

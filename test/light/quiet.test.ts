@@ -111,6 +111,23 @@ describe("idle tabs", () => {
     })
   })
 
+  slow(it)(
+    "mark nobody as absent from a match when they wake",
+    () =>
+      inParty(4, { game: games["a lobby"] }, async ({ c, count }) => {
+        for (const { room } of c.pupils) room!.setReady()
+        const [room, stages] = [c.host!.room!, new Set<string>()]
+        await c.until("the match begins", () => room.match!.stage === "playing")
+        room.subscribe(() => stages.add(room.match!.stage))
+        for (const pupil of c.pupils) {
+          await c.world.sleep(2_700)
+          expect((await count(1))(/heartbeat/)).toBe(12)
+          await c.act([pupil])
+        }
+        expect([...stages]).toEqual(["playing"])
+      })
+  )
+
   it("hand over at once when the host's phone is locked", () =>
     inParty(2, {}, async ({ c }) => {
       c.host!.tab.show("suspending")
@@ -140,3 +157,14 @@ it("in real-time play, traffic replaces most heartbeats and a silent host is rep
     expect(rate(/P2>P1/)).toBeLessThan(68)
     expect(await failoverMs(c, "crash")).toBeLessThan(600)
   }))
+
+slow(it)(
+  "a light client gets about one message per view, and sends almost none",
+  () =>
+    inParty(4, { game: moving }, async ({ count }) => {
+      const rate = await count(5)
+      expect(rate(/>P4/)).toBeGreaterThan(59)
+      expect(rate(/>P4/)).toBeLessThan(66)
+      expect(rate(/P4>/)).toBeLessThan(3)
+    })
+)

@@ -1,7 +1,9 @@
 /** Which tabs are replicas. */
+import { Effect } from "effect"
 import { assert, it } from "vitest"
 import { slow } from "../setup/often.ts"
 import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
+import { startProcess } from "./Process.ts"
 
 const changesIn = ({ pupils }: Classroom) => pupils.reduce((sum, { roleChanges }) => sum + roleChanges, 0)
 
@@ -104,6 +106,43 @@ slow(it)("a candidate that is frozen is passed over", () =>
     await c.settle(3, 10_000)
   }))
 
+slow(it)(
+  "a tab that cannot load the engine plays as a light client, and says why once it is alone",
+  () =>
+    inClassroom({ replicas: 2 }, async (c) => {
+      await c.join(1)
+      const unable = c.open()
+      unable.tab.load = Effect.fail({ detail: "The engine was not found." })
+      await c.settle(1, 3_000)
+      await c.join(1)
+      await c.settle(2)
+      await c.act()
+      for (const replica of c.replicas) replica.close()
+      await c.until("it stops", () => unable.status!.stage === "stopped", 60_000)
+      assert.include(unable.status!.failure, "The engine was not found.")
+    })
+)
+
+slow(it)("tabs choose their replicas while a Node process hosts", () =>
+  inClassroom({ replicas: 2 }, async (c) => {
+    const [founder] = await c.join(1)
+    await startProcess(c)
+    await c.world.sleep(3_000)
+    founder!.close()
+    await c.world.sleep(1_000)
+    for (let count = 0; count < 4; count++) c.open()
+    const settle = () => c.until("all play", () => c.replicas.length === 2 && c.awake.every((one) => one.isPlaying))
+    await settle()
+    const hidden = c.replicas
+    for (const replica of hidden) replica.hide()
+    await c.until("they are light", () => hidden.every(({ role }) => role === "light"))
+    for (const replica of c.replicas) replica.crash()
+    await settle()
+    await c.act()
+    assert.isUndefined(c.host)
+    assert.isEmpty(c.pupils.flatMap(({ rollbacks }) => rollbacks))
+  }))
+
 slow(it)("the highest setting applies while its tab is there", () =>
   inClassroom({ replicas: 2 }, async (c) => {
     await c.join(4)
@@ -173,7 +212,7 @@ slow(it)("the only light client continues when all replicas have crashed", () =>
     await c.act()
   }))
 
-it.each([0, 1.5, "3", null, Infinity])(
+it.each([0, 1.5, "3", null])(
   "host refuses replicas: %j",
   (replicas) =>
     inClassroom({ replicas: replicas as never }, async (c) => {

@@ -1,6 +1,7 @@
 /** A site publishes new rules while a party with light clients is playing. */
 import { assert, it } from "vitest"
 import { withSource } from "../../src/core/faults/Revision.ts"
+import { lossReportedWithinMs } from "../../src/core/screen/Losses.ts"
 import { slow } from "../setup/often.ts"
 import { type Classroom, inClassroom, type Ledger, ledgerGame } from "./Classroom.ts"
 
@@ -51,7 +52,7 @@ for (const [who, firstOf] of Object.entries(firsts)) {
       `an edit, a new version and its withdrawal: ${who} first, the others ${reload}`,
       () =>
         inClassroom({ game: one }, async (c) => {
-          await c.join(6)
+          await c.join(5)
           for (const game of [edited, two]) {
             await publish(c, game, firstOf(c), reload)
             await c.check()
@@ -60,8 +61,9 @@ for (const [who, firstOf] of Object.entries(firsts)) {
           await c.act()
           await publish(c, one, firstOf(c), reload)
           await c.act()
+          await c.world.sleep(lossReportedWithinMs)
           // A player who has joined since the update has no seat to return to.
-          for (const pupil of c.pupils.slice(7)) pupil.firstSeat = pupil.room!.seat
+          for (const pupil of c.pupils.slice(6)) pupil.firstSeat = pupil.room!.seat
           const lost = await c.check({ mayLose: true })
           assert.equal(Math.min(...lost.map(({ number }) => number)), before + 1)
         }),

@@ -37,8 +37,8 @@ const reportKeptMs = 3 * sendEveryMs
 const frozenMs = 2_000
 
 interface Heard {
+  /** Empty after its goodbye. */
   endpoint: string
-  atMs: number
   report: { readonly network: NetworkReport; readonly atMs: number } | null
 }
 
@@ -102,7 +102,9 @@ export const make = Effect.fnUntraced(function*(
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const probeIfStranded = yield* proberOf(probe, nowMs)
   const startedAtMs = nowMs()
-  const heard = new Endpoints.Table<Heard>(() => ({ endpoint: "", atMs: -Infinity, report: null }))
+  const heard = new Endpoints.Table<Heard>(() => ({ endpoint: "", report: null }))
+  // A light client replays old announcements to its dialer, so only a message shows that an endpoint is still there.
+  const lastMessages = new Endpoints.Table(() => ({ atMs: -Infinity }))
   /** Since when each stranded peer has taken part in negotiating a connection. */
   let negotiating: ReadonlyMap<PeerId, number> = new Map()
   let [reachedAtMs, isAlone] = [startedAtMs, guest === true]
@@ -112,22 +114,16 @@ export const make = Effect.fnUntraced(function*(
   const [lag, page] = [new Lag(), yield* PageThread]
 
   meeting.listen({
-    message: (_from, body) => {
-      if (body._tag !== "network") return
-      Object.assign(heard.get(body.peerId), { atMs: nowMs(), report: { network: body.report, atMs: nowMs() } })
+    message: (from, body) => {
+      lastMessages.get(from).atMs = nowMs()
+      if (body._tag === "network") heard.get(body.peerId).report = { network: body.report, atMs: nowMs() }
     }
   })
   yield* errand(
     "diagnosis listener",
     Stream.runForEach(
       announcements,
-      (one) =>
-        Effect.sync(() =>
-          Object.assign(heard.get(one.peerId), {
-            endpoint: Endpoints.of(one),
-            atMs: one.kind === "bye" ? -Infinity : nowMs()
-          })
-        )
+      (one) => Effect.sync(() => heard.get(one.peerId).endpoint = one.kind === "bye" ? "" : Endpoints.of(one))
     )
   )
 
@@ -138,7 +134,7 @@ export const make = Effect.fnUntraced(function*(
         .map(({ peerId }) => [peerId, negotiating.get(peerId) ?? nowMs()])
     )
     return without.map(({ local, name, peerId, remote, waitedMs }) => {
-      const { atMs, endpoint, report } = heard.get(peerId)
+      const { endpoint, report } = heard.get(peerId)
       const slackMs = presenceAt(meeting).slackMs(endpoint)
       const isFresh = report !== null && nowMs() - report.atMs < reportKeptMs + 3 * slackMs
       const sinceMs = negotiating.get(peerId)
@@ -146,7 +142,7 @@ export const make = Effect.fnUntraced(function*(
         name,
         refusal: routes.refusalOf(peerId),
         waitedMs: Math.min(waitedMs, nowMs() - awakeSinceMs),
-        silentMs: nowMs() - atMs,
+        silentMs: nowMs() - lastMessages.get(endpoint).atMs,
         slackMs,
         negotiatedMs: sinceMs === undefined ? null : nowMs() - Math.max(sinceMs, awakeSinceMs),
         isTurnTried: [...local, ...remote ?? []].includes("relay"),

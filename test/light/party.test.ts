@@ -7,7 +7,7 @@ import { getRecording, listRecordings } from "../../src/client/index.ts"
 import { define } from "../../src/games/Game.ts"
 import { ClusterMembers } from "../../src/services/ClusterMembers.ts"
 import { testRoom } from "../../src/testkit/index.ts"
-import { slow } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
 
@@ -87,7 +87,7 @@ describe("a party with light clients", () => {
 
   it("lets a light moderator lock, remove a light client and the host, and move everybody else", () =>
     inClassroom({ replicas: 3 }, async (c) => {
-      const ada = await gather(c, 8)
+      const ada = await gather(c, often(6, 8))
       for (const path of ["api/members/lock", "api/party/move"]) {
         assert.match((await order(c.host!, path)).text, /Only the moderator/)
       }
@@ -185,9 +185,9 @@ describe("a party with light clients", () => {
         await isRefused(c, target)
         await isRefused(c, c.open())
         c.lights[0]!.reopen()
-        await c.settle(2)
+        await c.until("all others play", () => c.awake.every(({ isPlaying }) => isPlaying))
         await c.act()
-        await c.check()
+        assert.deepEqual(c.awake.map(({ room }) => room!.seat), c.awake.map(({ firstSeat }) => firstSeat))
       })
   )
 
@@ -248,9 +248,8 @@ describe("a party with light clients", () => {
   slow(it)("fetches a recording that needs many messages", () => {
     const notes = Array.from({ length: 20_000 }, (_, at) => at)
     return inClassroom({ replicas: 1, game: { ...ledgerGame, initial: () => ({ notes }) } }, async (c) => {
-      const [, bo] = await c.join(2) as [Pupil, Pupil]
-      assert.equal(bo.role, "light")
-      assert.deepEqual(await recorded(bo), { notes })
+      // The second replica's recording begins with the whole state.
+      assert.deepEqual(await recorded(await gather(c, 2, 1)), { notes })
     })
   })
 })

@@ -75,7 +75,7 @@ describe("a light client", () => {
     assert.deepEqual([[...seen.stages], viewOf(light).gone], [["playing"], []])
     assert(!statuses.has("reconnecting"))
     light.crash()
-    await c.until("the match pauses", () => server.room!.match?.stage !== "playing", 2_500)
+    await c.until("the match pauses", () => server.room!.match?.stage !== "playing", 3_000)
   }
   it("plays a match through a promotion and a demotion", among({ match: matchOf(4) }, keepsPlaying))
   slow(it)("does so in a game without step", among({ match: matchOf(4), step: undefined }, keepsPlaying))

@@ -30,7 +30,7 @@ describe.skipIf(missing !== null)(`light clients (needs ${missing ?? "nothing mo
     await gather(site, players)
     await expectLight()
 
-    const host = await hostOf(others.slice(0, 2))
+    const host = await hostOf(others)
     const [rest, { epoch }] = [players.filter((one) => one !== host), latest(host)]
     await (await host.prepareKill())()
     await until("a new host", () => rest.every((one) => latest(one).epoch > epoch))

@@ -10,7 +10,6 @@ import { TabDiscovery } from "../../src/layers/tab/TabDiscovery.ts"
 import { TabLinks } from "../../src/layers/tab/TabLinks.ts"
 import type { Beat } from "../../src/protocol/Beat.ts"
 import { MessageQueues } from "../../src/services/MessageQueues.ts"
-import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { probe } from "../../src/testing/LinkMessages.ts"
 import { idOf } from "../../src/testing/LinkNodes.ts"
@@ -25,13 +24,13 @@ const lightTab = Effect.fnUntraced(function*(internet: Internet, n: number, kept
   const switchboard = new Switchboard()
   const discovery = new TabDiscovery(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
   const overlay = { ...switchboard.overlay, discovery: discovery.wrap }
-  const { links } = yield* Effect.provideService(
+  const { context: below, links } = yield* Effect.provideService(
     node({ ...internet.driversOf(n), probe: Effect.never }, n),
     Overlay,
     overlay
   )
   const tabLinks = yield* switchboard.connect(links)
-  const context = Context.add(Context.make(PeerLinks, links), TabLinks, tabLinks)
+  const context = Context.add(below, TabLinks, tabLinks)
   discovery.service.keep(kept.map(idOf))
   yield* Effect.provide(discovery.run, context)
   const promote = Effect.gen(function*() {

@@ -52,6 +52,8 @@ const openTab = Effect.fnUntraced(function*(
     isConnecting,
     isFounder,
     label: "tab",
+    // Light clients find their replicas at a meeting, which a LAN does not have.
+    replicas: "all",
     onParty: ({ migrationFailure }) => Object.assign(tab, { migrationFailure }),
     store: guarded,
     transport

@@ -143,6 +143,7 @@ export const node = Effect.fnUntraced(function*(
   )
   const links = yield* Effect.provide(PeerLinks, context)
   return {
+    context,
     links,
     queues: yield* Effect.provide(MessageQueues, context),
     progress,

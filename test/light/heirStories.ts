@@ -45,7 +45,7 @@ const abandon = async (c: Classroom) => {
   crash(lights)
 }
 
-const fast = define({ ...ledgerGame, tickRate: 60 })
+const fast = define({ ...ledgerGame, tickRate: 60, step: (ledger) => ({ ...ledger }) })
 
 export const stories = {
   "all replicas die at once": [{ replicas: 3 }, async (c) => {

@@ -16,6 +16,7 @@ import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as records } from "../layers/journal/mutants.ts"
 import { mutants as proxies } from "../layers/page/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
+import { mutants as heirs } from "../light/heirMutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as deletions } from "../matrix/backendMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
@@ -83,6 +84,7 @@ const suites = {
   proxies,
   inspector,
   webrtc,
+  heirs,
   evenings
 }
 

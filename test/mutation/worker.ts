@@ -16,6 +16,7 @@ import { play as lab } from "../lab/mutants/play.ts"
 import { play as records } from "../layers/journal/recordRules.ts"
 import { play as proxies } from "../layers/page/forwarding.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
+import { play as heirs } from "../light/heirStories.ts"
 import { play as absences } from "../matrix/absences.ts"
 import { play as deletions } from "../matrix/backendDeletions.ts"
 import { play as clocks } from "../matrix/clocks.ts"
@@ -93,6 +94,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   proxies,
   inspector,
   webrtc,
+  heirs,
   evenings
 }
 

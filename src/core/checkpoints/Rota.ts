@@ -4,14 +4,15 @@
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 
-/** A `move` is any event but a plain tick, such as an action, a seat or a new host. */
-export type Change = "move" | "tick"
+/** A `move` is any event but a plain tick, such as an action or a seat. With `time`, only a room's clock has advanced. */
+export type Change = "move" | "tick" | "time"
 
 /** The pause after a checkpoint and the bandwidth, by what the next client lacks. */
 const paces = {
   everything: { pauseMs: 0, bytesPerMs: 256 },
   move: { pauseMs: 500, bytesPerMs: 128 },
-  tick: { pauseMs: 3_000, bytesPerMs: 32 }
+  tick: { pauseMs: 3_000, bytesPerMs: 32 },
+  time: { pauseMs: 30_000, bytesPerMs: 32 }
 }
 /** The share of a replica's time that encoding may take. */
 const encodingShare = 0.02
@@ -55,7 +56,7 @@ export class Rota {
   changed(change: Change): boolean {
     let isNews = false
     for (const [client, lack] of this.lacks) {
-      if (lack !== null && (lack !== "tick" || change === "tick")) continue
+      if (lack !== null && paces[lack].pauseMs <= paces[change].pauseMs) continue
       this.lacks.set(client, change)
       isNews = true
     }

@@ -5,9 +5,11 @@ import { partsOf, sumOf } from "../../core/checkpoints/Parts.ts"
 import type { Change } from "../../core/checkpoints/Rota.ts"
 import { hasConsequences } from "../../core/journal/Durability.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { isUnchanged } from "../../core/sequencer/Stillness.ts"
 import { ticksOf } from "../../core/Stepless.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
 import { type Checkpoint, checkpointBytesMax, checkpointFormat, partBytesMax } from "../../protocol/Checkpoint.ts"
+import type { Event } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { positionOf } from "../../protocol/MatchPosition.ts"
 import { storedPartOf } from "../../protocol/Reign.ts"
@@ -30,8 +32,14 @@ const backlogBytesMax = 4 * partBytesMax
 /** The most that a stopping replica sends to all its clients together. */
 const lastBytesMax = 4 * 1024 * 1024
 
-/** Each room's latest state, and the number of its latest move. */
-type Latest = Map<RoomId, { state: RoomState; moveSeq: number }>
+/** Each room's latest state, and the number of its latest event of each kind. */
+type Latest = Map<RoomId, { state: RoomState } & Record<Change, number>>
+
+const changeOf = (before: RoomState, event: Event | null, after: RoomState): Change => {
+  if (event === null || ticksOf(event) === 0 || hasConsequences(before, after)) return "move"
+  const isCountingDown = (after.time?.deadlineMs ?? after.match?.until) != null
+  return isUnchanged(before, after) && !isCountingDown ? "time" : "tick"
+}
 
 /** The rooms as clients may see them. Those of other rules are never shown here, and go as they are. */
 const contentsOf = ({ blocking, store }: RoomOrderingService, rules: RulesId): Contents => ({
@@ -64,10 +72,10 @@ const send = Effect.fnUntraced(function*(ordering: RoomOrderingService, latest: 
   }
   /** Events that are not shown yet need another checkpoint. */
   const noteUnshown = (): void => {
-    for (const [room, { moveSeq, state }] of latest) {
+    for (const [room, { move, state, tick }] of latest) {
       const held = ordering.store.get(room)
       const shownSeq = held === undefined || !mayRun(rules, state) ? Infinity : held.shown?.seq ?? 0
-      if (shownSeq < state.seq) rota.changed(shownSeq < moveSeq ? "move" : "tick")
+      if (shownSeq < state.seq) rota.changed(shownSeq < move ? "move" : shownSeq < tick ? "tick" : "time")
     }
   }
   const canTake = (client: PeerId): boolean => links.backlogBytes(client) <= backlogBytesMax
@@ -113,12 +121,13 @@ export const make = Effect.map(CheckpointLinks, ({ due, rota }) => {
       ...journal,
       append: (state, event) => {
         journal.append(state, event)
-        const known = latest.get(state.room)
-        const isTick = known && event && ticksOf(event) > 0 && !hasConsequences(known.state, state)
-        if (isTick) known.state = state
-        else if (state.ended) latest.delete(state.room)
-        else latest.set(state.room, { state, moveSeq: state.seq })
-        changed(isTick ? "tick" : "move")
+        const known = latest.get(state.room) ?? { state, move: 0, tick: 0, time: 0 }
+        const change = changeOf(known.state, event, state)
+        known.state = state
+        known[change] = state.seq
+        if (state.ended) latest.delete(state.room)
+        else latest.set(state.room, known)
+        changed(change)
       },
       conclude: (end) => {
         journal.conclude(end)

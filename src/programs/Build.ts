@@ -168,7 +168,7 @@ const build = (given: Given) =>
 
 const commandOf = (game: Args.Args<OwnGame.Chosen>) =>
   Command.make("build", { ...options, game }, (given) => build({ ...given, ...given.game })).pipe(
-    Command.withDescription("Writes a game as a static web page in which every tab is a node.")
+    Command.withDescription("Writes a game as a static web page that runs in its players' tabs.")
   )
 
 export const command = commandOf(Args.map(NodeOptions.game("build"), (game) => ({ game })))

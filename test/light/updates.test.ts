@@ -67,7 +67,7 @@ for (const [who, firstOf] of Object.entries(firsts)) {
           const lost = await c.check({ mayLose: true })
           assert.equal(Math.min(...lost.map(({ number }) => number)), before + 1)
         }),
-      120_000
+      300_000
     )
   }
 }

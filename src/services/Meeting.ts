@@ -39,7 +39,8 @@ export interface MeetingService {
   readonly endpoint: string
   /**
    * Sends a message to one endpoint, or to all if `to` is null. It goes through the mesh and every meeting server, or
-   * through the mesh alone. With `relay`, no other meeting server than the one with that URL gets it.
+   * through the mesh alone, and then straight to an addressee that is a neighbour. With `relay`,
+   * no other meeting server than the one with that URL gets it.
    */
   readonly send: (to: string | null, body: MeetingBody, route?: "everywhere" | "mesh", relay?: string) => void
   /** Adds a listener for the rest of the service's life. */

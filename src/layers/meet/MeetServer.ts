@@ -16,7 +16,7 @@ export const defaults = {
   connectionsMax: 4_096,
   perAddressMax: 64,
   perSecondMax: 20,
-  roomMegabytes: 1_024,
+  roomMegabytes: 4_096,
   totalMegabytes: 16_384,
   signalMegabytes: signalBytesUsual / 1e6
 } as const
@@ -46,7 +46,7 @@ export interface Options extends MeetFiles.Options {
   readonly perSecondMax?: number | undefined
   /**
    * The quota of frames per room and hour, for players who have no other route. With 0, no frames are carried.
-   * @default 1024
+   * @default 4096
    */
   readonly roomMegabytes?: number | undefined
   /**

@@ -83,7 +83,7 @@ const meshOf = (
     },
     isNeighbour: (endpoint) => Array.from(neighbours).some((one) => one.endpoint === endpoint)
   }
-  return { ...service, receive, spread }
+  return { ...service, receive, spread, endpoints: () => Array.from(neighbours, (one) => one.endpoint) }
 }
 
 export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
@@ -100,7 +100,7 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const cipher = MeetingCipher.make(signalling, randomBytes)
   const endpoint = Endpoints.random(randomBytes)
   const listeners = new Set<MeetingListener>()
-  const { addNeighbour, isNeighbour, receive, spread } = meshOf(
+  const { addNeighbour, endpoints, isNeighbour, receive, spread } = meshOf(
     endpoint,
     cipher,
     listeners,
@@ -157,7 +157,8 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
       const sealed = cipher.seal({ from: endpoint, to, number: ++number, body })
       // Without a meeting server, a light client may be the only way between two replicas.
       const needsAll = route === "everywhere" && !Array.from(relays.values()).some(({ state }) => state === "connected")
-      spread(sealed, to, [], needsAll ? [] : undefined)
+      if (route === "mesh" && to !== null && isNeighbour(to)) spread(sealed, to, [], endpoints())
+      else spread(sealed, to, [], needsAll ? [] : undefined)
       if (route === "everywhere") control({ _tag: "publish", bytes: sealed, url, ...handlingOf(to, body) })
     },
     listen: (listener) => void listeners.add(listener),

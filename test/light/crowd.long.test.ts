@@ -1,0 +1,47 @@
+/** Thirty people behind one address fit the default limits of `hostless meet`. */
+import { assert, it } from "vitest"
+import { defaults } from "../../src/layers/meet/MeetServer.ts"
+import { inClassroom, ledgerGame } from "./Classroom.ts"
+import { meetAtSchool } from "./SchoolMeet.ts"
+
+/** Changes on every tick, so that the replicas never rest. */
+const game: typeof ledgerGame = { ...ledgerGame, step: (ledger) => ({ ...ledger }) }
+
+it.each([
+  ["with direct routes", false],
+  ["on Wi-Fi that isolates its clients", true]
+])(
+  "a class joins at once and outlives all its replicas, %s",
+  (_, isIsolated) =>
+    inClassroom({ game }, async (classroom) => {
+      const { internet, world } = classroom
+      const seen = meetAtSchool(classroom)
+      const diagnosed = new Set<string>()
+      if (isIsolated) internet.reach = () => null
+      await classroom.join(1)
+      while (classroom.pupils.length < 30) {
+        classroom.open({ onStatus: ({ diagnoses }) => diagnoses.forEach(({ code }) => diagnosed.add(code)) })
+        await world.sleep(100)
+      }
+      await classroom.settle(3, 5_000)
+      await world.sleep(6_000)
+      assert.isBelow(seen.events, 30 * 20, "every event is signed once and decrypted thirty times")
+
+      const before = { ...seen, atMs: world.nowMs }
+      await classroom.act()
+      await world.sleep(6_000)
+      // Without a direct route, the first offers are still being repeated.
+      assert.isBelow(seen.events - before.events, isIsolated ? 60 : 5)
+      const bytesPerHour = 3_600_000 * (seen.frameBytes - before.frameBytes) / (world.nowMs - before.atMs)
+      assert.isBelow(bytesPerHour, 1e6 * defaults.roomMegabytes)
+
+      for (const replica of classroom.replicas) replica.crash()
+      await classroom.settle(3)
+      await world.sleep(6_000)
+      await classroom.act()
+      await classroom.check({ mayLose: true })
+      assert.deepEqual([...seen.refusals], [])
+      assert.equal(seen.sockets, 30)
+      assert.deepEqual([...diagnosed], [], "a replica that has crashed is no fault of the network")
+    })
+)

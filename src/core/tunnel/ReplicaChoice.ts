@@ -53,6 +53,8 @@ export class ReplicaChoice {
   private spareAtMs: number | null = null
   private rival: { readonly key: string; readonly sinceMs: number } | null = null
   private againAtMs = Infinity
+  /** The replicas as of the last time that the client was served. They may all have died together. */
+  private former: ReadonlyArray<Candidate> | null = null
   private readonly histories = new Map<PeerId, History>()
   private readonly jitter: number
 
@@ -70,6 +72,9 @@ export class ReplicaChoice {
     this.server = server?.id ?? null
     const others = ranked.filter((one) => one !== server)
     const kept = new Set(this.toDial(others, server, nowMs))
+    if (server !== null && !server.isFailing) this.former = all
+    const successor = others.find(({ id }) => this.former?.every((one) => one.id !== id))
+    if (successor !== undefined) kept.add(successor.id)
     // A link is given up only once a better one is there.
     const standIn = [...others, ...all].find((one) => one.isLinked && one !== server)
     for (const one of [server, standIn]) if (one != null) kept.add(one.id)

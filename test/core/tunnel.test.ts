@@ -22,6 +22,16 @@ describe("the choice of replica", () => {
     expect([0, 3_999, 4_000, 8_000].map((ms) => choose(ms, far, far, far))).toEqual(["- a", "- a", "- ab", "- abc"])
   })
 
+  it("dials a successor at once, while the replicas that it has lost are still listed", () => {
+    const choose = chooser()
+    choose(0, {}, far)
+    expect([choose(1, far, far), choose(2, far, far, far), choose(3, far, far, far)]).toEqual([
+      "- ab",
+      "- abc",
+      "- abc"
+    ])
+  })
+
   it("adds one spare later", () => {
     const choose = chooser()
     expect([choose(0, {}, far, far), choose(2_000, {}, far, far), choose(60_000, {}, {}, far)]).toEqual([

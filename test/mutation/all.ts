@@ -16,6 +16,7 @@ import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as records } from "../layers/journal/mutants.ts"
 import { mutants as proxies } from "../layers/page/mutants.ts"
 import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
+import { mutants as classrooms } from "../light/evenings/mutants.ts"
 import { mutants as heirs } from "../light/heirMutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as deletions } from "../matrix/backendMutants.ts"
@@ -85,7 +86,8 @@ const suites = {
   inspector,
   webrtc,
   heirs,
-  evenings
+  evenings,
+  classrooms
 }
 
 export type Suite = keyof typeof suites

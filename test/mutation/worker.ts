@@ -9,6 +9,7 @@ import { play as edits } from "../core/codec/rules.ts"
 import { play as faults } from "../core/faults/scenarios.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as recordings } from "../core/recording/scenarios.ts"
+import { play as classrooms } from "../light/evenings/stories.ts"
 import { play as evenings } from "../evenings/stories.ts"
 import { play as inspector } from "../inspector/strangers.ts"
 import { play as internet } from "../internet/scenarios.ts"
@@ -95,7 +96,8 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   inspector,
   webrtc,
   heirs,
-  evenings
+  evenings,
+  classrooms
 }
 
 const activate = (name: string | null): void => void Object.assign(globalThis, { activeMutant: name })

@@ -16,6 +16,8 @@ export const planOf = (seed: number) => ({
   isMeet: seed % 3 === 1,
   /** Whether players may continue without the ones that they wait for. */
   isHasty: seed % 11 === 6,
+  /** Whether all replicas may also freeze together, and a tab may crash just as it is promoted. */
+  isRough: seed % 200 > 100,
   events: 12
 })
 export type Plan = ReturnType<typeof planOf>
@@ -78,7 +80,7 @@ export class Evening {
   }
 
   private async happen(event: keyof typeof weights) {
-    const { chance, classroom: { awake, pupils, replicas, world } } = this
+    const { chance, classroom: { awake, pupils, replicas } } = this
     const player = chance.pick(replicas.length > 0 && chance.happens(0.6) ? replicas : awake) as Player | undefined
     if (event === "join") await this.admit(1 + chance.below(10))
     else if (event === "return" || player === undefined) await this.bringBack(1 + chance.below(pupils.length))
@@ -86,15 +88,30 @@ export class Evening {
       this.causes++
       if (player.tab.state === "visible") player.hide()
       else player.show()
-    } else if (event === "freeze") {
-      const { tab } = player
-      this.stop(player, "freeze")
-      world.after(chance.between(200, chance.pick([3_000, 20_000])), () => tab.isFrozen && player.thaw())
-    } else if (event === "wipeOut") {
-      for (const replica of replicas) this.stop(replica, chance.happens(0.8) ? "crash" : "close")
-      if (chance.happens(0.7)) await this.takeover()
-    } else if (event === "breakUp") await this.inBurst(chance.shuffled(awake), (one) => this.stop(one, "close"))
+    } else if (event === "freeze") this.freeze(player)
+    else if (event === "wipeOut") await this.wipeOut()
+    else if (event === "breakUp") await this.inBurst(chance.shuffled(awake), (one) => this.stop(one, "close"))
     else this.stop(player, event === "reload" ? "reopen" : event)
+  }
+
+  private freeze(player: Player) {
+    const [{ chance, classroom }, { tab }] = [this, player]
+    this.stop(player, "freeze")
+    classroom.world.after(chance.between(200, chance.pick([3_000, 20_000])), () => tab.isFrozen && player.thaw())
+  }
+
+  private async wipeOut() {
+    const { chance, classroom, plan: { isRough } } = this
+    for (const replica of classroom.replicas) {
+      if (isRough && chance.happens(0.4)) this.freeze(replica)
+      else this.stop(replica, chance.happens(0.8) ? "crash" : "close")
+    }
+    if (isRough && chance.happens(0.4)) {
+      await classroom.world.until(() => classroom.replicas.length > 0, 10_000)
+      await classroom.world.sleep(chance.between(0, 600))
+      for (const successor of classroom.replicas.slice(0, 1)) this.stop(successor, "crash")
+    }
+    if (chance.happens(0.7)) await this.takeover()
   }
 
   private admit(count: number) {

@@ -1,0 +1,31 @@
+/** Mutants of replicas and light clients. Each scenario is named in `stories.ts`. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+
+const scenario = "all replicas crash right after some actions"
+
+export const mutants: ReadonlyArray<Mutant<typeof scenario>> = [
+  {
+    lacks: "a new checkpoint after a move",
+    edits: [edit("core/checkpoints/Rota.ts", "this.lacks.set(client, change)", "")],
+    scenario,
+    caughtBy: /^kept:/
+  },
+  {
+    lacks: "the notice after a takeover",
+    edits: [edit("client/RoomNotices.ts", "output._tag === \"set-back\"", "false")],
+    scenario,
+    caughtBy: /^told:/
+  },
+  {
+    lacks: "a light client's own promotion",
+    edits: [edit("layers/tab/Bidding.ts", "return start()", "return")],
+    scenario,
+    caughtBy: /^playable:/
+  },
+  {
+    lacks: "the demotion of surplus replicas",
+    edits: [edit("core/roles/OwnRole.ts", "demoted.includes(own.id)", "false")],
+    scenario,
+    caughtBy: /^roles:/
+  }
+]

@@ -53,6 +53,8 @@ export const Card = Schema.Struct({
   awaits: optional(Schema.Array(PeerId).pipe(Schema.maxItems(awaitsMax))),
   /** Set if the tab has no reason to wait for anybody, or its player has chosen not to. */
   isReady: optional(Schema.Boolean),
+  /** Set without a host, if replicas may have used epochs beyond `position` (see `core/checkpoints/UsedEpochs`). */
+  usedEpoch: optional(Count),
   /** How many light clients take their checkpoints from this replica. */
   heirs: optional(Count),
 

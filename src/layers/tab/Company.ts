@@ -3,6 +3,7 @@
  * `core/tab/LastSeenPeers`). It stores them, reports them to the page, and puts them on the tab's card.
  */
 import { Context, Effect, Layer, Schema, type Scope } from "effect"
+import { UsedEpochs } from "../../core/checkpoints/UsedEpochs.ts"
 import { connectMs } from "../../core/tab/Joining.ts"
 import { LastSeenPeers, type Peer } from "../../core/tab/LastSeenPeers.ts"
 import { usualReplicas } from "../../core/tab/ReplicaCount.ts"
@@ -15,6 +16,7 @@ import { every, organ } from "../../services/Organs.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { inline } from "../queues/Subscribers.ts"
 import { Directory } from "./Directory.ts"
+import { HeardReplicas } from "./HeardReplicas.ts"
 import { PartyLinks } from "./PartyLinks.ts"
 import { StoredCheckpoint } from "./StoredCheckpoint.ts"
 import * as StoredValues from "./StoredValues.ts"
@@ -41,6 +43,7 @@ export interface EngineView {
 
 export class Company extends Context.Tag("hostless/tab/Company")<Company, {
   readonly lastSeen: LastSeenPeers
+  readonly epochs: UsedEpochs
   /** As of the tab's previous run. */
   readonly linked: Linked
   /** Whether the party has ever had more tabs than replicas. */
@@ -62,6 +65,7 @@ const make = Effect.gen(function*() {
   const [setup, directory, links, party] = yield* Effect.all([TabSetup, Directory, TabLinks, WiderParty])
   const [stored, { nameOf }, clock] = yield* Effect.all([StoredCheckpoint, PartyLinks, Effect.clock])
   const { game, replicas = usualReplicas, store } = setup
+  const [heard, epochs] = [yield* HeardReplicas, new UsedEpochs()]
   const values = yield* StoredValues.make(store, "company record")
   const read = (key: string) => Effect.orElseSucceed(values.read(key), () => null)
   const [wasLinked, present] = [yield* read(keys.linked), yield* read(keys.present)]
@@ -98,6 +102,7 @@ const make = Effect.gen(function*() {
     const awaits = position === null ? [] : lastSeen.missing(peers).filter(party.admits).sort().slice(0, awaitsMax)
     directory.set({
       position: position ?? undefined,
+      usedEpoch: epochs.beyond(position),
       awaits: awaits.length > 0 ? awaits : undefined,
       isReady: (position !== null && awaits.length === 0) || undefined
     })
@@ -114,6 +119,9 @@ const make = Effect.gen(function*() {
     if (!hadLightClients && replicas !== "all" && directory.others().size >= replicas) {
       values.write(keys.hadLightClients, hadLightClients = true)
     }
+    const runs = heard.list().map(({ endpoint, peerId }) => `${peerId} ${endpoint}`)
+    epochs.hearReplicas(runs, engine === null && lastSeen.away === null ? stored.position() : null, hasHost)
+    if (hadLightClients) epochs.hearCards(cards())
     report(absentOf(peers), hasHost)
     publish(peers, hasHost)
   }
@@ -124,11 +132,13 @@ const make = Effect.gen(function*() {
     look()
     listeners.push(look)
     yield* directory.watch(look)
+    yield* heard.watch(inline(() => look()))
     yield* organ("company", every(lookEveryMs, Effect.sync(() => listeners.forEach((listener) => listener()))))
   }
 
   return Company.of({
     lastSeen,
+    epochs,
     linked: wasLinked === undefined ? "never" : wasLinked === "earlier" ? "earlier" : "last",
     hadLightClients: () => hadLightClients,
     cards,

@@ -27,8 +27,6 @@ const lookEveryMs = 100
 const idleLookEveryMs = 250
 /** How long a promoted tab that has lost its host gives other replicas to show up. */
 const rollCallMs = 1_000
-/** The replicas may have changed hosts after the last checkpoint, so a tab that continues from it leaves out these epochs. */
-const unseenEpochs = 16
 
 /** For one run of the engine. `before` goes below it and `after` above it. */
 export const make = Effect.gen(function*() {
@@ -97,7 +95,7 @@ export const make = Effect.gen(function*() {
         hadLightClients: company.hadLightClients,
         lightClientsAt: (id) =>
           (id === directory.own().id ? directory.own() : directory.others().get(id)?.card)?.heirs ?? 0,
-        unseenEpoch: () => isPromoted && found !== null ? found.reign.epoch + unseenEpochs : 0
+        unseenEpoch: () => company.epochs.floor(found, isPromoted)
       })
     ),
     // A committed game has no `RoomOrdering`, and waits for its majority instead.

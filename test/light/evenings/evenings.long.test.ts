@@ -1,8 +1,13 @@
 import { availableParallelism } from "node:os"
 import { assert, it } from "vitest"
 import { failuresOf } from "../../setup/scripts.ts"
+import { play, type Scenario, stories } from "./stories.ts"
 
 const [seeds, cores] = [200, Math.min(8, availableParallelism())]
+
+it.each(Object.keys(stories))("no promise is broken if %s", async (story) => {
+  for (const variation of [0, 1]) assert.isNull(await play(story as Scenario, variation))
+})
 
 it(`${seeds} evenings with up to 30 tabs break no promise`, async () => {
   const each = Math.ceil(seeds / cores)

@@ -1,9 +1,16 @@
 /** Mutants of replicas and light clients. Each scenario is named in `stories.ts`. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { Scenario } from "./stories.ts"
 
 const scenario = "all replicas crash right after some actions"
 
-export const mutants: ReadonlyArray<Mutant<typeof scenario>> = [
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "leaving out the epochs of a dead successor",
+    edits: [edit("core/checkpoints/UsedEpochs.ts", "Math.max(own, this.reported)", "own")],
+    scenario: "the successor crashes at once, and a former replica continues",
+    caughtBy: /^kept:/
+  },
   {
     lacks: "a new checkpoint after a move",
     edits: [edit("core/checkpoints/Rota.ts", "this.lacks.set(client, change)", "")],

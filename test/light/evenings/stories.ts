@@ -9,7 +9,27 @@ const gather = async ({ classroom }: Evening) => {
   await classroom.world.sleep(1_500)
 }
 
+/** The successor has stored a new epoch that no checkpoint shows. Its log must not replace the later play. */
+const loseSuccessor = (isReplicaBack: boolean): Story => async (evening) => {
+  const { classroom, classroom: { world } } = evening
+  await gather(evening)
+  await classroom.join(1)
+  const { replicas } = classroom
+  for (const replica of replicas) evening.stop(replica, "crash")
+  await evening.takeover()
+  await world.sleep(100)
+  evening.stop(classroom.host!, "crash")
+  if (isReplicaBack) replicas[0]!.reopen()
+  await evening.takeover()
+  await classroom.settle()
+  await classroom.act()
+  await world.sleep(2_000)
+  for (const player of classroom.awake) evening.stop(player, "crash")
+}
+
 export const stories = {
+  "the successor crashes at once, and a second one continues": loseSuccessor(false),
+  "the successor crashes at once, and a former replica continues": loseSuccessor(true),
   "all replicas crash right after some actions": async (evening) => {
     const { classroom } = evening
     await gather(evening)

@@ -11,7 +11,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "skipping the epochs that a light client has not seen",
-    edits: [edit("layers/tab/Returning.ts", " + unseenEpochs", "")],
+    edits: [edit("core/checkpoints/UsedEpochs.ts", " + unseenEpochs", "")],
     scenario: "the replicas change hosts just before they die",
     caughtBy: /is used twice/
   },

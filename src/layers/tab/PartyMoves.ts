@@ -14,6 +14,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { MembersError } from "../../services/ClusterMembers.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { runner } from "../../services/Organs.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { Calls } from "../links/Calls.ts"
@@ -39,6 +40,7 @@ const isAnswer = (body: Uint8Array | null): body is Uint8Array => body !== null
 const make = Effect.gen(function*() {
   const [calls, directory, party, { onMove }] = yield* Effect.all([Calls, Directory, WiderParty, TabSetup])
   const [{ keyPair, peerId: self }, config, random] = yield* Effect.all([NodeIdentity, ClusterConfig, SecureRandom])
+  const run = yield* runner("moves")
   const moderator = (): Member | undefined => party.list().members.find(({ isModerator }) => isModerator)
 
   /** The keys depend on the current link, so that a request cannot be replayed on the next one. */
@@ -104,11 +106,11 @@ const make = Effect.gen(function*() {
       }
       const others = party.list().members.filter(({ isSelf }) => !isSelf)
       const [far, near] = [others.filter(isBeyond), others.filter((member) => !isBeyond(member))]
-      const asked = yield* Effect.fork(leftBehind(far, invitation))
+      const asked = run(leftBehind(far, invitation))
       yield* Effect.timeoutOption(asked.await, headStartMs)
       return [...yield* leftBehind(near, invitation), ...yield* Fiber.join(asked)].map(({ peerId }) => peerId)
     })
   })
 })
 
-export const layer = Layer.effect(PartyMoves, make)
+export const layer = Layer.scoped(PartyMoves, make)

@@ -1,5 +1,5 @@
 import { bytesToHex } from "@noble/hashes/utils.js"
-import { Effect, Layer, Redacted } from "effect"
+import { Context, Effect, Layer, Redacted } from "effect"
 import { assert, it } from "vitest"
 import { idOfKey } from "../../../src/core/noise/KeyedId.ts"
 import { keyPairOf } from "../../../src/core/noise/KeyPair.ts"
@@ -31,8 +31,7 @@ const movedBy = Effect.fnUntraced(function*(sender: number) {
         at
       ) => [id, { card: { id, role: "replica" }, via: Math.abs(at - own) === 1 ? "link" : "replica" }])
     )
-    return Effect.provide(
-      PartyMoves,
+    return Layer.build(
       Layer.provide(layer, [
         ClusterConfig.layer({ invitation }),
         Layer.succeed(NodeIdentity, self as never),
@@ -47,9 +46,9 @@ const movedBy = Effect.fnUntraced(function*(sender: number) {
       ])
     )
   })
-  const behind = yield* all[sender]!.move(Redacted.value(Invitation.create()))
+  const behind = yield* Context.get(all[sender]!, PartyMoves).move(Redacted.value(Invitation.create()))
   return { moved: [...moved].sort(), behind: behind.length }
-})
+}, Effect.scoped)
 
 it("a move that replicas pass on is obeyed only if the moderator has sent it", async () => {
   assert.deepEqual(await Effect.runPromise(movedBy(0)), { moved: [2, 3], behind: 0 })

@@ -114,6 +114,7 @@ export class Audit {
     if (error ?? status?.failure) this.fail("playable", `${name} has stopped: ${error ?? status?.failure}`)
     if (role === "light") record.replicaForMs = 0
     if (player.isHost) this.risks.hostedAtMs = atMs
+    if (player.isHost && record.replicaForMs >= syncMs) this.risks.sharedAtMs = atMs
     if (player.isPlaying) {
       Object.assign(record, { playedAtMs: atMs, stuckForMs: 0, isPresent: true })
       if (role === "replica") record.replicaForMs += passedMs

@@ -28,6 +28,8 @@ export class Risks {
   all: Array<Risk> = []
   /** When a tab was last seen hosting. */
   hostedAtMs = 0
+  /** The same for a tab that has had the time to send checkpoints. */
+  sharedAtMs = 0
   private readonly lightStopsMs: Array<number> = []
   private readonly stops: Array<Stop> = []
 
@@ -46,7 +48,7 @@ export class Risks {
 
   lightStopped(atMs: number) {
     this.lightStopsMs.push(atMs)
-    for (const risk of this.all) if (risk.cause === "all replicas" && risk.atMs >= this.hostedAtMs) risk.fromMs -= turnMs
+    for (const risk of this.all) if (risk.cause === "all replicas" && risk.atMs >= this.sharedAtMs) risk.fromMs -= turnMs
   }
 
   /** Nobody is left to continue, so the match waits for the replicas that stopped since it last had a host. */

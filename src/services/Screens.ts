@@ -2,22 +2,10 @@
 import { Context, type Effect } from "effect"
 import type { Source } from "../core/admission/Source.ts"
 import type { Invitation } from "../protocol/Invitation.ts"
-import type { SavedBot } from "../protocol/Tunnel.ts"
+import type { BotOwner, TabBots } from "./TabBots.ts"
 
 /** Why a node closes a client's connection. */
 export type ScreenEnd = "leaving" | "invalid" | "slow" | "silent"
-
-/** A tab whose bots this node runs. @internal */
-export interface BotOwner {
-  readonly found: ReadonlyArray<SavedBot>
-  readonly save: (bots: ReadonlyArray<SavedBot>) => void
-}
-
-/** @internal */
-export interface TabBots {
-  /** The bots are marked away, unless another node takes their seats within this time. */
-  readonly stop: (withinMs: number) => void
-}
 
 /** The transport's side of a client connection. */
 export interface ScreenSocket {

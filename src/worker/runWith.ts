@@ -1,12 +1,13 @@
 /** Connects a tab's node to the Worker in which it runs. */
 import { Effect, Logger, LogLevel, Mailbox } from "effect"
-import { type FromWorker, listen, type Question, type ToWorker } from "../client/tab/Messages.ts"
+import type { FromWorker, Question, ToWorker } from "../client/tab/Messages.ts"
 import { install } from "../core/faults/TimeLimit.ts"
 import * as LoopTimer from "../core/tab/LoopTimer.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
 import type { EngineLoader } from "../layers/tab/TabNode.ts"
+import { listen } from "../protocol/PagePorts.ts"
 import { systemClock } from "../webrtc/Clock.ts"
 import { serve } from "./Serving.ts"
 

@@ -1,6 +1,7 @@
 /** The node in this tab's Worker, reached over a `MessagePort`. */
+import { listen, type PortMessage, postBytes } from "../../protocol/PagePorts.ts"
 import type { Endpoint } from "../Transport.ts"
-import { type Answer, listen, type Order, type PortMessage, postBytes } from "./Messages.ts"
+import type { Answer, Order } from "./Messages.ts"
 
 interface OwnNode {
   readonly channel: () => MessageChannel

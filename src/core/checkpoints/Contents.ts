@@ -1,7 +1,7 @@
 /** The body of a checkpoint: one frame with the heads of ended and blocked rooms, and then one for each open room. */
-import { Schema } from "effect"
 import { joined } from "../../protocol/Bytes.ts"
-import { Head, roomsMax } from "../../protocol/Event.ts"
+import { CheckpointHeads } from "../../protocol/CheckpointHeads.ts"
+import { type Head, roomsMax } from "../../protocol/Event.ts"
 import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { RoomState } from "../Room.ts"
@@ -14,8 +14,7 @@ export interface Contents {
   readonly blocked: ReadonlyArray<Head>
 }
 
-const Heads = Schema.Array(Head).pipe(Schema.maxItems(2 * roomsMax))
-const readHeads = bodyReader(Schema.Struct({ ends: Heads, blocked: Heads }))
+const readHeads = bodyReader(CheckpointHeads)
 
 /** Encodes each state once, however many checkpoints have it. */
 export class ContentsEncoder {

@@ -1,7 +1,6 @@
 /** The layers that a tab runs above its links in either role. Nothing here may import the engine's code. */
 import { Layer } from "effect"
 import * as MembersLinks from "../links/MembersLinks.ts"
-import * as TunnelsLinks from "../tunnel/TunnelsLinks.ts"
 import * as CheckpointLinks from "./CheckpointLinks.ts"
 import * as Company from "./Company.ts"
 import * as Directory from "./Directory.ts"
@@ -12,6 +11,7 @@ import * as Roles from "./Roles.ts"
 import * as RoomOrders from "./RoomOrders.ts"
 import * as SpeedCheck from "./SpeedCheck.ts"
 import * as StoredCheckpoint from "./StoredCheckpoint.ts"
+import * as TunnelsLinks from "./tunnel/TunnelsLinks.ts"
 
 export const layer = Roles.layer.pipe(
   Layer.provideMerge(CheckpointLinks.layer),

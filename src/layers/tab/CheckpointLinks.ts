@@ -26,7 +26,7 @@ const firstViewMs = 250
 
 const make = Effect.gen(function*() {
   const [links, directory, role, company] = yield* Effect.all([TabLinks, Directory, TabRole, Company])
-  const [stored, { reject }, run] = yield* Effect.all([StoredCheckpoint, PeerLinks, runner("checkpoints")])
+  const [stored, { reject }, run] = [yield* StoredCheckpoint, yield* PeerLinks, yield* runner("checkpoints")]
   const [tunnels, rota, due] = [yield* Tunnels, new Rota(), Effect.unsafeMakeLatch(false)]
   let source: { readonly id: PeerId; readonly parts: Assembler; isAnswered: boolean } | null = null
 

@@ -10,7 +10,6 @@ import { OuterMembers } from "../engine/EngineParts.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
 import { undoneVersion } from "../links/OwnIntroduction.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
-import * as TabScreens from "../tunnel/TabScreens.ts"
 import * as CheckpointSender from "./CheckpointSender.ts"
 import * as Coordinating from "./Coordinating.ts"
 import * as DeferredTicks from "./DeferredTicks.ts"
@@ -26,6 +25,7 @@ import * as TabActivity from "./TabActivity.ts"
 import type { TabEngine } from "./TabEngines.ts"
 import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
 import { TabSetup } from "./TabSetup.ts"
+import * as TabScreens from "./tunnel/TabScreens.ts"
 
 /** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
 const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }

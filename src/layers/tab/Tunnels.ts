@@ -4,7 +4,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { FromReplica } from "../../protocol/Tunnel.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
 import type { Watch } from "../../services/Watch.ts"
-import type { ServedTabs } from "../tunnel/ServedTabs.ts"
+import type { ServedTabs } from "./tunnel/ServedTabs.ts"
 
 export interface Engine {
   readonly tabs: ServedTabs

@@ -1,14 +1,14 @@
 /** Collects what the links, the meeting and the directory know about each replica that could serve this tab. */
 import { Effect } from "effect"
-import type { Candidate } from "../../core/tunnel/ReplicaChoice.ts"
-import { isSame } from "../../core/updates/RulesId.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
-import type { RulesId } from "../../protocol/RulesId.ts"
-import { WiderParty } from "../../services/WiderParty.ts"
-import { Directory } from "../tab/Directory.ts"
-import { HeardReplicas } from "../tab/HeardReplicas.ts"
-import { TabLinks } from "../tab/TabLinks.ts"
-import { TabSetup } from "../tab/TabSetup.ts"
+import type { Candidate } from "../../../core/tunnel/ReplicaChoice.ts"
+import { isSame } from "../../../core/updates/RulesId.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import type { RulesId } from "../../../protocol/RulesId.ts"
+import { WiderParty } from "../../../services/WiderParty.ts"
+import { Directory } from "../Directory.ts"
+import { HeardReplicas } from "../HeardReplicas.ts"
+import { TabLinks } from "../TabLinks.ts"
+import { TabSetup } from "../TabSetup.ts"
 
 export const make = Effect.fnUntraced(function*(isFailing: (id: PeerId) => boolean) {
   const [directory, heard, links] = yield* Effect.all([Directory, HeardReplicas, TabLinks])

@@ -1,9 +1,10 @@
 /** A replica's end of the tunnel to one tab, which may be its own: that page's connections to `Screens`, and its bots. */
-import type { Source } from "../../core/admission/Source.ts"
-import { Joiner, split } from "../../core/tunnel/Pieces.ts"
-import { bodyBytesMax } from "../../protocol/Frame.ts"
-import { type FromReplica, isPiece, type ToReplica } from "../../protocol/Tunnel.ts"
-import type { AttachedScreen, ScreensService, TabBots } from "../../services/Screens.ts"
+import type { Source } from "../../../core/admission/Source.ts"
+import { Joiner, split } from "../../../core/tunnel/Pieces.ts"
+import { bodyBytesMax } from "../../../protocol/Frame.ts"
+import { type FromReplica, isPiece, type ToReplica } from "../../../protocol/Tunnel.ts"
+import type { AttachedScreen, ScreensService } from "../../../services/Screens.ts"
+import type { TabBots } from "../../../services/TabBots.ts"
 
 /** This much may be on its way or unconfirmed before it counts as a backlog. */
 const windowBytes = 64 * 1024

@@ -1,6 +1,6 @@
 /** A tab's end of the tunnel. It keeps its page's connections and its bots at the replica that serves it. */
-import type { PeerId } from "../../protocol/Ids.ts"
-import { botsMax, type FromReplica, isPiece, type SavedBot } from "../../protocol/Tunnel.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import { botsMax, type FromReplica, isPiece, type SavedBot } from "../../../protocol/Tunnel.ts"
 import { type Owner, PagePort } from "./PagePort.ts"
 
 export class OwnPage implements Owner {

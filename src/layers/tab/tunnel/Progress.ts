@@ -1,12 +1,12 @@
 /** Reports the facts that depend on who serves this tab's page: its own engine, or another replica. */
 import { Effect } from "effect"
-import { majority } from "../../core/raft/Quorum.ts"
-import type { Facts } from "../../core/tab/Joining.ts"
-import type { Candidate } from "../../core/tunnel/ReplicaChoice.ts"
-import type { ClusterView } from "../../services/GameClient.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
-import { Directory } from "../tab/Directory.ts"
-import { TabSetup } from "../tab/TabSetup.ts"
+import { majority } from "../../../core/raft/Quorum.ts"
+import type { Facts } from "../../../core/tab/Joining.ts"
+import type { Candidate } from "../../../core/tunnel/ReplicaChoice.ts"
+import type { ClusterView } from "../../../services/GameClient.ts"
+import { PeerLinks } from "../../../services/PeerLinks.ts"
+import { Directory } from "../Directory.ts"
+import { TabSetup } from "../TabSetup.ts"
 
 export const make = Effect.gen(function*() {
   const [directory, links, { facts, learn }] = yield* Effect.all([Directory, PeerLinks, TabSetup])

@@ -1,12 +1,12 @@
 /** When a replica vanishes, its own player is away, but the light clients that it served get time to reach another. */
 import { Effect, Layer } from "effect"
-import { setBounded } from "../../core/BoundedMap.ts"
-import type { MoveTime } from "../../core/sequencer/Absences.ts"
-import { type Card, cardsMax } from "../../protocol/Card.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
-import { ClusterConfig, type Timeouts } from "../../services/ClusterConfig.ts"
-import { MovingSeats } from "../../services/MovingSeats.ts"
-import { Directory } from "../tab/Directory.ts"
+import { setBounded } from "../../../core/BoundedMap.ts"
+import type { MoveTime } from "../../../core/sequencer/Absences.ts"
+import { type Card, cardsMax } from "../../../protocol/Card.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import { ClusterConfig, type Timeouts } from "../../../services/ClusterConfig.ts"
+import { MovingSeats } from "../../../services/MovingSeats.ts"
+import { Directory } from "../Directory.ts"
 
 /** Enough to notice a silent replica and, without a spare, to negotiate a new link. */
 export const moveMsOf = ({ suspectAfterMs }: Timeouts): number => 6_000 + 8 * suspectAfterMs

@@ -2,10 +2,10 @@
  * One connection of this tab's page, which outlasts a change of replica. The old replica serves it until the new one has
  * sent its welcome, and gets the page's messages until the page has confirmed the switch.
  */
-import { listen, type PortMessage, postBytes } from "../../client/tab/Messages.ts"
-import { Joiner, split } from "../../core/tunnel/Pieces.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
-import { type FromReplica, isPiece, type ToReplica } from "../../protocol/Tunnel.ts"
+import { Joiner, split } from "../../../core/tunnel/Pieces.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import { listen, type PortMessage, postBytes } from "../../../protocol/PagePorts.ts"
+import { type FromReplica, isPiece, type ToReplica } from "../../../protocol/Tunnel.ts"
 
 /** The page confirms what it has read in steps of this size, so that the replica skips views for a slow one. */
 const confirmedBytes = 32 * 1024

@@ -1,12 +1,12 @@
 /** Drives the `Liveness` of a tab's links between light clients and replicas, with one timer for all. */
 import { Effect } from "effect"
-import { type Duty, Liveness } from "../../core/tunnel/Liveness.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
-import { Probe } from "../../protocol/Tunnel.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
-import { Alarm, type Clock } from "../../webrtc/Clock.ts"
-import { TabLinks } from "../tab/TabLinks.ts"
+import { type Duty, Liveness } from "../../../core/tunnel/Liveness.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import { Probe } from "../../../protocol/Tunnel.ts"
+import { ClusterConfig } from "../../../services/ClusterConfig.ts"
+import { PeerLinks } from "../../../services/PeerLinks.ts"
+import { Alarm, type Clock } from "../../../webrtc/Clock.ts"
+import { TabLinks } from "../TabLinks.ts"
 
 export type Finding = "suspect" | "recovered" | "abandon"
 

@@ -6,6 +6,7 @@
  * everything is also sent on another, and the receiver drops the copies.
  */
 import type { Route } from "../../protocol/Routes.ts"
+import { Patience } from "./Patience.ts"
 
 const ranks: { readonly [route in Route]: number } = { direct: 0, player: 1, turn: 2, meet: 3 }
 
@@ -117,15 +118,18 @@ export class Ladder<P extends Path> {
   quietAt = -Infinity
   /** The last round trip on any path, even a late one. */
   latestMs: number | null = null
+  readonly patience: Patience
 
   /** Among equally good paths one side decides and the other `follows`, so that both use the same. */
-  constructor(private readonly follows: boolean, readonly beganAt: number) {
+  constructor(private readonly follows: boolean, readonly beganAt: number, leastSlackMs = 0) {
+    this.patience = new Patience(leastSlackMs)
     this.connectedAt = beganAt
   }
 
   /** The minimum interval between pings on a path. A peer that is slow to answer gets slower with each extra ping. */
   paceMs(now: number): number {
-    return Math.min((this.latestMs ?? (now - this.beganAt) / 2) / 2, pingMs.usual)
+    const answerMs = Math.max(this.latestMs ?? (now - this.beganAt) / 2, this.patience.slackMs(now))
+    return Math.min(answerMs / 2, pingMs.usual)
   }
 
   /** Whether the peer is reached directly and heard, so that no other path is needed. */
@@ -167,7 +171,7 @@ export class Ladder<P extends Path> {
     const { heardAt = now, rttMs } = this.chosen ?? {}
     // After a pause, the peer speeds up only once it has heard this node do so.
     const isAnswerDue = now - this.frequentAt > (rttMs ?? 0) + wakeMs
-    if (isFrequent && isAnswerDue && now - heardAt > quietMs + (rttMs ?? 0) / 2) this.quietAt = now
+    if (isFrequent && isAnswerDue && now - heardAt > this.quietMs(now) + (rttMs ?? 0) / 2) this.quietAt = now
   }
 
   /** The paths on which to send now. */
@@ -176,7 +180,7 @@ export class Ladder<P extends Path> {
     const others = Array.from(this.paths).filter((path) => path !== this.chosen)
     // Copies through another player would add to the congestion that may be the cause.
     const costOf = ({ route }: P): number => route === "player" ? ranks.meet + 1 : ranks[route]
-    const [spare] = others.filter((path) => path.isUp && !path.isOverdue(quietMs, now))
+    const [spare] = others.filter((path) => path.isUp && !path.isOverdue(this.quietMs(now), now))
       .sort((a, b) => costOf(a) - costOf(b))
     const copies = spare === undefined ? others.filter(({ route }) => route !== "player") : [spare]
     return this.chosen === null ? copies : [this.chosen, ...copies]
@@ -184,15 +188,16 @@ export class Ladder<P extends Path> {
 
   /** Takes overdue paths down, and chooses among the rest. */
   choose(now: number): void {
-    const before = this.chosen
+    const [before, slackMs] = [this.chosen, this.patience.slackMs(now)]
     for (const path of this.paths) {
-      if (path.isOverdue(now - path.heardAt < patienceMs ? oneWayMs : patienceMs, now)) path.isUp = false
+      const marginMs = now - path.heardAt < patienceMs + slackMs ? oneWayMs : patienceMs
+      if (path.isOverdue(marginMs + 2 * slackMs, now)) path.isUp = false
     }
     before?.avoidIfCongested(now)
     this.avoidFarPlayers(now)
     let best: P | null = null
     for (const path of this.paths) if (path.isUp && (best === null || this.isBetter(path, best, now))) best = path
-    if (before !== null && (!before.isUp || !this.paths.has(before) || before.isOverdue(quietMs, now))) {
+    if (before !== null && (!before.isUp || !this.paths.has(before) || before.isOverdue(this.quietMs(now), now))) {
       this.troubledAt = now
     }
     if (best !== null) this.connectedAt = now
@@ -245,15 +250,21 @@ export class Ladder<P extends Path> {
     }
   }
 
+  private quietMs(now: number): number {
+    return quietMs + this.patience.slackMs(now)
+  }
+
   private isInDoubt(now: number): boolean {
     const { chosen } = this
-    return chosen === null || this.quietAt > chosen.heardAt || chosen.isOverdue(quietMs, now)
+    return chosen === null || this.quietAt > chosen.heardAt || chosen.isOverdue(this.quietMs(now), now)
   }
 
   private isBetter(path: P, other: P, now: number): boolean {
     if (path.rank(now) !== other.rank(now)) return path.rank(now) < other.rank(now)
     if (this.follows && Math.abs(path.carriedAt - other.carriedAt) > followMs) return path.carriedAt > other.carriedAt
-    if (path.isOverdue(quietMs, now) !== other.isOverdue(quietMs, now)) return other.isOverdue(quietMs, now)
+    if (path.isOverdue(this.quietMs(now), now) !== other.isOverdue(this.quietMs(now), now)) {
+      return other.isOverdue(this.quietMs(now), now)
+    }
     const lengthOf = (one: P): number => {
       const rttMs = one.rttMs ?? Infinity
       return one !== this.chosen ? rttMs : this.follows ? -Infinity : closer.factor * rttMs - closer.marginMs

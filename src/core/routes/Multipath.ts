@@ -50,8 +50,8 @@ export class Multipath {
   private readonly sequence = new Sequence()
   private progressAt = 0
 
-  constructor(private readonly receiver: Receiver, follows: boolean, now: number) {
-    this.ladder = new Ladder(follows, now)
+  constructor(private readonly receiver: Receiver, follows: boolean, now: number, leastSlackMs = 0) {
+    this.ladder = new Ladder(follows, now, leastSlackMs)
   }
 
   get keptBytes(): number {
@@ -93,6 +93,7 @@ export class Multipath {
         break
       case PacketKind.pong:
         this.ladder.latestMs = (Math.floor(now) - number) | 0
+        if (path.route === "direct") this.ladder.patience.delayed(this.ladder.latestMs - path.shortestMs, now)
         path.answered(now - this.ladder.latestMs, now)
         if (path !== this.ladder.chosen) this.ladder.choose(now)
         return this.flush(now)

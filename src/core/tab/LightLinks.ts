@@ -4,8 +4,8 @@ import { Announcing, type Roster } from "../routes/Announcing.ts"
 
 /** A link outlives its use for this long, so that the seats on it can move first. */
 const lingerMs = 2_000
-/** A replica that is dialled normally links within this time. */
-const dialMs = 1_500
+/** A replica that is dialled normally links within this time. Calling for a slow spare would only slow it further. */
+const dialMs = { first: 1_500, spare: 10_000 }
 /** A roll call that a known replica has not answered is repeated, so that one lost message does not make it seem gone. */
 const askAgainMs = 3_000
 const lookEveryMs = 500
@@ -48,7 +48,7 @@ export class LightLinks {
     const missing = Array.from(kept).filter((peerId) => !replicas.includes(peerId))
     this.unused = since(this.unused, unused, nowMs)
     this.missing = since(this.missing, missing, nowMs)
-    const stranded = olderThan(dialMs, this.missing, nowMs).filter(isHeard)
+    const stranded = olderThan(replicas.length === 0 ? dialMs.first : dialMs.spare, this.missing, nowMs).filter(isHeard)
     const isSearching = stranded.length > 0 || !missing.every(isHeard) || replicas.length + missing.length === 0
     if (isSearching) this.search ??= new Announcing(nowMs)
     else this.search = null

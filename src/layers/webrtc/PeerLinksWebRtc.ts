@@ -1,9 +1,10 @@
 /** Peer links over WebRTC data channels. */
 import { Context, Effect, type Layer, type Scope, Stream } from "effect"
+import { slackWithin } from "../../core/routes/Patience.ts"
 import { lengthBytes } from "../../protocol/Frame.ts"
 import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"
-import type { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import type { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand } from "../../services/Organs.ts"
@@ -77,7 +78,8 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
     reported.progress = JSON.stringify(progress)
     reported.routes = JSON.stringify(routes)
   }
-  const { dial, endpoint, listen } = yield* RtcEndpoint.make(driver, () => report(false))
+  const slackMs = slackWithin((yield* ClusterConfig).suspectAfterMs)
+  const { dial, endpoint, listen } = yield* RtcEndpoint.make(driver, () => report(false), slackMs)
   const made: PeerLinksOver.Transport<RtcStream> = {
     place: Endpoints.placeOf((yield* Meeting).endpoint),
     negotiateMs: negotiateMsMax,

@@ -11,15 +11,19 @@ export const negotiateMsMax = 3 * negotiateMs
 const gatherMs = 15
 /**
  * The offer is repeated at this interval until the connection opens, and each repetition is answered. After the first
- * answer only late candidates can be missing, so the interval doubles.
+ * answer only late candidates can be missing, so the interval doubles. It also does once a busy peer is more likely than
+ * lost signals.
  */
 const repeatMs = 1_000
+const promptRepeats = 3
 
 export type Description = Pick<Signal, "sdp" | "candidates">
 export type IceErrorEvent = Extract<RtcEvent, { readonly _tag: "error" }>
 
 export interface ConnectionOwner {
   readonly driver: RtcDriver
+  /** How much longer than usual an answer may take (see `Patience`). */
+  readonly slackMs: number
   /** Starts a timer, and returns a function that cancels it. */
   readonly after: (delayMs: number, run: () => void) => () => void
   readonly signal: (connection: RtcConnection, description: Description) => void
@@ -45,6 +49,7 @@ export class RtcConnection {
   private failure: string | null = null
   private isClosed = false
   private isSignalDue = false
+  private repeats = 0
   private repeatAfterMs = repeatMs
   private cancelSignal = (): void => {}
   private cancelDeadline = (): void => {}
@@ -148,11 +153,13 @@ export class RtcConnection {
     this.isSignalDue = false
     if (this.local.sdp === "" && this.failure === null) return
     this.owner.signal(this, this.local)
-    if (this.role === "offer") this.cancelSignal = this.owner.after(this.repeatAfterMs, () => this.repeat())
+    if (this.role === "offer") {
+      this.cancelSignal = this.owner.after(this.repeatAfterMs + this.owner.slackMs, () => this.repeat())
+    }
   }
 
   private repeat(): void {
-    if (this.remoteCandidates !== null) this.repeatAfterMs *= 2
+    if (this.remoteCandidates !== null || ++this.repeats >= promptRepeats) this.repeatAfterMs *= 2
     this.signal()
   }
 }

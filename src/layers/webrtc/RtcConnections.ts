@@ -27,7 +27,7 @@ export interface Findings {
 }
 
 /** What all sessions of an endpoint share. */
-export interface Dependencies extends Pick<ConnectionOwner, "driver" | "after" | "iceError"> {
+export interface Dependencies extends Pick<ConnectionOwner, "driver" | "after" | "iceError" | "slackMs"> {
   readonly meeting: MeetingService
   readonly keyPair: KeyPair
   readonly randomBytes: (length: number) => Uint8Array
@@ -68,6 +68,7 @@ export class RtcConnections {
     this.owner = {
       driver: around.driver,
       after: around.after,
+      slackMs: around.slackMs,
       iceError: around.iceError,
       signal: (connection, description) => this.signal(connection, description),
       received: (connection, bytes, isReliable) => session.received(connection, bytes, isReliable),

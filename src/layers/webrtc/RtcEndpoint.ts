@@ -99,6 +99,7 @@ export class RtcEndpoint implements SessionOwner {
     readonly after: SessionOwner["after"],
     readonly nowMs: () => number,
     readonly randomBytes: (length: number) => Uint8Array,
+    readonly slackMs: number,
     private readonly context: Context
   ) {
     this.rate = new TokenBucket(offerLimits.perSecond, offerLimits.burst, nowMs())
@@ -282,46 +283,46 @@ export class RtcEndpoint implements SessionOwner {
 }
 
 /** Creates an endpoint, whose sessions close with the scope. `changed` is called when its progress may have changed. */
-export const make = Effect.fnUntraced(function*(driver: RtcDriver, changed: () => void = () => {}) {
-  const meeting = yield* Meeting
-  const clock = yield* Effect.clock
-  const run = yield* runner("WebRTC connections")
+export const make = Effect.fnUntraced(
+  function*(driver: RtcDriver, changed: () => void = () => {}, slackMs: number = 0) {
+    const meeting = yield* Meeting
+    const clock = yield* Effect.clock
+    const run = yield* runner("WebRTC connections")
 
-  const after: SessionOwner["after"] = (delayMs, act) => {
-    let isCancelled = false
-    const timer = run(Effect.delay(Effect.sync(() => isCancelled || act()), delayMs))
-    return () => {
-      isCancelled = true
-      timer.unsafeInterruptAsFork(FiberId.none)
+    const after: SessionOwner["after"] = (delayMs, act) => {
+      let isCancelled = false
+      const timer = run(Effect.delay(Effect.sync(() => isCancelled || act()), delayMs))
+      return () => {
+        isCancelled = true
+        timer.unsafeInterruptAsFork(FiberId.none)
+      }
     }
-  }
-  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const endpoint = new RtcEndpoint(driver, meeting, after, nowMs, yield* SecureRandom, {
-    changed
-  })
-  meeting.listen({
-    message: (from, body) => endpoint.onMessage(from, body),
-    frame: endpoint.deliver,
-    framesReady: () => endpoint.review(),
-    relay: (_status, isBack) => {
-      if (isBack) endpoint.onRelayBack()
-      changed()
-    }
-  })
-
-  yield* Effect.addFinalizer(() =>
-    Effect.gen(function*() {
-      endpoint.accept = null
-      const delivered = Effect.forEach(Array.from(endpoint.unfinished.values()), (latch) => latch.await)
-      yield* Effect.timeoutOption(Effect.interruptible(delivered), leaveMs)
-      endpoint.cancelAll()
+    const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const endpoint = new RtcEndpoint(driver, meeting, after, nowMs, yield* SecureRandom, slackMs, { changed })
+    meeting.listen({
+      message: (from, body) => endpoint.onMessage(from, body),
+      frame: endpoint.deliver,
+      framesReady: () => endpoint.review(),
+      relay: (_status, isBack) => {
+        if (isBack) endpoint.onRelayBack()
+        changed()
+      }
     })
-  )
-  return {
-    endpoint,
-    dial: endpoint.dial,
-    listen: (take: (stream: RtcStream) => void): void => {
-      endpoint.accept = take
+
+    yield* Effect.addFinalizer(() =>
+      Effect.gen(function*() {
+        endpoint.accept = null
+        const delivered = Effect.forEach(Array.from(endpoint.unfinished.values()), (latch) => latch.await)
+        yield* Effect.timeoutOption(Effect.interruptible(delivered), leaveMs)
+        endpoint.cancelAll()
+      })
+    )
+    return {
+      endpoint,
+      dial: endpoint.dial,
+      listen: (take: (stream: RtcStream) => void): void => {
+        endpoint.accept = take
+      }
     }
   }
-})
+)

@@ -63,7 +63,8 @@ export class RtcSession implements Session {
     this.channel = new Multipath(
       { message: (bytes) => this.onMessage(bytes), hint: (bytes) => this.open?.stream.onHint(bytes) },
       role === "answer",
-      owner.nowMs()
+      owner.nowMs(),
+      owner.slackMs
     )
     this.connections = new RtcConnections(owner, this)
     // The first connection normally times out before this, and ends the session.
@@ -111,7 +112,7 @@ export class RtcSession implements Session {
     if (this.phase === "closed" || this.connections.keys === null) return
     const now = this.owner.nowMs()
     const { ladder } = this.channel
-    this.detoursFrom = Math.min(this.detoursFrom, now + headStartMs)
+    this.detoursFrom = Math.min(this.detoursFrom, now + headStartMs + this.owner.slackMs / 2)
     this.updateDetours(now)
     this.channel.review(now)
     if (ladder.chosen !== null) this.stream()

@@ -3,7 +3,8 @@ import { strict as assert } from "node:assert"
 import { setTimeout as sleep } from "node:timers/promises"
 import { eventually } from "../process/nodes.ts"
 import { buildFixture } from "./ledger.ts"
-import { configure, serveStatic, startBrowser, startRelay, type Tab, timeouts } from "./tabs.ts"
+import { startProfiles, type Tab } from "./profiles.ts"
+import { configure, serveStatic, startRelay, timeouts } from "./tabs.ts"
 
 interface Report {
   readonly stage: string
@@ -18,7 +19,7 @@ interface Report {
 }
 
 const reportOf = ({ page }: Tab): Promise<Report> =>
-  page.evaluate("({ seats: [], ...window.told, view: window.room?.view })")
+  page.evaluate("({ seats: [], ...window.told, view: window.room?.view })") as Promise<Report>
 
 class Class {
   /** The last reports of the tabs that were closed. */
@@ -112,10 +113,13 @@ export const lesson = async (count: number, apartMs: number): Promise<void> => {
   const { relay, url } = await startRelay()
   const site = await buildFixture("classroom", url)
   if ("beatEveryMs" in timeouts) configure(site, { timeouts: { ...timeouts, beatEveryMs: 250 } })
-  const open = await startBrowser()
-  const tabs = [await open(await serveStatic(site), { hasOwnProfile: true })]
-  const link = await eventually("the link", () => tabs[0]!.page.evaluate<string | null>("window.room?.link ?? null"))
-  while (tabs.length < count) tabs.push(await open(link, { hasOwnProfile: true }))
+  const [open, tabs] = [await startProfiles(), [] as Array<Tab>]
+  // One at a time, because loading a tab takes seconds of CPU time, which on one machine the replicas would lack.
+  for (let link = await serveStatic(site); tabs.length < count;) {
+    const tab = await open(link)
+    await tab.page.waitForFunction("window.room !== undefined", { polling: 200, timeout: 120_000 })
+    if (tabs.push(tab) === 1) link = await tab.page.evaluate("room.link") as string
+  }
   const pupils = new Class(tabs)
   await pupils.replicas()
   await pupils.play()

@@ -105,8 +105,6 @@ export interface TabOptions {
   readonly isPhone?: boolean
   /** Whether to draw at the display's full rate. */
   readonly isSmooth?: boolean
-  /** Whether it shares no storage with the other tabs, and so finds them only at a relay. */
-  readonly hasOwnProfile?: boolean
 }
 
 const flags = [
@@ -138,6 +136,25 @@ const namespaceFlags = [
   `--disable-features=${unwanted}`
 ]
 
+/** Returns the process and its debugging URL. */
+export const spawnChromium = async (machine?: Namespace, profile = temporaryDirectory()) => {
+  const args = [...flags, `--user-data-dir=${profile}`, "about:blank"]
+  const program = machine?.start(findChromium()!, ...namespaceFlags, ...args)
+    ?? new Run([...loopbackFlags, ...args], {}, [findChromium()!])
+  const url = new URL(await eventually("Chromium to start", async () => /ws:\S+/.exec(program.stderr)?.[0] ?? null))
+  if (machine !== undefined) url.port = String(await machine.forward(Number(url.port)))
+  return { program, url }
+}
+
+export const timelineCategory = "disabled-by-default-devtools.timeline"
+
+/** The id of the renderer process in a page's trace of that category. */
+export const rendererIn = (trace: Uint8Array): number => {
+  const events: Array<{ name: string; args: { data: { frames: Array<{ processId: number }> } } }> =
+    JSON.parse(new TextDecoder().decode(trace)).traceEvents
+  return events.find(({ name }) => name === "TracingStartedInBrowser")!.args.data.frames[0]!.processId
+}
+
 /**
  * Starts a browser, by default with a fresh profile, on loopback or in a network namespace. Returns a function that
  * opens a tab in a window of its own.
@@ -146,11 +163,7 @@ export const startBrowser = async (
   machine?: Namespace,
   profile = temporaryDirectory()
 ): Promise<(url: string, options?: TabOptions) => Promise<Tab>> => {
-  const args = [...flags, `--user-data-dir=${profile}`, "about:blank"]
-  const program = machine?.start(findChromium()!, ...namespaceFlags, ...args)
-    ?? new Run([...loopbackFlags, ...args], {}, [findChromium()!])
-  const url = new URL(await eventually("Chromium to start", async () => /ws:\S+/.exec(program.stderr)?.[0] ?? null))
-  if (machine !== undefined) url.port = String(await machine.forward(Number(url.port)))
+  const { program, url } = await spawnChromium(machine, profile)
   const browser = await chromium.connectOverCDP(url.href, { noDefaults: true })
   const control = await browser.newBrowserCDPSession()
   const quit = async () => {
@@ -161,11 +174,10 @@ export const startBrowser = async (
   const context = browser.contexts()[0]!
   context.setDefaultTimeout(Number(process.env["TAB_PATIENCE_MS"] ?? 120_000))
 
-  return async (link, { hasOwnProfile = false, isPhone = false, isSmooth = false, prepare } = {}) => {
-    const own = hasOwnProfile && await control.send("Target.createBrowserContext")
+  return async (link, { isPhone = false, isSmooth = false, prepare } = {}) => {
     const [page, { targetId }] = await Promise.all([
       context.waitForEvent("page"),
-      control.send("Target.createTarget", { url: "about:blank", newWindow: true, width: 960, height: 760, ...own })
+      control.send("Target.createTarget", { url: "about:blank", newWindow: true, width: 960, height: 760 })
     ])
     const session = await context.newCDPSession(page)
     const errors: Array<string> = []
@@ -189,10 +201,8 @@ export const startBrowser = async (
         )
       },
       pid: async () => {
-        await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline"] })
-        const events: Array<{ name: string; args: { data: { frames: Array<{ processId: number }> } } }> =
-          JSON.parse(String(await browser.stopTracing())).traceEvents
-        return events.find(({ name }) => name === "TracingStartedInBrowser")!.args.data.frames[0]!.processId
+        await browser.startTracing(page, { categories: [timelineCategory] })
+        return rendererIn(await browser.stopTracing())
       }
     }
   }

@@ -29,6 +29,8 @@ export type Move = "rest" | "wait" | "bid" | "start"
 /** The time for replicas to answer, and the spread that lets early bids suppress later ones. */
 const answerMs = 500
 const spreadMs = 500
+/** A newcomer has no match to rescue. Its engine would only add to the load that may be delaying the answers. */
+const newcomerMs = 3_000
 /** How long a bid must have been the best. */
 const unopposedMs = 1_200
 /** A tab that hears nobody may have lost its own network. Its connections to meeting servers fail within this time. */
@@ -75,7 +77,9 @@ export class SelfPromotion {
     // A node's answer shows that any replica's would have arrived by now.
     const haste = hearsNode && !hasPlayed ? 1 / 3 : 1
     const better = others.filter((one) => one.bids && isSame(one.rules, own.rules) && outranks(one, own)).length
-    const bids = better < 2 && neededMs >= (answerMs + this.luck * spreadMs) * haste
+    const isNewcomer = !hasPlayed && !hearsNode && own.position == null
+    const holdMs = !isNewcomer ? 0 : own.isSlow ? aloneMs : Math.min(aloneMs, newcomerMs + 2 * this.slackMs)
+    const bids = better < 2 && neededMs >= holdMs + (answerMs + this.luck * spreadMs) * haste
     this.bestSinceMs = bids && better === 0 ? this.bestSinceMs ?? nowMs : null
     if (!bids) return "wait"
     const isSilence = hasPlayed && !wasLeft

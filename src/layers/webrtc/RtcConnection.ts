@@ -94,14 +94,14 @@ export class RtcConnection {
     if (this.isSignalDue || this.isOpen || this.isClosed) return
     this.isSignalDue = true
     this.cancelSignal()
-    this.cancelSignal = this.owner.after(gatherMs, () => this.signal())
+    this.cancelSignal = this.owner.after(gatherMs + this.owner.slackMs / 10, () => this.signal())
   }
 
   private restartDeadline(): void {
     if (this.isOpen) return
     this.cancelDeadline()
     this.cancelDeadline = this.owner.after(
-      negotiateMs,
+      negotiateMs + 2 * this.owner.slackMs,
       () =>
         this.end(this.failure ?? (this.remoteCandidates === null ? "no answer to the offer" : "no route to the peer"))
     )

@@ -10,6 +10,8 @@ interface Owner {
   readonly clock: Clock
   readonly signer: Signer
   readonly topic: string
+  /** `hostless meet` checks no signatures, and signing would limit how fast a replica can answer a crowd. */
+  readonly isMeet: () => boolean
   readonly send: (event: object) => void
   /** `refusal` may have changed. */
   readonly changed: () => void
@@ -99,13 +101,14 @@ export class Publisher {
   }
 
   private flush(): void {
-    const { outbox, owner: { changed, clock, send, signer, topic } } = this
+    const { outbox, owner: { changed, clock, isMeet, send, signer, topic } } = this
     if (this.isClosed || this.isCorrectingDate) return
     if (clock.nowMs() < this.authDueAtMs) return this.alarm.set(this.authDueAtMs)
     while (clock.nowMs() >= signer.readyAtMs) {
       const post = outbox.take(clock.nowMs())
       if (post === null) break
-      const event = signer.sign(eventKind, [["x", topic]], btoa(String.fromCharCode(...post.bytes)))
+      const [tags, content] = [[["x", topic]], btoa(String.fromCharCode(...post.bytes))]
+      const event = isMeet() ? signer.unsigned(eventKind, tags, content) : signer.sign(eventKind, tags, content)
       outbox.sending(event.id, post, clock.nowMs())
       send(event)
     }

@@ -42,6 +42,7 @@ export class RelayClient {
     this.retries = new Retries(clock.nowMs(), clock.random)
     this.publisher = new Publisher({
       ...site,
+      isMeet: () => this.current?.hasFrames === true,
       send: (event) => {
         this.current?.send("EVENT", event)
         this.pingBy(clock.nowMs() + idleMs.busy)

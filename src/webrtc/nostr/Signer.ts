@@ -2,7 +2,7 @@
  * Signs events with a throwaway key, and dates them. Relays refuse an event whose date is more than a minute or so
  * off, and many devices' clocks are. So after such a refusal, the date is corrected.
  */
-import { finalizeEvent, generateSecretKey } from "nostr-tools/pure"
+import { finalizeEvent, generateSecretKey, getEventHash } from "nostr-tools/pure"
 import type { Clock } from "../Clock.ts"
 
 /** Finds out the time from a server. Calls `answer` once, with null if it cannot. */
@@ -34,11 +34,16 @@ export class Signer {
 
   sign(kind: number, tags: Array<Array<string>>, content: string): { readonly id: string } {
     const beganAtMs = this.clock.nowMs()
-    const seconds = Math.floor((this.clock.dateMs() + this.offsetMs) / 1_000)
-    const event = finalizeEvent({ kind, tags, content, created_at: seconds }, this.secretKey)
+    const event = finalizeEvent({ kind, tags, content, created_at: this.seconds }, this.secretKey)
     const pauseMs = Math.min((this.clock.nowMs() - beganAtMs) / this.share, pauseMsMax)
     this.readyAtMs = Math.max(this.readyAtMs, beganAtMs - burstMs) + pauseMs
     return event
+  }
+
+  /** An event with a blank key and signature. Its content must be unique, since that decides its id. */
+  unsigned(kind: number, tags: Array<Array<string>>, content: string): { readonly id: string } {
+    const event = { kind, tags, content, created_at: this.seconds, pubkey: "0".repeat(64), sig: "0".repeat(128) }
+    return { ...event, id: getEventHash(event) }
   }
 
   accepted(): void {
@@ -55,6 +60,10 @@ export class Signer {
       this.untried = [...measured, 0, ...guesses].filter((offsetMs) => Math.abs(offsetMs - this.offsetMs) > 5_000)
       this.tryNext()
     })
+  }
+
+  private get seconds(): number {
+    return Math.floor((this.clock.dateMs() + this.offsetMs) / 1_000)
   }
 
   private tryNext(): void {

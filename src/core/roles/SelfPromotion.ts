@@ -58,7 +58,8 @@ export class SelfPromotion {
   /** `luck` is a random number from 0 to 1. `slackMs` lengthens the wait for a replica that has fallen silent. */
   constructor(private readonly luck: number, private readonly slackMs: number) {}
 
-  step(situation: Situation, nowMs: number): Move {
+  /** `crowdMs` is the `spreadMs` of a large party. */
+  step(situation: Situation, nowMs: number, crowdMs: number = 0): Move {
     const { hasPlayed, hearsNode, meeting, others, own, wasLeft } = situation
     if (Math.abs(nowMs - this.steppedAtMs) > stepMsMax) this.neededSinceMs = this.bestSinceMs = null
     this.steppedAtMs = nowMs
@@ -79,11 +80,13 @@ export class SelfPromotion {
     const better = others.filter((one) => one.bids && isSame(one.rules, own.rules) && outranks(one, own)).length
     const isNewcomer = !hasPlayed && !hearsNode && own.position == null
     const holdMs = !isNewcomer ? 0 : own.isSlow ? aloneMs : Math.min(aloneMs, newcomerMs + 2 * this.slackMs)
-    const bids = better < 2 && neededMs >= holdMs + (answerMs + this.luck * spreadMs) * haste
+    const bids = better < 2 && neededMs >= holdMs + (answerMs + this.luck * (spreadMs + crowdMs / 2)) * haste
     this.bestSinceMs = bids && better === 0 ? this.bestSinceMs ?? nowMs : null
     if (!bids) return "wait"
     const isSilence = hasPlayed && !wasLeft
     if ((this.hadOutage || (isSilence && !hasContact)) && neededMs < aloneMs) return "bid"
-    return nowMs - (this.bestSinceMs ?? nowMs) >= unopposedMs * haste + (isSilence ? this.slackMs : 0) ? "start" : "bid"
+    return nowMs - (this.bestSinceMs ?? nowMs) >= (unopposedMs + crowdMs / 2) * haste + (isSilence ? this.slackMs : 0)
+      ? "start"
+      : "bid"
   }
 }

@@ -1,6 +1,7 @@
 /** Decides when a light client calls for replicas, and which of its links it closes. Times are monotonic milliseconds. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { Announcing, type Roster } from "../routes/Announcing.ts"
+import type { Crowd } from "./Crowd.ts"
 
 /** A link outlives its use for this long, so that the seats on it can move first. */
 const lingerMs = 2_000
@@ -42,20 +43,30 @@ export class LightLinks {
   private search: Announcing | null = null
   private soughtAtMs = -Infinity
 
+  /** In a crowd, the earliest time for the next roll call. */
+  private turnAtMs = -Infinity
+
+  /** `luck` is a random number from 0 to 1. */
+  constructor(private readonly crowd: Crowd, private readonly luck: number) {}
+
   next({ isHeard, isInDoubt, kept, links }: Situation, nowMs: number): Steps {
     const replicas = links.flatMap(({ peerId, role }) => role === "replica" ? [peerId] : [])
     const unused = links.flatMap(({ peerId, role }) => role === "replica" && kept.has(peerId) ? [] : [peerId])
     const missing = Array.from(kept).filter((peerId) => !replicas.includes(peerId))
     this.unused = since(this.unused, unused, nowMs)
     this.missing = since(this.missing, missing, nowMs)
-    const stranded = olderThan(replicas.length === 0 ? dialMs.first : dialMs.spare, this.missing, nowMs).filter(isHeard)
+    const { pauseMs, spreadMs } = this.crowd
+    const stranded = olderThan(dialMs[replicas.length === 0 ? "first" : "spare"] + pauseMs, this.missing, nowMs).filter(
+      isHeard
+    )
     const isSearching = stranded.length > 0 || !missing.every(isHeard) || replicas.length + missing.length === 0
+    if (this.search === null) this.turnAtMs = Math.max(this.soughtAtMs + pauseMs, nowMs + this.luck * spreadMs / 4)
     if (isSearching) this.search ??= new Announcing(nowMs)
     else this.search = null
     const roster: Roster = new Map(stranded.map((peerId) => [peerId, "stranded"]))
     const isRepeat = isInDoubt && replicas.length === 0 && nowMs - this.soughtAtMs >= askAgainMs
-    const shouldSeek = this.search !== null && (this.search.isDue(roster, nowMs) || isRepeat)
-    if (shouldSeek) this.soughtAtMs = nowMs
+    const shouldSeek = this.search !== null && nowMs >= this.turnAtMs && (this.search.isDue(roster, nowMs) || isRepeat)
+    if (shouldSeek) [this.soughtAtMs, this.turnAtMs] = [nowMs, nowMs + pauseMs * (1 + this.luck)]
     return {
       close: olderThan(lingerMs, this.unused, nowMs),
       shouldSeek,

@@ -52,6 +52,7 @@ export class ReplicaChoice {
   private server: PeerId | null = null
   private spareAtMs: number | null = null
   private rival: { readonly key: string; readonly sinceMs: number } | null = null
+  private turnsAtMs: ReadonlyMap<PeerId, number> = new Map()
   private againAtMs = Infinity
   /** The replicas as of the last time that the client was served. They may all have died together. */
   private former: ReadonlyArray<Candidate> | null = null
@@ -62,7 +63,8 @@ export class ReplicaChoice {
     this.jitter = 1 + random()
   }
 
-  choose(all: ReadonlyArray<Candidate>, nowMs: number): Choice {
+  /** In a crowd, clients start their dials at different times within `spreadMs`. */
+  choose(all: ReadonlyArray<Candidate>, nowMs: number, spreadMs: number = 0): Choice {
     this.againAtMs = Infinity
     const fitting = all.filter(({ hasRules }) => hasRules)
     // A replica with other rules still admits the tab, and tells it about the party.
@@ -71,7 +73,7 @@ export class ReplicaChoice {
     const server = this.serverAmong(ranked.filter(({ hasRules, isLinked }) => hasRules && isLinked), nowMs)
     this.server = server?.id ?? null
     const others = ranked.filter((one) => one !== server)
-    const kept = new Set(this.toDial(others, server, nowMs))
+    const kept = new Set(this.toDial(others, server, nowMs, spreadMs))
     if (server !== null && !server.isFailing) this.former = all
     const successor = others.find(({ id }) => this.former?.every((one) => one.id !== id))
     if (successor !== undefined) kept.add(successor.id)
@@ -82,7 +84,19 @@ export class ReplicaChoice {
       history.wasLinked = kept.has(id) && all.some((one) => one.id === id && one.isLinked)
       if (history.wasLinked || !kept.has(id)) history.dialledAtMs = null
     }
-    return { server, kept: [...kept], againAtMs: this.againAtMs }
+    const due = spreadMs === 0 ? [...kept] : this.inTurn(all.filter(({ id }) => kept.has(id)), nowMs, spreadMs)
+    return { server, kept: due, againAtMs: this.againAtMs }
+  }
+
+  /** Leaves out the replicas that it is too early to dial. The fewer links a client has, the sooner its turn comes. */
+  private inTurn(wanted: ReadonlyArray<Candidate>, nowMs: number, spreadMs: number): ReadonlyArray<PeerId> {
+    const links = wanted.filter(({ isFailing, isLinked }) => isLinked && !isFailing).length
+    const waitMs = spreadMs * (links / 2 + (this.jitter - 1) * 2 ** links)
+    const missing = wanted.filter(({ isLinked }) => !isLinked)
+    const turnOf = (id: PeerId, place: number): number =>
+      Math.min(this.turnsAtMs.get(id) ?? Infinity, nowMs + waitMs + place * spreadMs)
+    this.turnsAtMs = new Map(missing.map(({ id }, place) => [id, turnOf(id, place)]))
+    return wanted.map(({ id }) => id).filter((id) => this.hasCome(this.turnsAtMs.get(id) ?? nowMs, nowMs))
   }
 
   private serverAmong(usable: ReadonlyArray<Candidate>, nowMs: number): Candidate | null {
@@ -106,7 +120,12 @@ export class ReplicaChoice {
   }
 
   /** The best of the other replicas, and the next ones for as long as it cannot be reached. */
-  private toDial(others: ReadonlyArray<Candidate>, server: Candidate | null, nowMs: number): ReadonlyArray<PeerId> {
+  private toDial(
+    others: ReadonlyArray<Candidate>,
+    server: Candidate | null,
+    nowMs: number,
+    spreadMs: number
+  ): ReadonlyArray<PeerId> {
     const isUrgent = server === null || server.isFailing
     if (!isUrgent && !this.hasCome(this.spareAtMs ??= nowMs + spareAfterMs * this.jitter, nowMs)) return []
     const wanted: Array<PeerId> = []
@@ -115,7 +134,7 @@ export class ReplicaChoice {
       if (isLinked) break
       const history = this.historyOf(id)
       history.dialledAtMs ??= history.wasLinked ? -Infinity : nowMs
-      if (!this.hasCome(history.dialledAtMs + dialMs[isUrgent ? "urgent" : "spare"], nowMs)) break
+      if (!this.hasCome(history.dialledAtMs + dialMs[isUrgent ? "urgent" : "spare"] + 2 * spreadMs, nowMs)) break
     }
     return wanted
   }

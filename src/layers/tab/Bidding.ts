@@ -8,6 +8,7 @@ import { WiderParty } from "../../services/WiderParty.ts"
 import { Alarm, type Clock } from "../../webrtc/Clock.ts"
 import type { RelayStatus } from "../../webrtc/Driver.ts"
 import { inline } from "../queues/Subscribers.ts"
+import { presenceAt } from "../webrtc/Presence.ts"
 import { Directory } from "./Directory.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
 import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
@@ -26,6 +27,7 @@ const stateOf = (relays: ReadonlyArray<RelayStatus>): Situation["meeting"] =>
 export const run = Effect.fnUntraced(function*(clock: Clock, start: () => void) {
   const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Meeting])
   const [{ admits }, { suspectAfterMs }] = [yield* WiderParty, yield* ClusterConfig]
+  const { crowd } = presenceAt(meeting)
   const policy = new SelfPromotion(clock.random(), suspectAfterMs)
   let [hasPlayed, wasLeft, unlinkedAtMs] = [false, false, -Infinity]
 
@@ -33,18 +35,22 @@ export const run = Effect.fnUntraced(function*(clock: Clock, start: () => void) 
     const [own, hasHost] = [directory.own(), directory.host() !== null]
     hasPlayed ||= hasHost
     const answers = heard.list().filter(({ heardAtMs, peerId }) => heardAtMs > unlinkedAtMs && admits(peerId))
-    const move = policy.step({
-      own,
-      others: Array.from(directory.others().values(), ({ card }) => card),
-      hasHost,
-      hearsReplica: answers.some(({ serves }) => serves !== null && isSame(serves, own.rules)),
-      hearsNode: answers.length > 0,
-      meeting: stateOf(meeting.relays()),
-      hasPlayed,
-      wasLeft
-    }, clock.dateMs())
+    const move = policy.step(
+      {
+        own,
+        others: Array.from(directory.others().values(), ({ card }) => card),
+        hasHost,
+        hearsReplica: answers.some(({ serves }) => serves !== null && isSame(serves, own.rules)),
+        hearsNode: answers.length > 0,
+        meeting: stateOf(meeting.relays()),
+        hasPlayed,
+        wasLeft
+      },
+      clock.dateMs(),
+      crowd.spreadMs
+    )
     if (move === "start") return start()
-    if (move !== "rest") alarm.advance(clock.nowMs() + lookEveryMs)
+    if (move !== "rest") alarm.advance(clock.nowMs() + lookEveryMs + crowd.spreadMs / 50)
     if (move === "bid" && !own.bids && hasPlayed) {
       heard.seek()
       meeting.check?.()

@@ -1,12 +1,15 @@
 /** Keeps the `Directory` current: it exchanges cards over the tab's links, and those of bidders through the meeting. */
 import { Effect, Layer, Struct } from "effect"
 import { bidEveryMs, CardTable } from "../../core/roles/CardTable.ts"
+import { slackWithin } from "../../core/routes/Patience.ts"
 import { CardNews } from "../../protocol/Card.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { Alarm } from "../../webrtc/Clock.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as DriverClock from "../webrtc/DriverClock.ts"
+import { presenceAt } from "../webrtc/Presence.ts"
 import { Directory } from "./Directory.ts"
 import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
 
@@ -17,6 +20,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [directory, links, meeting, party] = yield* Effect.all([Directory, TabLinks, Meeting, WiderParty])
   const clock = yield* DriverClock.make
   const table = new CardTable(directory.own().id)
+  const [{ crowd }, slackMs] = [presenceAt(meeting), slackWithin((yield* ClusterConfig).suspectAfterMs)]
   let bidAtMs = -Infinity
 
   const publish = (): void => {
@@ -43,8 +47,9 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     publish()
   })
   yield* directory.watch(() => {
+    crowd.count(directory.others().size + 1, directory.host() !== null, slackMs, clock.nowMs())
     urgent.advance(clock.nowMs())
-    if (directory.own().role === "replica") batch.advance(clock.nowMs() + batchMs)
+    if (directory.own().role === "replica") batch.advance(clock.nowMs() + batchMs + crowd.spreadMs / 8)
     if (directory.own().bids) bidding.advance(Math.max(clock.nowMs(), bidAtMs + bidEveryMs))
   })
   yield* links.watch(inline((change: TabLinkChange) => {

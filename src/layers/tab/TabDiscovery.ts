@@ -1,5 +1,6 @@
 /** Discovery by role. A replica announces itself and dials all others. A light client asks who is there, and dials a few. */
-import { type Context, Effect, type Scope, Stream } from "effect"
+import { type Context, Effect, Random, type Scope, Stream } from "effect"
+import { Crowd } from "../../core/tab/Crowd.ts"
 import { LightLinks } from "../../core/tab/LightLinks.ts"
 import { ReplicaTable } from "../../core/tab/ReplicaTable.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
@@ -27,6 +28,9 @@ export class TabDiscovery {
   private readonly changed = Effect.unsafeMakeLatch(false)
   private kept: ReadonlySet<PeerId> = new Set()
   private isReplica = false
+  /** Both are set by `run`. */
+  private crowd = new Crowd()
+  private luck = 0
   /** Null in a replica, and until `run`. */
   private light: LightLinks | null = null
   /** Set by `wrap`, while the links are built. */
@@ -42,7 +46,7 @@ export class TabDiscovery {
       announce: () => Effect.void,
       announcements: this.announcements.stream(() => this.announcementsOf(this.table.entries.keys())),
       dialling: {
-        isWanted: (peerId) => this.isReplica || (this.light !== null && this.kept.has(peerId)),
+        isWanted: (peerId) => this.isReplica || (this.light !== null && this.kept.has(peerId) && this.isKnown(peerId)),
         isAnnounced: () => this.isReplica,
         requests: this.requests.stream(() => [])
       }
@@ -76,10 +80,13 @@ export class TabDiscovery {
   /** Call once the tab has its first role. */
   readonly run: Effect.Effect<void, never, Needs> = Effect.gen(this, function*() {
     const [{ disconnect }, links] = [yield* PeerLinks, yield* TabLinks]
-    presenceAt(yield* Meeting).isLight = (peerId) => links.peer(peerId)?.role === "light"
+    const presence = presenceAt(yield* Meeting)
+    this.crowd = presence.crowd
+    this.luck = yield* Random.next
+    presence.isLight = (peerId) => links.peer(peerId)?.role === "light"
     const { changed, nowMs, table } = this
     if (!this.isReplica) this.become(false)
-    yield* links.watch(inline((change) => this.onLink(change)))
+    yield* links.watch(inline((change) => this.onLink(change, links.peers().length > 0)))
     const step = Effect.gen(this, function*() {
       changed.unsafeClose()
       if (table.expire((peerId) => links.peer(peerId) !== undefined, nowMs())) this.lists.publish(this.service.list())
@@ -96,14 +103,15 @@ export class TabDiscovery {
 
   private become(isReplica: boolean): void {
     this.isReplica = isReplica
-    this.light = isReplica ? null : new LightLinks()
+    this.light = isReplica ? null : new LightLinks(this.crowd, this.luck)
     this.dial(isReplica ? this.table.entries.keys() : this.kept)
     this.changed.unsafeOpen()
   }
 
   private hear(announcement: Announcement): void {
+    const isNews = this.table.hear(announcement, this.nowMs())
     this.announcements.publish(announcement)
-    if (!this.table.hear(announcement, this.nowMs())) return
+    if (!isNews) return
     this.lists.publish(this.service.list())
     this.changed.unsafeOpen()
   }
@@ -114,15 +122,27 @@ export class TabDiscovery {
     this.changed.unsafeOpen()
   }
 
-  private onLink(change: TabLinkChange): void {
+  private onLink(change: TabLinkChange, hasLinks: boolean): void {
     if (change._tag === "down") {
       this.table.doubt(change.peerId, this.nowMs())
-      if (this.light !== null && this.kept.has(change.peerId)) this.dial([change.peerId])
+      if (this.light !== null && this.kept.has(change.peerId)) this.lost(change.peerId, hasLinks)
     } else if (change.peer.role === "light") {
       // Its own goodbye may be lost, and a tab that has reloaded as a light client sends none.
       for (const last of this.announcementsOf([change.peer.peerId])) this.hear({ ...last, kind: "bye" })
     }
     this.changed.unsafeOpen()
+  }
+
+  /** A crowd does not dial replicas that may be dead. It forgets them until they answer a roll call. */
+  private lost(peerId: PeerId, hasLinks: boolean): void {
+    if (this.crowd.spreadMs === 0) return this.dial([peerId])
+    if (hasLinks) this.table.entries.delete(peerId)
+    else this.table.entries.clear()
+    this.lists.publish(this.service.list())
+  }
+
+  private isKnown(peerId: PeerId): boolean {
+    return this.crowd.spreadMs === 0 || this.table.entries.has(peerId)
   }
 
   private dial(peers: Iterable<PeerId>): void {

@@ -135,16 +135,17 @@ export const make = Effect.fnUntraced(function*(
     )
     return without.map(({ local, name, peerId, remote, waitedMs }) => {
       const { endpoint, report } = heard.get(peerId)
-      const slackMs = presenceAt(meeting).slackMs(endpoint)
+      const { pauseMs } = presenceAt(meeting).crowd
+      const slackMs = presenceAt(meeting).slackMs(endpoint) + pauseMs
       const isFresh = report !== null && nowMs() - report.atMs < reportKeptMs + 3 * slackMs
       const sinceMs = negotiating.get(peerId)
       return {
         name,
         refusal: routes.refusalOf(peerId),
-        waitedMs: Math.min(waitedMs, nowMs() - awakeSinceMs),
+        waitedMs: Math.max(0, Math.min(waitedMs, nowMs() - awakeSinceMs) - pauseMs),
         silentMs: nowMs() - lastMessages.get(endpoint).atMs,
         slackMs,
-        negotiatedMs: sinceMs === undefined ? null : nowMs() - Math.max(sinceMs, awakeSinceMs),
+        negotiatedMs: sinceMs === undefined ? null : Math.max(0, nowMs() - Math.max(sinceMs, awakeSinceMs) - pauseMs),
         isTurnTried: [...local, ...remote ?? []].includes("relay"),
         network: isFresh ? report.network : null
       }

@@ -1,10 +1,13 @@
 /** What a node's discovery and its links tell each other about who is at a meeting. They are built separately. */
 import type { Roster } from "../../core/routes/Announcing.ts"
+import { Crowd } from "../../core/tab/Crowd.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { MeetingBody } from "../../protocol/Meeting.ts"
 import type { MeetingService } from "../../services/Meeting.ts"
 
 interface Presence {
+  /** Kept up to date by a tab. */
+  readonly crowd: Crowd
   /** Set by the links. */
   roster: () => Roster
   /** Set by a tab: whether a linked peer is a light client. */
@@ -19,7 +22,7 @@ const presences = new WeakMap<MeetingService, Presence>()
 
 export const presenceAt = (meeting: MeetingService): Presence => {
   const presence = presences.get(meeting) ??
-    { roster: () => new Map(), isLight: () => false, lightClients: () => [], slackMs: () => 0 }
+    { crowd: new Crowd(), roster: () => new Map(), isLight: () => false, lightClients: () => [], slackMs: () => 0 }
   presences.set(meeting, presence)
   return presence
 }

@@ -8,6 +8,7 @@ import { joined } from "../../protocol/Bytes.ts"
 import type { Neighbour } from "../../services/Meeting.ts"
 import { channelClosed, Kind, type RtcCommand, type RtcRole } from "../../webrtc/Driver.ts"
 import type { Detours } from "./Detours.ts"
+import { presenceAt } from "./Presence.ts"
 import { negotiateMsMax, type RtcConnection } from "./RtcConnection.ts"
 import { type Dependencies, type Findings, RtcConnections, type Session } from "./RtcConnections.ts"
 import { RtcStream, windowBytes } from "./RtcStream.ts"
@@ -119,6 +120,8 @@ export class RtcSession implements Session {
     if (this.phase !== "running" || this.open === null) return
     if (now - ladder.connectedAt > cutOffMsMax) return this.close("no route to the peer")
     this.leaveWill(ladder.chosen?.through === null ? null : ladder.chosen ?? this.willOn)
+    // A crowd must not all negotiate with a replica that has died.
+    if (ladder.chosen === null && now - ladder.connectedAt < presenceAt(this.owner.meeting).crowd.spreadMs) return
     this.connections.review(ladder.chosen === null, now)
   }
 

@@ -3,11 +3,13 @@ import { Effect, Layer, Stream } from "effect"
 import { type Candidate, ReplicaChoice } from "../../../core/tunnel/ReplicaChoice.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { ClusterView } from "../../../services/GameClient.ts"
+import { Meeting } from "../../../services/Meeting.ts"
 import { NodeIdentity } from "../../../services/NodeIdentity.ts"
 import { errand, organ, repeatedly } from "../../../services/Organs.ts"
 import { Alarm } from "../../../webrtc/Clock.ts"
 import { inline, Subscribers } from "../../queues/Subscribers.ts"
 import * as DriverClock from "../../webrtc/DriverClock.ts"
+import { presenceAt } from "../../webrtc/Presence.ts"
 import { Directory } from "../Directory.ts"
 import { HeardReplicas } from "../HeardReplicas.ts"
 import { TabRole } from "../TabRole.ts"
@@ -34,11 +36,12 @@ const make = Effect.gen(function*() {
   const wiring = yield* Wiring.make(clock, () => engine?.tabs ?? null, changed)
   const candidates = yield* Candidates.make(wiring.isFailing)
   const [{ page }, alarm, choice] = [wiring, new Alarm(clock, changed), new ReplicaChoice(clock.random)]
+  const { crowd } = presenceAt(yield* Meeting)
   const servers = new Subscribers<PeerId | null>("the serving replica", 16, "sliding")
   let [wasServed, isStopping, kept] = [false, false, ""]
 
   const chooseOther = (): Candidate | null => {
-    const { againAtMs, kept: ids, server } = choice.choose(candidates(), clock.nowMs())
+    const { againAtMs, kept: ids, server } = choice.choose(candidates(), clock.nowMs(), crowd.spreadMs)
     if (kept !== (kept = [...ids].sort().join())) heard.keep(ids)
     alarm.advance(Math.min(againAtMs, clock.nowMs() + lookEveryMs[server?.host ? "playing" : "waiting"]))
     // A newcomer who fills a vacancy plays only as a replica.

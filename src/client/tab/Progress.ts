@@ -103,7 +103,9 @@ export class Progress {
   }
 
   /** A browser knows at once that it has no network, whereas a meeting server's silence takes a while to show. */
-  private isCutOff({ diagnoses, party, routes }: Facts): boolean {
+  private isCutOff({ diagnoses, party, role, routes }: Facts): boolean {
+    // A light client does not play on alone, so it has no moves to lose.
+    if (role === "light") return false
     const isOffline = !this.page.isOnline() || diagnoses.some(({ code }) => code === "meeting-unreachable")
     return isOffline && party.people.length > 1 && routes?.peers.some(({ route }) => route !== null) !== true
   }

@@ -30,7 +30,7 @@ class Class {
   async until(what: string, holds: (reports: ReadonlyArray<Report>) => boolean) {
     let reports: ReadonlyArray<Report> = []
     const look = async () => holds(reports = await Promise.all(this.tabs.map(reportOf))) ? reports : null
-    return eventually(what, look, { everyMs: 1_000, timeoutMs: 120_000 }).catch((cause) => {
+    return eventually(what, look, { everyMs: 2_000, timeoutMs: 240_000 }).catch((cause) => {
       throw new Error(reports.map(({ view: _, ...rest }) => JSON.stringify(rest)).join("\n"), { cause })
     })
   }
@@ -109,10 +109,10 @@ class Class {
 }
 
 /** The replicas close one after another, `apartMs` apart. Then their successors are killed together. */
-export const lesson = async (count: number, apartMs: number): Promise<void> => {
+export const lesson = async (count: number, apartMs: number, longer: object = {}): Promise<void> => {
   const { relay, url } = await startRelay()
   const site = await buildFixture("classroom", url)
-  if ("beatEveryMs" in timeouts) configure(site, { timeouts: { ...timeouts, beatEveryMs: 250 } })
+  if ("beatEveryMs" in timeouts) configure(site, { timeouts: { ...timeouts, beatEveryMs: 250, ...longer } })
   const [open, tabs] = [await startProfiles(), [] as Array<Tab>]
   // One at a time, because loading a tab takes seconds of CPU time, which on one machine the replicas would lack.
   for (let link = await serveStatic(site); tabs.length < count;) {

@@ -59,6 +59,9 @@ export class Coordinator {
   private nowMs = 0
   private steppedAtMs: number | null = null
 
+  /** `slackMs` lengthens every wait, for a site with raised timeouts. */
+  constructor(private readonly slackMs: number = 0) {}
+
   /** Call it after every change, and at least once a second. */
   step(situation: Situation, clockMs: number): Decision {
     this.nowMs += Math.min(stepMsMax, clockMs - (this.steppedAtMs ?? clockMs))
@@ -93,7 +96,6 @@ export class Coordinator {
 
   private judge({ heard, inStep, overloaded }: Situation): void {
     const { engines, nowMs } = this
-    const factor = 2 ** this.doublings
     for (const [id, engine] of engines) {
       const { holdsMatch, role } = engine.card
       const isSilent = role === "light" || (holdsMatch === true && !heard.has(id))
@@ -104,7 +106,7 @@ export class Coordinator {
         // It loses its seniority, so that its successor stays.
         engines.delete(id)
         engines.set(id, engine)
-      } else if (state !== "ready" && !engine.isOverdue && nowMs - engine.stateSinceMs >= patienceMs[state] * factor) {
+      } else if (state !== "ready" && !engine.isOverdue && nowMs - engine.stateSinceMs >= this.patienceMs(state)) {
         engine.isOverdue = true
         this.backOff()
         if (state === "syncing" || role === "light") this.unreliable.add(id)
@@ -112,7 +114,7 @@ export class Coordinator {
       // If several are overloaded, the game or their common machine is the cause, and another tab would do no better.
       const isOddOneOut = overloaded.length === 1 && overloaded[0] === id && heard.size > 1
       engine.overloadedSinceMs = isOddOneOut ? engine.overloadedSinceMs ?? nowMs : null
-      if (nowMs - (engine.overloadedSinceMs ?? nowMs) >= patienceMs.drawback * factor) this.unreliable.add(id)
+      if (nowMs - (engine.overloadedSinceMs ?? nowMs) >= this.patienceMs("drawback")) this.unreliable.add(id)
     }
   }
 
@@ -136,7 +138,7 @@ export class Coordinator {
         continue
       }
       replicas.push(next)
-      engine.replacedAtMs ??= this.nowMs + patienceMs.drawback * 2 ** this.doublings
+      engine.replacedAtMs ??= this.nowMs + this.patienceMs("drawback")
       const isUrgent = penalty >= drawbacks.suspending && this.penalty(next) < drawbacks.suspending
       if (!isUrgent && !engine.card.isLeaving && this.nowMs < engine.replacedAtMs) continue
       engine.replacedAtMs = null
@@ -168,6 +170,10 @@ export class Coordinator {
       Number(a.isDemoted) - Number(b.isDemoted) || this.penalty(a.card) - this.penalty(b.card)
       || Number(b.card.id === host) - Number(a.card.id === host)
     )
+  }
+
+  private patienceMs(awaited: keyof typeof patienceMs): number {
+    return (patienceMs[awaited] + this.slackMs) * 2 ** this.doublings
   }
 
   private penalty(card: Card): number {

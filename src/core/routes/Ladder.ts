@@ -128,8 +128,8 @@ export class Ladder<P extends Path> {
 
   /** The minimum interval between pings on a path. A peer that is slow to answer gets slower with each extra ping. */
   paceMs(now: number): number {
-    const answerMs = Math.max(this.latestMs ?? (now - this.beganAt) / 2, this.patience.slackMs(now))
-    return Math.min(answerMs / 2, pingMs.usual)
+    const answerMs = this.latestMs ?? (now - this.beganAt) / 2
+    return Math.max(Math.min(answerMs / 2, pingMs.usual), this.patience.slackMs(now) / 2)
   }
 
   /** Whether the peer is reached directly and heard, so that no other path is needed. */
@@ -211,7 +211,7 @@ export class Ladder<P extends Path> {
     const isSettled = this.isSettled(now)
     const doubtMs = Math.max(pingMs.doubt, this.paceMs(now))
     const soonMs = Math.max(pingMs.search, doubtMs)
-    const everyMs = isInDoubt && now - this.connectedAt < searchMs ? soonMs : pingMs.usual
+    const everyMs = isInDoubt && now - this.connectedAt < searchMs ? soonMs : Math.max(soonMs, pingMs.usual)
     const isBeating = this.heartbeatAt > this.frequentAt && now - this.heartbeatAt < quietMs
     const isSparse = isSettled && !isBeating && now - this.unansweredSince < sparseMs.unanswered
     const chosenMs = isSparse ? sparseMs.every : pingMs.usual

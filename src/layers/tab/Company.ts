@@ -12,9 +12,11 @@ import { isRelated } from "../../core/updates/RulesId.ts"
 import { awaitsMax, type Card } from "../../protocol/Card.ts"
 import { PeerId } from "../../protocol/Ids.ts"
 import type { MatchPosition } from "../../protocol/MatchPosition.ts"
+import { Meeting } from "../../services/Meeting.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { inline } from "../queues/Subscribers.ts"
+import { presenceAt } from "../webrtc/Presence.ts"
 import { Directory } from "./Directory.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
 import { PartyLinks } from "./PartyLinks.ts"
@@ -66,6 +68,7 @@ const make = Effect.gen(function*() {
   const [stored, { nameOf }, clock] = yield* Effect.all([StoredCheckpoint, PartyLinks, Effect.clock])
   const { game, replicas = usualReplicas, store } = setup
   const [heard, epochs] = [yield* HeardReplicas, new UsedEpochs()]
+  const { crowd } = presenceAt(yield* Meeting)
   const values = yield* StoredValues.make(store, "company record")
   const read = (key: string) => Effect.orElseSucceed(values.read(key), () => null)
   const [wasLinked, present] = [yield* read(keys.linked), yield* read(keys.present)]
@@ -111,7 +114,9 @@ const make = Effect.gen(function*() {
     lastSeen.look(nowMs())
     const [peers, hasHost] = [peersOf(), engine?.hasHost() ?? directory.host() !== null]
     hostlessSinceMs = hasHost ? null : hostlessSinceMs ?? monotonicMs()
-    if (engine === null && monotonicMs() - (hostlessSinceMs ?? Infinity) >= cutOffAfterMs) lastSeen.cutOff()
+    // A crowd takes turns to bid, to call the roll and to dial.
+    const hostlessMs = monotonicMs() - (hostlessSinceMs ?? Infinity) - 3 * crowd.spreadMs
+    if (engine === null && hostlessMs >= cutOffAfterMs) lastSeen.cutOff()
     if (hasPlayed && hasHost) lastSeen.played(peers, nowMs())
     if (setup.takeChoice?.() === true) lastSeen.dismiss()
     const record = lastSeen.record(peers)

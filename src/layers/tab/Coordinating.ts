@@ -2,10 +2,12 @@
 import { Effect, Layer } from "effect"
 import { Coordinator } from "../../core/roles/Coordinator.ts"
 import { wantedBy } from "../../core/roles/Fitness.ts"
+import { slackWithin } from "../../core/routes/Patience.ts"
 import { isSame } from "../../core/updates/RulesId.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare } from "../../protocol/Reign.ts"
 import { paced } from "../../services/Activity.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer } from "../../services/GameServer.ts"
@@ -23,6 +25,8 @@ const withoutHost = { host: undefined, holdsMatch: undefined, plan: undefined }
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const [election, detector, server, replica] = yield* Effect.all([Election, FailureDetector, GameServer, Replica])
+  // A promotion takes several exchanges.
+  const slackMs = 4 * slackWithin((yield* ClusterConfig).suspectAfterMs)
   const [directory, links, clock] = yield* Effect.all([Directory, TabLinks, Effect.clock])
   const { id: self, rules } = directory.own()
   let [coordinator, offeredAtMs] = [null as Coordinator | null, -Infinity]
@@ -56,7 +60,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       return directory.set({ plan: undefined })
     }
     const nowMs = Number(clock.unsafeCurrentTimeNanos()) / 1e6
-    const { handOverTo, ...plan } = (coordinator ??= new Coordinator()).step(situation, nowMs)
+    const { handOverTo, ...plan } = (coordinator ??= new Coordinator(slackMs)).step(situation, nowMs)
     directory.set({ plan: plan.promoted.length + plan.demoted.length > 0 ? plan : undefined })
     if (handOverTo === null || server.handOver === undefined || nowMs - offeredAtMs < offerAgainMs) return
     if (yield* server.handOver(handOverTo)) offeredAtMs = nowMs

@@ -9,6 +9,7 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import { Forwarded } from "../../protocol/Meeting.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { MeetingService } from "../../services/Meeting.ts"
+import { presenceAt } from "./Presence.ts"
 import type { RtcConnection } from "./RtcConnection.ts"
 
 /** The rate limit on the bytes that are forwarded for one neighbour. */
@@ -39,7 +40,12 @@ export class Detours {
   to(remote: string): ReadonlyMap<string, "player" | "meet"> {
     const { directTo, meeting, remotes } = this.owner
     const detours = new Map<string, "player" | "meet">()
-    for (const other of remotes()) if (other !== remote && directTo(other) !== undefined) detours.set(other, "player")
+    const lightClients = presenceAt(meeting).lightClients()
+    // Light clients do not link with each other.
+    const useless = lightClients.includes(remote) ? lightClients : [remote]
+    for (const other of remotes()) {
+      if (!useless.includes(other) && directTo(other) !== undefined) detours.set(other, "player")
+    }
     for (const { url } of meeting.relays()) {
       if (meeting.frames?.quota(url)?.state === "available") detours.set(url, "meet")
     }

@@ -178,7 +178,8 @@ export const make = Effect.fnUntraced(function*(
     })
     const isNew = ({ code, peer }: Finding): boolean => !before.some((one) => one.code === code && one.peer === peer)
     yield* Effect.forEach(findings.filter(isNew), log, { discard: true })
-    const pauseMs = stranded.length + findings.length === 0 && !isAlone && reachedAtMs === atMs ? restMs : checkEveryMs
+    const isCalm = stranded.length + findings.length === 0 && !isAlone && reachedAtMs === atMs
+    const pauseMs = isCalm || presenceAt(meeting).crowd.pauseMs > restMs ? restMs : checkEveryMs
     yield* Effect.sleep(pauseMs)
     if (stranded.length > 0) yield* page.echo
     lag.record(pauseMs, nowMs() - atMs - pauseMs)

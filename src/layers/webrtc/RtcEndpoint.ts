@@ -171,7 +171,7 @@ export class RtcEndpoint implements SessionOwner {
 
   private reviewAfter(ms: number): void {
     this.nextReview.cancel()
-    const cancel = this.after(ms, () => {
+    const cancel = this.after(ms + this.slackMs / 10, () => {
       this.nextReview = { isCalm: false, cancel: () => {} }
       this.review()
       this.reviewAfter(reviewEveryMs[this.all().every(({ isCalm }) => isCalm) ? "calm" : "usual"])

@@ -113,7 +113,7 @@ export class RtcSession implements Session {
     if (this.phase === "closed" || this.connections.keys === null) return
     const now = this.owner.nowMs()
     const { ladder } = this.channel
-    this.detoursFrom = Math.min(this.detoursFrom, now + headStartMs + this.owner.slackMs / 2)
+    this.detoursFrom = Math.min(this.detoursFrom, now + headStartMs + this.owner.slackMs)
     this.updateDetours(now)
     this.channel.review(now)
     if (ladder.chosen !== null) this.stream()
@@ -121,7 +121,7 @@ export class RtcSession implements Session {
     if (now - ladder.connectedAt > cutOffMsMax) return this.close("no route to the peer")
     this.leaveWill(ladder.chosen?.through === null ? null : ladder.chosen ?? this.willOn)
     // A crowd must not all negotiate with a replica that has died.
-    if (ladder.chosen === null && now - ladder.connectedAt < presenceAt(this.owner.meeting).crowd.spreadMs) return
+    if (ladder.chosen === null && now - ladder.connectedAt < 2 * presenceAt(this.owner.meeting).crowd.spreadMs) return
     this.connections.review(ladder.chosen === null, now)
   }
 

@@ -95,7 +95,10 @@ export class Client {
     this.connection = new Connection({
       link: events.link,
       seek: events.seek,
-      connected: () => this.put({ _tag: "connected" }),
+      connected: () => {
+        this.play.connected(this.connection.hasSwitched)
+        this.put({ _tag: "connected" })
+      },
       message: (message) => this.put({ _tag: "received", message })
     }, clock)
     this.signIn = new SignIn(token, clock, { ...events, send: this.connection.send })

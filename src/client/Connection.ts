@@ -48,6 +48,8 @@ export class Connection {
   endpoint: Endpoint | null = null
   /** Added to the timeouts, for a distant node. */
   slackMs = 0
+  /** Whether the session has begun again on an open socket, as when a light client changes replica. @internal */
+  hasSwitched = false
   cable: Cable = (_direction, _bytes, deliver) => deliver()
   private socket: Socket | null = null
   /** Ends the current socket. Another one follows, unless the connection is closed. */
@@ -143,6 +145,7 @@ export class Connection {
       const socket = endpoint.open({
         opened: () => {
           if (isOver) return
+          this.hasSwitched = this.socket === socket
           this.socket = socket
           alive = KeepAlive.opened(alive, this.clock.nowMs())
           this.put({ _tag: "opened" })

@@ -91,6 +91,8 @@ export class Play {
   /** The next ticks, extrapolated by the rules. They are drawn, but never count as confirmed. */
   private foreseen: ReadonlyArray<SharedView> = []
   private wish: { readonly input: unknown } | null = null
+  /** What has happened to the connection since the seat was granted. */
+  private link: "kept" | "switched" | "lost" = "lost"
   private pushedAtMs = -Infinity
   /** Whether the seat has gone away since it was granted. */
   private hasGoneAway = false
@@ -187,14 +189,23 @@ export class Play {
     if (this.ledger !== null) this.ledger = InputLedger.sendAgain(this.ledger)
   }
 
+  /** A session begins, on a new connection unless it `hasSwitched` to another node. @internal */
+  connected(hasSwitched: boolean): void {
+    this.link = hasSwitched && this.link !== "lost" ? "switched" : "lost"
+  }
+
   /** Called when the node grants a seat. */
   seated(seat: SeatId): void {
+    const hasOnlyMoved = this.link === "switched" && seat === this.seat
+    this.link = "kept"
     if (seat !== this.seat) {
       this.inputs = SeatInputs.of(seat)
       this.prediction = null
       this.restartPredictors()
     }
     if (this.ledger === null && this.shown !== null) this.hear(this.shown, -Infinity)
+    // The app has seen no reconnect, so its input is repeated only if the views show an absence.
+    if (hasOnlyMoved) return
     // The seat may have been away while the client was disconnected. Views lag behind the grant, so they can still show
     // that absence, although everything sent from now on is applied after it.
     this.hasGoneAway = false

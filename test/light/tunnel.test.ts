@@ -29,7 +29,9 @@ describe("a light client", () => {
     await c.world.sleep(afterMs)
     const [seen, server] = [observe(c, light), serverOf(c, light)]
     const { seat } = server.room!
+    light.room!.setInput(1)
     await c.world.sleep(500)
+    const { inputs } = viewOf(light)
     if (how === "leave") {
       server.room!.leave()
       await c.world.sleep(1_000)
@@ -39,8 +41,22 @@ describe("a light client", () => {
     await c.world.sleep(10_000)
     await seen.check()
     assert.deepEqual(viewOf(light).gone, [seat])
-    if (afterMs > 0) assert(!seen.statuses.has("reconnecting"))
+    if (afterMs === 0) return
+    assert(!seen.statuses.has("reconnecting"))
+    assert.equal(viewOf(light).inputs, inputs, "The held input was applied again.")
   }
+  const holdsInput: Story = async (c, light) => {
+    light.room!.setInput(1)
+    await c.world.sleep(spareMs)
+    const server = serverOf(c, light)
+    light.freeze()
+    await c.until("the player is away", () => viewOf(server).gone.length > 0)
+    server.close()
+    await c.world.sleep(300)
+    light.thaw()
+    await c.until("the input is applied again", () => viewOf(light).inputs === 2)
+  }
+  slow(it)("repeats its held input if it was away during the move", among({}, holdsInput))
   it("outlives a replica that crashes", among({}, outlives("crash", spareMs)))
   it("outlives a replica whose player leaves", among({}, outlives("leave", spareMs)))
   slow(it)("outlives its replica before it has a spare", among({}, outlives("close", 0)))

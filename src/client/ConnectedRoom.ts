@@ -151,7 +151,9 @@ export class ConnectedRoom implements Room {
   }
 
   start(endpoint: Endpoint): void {
-    this.client.connection.slackMs = 2 * this.opening.nodes.answerMs
+    const { nodes, tab } = this.opening
+    // A light client's Worker replaces a silent replica, and the page must not give up before it does.
+    this.client.connection.slackMs = 2 * (nodes.answerMs + (tab?.node.settings.timeouts.suspectAfterMs ?? 0))
     this.client.start(endpoint)
   }
 

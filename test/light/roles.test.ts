@@ -27,6 +27,8 @@ it("the first three tabs are replicas, and a light client replaces each one that
     hidden.hide()
     for (const how of ["close", "crash", "freeze"] as const) {
       assert.equal(hidden.role, "light")
+      // A client without a spare would be out of reach when its replica goes.
+      await c.world.sleep(5_000)
       await c.act()
       c.host![how]()
       await c.settle(3, 10_000)

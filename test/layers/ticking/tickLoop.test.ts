@@ -17,6 +17,7 @@ it.live("ticks that overrun their period do not starve other work", () =>
     setImmediate(turn)
     const running = yield* Effect.makeLatch(true)
     const loop = TickLoop.make({ hosting, nowMs, periodMs: 5 } as unknown as HostContext, {
+      doze: { begin: () => null } as never,
       election: {} as never,
       medium: { away: () => null } as never,
       running,
@@ -39,6 +40,7 @@ it.scoped("after a stall, an election without `hasNoticed` gets a moment before 
     const context = { hosting, nowMs: () => clock.unsafeCurrentTimeMillis(), periodMs: 5 } as unknown as HostContext
     let ticks = 0
     yield* Effect.forkScoped(TickLoop.make(context, {
+      doze: { begin: () => null } as never,
       election: {} as never,
       medium: { away: () => null } as never,
       running: yield* Effect.makeLatch(true),
@@ -58,6 +60,7 @@ it.scoped("a slow game notices a stall before its next tick, and keeps its pace"
     const context = { hosting, nowMs: () => clock.unsafeCurrentTimeMillis(), periodMs: 1_000 } as unknown as HostContext
     const ticks: Array<number> = []
     yield* Effect.forkScoped(TickLoop.make(context, {
+      doze: { begin: () => null } as never,
       election: {} as never,
       medium: { away: () => null } as never,
       running: yield* Effect.makeLatch(true),

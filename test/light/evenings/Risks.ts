@@ -48,7 +48,9 @@ export class Risks {
 
   lightStopped(atMs: number) {
     this.lightStopsMs.push(atMs)
-    for (const risk of this.all) if (risk.cause === "all replicas" && risk.atMs >= this.sharedAtMs) risk.fromMs -= turnMs
+    for (const risk of this.all) {
+      if (risk.cause === "all replicas" && risk.atMs >= this.sharedAtMs) risk.fromMs -= turnMs
+    }
   }
 
   /** Nobody is left to continue, so the match waits for the replicas that stopped since it last had a host. */

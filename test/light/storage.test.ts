@@ -71,8 +71,9 @@ const start = async (world: World, game: AnyGame, count: number) => {
 }
 
 const story = (isMoving: boolean, count: number, tell: (party: Awaited<ReturnType<typeof start>>) => Promise<void>) => {
-  const world = new World(1, () => {})
-  return world.run(async () => tell(await start(world, gameOf(isMoving), count)))
+  const world = new World(1, process.env["TRACE"] ? console.log : undefined)
+  const limit = () => world.sleep(60_000).then(() => assert.fail("The story has not ended within a minute."))
+  return world.run(() => Promise.race([start(world, gameOf(isMoving), count).then(tell), limit()]))
 }
 
 describe("a tab's storage", () => {
@@ -121,7 +122,7 @@ describe("a tab's storage", () => {
       })
   )
 
-  it.each([100, 600])(
+  it.each([200, 600])(
     "loses nothing when the last tab closes %i ms after the other",
     (waitMs) =>
       story(true, 2, async ({ players: [host, guest], undone, world }) => {

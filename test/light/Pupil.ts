@@ -25,6 +25,8 @@ interface Classroom<G> {
 
 export class Pupil<G extends AnyGame = AnyGame> {
   tab!: Tab
+  private frozenAtMs = -Infinity
+  private thawedAtMs = -Infinity
   room: TabRoom<G> | null = null
   status: TabStatus | null = null
   absence: Absence | null = null
@@ -64,10 +66,14 @@ export class Pupil<G extends AnyGame = AnyGame> {
   act(): Note {
     const { classroom } = this
     const note: Note = { number: ++classroom.noteCount, state: "pending", settledAtMs: Infinity }
+    const sentAtMs = classroom.world.nowMs
     const settle = (state: Note["state"], detail = "") => {
       if (note.state !== "pending") return
       this.log(`note ${note.number} is ${state} ${detail}`)
-      Object.assign(note, { state, settledAtMs: classroom.world.nowMs })
+      const [{ nowMs }, { frozenAtMs, thawedAtMs }] = [classroom.world, this]
+      // No round trip fits in this time, so the result had been waiting in the frozen tab.
+      const wasBuffered = sentAtMs <= frozenAtMs && nowMs - thawedAtMs < 10
+      Object.assign(note, { state, settledAtMs: wasBuffered ? frozenAtMs : nowMs })
     }
     this.notes.push(note)
     void this.room!.send({ note: note.number } as never).then(
@@ -89,11 +95,13 @@ export class Pupil<G extends AnyGame = AnyGame> {
 
   /** Stops without a warning, like a laptop whose lid is closed. */
   freeze() {
+    this.frozenAtMs = this.classroom.world.nowMs
     this.log("* freezes")
     this.tab.freeze(true)
   }
 
   thaw() {
+    this.thawedAtMs = this.classroom.world.nowMs
     this.log("* wakes")
     this.tab.thaw()
   }

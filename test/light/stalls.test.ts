@@ -2,6 +2,7 @@
 import { assert, it } from "vitest"
 import { census } from "./Census.ts"
 import { inClassroom, ledgerGame } from "./Classroom.ts"
+import { witness } from "./witness.ts"
 
 /** Changes on every tick, so that the replicas never rest. */
 const game: typeof ledgerGame = { ...ledgerGame, step: (ledger) => ({ ...ledger }) }
@@ -28,4 +29,15 @@ it("replicas that keep stalling cause no new connections and no search for route
     assert.deepEqual([internet.created() - connections, rate(/ other$/)], [0, 0])
     await classroom.act()
     await classroom.check()
+  }))
+
+it("a replica that thaws in an idle game stops reconnecting", () =>
+  inClassroom({ game: witness({ step: undefined }) }, async (classroom) => {
+    const guest = (await classroom.join(2))[1]!
+    await classroom.world.sleep(3_000)
+    guest.freeze()
+    await classroom.world.sleep(4_000)
+    guest.thaw()
+    await classroom.world.sleep(4_000)
+    assert.equal(guest.room!.connection.status, "connected")
   }))

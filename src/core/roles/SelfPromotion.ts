@@ -21,6 +21,8 @@ export interface Situation {
   readonly hasPlayed: boolean
   /** Whether its last replica said goodbye, instead of falling silent. */
   readonly wasLeft: boolean
+  /** Whether tabs with a newer match may still be waiting for another replica, which has died without a goodbye. */
+  readonly isEarly?: boolean
 }
 
 /** Call `step` again soon unless the result is `rest`. */
@@ -81,7 +83,7 @@ export class SelfPromotion {
     const isNewcomer = !hasPlayed && !hearsNode && own.position == null
     const holdMs = !isNewcomer ? 0 : own.isSlow ? aloneMs : Math.min(aloneMs, newcomerMs + 2 * this.slackMs)
     const bids = better < 2 && neededMs >= holdMs + (answerMs + this.luck * (spreadMs + crowdMs / 2)) * haste
-    this.bestSinceMs = bids && better === 0 ? this.bestSinceMs ?? nowMs : null
+    this.bestSinceMs = bids && better === 0 && !situation.isEarly ? this.bestSinceMs ?? nowMs : null
     if (!bids) return "wait"
     const isSilence = hasPlayed && !wasLeft
     if ((this.hadOutage || (isSilence && !hasContact)) && neededMs < aloneMs) return "bid"

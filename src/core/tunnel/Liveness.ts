@@ -28,6 +28,10 @@ const abandonShare = { replica: 0.3, light: 0.5 }
 /** A check that is this late shows that this tab was stalled, and may have unread messages. */
 const stalledMs = 100
 
+/** How long a light client on a short path takes at most to give up a replica that has died. */
+export const givenUpWithinMs = ({ abandonAfterMs, suspectAfterMs }: Settings): number =>
+  quietMs.server + 3 * suspectAfterMs + abandonShare.replica * abandonAfterMs
+
 export class Liveness {
   isSuspect = false
   private readonly path: Path.Path

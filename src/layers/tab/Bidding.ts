@@ -1,6 +1,7 @@
 /** Connects `SelfPromotion` to what a light client hears. */
 import { Effect } from "effect"
 import { SelfPromotion, type Situation } from "../../core/roles/SelfPromotion.ts"
+import { givenUpWithinMs } from "../../core/tunnel/Liveness.ts"
 import { isSame } from "../../core/updates/RulesId.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Meeting } from "../../services/Meeting.ts"
@@ -26,25 +27,30 @@ const stateOf = (relays: ReadonlyArray<RelayStatus>): Situation["meeting"] =>
 /** Calls `start` when this tab should start its engine although nobody has asked it to. */
 export const run = Effect.fnUntraced(function*(clock: Clock, start: () => void) {
   const [directory, heard, links, meeting] = yield* Effect.all([Directory, HeardReplicas, TabLinks, Meeting])
-  const [{ admits }, { suspectAfterMs }] = [yield* WiderParty, yield* ClusterConfig]
+  const [{ admits }, config] = [yield* WiderParty, yield* ClusterConfig]
   const { crowd } = presenceAt(meeting)
-  const policy = new SelfPromotion(clock.random(), suspectAfterMs)
+  const policy = new SelfPromotion(clock.random(), config.suspectAfterMs)
   let [hasPlayed, wasLeft, unlinkedAtMs] = [false, false, -Infinity]
+  let [hadSeveral, severalAtMs] = [false, -Infinity]
 
   const look = (): void => {
     const [own, hasHost] = [directory.own(), directory.host() !== null]
     hasPlayed ||= hasHost
+    const others = Array.from(directory.others().values(), ({ card }) => card)
+    if (hadSeveral) severalAtMs = clock.nowMs()
+    hadSeveral = others.filter(({ role }) => role === "replica").length > 1
     const answers = heard.list().filter(({ heardAtMs, peerId }) => heardAtMs > unlinkedAtMs && admits(peerId))
     const move = policy.step(
       {
         own,
-        others: Array.from(directory.others().values(), ({ card }) => card),
+        others,
         hasHost,
         hearsReplica: answers.some(({ serves }) => serves !== null && isSame(serves, own.rules)),
         hearsNode: answers.length > 0,
         meeting: stateOf(meeting.relays()),
         hasPlayed,
-        wasLeft
+        wasLeft,
+        isEarly: wasLeft && !hasHost && clock.nowMs() - severalAtMs < givenUpWithinMs(config)
       },
       clock.dateMs(),
       crowd.spreadMs

@@ -27,6 +27,8 @@ const lookEveryMs = 100
 const idleLookEveryMs = 250
 /** How long a promoted tab that has lost its host gives other replicas to show up. */
 const rollCallMs = 1_000
+/** After a freeze, the heartbeats that were buffered during it have become too old to count after this long. */
+const thawedMs = 1_500
 
 /** For one run of the engine. `before` goes below it and `after` above it. */
 export const make = Effect.gen(function*() {
@@ -74,10 +76,18 @@ export const make = Effect.gen(function*() {
     let [health, last] = [yield* detector.health, position()]
     yield* company.attach({ nodes: () => nodesOf(health), hasHost, position })
     yield* Effect.addFinalizer(() => Effect.sync(() => stored.get() === null && stored.supersede(position())))
+    /** An idle room has no events to show that a thawed tab has caught up, so its host's heartbeats must. */
+    const isBackAtRest = (): boolean => {
+      const awakeMs = clock.unsafeCurrentTimeMillis() - lastSeen.backAtMs
+      if (lastSeen.away !== "frozen" || awakeMs < thawedMs + heardWithinMs) return false
+      const [{ reign, role }, nodes] = [election.now(), nodesOf(health)]
+      if (role === "electing" || reign === null || last?.reign.epoch !== reign.epoch) return false
+      return role === "host" ? company.absent(nodes).length === 0 : nodes.get(reign.host)?.isHeard === true
+    }
     const look = Effect.map(detector.health, (now) => {
       const hasPlayed = comparePositions(last, last = position()) !== 0 && hasHost()
       health = now
-      company.look(hasPlayed)
+      company.look(hasPlayed || isBackAtRest())
       if (hasPlayed && stored.get() === "damaged") stored.supersede(last)
       isPromoted &&= !hasPlayed
       // Starting an engine can stall a slow device, which is no freeze.

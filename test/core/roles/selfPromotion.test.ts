@@ -36,6 +36,7 @@ it.each<[string, Partial<Situation>, string]>([
   ["hears two better bids", { others: [bidder(1, 10), bidder(9, 11)] }, "wait"],
   ["hears nobody", {}, "start late"],
   ["was left by its replica", { wasLeft: true }, "start"],
+  ["was left before the others can have noticed", { wasLeft: true, isEarly: true }, "bid"],
   ["has lost the meeting", { meeting: "failed" }, "rest"],
   ["returns offline", { meeting: "failed", hasPlayed: false }, "start"],
   ["hears a replica that it cannot reach", { hearsReplica: true }, "rest"],

@@ -36,6 +36,7 @@ export class PrivateMotion {
   private readonly smoothing: Smoothing
   private latest: ReceivedView & { readonly points: Points } | null = null
   private hasReconnected = false
+  private viewedAtMs = 0
 
   constructor(private readonly settings: PrivateMotionSettings) {
     const common = { ...settings, snapBeyond: settings.snapBeyond ?? Infinity }
@@ -65,7 +66,9 @@ export class PrivateMotion {
       return prediction?.restart()
     }
     const gapTicks = Math.max(gapTicksMin, gapMsMax * tickRate / 1_000)
-    const isInterrupted = this.hasReconnected || epoch !== this.latest?.epoch
+    const hasStalled = !idles && nowMs - this.viewedAtMs > 2 * gapTicks * 1_000 / tickRate
+    this.viewedAtMs = nowMs
+    const isInterrupted = this.hasReconnected || hasStalled || epoch !== this.latest?.epoch
     // An idle room's clock advances without events, and then the client has missed nothing.
     const follows = before !== undefined && continues(before, view) && before.match?.round === view.match?.round &&
       Math.min(view.clock - before.clock, view.seq - before.seq) <= (isInterrupted ? 1 : gapTicks)

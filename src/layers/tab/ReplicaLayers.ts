@@ -1,4 +1,4 @@
-/** The layers that a tab runs while it is a replica. They are built anew for each promotion. */
+/** The layers that a tab runs while it is a replica. They are rebuilt for each promotion. */
 import { Context, Effect, Layer } from "effect"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { ClusterMembers } from "../../services/ClusterMembers.ts"

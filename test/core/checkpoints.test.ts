@@ -3,12 +3,13 @@ import { type Contents, ContentsEncoder, decodeContents } from "../../src/core/c
 import { inherit } from "../../src/core/checkpoints/Inheritance.ts"
 import { Assembler, partsOf, sumOf } from "../../src/core/checkpoints/Parts.ts"
 import { type Change, Rota } from "../../src/core/checkpoints/Rota.ts"
+import { UsedEpochs } from "../../src/core/checkpoints/UsedEpochs.ts"
 import * as Room from "../../src/core/Room.ts"
 import { headOf } from "../../src/core/RoomStore.ts"
 import type { Checkpoint } from "../../src/protocol/Checkpoint.ts"
 import { Epoch, mainRoom, type PeerId, RoomId } from "../../src/protocol/Ids.ts"
 import { notebook } from "../actions/notebook.ts"
-import { idOf } from "./roles/cards.ts"
+import { cardOf, idOf } from "./roles/cards.ts"
 
 const game = notebook("tick")
 const reignOf = (epoch: number) => ({ epoch: Epoch.make(epoch), host: idOf(epoch) })
@@ -90,4 +91,16 @@ describe("a replica with 27 clients", () => {
     "keeps its budget with %s",
     (_, change, bytes, encodingMs, count) => assert.lengthOf(servedWith(change, bytes, encodingMs), count)
   )
+})
+
+describe("UsedEpochs", () => {
+  it.each([0, 1, 6, 40])("a second successor starts above a first that has heard %i more replicas", (length) => {
+    const [first, second, position] = [new UsedEpochs(), new UsedEpochs(), { reign: reignOf(3), events: 9 }]
+    first.hearReplicas(Array.from({ length }, (_, run) => String(run)), position, false)
+    second.hearCards([cardOf(1, { position, usedEpoch: first.beyond(position) })])
+    const floorOfFirst = first.floorFrom(position)
+    second.hearReplicas(["first"], position, false)
+    first.hearCards([cardOf(2, { position, usedEpoch: second.beyond(position) })])
+    assert.isAbove(second.floorFrom(position)(true), floorOfFirst(true) + 1)
+  })
 })

@@ -1,6 +1,9 @@
 /**
  * Estimates the highest epoch that a match has used. Light clients take no part in elections, and a host may die before
  * any checkpoint shows its epoch. If the party continued in a lower one, that host's log would later count as newer.
+ *
+ * Tabs share one estimate through their cards. A bidder's card thus announces where its engine would start, and
+ * everybody who then hears that engine moves the estimate past the epochs that it may use.
  */
 import type { Card } from "../../protocol/Card.ts"
 import type { MatchPosition } from "../../protocol/MatchPosition.ts"
@@ -8,11 +11,10 @@ import type { MatchPosition } from "../../protocol/MatchPosition.ts"
 /** How many epochs are left out for replicas whose last elections nobody has seen. */
 const unseenEpochs = 16
 /** Keeps a false card from exhausting the epochs. */
-const leadMax = 64 * unseenEpochs
+const leadMax = 4_096 * unseenEpochs
 
 export class UsedEpochs {
-  private reckoned = 0
-  private reported = 0
+  private highest = 0
   /** The epoch of the checkpoint with which the client lost its host. */
   private strandedIn: number | null = null
   private runs: ReadonlySet<string> = new Set()
@@ -27,24 +29,24 @@ export class UsedEpochs {
     if (position === null || added === 0) return
     if (hasHost && position.reign.epoch !== this.strandedIn) return
     this.strandedIn = position.reign.epoch
-    this.reckoned = Math.max(this.reckoned, position.reign.epoch) + added * 2 * unseenEpochs
+    this.highest = Math.max(this.highest, position.reign.epoch) + added * 2 * unseenEpochs
   }
 
   hearCards(cards: ReadonlyArray<Card>): void {
     for (const { position, usedEpoch = 0 } of cards) {
-      this.reported = Math.max(this.reported, usedEpoch, position?.reign.epoch ?? 0)
+      this.highest = Math.max(this.highest, usedEpoch, position?.reign.epoch ?? 0)
     }
   }
 
   /** For the tab's own card. */
   beyond(position: MatchPosition | null): number | undefined {
-    return position !== null && this.reckoned > position.reign.epoch ? this.reckoned : undefined
+    return position !== null && this.highest > position.reign.epoch ? this.highest : undefined
   }
 
-  /** The epoch that a claim must exceed, for an engine that has started from this position. */
-  floor(start: MatchPosition | null, isPromoted: boolean): number {
+  /** Call it when an engine starts from this position. The result gives the epoch that a claim must exceed. */
+  floorFrom(start: MatchPosition | null): (isPromoted: boolean) => number {
     const epoch = start?.reign.epoch ?? 0
-    const own = isPromoted && start !== null ? Math.max(epoch, this.reckoned) + unseenEpochs : 0
-    return Math.min(Math.max(own, this.reported), epoch + leadMax)
+    const announced = start === null ? 0 : Math.max(epoch, this.highest) + unseenEpochs
+    return (isPromoted) => Math.min(Math.max(isPromoted ? announced : 0, this.highest), epoch + leadMax)
   }
 }

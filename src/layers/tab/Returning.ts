@@ -37,6 +37,7 @@ export const make = Effect.gen(function*() {
   const { lastSeen, linked } = company
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const [startedAtMs, found] = [nowMs(), stored.position()]
+  const epochFloor = company.epochs.floorFrom(found)
   const heardWithinMs = Math.max(1_000, 4 * beatEveryMs)
   /** True until a tab that was a light client has played as a replica. */
   let isPromoted = stored.get() !== null || lastSeen.away !== "closed"
@@ -105,7 +106,7 @@ export const make = Effect.gen(function*() {
         hadLightClients: company.hadLightClients,
         lightClientsAt: (id) =>
           (id === directory.own().id ? directory.own() : directory.others().get(id)?.card)?.heirs ?? 0,
-        unseenEpoch: () => company.epochs.floor(found, isPromoted)
+        unseenEpoch: () => epochFloor(isPromoted)
       })
     ),
     // A committed game has no `RoomOrdering`, and waits for its majority instead.

@@ -7,7 +7,7 @@ const scenario = "all replicas crash right after some actions"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "leaving out the epochs of a dead successor",
-    edits: [edit("core/checkpoints/UsedEpochs.ts", "Math.max(own, this.reported)", "own")],
+    edits: [edit("core/checkpoints/UsedEpochs.ts", "announced : 0, this.highest)", "announced : 0)")],
     scenario: "the successor crashes at once, and a former replica continues",
     caughtBy: /^kept:/
   },

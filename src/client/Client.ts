@@ -43,7 +43,7 @@ export interface Schemas {
 
 export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek">, Omit<SignInEvents, "send"> {
   /** Called after the client itself has handled the output. */
-  readonly output: (output: Exclude<Session.Output, { readonly _tag: "send" | "action-settled" }>) => void
+  readonly output: (output: Exclude<Session.Output, { readonly _tag: "send" }>) => void
   /** The node has refused an input or a bot. */
   readonly error: (error: ClientError) => void
 }
@@ -247,7 +247,8 @@ export class Client {
         return this.signIn.send(renewing(this.tokens, output.message, this.session.node, randomToken))
       case "action-settled":
         this.actions.get(output.id)?.(output.error && new ClientError(output.error.reason, output.error.detail))
-        return void this.actions.delete(output.id)
+        this.actions.delete(output.id)
+        break
       case "welcomed":
         this.rest(false)
         this.pings = []

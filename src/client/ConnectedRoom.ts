@@ -359,6 +359,7 @@ export class ConnectedRoom implements Room {
 
   private readonly handle: ClientEvents["output"] = (output) => {
     if (this.isClosed) return output._tag === "set-back" ? this.news.handle(output) : undefined
+    if (output._tag === "action-settled") return this.position.handle(output)
     if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
     else if (output._tag === "refused") this.refused(refusalError(output.reason, output.detail))

@@ -25,6 +25,7 @@ interface Classroom<G> {
 
 export class Pupil<G extends AnyGame = AnyGame> {
   tab!: Tab
+  private readonly closing = new WeakSet<Tab>()
   private frozenAtMs = -Infinity
   private thawedAtMs = -Infinity
   room: TabRoom<G> | null = null
@@ -108,10 +109,8 @@ export class Pupil<G extends AnyGame = AnyGame> {
 
   close(how: "close" | "crash" = "close") {
     this.log(`* ${how}`)
-    const { length } = this.rollbacks
+    this.closing.add(this.tab)
     this.tab.close(how)
-    // Nobody reads a notice in a page that is closing, so the next page must repeat it.
-    this.rollbacks.length = length
     for (const note of this.notes) if (note.state === "pending") note.state = "unknown"
   }
 
@@ -167,6 +166,7 @@ export class Pupil<G extends AnyGame = AnyGame> {
   }
 
   private enter(room: TabRoom<G>) {
+    const { tab } = this
     this.room = room
     let logged = ""
     const update = () => {
@@ -179,6 +179,8 @@ export class Pupil<G extends AnyGame = AnyGame> {
     room.subscribe(update)
     room.onError((error) => this.log(`error: ${error.message}`))
     room.onRollback((rollback) => {
+      // Nobody reads a notice in a page that is closing, so the next page must repeat it.
+      if (this.closing.has(tab)) return
       this.log(`${rollback.ticks} ticks were undone (${rollback.cause})`)
       this.rollbacks.push({ ...rollback, atMs: this.classroom.world.nowMs })
     })

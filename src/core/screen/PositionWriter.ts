@@ -7,9 +7,9 @@ import type { RoomView } from "../../protocol/View.ts"
 import { isSame } from "../prediction/Same.ts"
 import { positionOf, type PositionStore } from "./Positions.ts"
 import type { Output, State } from "./State.ts"
-import type { ReceivedView } from "./Views.ts"
+import { onlyTicks, type ReceivedView } from "./Views.ts"
 
-/** Ordinary views are stored this often. */
+/** Views that add only ticks are stored this often. */
 const writeEveryMs = 250
 
 /** For how long the room is certain to last if the client goes now. */
@@ -44,11 +44,10 @@ export class PositionWriter {
 
   /** Call it with the session's outputs. */
   handle(output: Output): void {
+    if (output._tag === "viewed") return this.viewed(output.shown)
     if (output._tag === "action-settled") this.lastChange = null
-    if (output._tag === "viewed" && this.deps.skipsEmptyTicks === true && this.isStored(output.shown)) return
     if (output._tag === "refused" && /^(?:ended|closed|expired)$/.test(output.reason)) this.deps.store()?.write(null)
     else if (output._tag === "action-settled" || output._tag === "set-back") this.write()
-    else if (output._tag === "viewed" && this.isNewReign(output.shown.view)) this.write()
     else this.writeSoon()
   }
 
@@ -66,12 +65,19 @@ export class PositionWriter {
     store.write(this.written = { ...positionOf(view), untilMs, ...origin })
   }
 
-  /** Takes note of a view, and returns whether the stored position covers all that it shows. */
-  private isStored(shown: ReceivedView): boolean {
-    const { lastChange, latest, written } = this
-    this.lastChange = latest !== null && differsOnlyInTime(latest, shown) ? lastChange ?? latest.view : null
+  private viewed(shown: ReceivedView): void {
+    const { deps, lastChange, latest, written } = this
+    const isEmpty = deps.skipsEmptyTicks === true && latest !== null && differsOnlyInTime(latest, shown)
+    this.lastChange = isEmpty ? lastChange ?? latest.view : null
     this.latest = shown
-    return written !== null && written.seq === this.lastChange?.seq && !this.isNewReign(shown.view)
+    if (this.isNewReign(shown.view) || (!isEmpty && this.mayShowMove(latest, shown))) this.write()
+    else if (written?.seq !== this.lastChange?.seq) this.writeSoon()
+  }
+
+  /** In a room that idles, one log entry can stand for several ticks, and so hide a move in the count. */
+  private mayShowMove(before: ReceivedView | null, shown: ReceivedView): boolean {
+    return before === null || !onlyTicks(before, shown)
+      || (this.deps.session().node?.idles === true && shown.view.seq > before.view.seq + 1)
   }
 
   private isNewReign({ lineage }: StoredPosition): boolean {

@@ -6,7 +6,7 @@
  * the result has arrived, which takes at most a round trip. Pure.
  */
 import type { ActionQueue } from "./ActionQueue.ts"
-import type { ReceivedView } from "./Views.ts"
+import { onlyTicks, type ReceivedView } from "./Views.ts"
 
 export interface Unconfirmed {
   readonly base: ReceivedView
@@ -14,9 +14,6 @@ export interface Unconfirmed {
   /** The player's actions that `base` lacks, oldest first. */
   readonly actions: ReadonlyArray<unknown>
 }
-
-const onlyTicks = (from: ReceivedView, to: ReceivedView): boolean =>
-  from.epoch === to.epoch && to.view.seq - from.view.seq === to.view.clock - from.view.clock
 
 /**
  * Call it with each view that the client shows, and whenever the queue changes. `before` is null at first. In a game

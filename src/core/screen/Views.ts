@@ -101,6 +101,10 @@ const follows = (before: ReceivedView, { epoch, own, view }: ReceivedView): bool
   epoch === before.epoch
   && (view.seq > before.view.seq || (view.seq === before.view.seq && own?.seat !== before.own?.seat))
 
+/** Whether the log has one entry for each tick between two views, and no other. */
+export const onlyTicks = (from: ReceivedView, to: ReceivedView): boolean =>
+  from.epoch === to.epoch && to.view.seq - from.view.seq === to.view.clock - from.view.clock
+
 /** Whether a view rolls back the clock or a player's ack, compared with the previous view. */
 export const isSetBack = (before: RoomView, view: RoomView): boolean => {
   if (view.clock < before.clock) return true

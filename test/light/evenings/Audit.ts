@@ -58,10 +58,9 @@ export class Audit {
   }
 
   /** Call this just before a tab closes, crashes or freezes. */
-  stopping(player: Player, isCrash: boolean) {
+  stopping(player: Player) {
     const { replicas, world } = this.classroom
     this.look(player, 0)
-    if (isCrash) this.recordOf(player).witness.crashed(world.nowMs)
     const { isPresent, replicaForMs } = this.recordOf(player)
     Object.assign(this.recordOf(player), { stuckForMs: 0, replicaForMs: 0, isPresent: false })
     if (!isPresent) return

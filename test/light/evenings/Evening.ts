@@ -39,7 +39,7 @@ export class Evening {
 
   stop(player: Player, how: "close" | "crash" | "freeze" | "reopen") {
     if (player.role === "replica") this.causes++
-    this.audit.stopping(player, how === "crash")
+    this.audit.stopping(player)
     player[how]()
   }
 

@@ -5,9 +5,6 @@ import type { Risk, Risks } from "./Risks.ts"
 /** A loss and its notice are at most this much play apart. */
 export const toldWithinMs = 3_000
 
-/** A client stores its position this often, and at once after its own actions. */
-const storedEveryMs = 250
-
 /** What a player has while playing. */
 export interface Sight {
   readonly atMs: number
@@ -24,8 +21,6 @@ export class Witness {
   private playedMs = 0
   private ledger: Sight["ledger"] = []
   private shown = new Set<number>()
-  private readonly shownSinceMs = new Map<number, number>()
-  private readonly forgotten = new Set<number>()
   private readonly confirmed = new Set<number>()
   /** Notes that should be in the view, and since when they are not. Like all times of play, this counts `playedMs`. */
   private readonly missing = new Map<number, number>()
@@ -52,18 +47,10 @@ export class Witness {
     this.checkSeat(sight, passedMs)
   }
 
-  /** The next page cannot know which notes of others this one showed in its last moment. */
-  crashed(atMs: number) {
-    for (const [number, sinceMs] of this.shownSinceMs) {
-      if (sinceMs >= atMs - storedEveryMs && !this.confirmed.has(number)) this.forgotten.add(number)
-    }
-  }
-
   private checkLedger({ atMs, ledger }: Sight) {
     const shown = new Set(ledger)
     if (shown.size < ledger.length) this.fail("exactly once", "sees a note twice")
     for (const number of ledger.filter((one) => !this.shown.has(one))) {
-      this.shownSinceMs.set(number, atMs)
       if (!this.firstShownMs.has(number)) this.firstShownMs.set(number, atMs)
     }
     for (const number of this.ledger) if (!shown.has(number)) this.missing.set(number, this.playedMs)
@@ -106,7 +93,7 @@ export class Witness {
         this.missing.delete(number)
         this.lost.push(number)
         if (!this.risks.covers(this.firstShownMs.get(number)!)) this.fail("kept", `has lost note ${number}`)
-        if (this.forgotten.has(number) || this.noticesMs.some((atMs) => atMs >= sinceMs - toldWithinMs)) continue
+        if (this.noticesMs.some((atMs) => atMs >= sinceMs - toldWithinMs)) continue
         this.fail("told", `has lost note ${number} without a notice`)
       }
     }

@@ -10,14 +10,15 @@ const gather = async ({ classroom }: Evening) => {
 }
 
 /** The successor has stored a new epoch that no checkpoint shows. Its log must not replace the later play. */
-const loseSuccessor = (isReplicaBack: boolean): Story => async (evening) => {
+const loseSuccessor = (isReplicaBack: boolean, hostsForMs = 100): Story => async (evening) => {
   const { classroom, classroom: { world } } = evening
   await gather(evening)
   await classroom.join(1)
   const { replicas } = classroom
   for (const replica of replicas) evening.stop(replica, "crash")
-  await evening.takeover()
-  await world.sleep(100)
+  while (classroom.host === undefined && evening.audit.finding === null) await world.sleep(2)
+  if (evening.audit.finding !== null) return
+  await world.sleep(hostsForMs)
   evening.stop(classroom.host!, "crash")
   if (isReplicaBack) replicas[0]!.reopen()
   await evening.takeover()
@@ -27,8 +28,26 @@ const loseSuccessor = (isReplicaBack: boolean): Story => async (evening) => {
   for (const player of classroom.awake) evening.stop(player, "crash")
 }
 
+/** The first note reaches a checkpoint. Only the crashed page's stored position shows that it saw the second one. */
+const loseLastMove = (isOwn: boolean): Story => async (evening) => {
+  const { classroom, classroom: { world } } = evening
+  await gather(evening)
+  await classroom.join(2)
+  await world.sleep(3_000)
+  const [host, player] = [classroom.host!, classroom.lights.at(-1)!]
+  host.act()
+  await world.sleep(isOwn ? 60 : 130)
+  const { number } = (isOwn ? player : host).act()
+  while (!player.room!.view.notes.includes(number)) await world.sleep(5)
+  for (const one of [player, ...classroom.replicas]) evening.stop(one, "crash")
+  await evening.takeover()
+}
+
 export const stories = {
+  "a page crashes with the replicas, just after its own move": loseLastMove(true),
+  "a page crashes with the replicas, just after another player's move": loseLastMove(false),
   "the successor crashes at once, and a second one continues": loseSuccessor(false),
+  "the successor crashes with its first view": loseSuccessor(false, 0),
   "the successor crashes at once, and a former replica continues": loseSuccessor(true),
   "all replicas crash right after some actions": async (evening) => {
     const { classroom } = evening

@@ -21,7 +21,7 @@ const inspector = /^dist\/inspector\/(?:index\.html|main-\w{8}\.(?:js|css)|icon\
 const tab =
   /^dist\/tab\/(?:(?:ex|im)ports\.json|licences\.md|loading\.js|shell\.css|(?:node|qr|script)\/[\w-]+\.js|pictures\/[\w-]+\.(?:jpg|png))$/
 const program =
-  /^dist\/program\/(?:storageThreadMain\.js|(?:compiler|main|own|play|simulation)\.cjs|[\w-]+-[\w-]{8}\.c?js|licences\.md)$/
+  /^dist\/program\/(?:storageThreadMain\.js|(?:compiler|main|own|play|simulation)\.cjs|[\w.-]+-[\w-]{8}\.c?js|licences\.md)$/
 
 /**
  * A file belongs in a package if git tracks it or its source, or if it is part of a bundle.
@@ -37,7 +37,7 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
   /** @param {string} path */
   const belongs = (path) =>
     path === "LICENSE" || [page, lab, inspector, tab].some((bundle) => bundle.test(path)) || (directory === ""
-      ? tracked.has(path) || program.test(path) || isCompiled(path)
+      ? tracked.has(path) || program.test(path) || isCompiled(path) || path === "dist/needs-effect-3.js"
       : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz"
         || (path.startsWith("dist/web/shell/") && isCompiled(path)))
   const modules = Object.values(exports).flatMap((path) =>

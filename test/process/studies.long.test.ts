@@ -6,6 +6,8 @@ import { run } from "./nodes.ts"
 import * as Studies from "./studies.ts"
 
 const names = [
+  "actions",
+  "archive",
   "arena",
   "blackout",
   "broker",

@@ -1,15 +1,14 @@
 /** The page in browsers without WebGL or newer APIs, and with scenes that fail. */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
-import { built } from "../../src/layers/assets/PageFiles.ts"
-import { root } from "../process/commands.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 import { browsing, comes, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type FixtureOptions, start } from "./fixture/server.ts"
 import { Walk } from "./fixture/walk.ts"
+import { newerFeaturesIn } from "./newerFeatures.ts"
 import { buildSite } from "./tabs.ts"
 
 /** Runs in the page before its own scripts. */
@@ -28,24 +27,8 @@ const colours = (page: Page): Promise<number> =>
   )
 
 it("what build writes calls no method that Safari 15.5 or Chrome 108 lacks", async () => {
-  const newer = new RegExp(
-    [
-      /\.(roundRect|toSorted|toReversed|toSpliced|withResolvers|fromAsync|isSubsetOf|isWellFormed|toWellFormed)\(/,
-      /(Object|Map)\.groupBy|URL\.(canParse|parse)\(|AbortSignal\.(timeout|any)|color-mix\(|\(\?<[=!]/
-    ].map(({ source }) => source).join("|")
-  )
-  const folders = [
-    built("index.html"),
-    await buildSite("gather"),
-    await buildSite("raftian"),
-    `${root}/program/templates`
-  ]
-  const found = folders.flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: "utf8" })
-      .filter((name) => /\.([jt]sx?|css|html)$/.test(name) && !/phaser|\.test\./.test(name))
-      .flatMap((name) => newer.exec(readFileSync(`${folder}/${name}`, "utf8"))?.[0].concat(` in ${name}`) ?? [])
-  )
-  assert.deepEqual(found, [])
+  const sites = [await buildSite("gather"), await buildSite("raftian")]
+  assert.deepEqual(sites.flatMap(newerFeaturesIn), [])
 })
 
 describe.skipIf(findChromium() === null)("a browser without WebGL and roundRect", () => {

@@ -5,8 +5,11 @@ const causesMax = 3
 const lengthMax = 2_000
 /** Replacing a shorter token would garble ordinary words. */
 const tokenLengthMin = 8
-/** A JSON Web Token, the value of an Authorization header, or the password in a URL. */
-const credentials = /\beyJ[\w-]+\.[\w.-]+|(?<=\b(?:Bearer|Basic) )[\w.~+/=-]{16,}|(?<=\/\/[^\s/:@]{0,64}:)[^\s/]+(?=@)/g
+/**
+ * A JSON Web Token, the value of an Authorization header, or the password in a URL. The groups capture the text before
+ * the secret, because Safari 15 has no lookbehind.
+ */
+const credentials = /\beyJ[\w-]+\.[\w.-]+|(\b(?:Bearer|Basic) )[\w.~+/=-]{16,}|(\/\/[^\s/:@]{0,64}:)[^\s/]+(?=@)/g
 
 const textOf = (thrown: unknown, causesLeft: number): string => {
   if (typeof thrown !== "object" || thrown === null) return String(thrown)
@@ -38,6 +41,6 @@ export const loggable = (text: string, tokens: ReadonlyArray<string> = []): stri
   const secrets = tokens.filter(({ length }) => length >= tokenLengthMin).sort((a, b) => b.length - a.length)
   const hidden = secrets.flatMap(spellingsOf).reduce((rest, secret) => rest.replaceAll(secret, "[token]"), text)
   return readable(
-    hidden.slice(0, 2 * lengthMax).replace(credentials, "[token]").replace(/\s+/g, " ").slice(0, lengthMax)
+    hidden.slice(0, 2 * lengthMax).replace(credentials, "$1$2[token]").replace(/\s+/g, " ").slice(0, lengthMax)
   )
 }

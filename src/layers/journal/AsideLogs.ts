@@ -21,7 +21,7 @@ export const bringBack = Effect.fnUntraced(
     const hadPeers = aside.length > 0 && (yield* Legacy.hadPeers(disk))
     let hasReturned = false
 
-    for (const file of aside.toReversed()) {
+    for (const file of [...aside].reverse()) {
       const newer = [...aside, ...files].filter(({ hasCheckpoint, number }) => hasCheckpoint && number > file.number)
       const waits = yield* Legacy.waitingIn(disk, game, file, newer)
       const restored = new Restoring(game, [file])

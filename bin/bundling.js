@@ -42,6 +42,17 @@ export const packagesOf = (root, output) =>
   output.flatMap((file) => file.type === "chunk" ? file.moduleIds : [])
     .flatMap((id) => packageOf(relative(root, id).replaceAll(sep, "/")))
 
+/** A package's licence files, or else the licence section of its README. @param {string} directory */
+const licenceIn = (directory) => {
+  /** @param {RegExp} pattern */
+  const read = (pattern) =>
+    readdirSync(directory).filter((name) => pattern.test(name))
+      .map((name) => readFileSync(join(directory, name), "utf8")).join("\n\n")
+  const text = read(/^licen[cs]e/i) || read(/^readme/i).split(/^#+ /m).find((section) => /^licen[cs]e/i.test(section))
+  if (!text) throw new Error(`${directory} is bundled, but has no licence file and no licence in its README.`)
+  return text
+}
+
 /**
  * The packages' licences as Markdown. Packages with the same text share a section.
  * @param {string} root @param {string} title @param {Iterable<string>} packages
@@ -50,8 +61,7 @@ export const licencesOf = (root, title, packages) => {
   /** @type {Map<string, Array<string>>} */
   const namesByText = new Map()
   for (const directory of [...new Set(packages)].sort()) {
-    const text = readdirSync(join(root, directory)).filter((name) => /^licen[cs]e/i.test(name))
-      .map((name) => readFileSync(join(root, directory, name), "utf8")).join("\n\n")
+    const text = licenceIn(join(root, directory))
     namesByText.set(text, [...namesByText.get(text) ?? [], directory.replace(/.*node_modules\//, "")])
   }
   return [`# ${title}`, ...[...namesByText].map(([text, names]) => `## ${names.join(", ")}\n\n${text}`)].join("\n\n")

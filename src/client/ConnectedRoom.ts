@@ -99,9 +99,10 @@ export class ConnectedRoom implements Room {
       ...clock,
       skipsEmptyTicks: tab !== null,
       session: () => this.client.session,
+      unreportedTicks: () => this.news.untoldTicks,
       // While a tab's node restarts, its storage may already be that of another match.
       store: () =>
-        this.isClosed || this.news.isOwed || tab?.node.status.stage === "starting"
+        this.isClosed || tab?.node.status.stage === "starting"
           ? null
           : this.positionIn(this.client.session.room)
     })

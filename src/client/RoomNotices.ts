@@ -46,6 +46,11 @@ export class RoomNotices {
     return this.untold.length > 0 || this.client.session.losses.owed !== null
   }
 
+  /** The ticks of the first rollback that is waiting for a listener. */
+  get untoldTicks(): number | undefined {
+    return this.untold[0]?.ticks
+  }
+
   /** Call this when the app gets the room. It cannot listen earlier. */
   handedOver(): void {
     this.isHandedOver = true

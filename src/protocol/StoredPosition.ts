@@ -9,6 +9,8 @@ export const StoredPosition = Schema.Struct({
   seq: RoomView.fields.seq,
   /** The date before which the room cannot expire. Missing if the client was about to return, as after an update. */
   untilMs: optional(Schema.Number),
+  /** Set if the client has since shown another history, and has not yet reported the ticks that this undid. */
+  unreportedTicks: optional(Schema.NonNegative),
   /** See `Cluster.foundedMs`. */
   foundedMs: optional(Schema.Number),
   /** See `Cluster.clusterId`. */

@@ -22,12 +22,20 @@ const differsOnlyInTime = (before: ReceivedView, { own, view }: ReceivedView): b
   view.seq >= before.view.seq && isSame(before.view.game, view.game) && isSame(before.own, own)
   && isSame(before.view, { ...view, seq: before.view.seq, clock: before.view.clock })
 
+/** The player has seen two histories, so the next session owes a notice whichever of them survives. */
+const markUnreported = (store: PositionStore, unreportedTicks: number): void => {
+  const stored = store.read()
+  if (stored !== null && stored.unreportedTicks === undefined) store.write({ ...stored, unreportedTicks })
+}
+
 export interface Dependencies {
   /** Set where ticks are shown before they are stored. Losing those in which nothing happened is not worth a notice. */
   readonly skipsEmptyTicks?: boolean
   readonly session: () => State
   /** The store of the session's room. Null while nothing may be stored. */
   readonly store: () => PositionStore | null
+  /** The ticks of a rollback that has left the session, but has not reached the app. */
+  readonly unreportedTicks?: () => number | undefined
   readonly dateMs: () => number
   readonly after: (delayMs: number, run: () => void) => unknown
 }
@@ -54,8 +62,11 @@ export class PositionWriter {
   write(): void {
     const [session, store] = [this.deps.session(), this.deps.store()]
     const { losses, played, seat, views: { shown } } = session
+    if (store === null || shown === null) return
     // The old position stays until its loss has been reported or ruled out.
-    if (store === null || shown === null || played !== undefined || losses.owed !== null) return
+    const unreportedTicks = losses.owed?.ticks ?? this.deps.unreportedTicks?.()
+    if (unreportedTicks !== undefined) return markUnreported(store, unreportedTicks)
+    if (played !== undefined) return
     const earlierMs = seat === null ? store.read()?.untilMs ?? 0 : 0
     const untilMs = Math.max(earlierMs, this.deps.dateMs() + lastsMs(session))
     const { foundedMs } = session.cluster ?? {}

@@ -40,5 +40,5 @@ export const lostTicks = (played: Played, view: Position, foundedMs?: number): n
   const isRelated = played.lineage.some(({ reign, seq }) =>
     view.lineage.some((entry) => entry.seq === seq && equals(entry.reign, reign))
   )
-  return isRelated || !played.mayBeGone ? divergedTicks(played, view) : null
+  return isRelated || !played.mayBeGone ? divergedTicks(played, view) ?? played.unreportedTicks ?? null : null
 }

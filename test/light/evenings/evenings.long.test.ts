@@ -6,7 +6,7 @@ import { play, type Scenario, stories } from "./stories.ts"
 const [seeds, cores] = [200, Math.min(8, availableParallelism())]
 
 it.each(Object.keys(stories))("no promise is broken if %s", async (story) => {
-  for (const variation of [0, 1]) assert.isNull(await play(story as Scenario, variation))
+  for (const variation of [0, 1, 2]) assert.isNull(await play(story as Scenario, variation))
 })
 
 it(`${seeds} evenings with up to 30 tabs break no promise`, async () => {

@@ -12,6 +12,18 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^kept:/
   },
   {
+    lacks: "storing the position at once after a move",
+    edits: [edit("core/screen/PositionWriter.ts", "this.mayShowMove(latest, shown)", "false")],
+    scenario: "a page crashes with the replicas, just after another player's move",
+    caughtBy: /^told:/
+  },
+  {
+    lacks: "storing that a notice is owed",
+    edits: [edit("core/screen/Positions.ts", "?? played.unreportedTicks", "")],
+    scenario: "the successor shows a move and crashes before its notice, and the first history returns",
+    caughtBy: /^told:/
+  },
+  {
     lacks: "a new checkpoint after a move",
     edits: [edit("core/checkpoints/Rota.ts", "this.lacks.set(client, change)", "")],
     scenario,

@@ -44,6 +44,22 @@ const loseLastMove = (isOwn: boolean): Story => async (evening) => {
 }
 
 export const stories = {
+  "the successor shows a move and crashes before its notice, and the first history returns": async (evening) => {
+    const { audit, classroom, classroom: { world } } = evening
+    await gather(evening)
+    await classroom.join(1)
+    for (let round = 0; round < 2; round++) await classroom.act()
+    const { replicas } = classroom
+    for (const replica of replicas) evening.stop(replica, "crash")
+    await evening.takeover()
+    if (audit.finding !== null) return
+    classroom.host!.act()
+    await world.sleep(100)
+    evening.stop(classroom.host!, "crash")
+    for (const replica of replicas) replica.reopen()
+    await evening.takeover()
+    await classroom.settle()
+  },
   "a page crashes with the replicas, just after its own move": loseLastMove(true),
   "a page crashes with the replicas, just after another player's move": loseLastMove(false),
   "the successor crashes at once, and a second one continues": loseSuccessor(false),

@@ -58,6 +58,45 @@ it("replaces a damaged checkpoint from a replica", () =>
     await keepsEveryNote(c)
   }))
 
+/** The founder leaves a locked game, its friend plays on and leaves too, and the founder returns twice. */
+const returnWithDamagedList = async (c: Classroom) => {
+  const [founder, friend] = (await gather(c, 2)).replicas as [Pupil, Pupil]
+  void founder.room!.request("api/members/lock", { method: "POST" })
+  await c.world.sleep(1_000)
+  founder.close()
+  await keepsEveryNote(c)
+  friend.close()
+  Effect.runSync(storeOf(founder).write([put("present", ["not an id"])], true))
+  for (const visit of ["first", "second"]) {
+    founder.reopen()
+    await c.until(`the ${visit} visit has an outcome`, () => founder.isPlaying || founder.absence !== null)
+    assert.deepEqual(founder.absence?.names, [null])
+  }
+  return { founder, friend }
+}
+
+it("waits for the others if its list of them is damaged", () =>
+  inClassroom({ replicas: 2 }, async (c) => {
+    const { founder, friend } = await returnWithDamagedList(c)
+    friend.reopen()
+    await keepsEveryNote(c)
+    friend.close()
+    await keepsEveryNote(c)
+    founder.reopen()
+    await c.until("the last to leave waits for nobody", () => founder.isPlaying)
+  }))
+
+slow(it)(
+  "continues alone on request if its list of the others is damaged",
+  () =>
+    inClassroom({ replicas: 2 }, async (c) => {
+      const { founder } = await returnWithDamagedList(c)
+      founder.absence!.continueWithout()
+      await c.settle()
+      await c.act()
+    })
+)
+
 it("sends no checkpoint while nothing changes, and offers the match on the start screen", () =>
   inClassroom({ replicas: 1, game: idleGame }, async (c) => {
     const pupil = (await gather(c, 2)).lights[0]!

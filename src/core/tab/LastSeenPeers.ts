@@ -16,6 +16,9 @@ export interface Peer {
   readonly vouches?: boolean
 }
 
+/** Stands for the nodes on a list that cannot be read. It never returns, so only a host or the player ends the wait. */
+export const unknownPeer = "00000000-0000-0000-0000-000000000002" as PeerId
+
 /** Events that were buffered during a freeze have been applied after this long, so later ones come from a live host. */
 const bufferedMsMax = 1_000
 

@@ -5,7 +5,7 @@
 import { Context, Effect, Layer, Schema, type Scope } from "effect"
 import { UsedEpochs } from "../../core/checkpoints/UsedEpochs.ts"
 import { connectMs } from "../../core/tab/Joining.ts"
-import { LastSeenPeers, type Peer } from "../../core/tab/LastSeenPeers.ts"
+import { LastSeenPeers, type Peer, unknownPeer } from "../../core/tab/LastSeenPeers.ts"
 import { usualReplicas } from "../../core/tab/ReplicaCount.ts"
 import type { Linked } from "../../core/tab/Settings.ts"
 import { isRelated } from "../../core/updates/RulesId.ts"
@@ -70,14 +70,20 @@ const make = Effect.gen(function*() {
   const [heard, epochs] = [yield* HeardReplicas, new UsedEpochs()]
   const { crowd } = presenceAt(yield* Meeting)
   const values = yield* StoredValues.make(store, "company record")
-  const read = (key: string) => Effect.orElseSucceed(values.read(key), () => null)
-  const [wasLinked, present] = [yield* read(keys.linked), yield* read(keys.present)]
-  let hadLightClients = (yield* read(keys.hadLightClients)) === true
+  /** Undefined if there is no entry. A damaged one counts as the value that makes the tab most `cautious`. */
+  const read = <A, I>(key: string, schema: Schema.Schema<A, I>, cautious: A): Effect.Effect<A | undefined> =>
+    Effect.catchAll(
+      Effect.flatMap(values.read(key), Schema.validate(Schema.UndefinedOr(schema))),
+      (error) => Effect.as(Effect.logWarning(`cannot read this tab's record of the others ("${key}")`, error), cautious)
+    )
+  const linked = (yield* read(keys.linked, Schema.Literal("earlier", "last"), "last")) ?? "never"
+  const present = yield* read(keys.present, Schema.Array(PeerId), [unknownPeer])
+  let hadLightClients = (yield* read(keys.hadLightClients, Schema.Boolean, true)) ?? false
   // The monotonic clock of a phone stops while it sleeps.
   const nowMs = (): number => clock.unsafeCurrentTimeMillis()
   const monotonicMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const { id: self, rules } = directory.own()
-  const lastSeen = new LastSeenPeers(self, Schema.is(Schema.Array(PeerId))(present) ? present : [], nowMs())
+  const lastSeen = new LastSeenPeers(self, present ?? [], nowMs())
   const [last, listeners] = [{ record: String(present), wait: "" }, [] as Array<() => void>]
   let [engine, hostlessSinceMs]: [EngineView | null, number | null] = [null, monotonicMs()]
 
@@ -86,7 +92,8 @@ const make = Effect.gen(function*() {
       party.admits(card.id) && isRelated(rules, card.rules) && (via !== "meeting" || card.position !== undefined)
     ).map(({ card }) => card)
   const peersOf = (nodes = engine?.nodes() ?? null): Nodes => lastSeen.peersOf(cards(), nodes, nowMs())
-  const absentOf = (peers: Nodes): ReadonlyArray<PeerId> => lastSeen.absent(peers).filter(party.admits)
+  const mayReturn = (id: PeerId): boolean => id === unknownPeer || party.admits(id)
+  const absentOf = (peers: Nodes): ReadonlyArray<PeerId> => lastSeen.absent(peers).filter(mayReturn)
   const isConnecting = (): boolean =>
     lastSeen.away !== null && nowMs() - lastSeen.backAtMs < connectMs && setup.isConnecting?.() === true
     && (engine !== null || links.peers().length === 0)
@@ -102,7 +109,7 @@ const make = Effect.gen(function*() {
   }
   const publish = (peers: Nodes, hasHost: boolean): void => {
     const position = hasHost ? null : engine === null ? stored.position() : engine.position()
-    const awaits = position === null ? [] : lastSeen.missing(peers).filter(party.admits).sort().slice(0, awaitsMax)
+    const awaits = position === null ? [] : lastSeen.missing(peers).filter(mayReturn).sort().slice(0, awaitsMax)
     directory.set({
       position: position ?? undefined,
       usedEpoch: epochs.beyond(position),
@@ -144,7 +151,7 @@ const make = Effect.gen(function*() {
   return Company.of({
     lastSeen,
     epochs,
-    linked: wasLinked === undefined ? "never" : wasLinked === "earlier" ? "earlier" : "last",
+    linked,
     hadLightClients: () => hadLightClients,
     cards,
     absent: (nodes) => {

@@ -26,6 +26,8 @@ export interface ConnectionOwner {
   readonly slackMs: number
   /** Starts a timer, and returns a function that cancels it. */
   readonly after: (delayMs: number, run: () => void) => () => void
+  /** Whether the peer is heard on the session now. Signals then need no meeting server, and cannot be lost. */
+  readonly isLive: () => boolean
   readonly signal: (connection: RtcConnection, description: Description) => void
   readonly opened: (connection: RtcConnection) => void
   readonly received: (connection: RtcConnection, bytes: Uint8Array, isReliable: boolean) => void
@@ -49,6 +51,7 @@ export class RtcConnection {
   private failure: string | null = null
   private isClosed = false
   private isSignalDue = false
+  private wasSentReliably = false
   private repeats = 0
   private repeatAfterMs = repeatMs
   private cancelSignal = (): void => {}
@@ -153,13 +156,18 @@ export class RtcConnection {
     this.isSignalDue = false
     if (this.local.sdp === "" && this.failure === null) return
     this.owner.signal(this, this.local)
-    if (this.role === "offer") {
-      this.cancelSignal = this.owner.after(this.repeatAfterMs + this.owner.slackMs, () => this.repeat())
-    }
+    this.wasSentReliably = this.owner.isLive()
+    if (this.role === "offer") this.repeatLater()
+  }
+
+  private repeatLater(): void {
+    this.cancelSignal = this.owner.after(this.repeatAfterMs + this.owner.slackMs, () => this.repeat())
   }
 
   private repeat(): void {
-    if (this.remoteCandidates !== null || ++this.repeats >= promptRepeats) this.repeatAfterMs *= 2
-    this.signal()
+    const isAnswered = this.remoteCandidates !== null
+    if (isAnswered || ++this.repeats >= promptRepeats) this.repeatAfterMs *= 2
+    if (isAnswered && this.wasSentReliably && this.owner.isLive()) this.repeatLater()
+    else this.signal()
   }
 }

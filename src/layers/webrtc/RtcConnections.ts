@@ -36,14 +36,12 @@ export interface Dependencies extends Pick<ConnectionOwner, "driver" | "after" |
   readonly mayAnswer: () => boolean
 }
 
-export interface Session extends Pick<ConnectionOwner, "opened" | "received" | "ended"> {
+export interface Session extends Pick<ConnectionOwner, "isLive" | "opened" | "received" | "ended"> {
   readonly role: RtcRole
   readonly remote: string
   /** The number of its first connection. */
   readonly number: number
   readonly findings: Findings
-  /** Whether the peer is heard on the session now, so that signals need no meeting server. */
-  readonly isLive: () => boolean
   readonly removed: (connection: RtcConnection) => void
 }
 
@@ -70,6 +68,7 @@ export class RtcConnections {
       after: around.after,
       slackMs: around.slackMs,
       iceError: around.iceError,
+      isLive: () => session.isLive(),
       signal: (connection, description) => this.signal(connection, description),
       received: (connection, bytes, isReliable) => session.received(connection, bytes, isReliable),
       opened: (connection) => {

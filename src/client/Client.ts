@@ -5,6 +5,7 @@
 import type { Schema } from "effect"
 import { check, stripped } from "../core/ClientValues.ts"
 import * as Acts from "../core/screen/Acts.ts"
+import { BotRequests } from "../core/screen/BotRequests.ts"
 import type { NodeLink } from "../core/screen/NodeLink.ts"
 import { pingEveryMs, Pings } from "../core/screen/Pings.ts"
 import type * as Positions from "../core/screen/Positions.ts"
@@ -13,7 +14,7 @@ import { step } from "../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import type { RoomId } from "../protocol/Ids.ts"
-import type { Cluster, Ping } from "../protocol/Session.ts"
+import type { BotLevel, Cluster, Ping } from "../protocol/Session.ts"
 import { guard } from "../protocol/Validation.ts"
 import { RoomView } from "../protocol/View.ts"
 import { type Clock, repeat } from "../webrtc/Clock.ts"
@@ -62,6 +63,7 @@ export class Client {
   /** A scene without schemas may send fields that the game does not name. The rules tell which ones to drop. */
   private rules: Schemas = {}
   private acts = Acts.initial
+  private readonly bots = new BotRequests()
   private pings: ReadonlyArray<number> = []
   private readonly pinging = new Pings()
   private stopPings = (): void => {}
@@ -120,9 +122,7 @@ export class Client {
 
   /** Whether the node would pass a `leave` on to the room's host. @internal */
   get canLeave(): boolean {
-    const { isWelcome, seat, subscription } = this.session
-    const isSeated = isWelcome && seat !== null && this.seatedIn === subscription
-    return isSeated && this.signIn.failures === 0 && this.cluster?.host !== null
+    return this.isSeated && this.signIn.failures === 0 && this.cluster?.host !== null
   }
 
   start(endpoint: Endpoint): void {
@@ -207,12 +207,25 @@ export class Client {
     this.attendMatch()
   }
 
+  /** Only a tab's node recognises a repeated request. @internal */
+  addBot(level: BotLevel, isInTab: boolean): void {
+    const { seat } = this.session
+    if (!isInTab || seat === null) return void this.connection.send({ _tag: "add-bot", level })
+    this.bots.add({ _tag: "add-bot", level, token: randomToken() }, seat.token)
+    this.requestBots()
+  }
+
   /** How long the game has appeared to be stalled, judging by the last view. */
   silentMs(nowMs: number): number {
     const isHosted = this.link.standing._tag === "open" && this.cluster?.host != null
     const mayRest = this.play.isCommitted || this.session.node?.idles === true || this.isResting
     const sinceMs = Math.max(this.play.viewedAtMs, this.isResting ? -Infinity : this.restedUntilMs)
     return this.play.isRecorded || (mayRest && isHosted) ? 0 : nowMs - sinceMs
+  }
+
+  private get isSeated(): boolean {
+    const { isWelcome, seat, subscription } = this.session
+    return isWelcome && seat !== null && this.seatedIn === subscription
   }
 
   private get isResting(): boolean {
@@ -271,6 +284,7 @@ export class Client {
         this.seatedIn = this.session.subscription
         confirm(this.tokens)
         this.play.seated(output.seat)
+        this.requestBots()
         this.measure()
         break
       case "refused":
@@ -294,12 +308,21 @@ export class Client {
       this.rest(message.rests === true)
       this.attendMatch(true)
     } else if (message._tag === "pong") {
+      this.bots.confirm(this.session.subscription, message.at)
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)
       this.play.predictor?.measured(this.pings.at(-1)! + (this.cluster?.host?.rttMs ?? 0))
     } else if (message._tag === "input-refused" && this.play.refused(message, nowMs)) {
       this.events.error(new ClientError("invalid", message.detail))
     }
+  }
+
+  private requestBots(): void {
+    if (!this.isSeated) return
+    const [{ seat, subscription }, nowMs] = [this.session, this.clock.nowMs()]
+    const due = this.bots.due(seat!.token, subscription, nowMs)
+    for (const request of due) this.connection.send(request)
+    if (due.length > 0) this.ping({ _tag: "ping", at: nowMs, answer: "later" })
   }
 
   private ping(ping: typeof Ping.Type | null): void {

@@ -229,7 +229,7 @@ export class ConnectedRoom implements Room {
     const { game } = this.setup
     if (game !== undefined && game.bot === undefined) invalid("This game defines no bot.")
     if (!["easy", "medium", "hard"].includes(level)) invalid(`A bot's level is easy, medium or hard, not ${level}.`)
-    this.client.connection.send({ _tag: "add-bot", level })
+    this.client.addBot(level, this.opening.tab !== null)
   }
 
   readonly request = async (path: string, init?: NodeRequest): Promise<Response> => {

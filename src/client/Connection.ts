@@ -145,6 +145,8 @@ export class Connection {
       const socket = endpoint.open({
         opened: () => {
           if (isOver) return
+          // The new replica has not seen what was sent to the old one.
+          if (this.drained !== null) return end()
           this.hasSwitched = this.socket === socket
           this.socket = socket
           alive = KeepAlive.opened(alive, this.clock.nowMs())

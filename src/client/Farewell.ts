@@ -13,16 +13,22 @@ const farewellMs = 30_000
  */
 export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, token?: Token): (() => void) | null => {
   const { canLeave, session: { options, room, seat } } = old
-  if (tab !== null || room === null || seat === null) return null
+  if (room === null || seat === null) return null
   const endMs = clock.nowMs() + farewellMs
   const retry = { ...seat.retry, isLeaving: true } as const
   let chain: TokenChain | null = seats.tokensOf(room).read()
+  const release = tab?.retain?.() ?? (() => {})
+  const drain = ({ connection }: Client): void => connection.drain((hasArrived) => hasArrived ? release() : attempt())
 
   const attempt = (): void => {
-    if (clock.nowMs() >= endMs) return
-    const stop = (): void => {
+    if (clock.nowMs() >= endMs) return release()
+    const close = (): void => {
       cancel()
       client.close()
+    }
+    const stop = (): void => {
+      close()
+      release()
     }
     const cancel = clock.after(endMs - clock.nowMs(), stop)
     const enter = (): void => client.enter(room, { token: seat.token, profile: seat.profile, retry }, seat.profile.name)
@@ -38,8 +44,8 @@ export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, t
           if (output._tag === "refused" || (output._tag === "welcomed" && !output.node.lateLeaves)) return stop()
           if (!client.canLeave) return
           client.leave()
-          client.connection.drain((hasArrived) => hasArrived || attempt())
-          stop()
+          drain(client)
+          close()
         }
       },
       { read: () => chain, write: (next) => chain = next },
@@ -52,5 +58,5 @@ export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, t
     enter()
     client.start(old.connection.endpoint!)
   }
-  return () => canLeave ? old.connection.drain((hasArrived) => hasArrived || attempt()) : attempt()
+  return () => canLeave ? drain(old) : attempt()
 }

@@ -39,6 +39,8 @@ export interface Tab {
   readonly invitedRoom: string | null
   readonly announce?: Announce | undefined
   readonly offerCode: Shell["offerCode"]
+  /** Keeps a node that would stop with its last room running, until the returned function is called. */
+  readonly retain?: () => () => void
   readonly invite?: () => void
   readonly enter?: (room: string) => void
 }

@@ -101,7 +101,11 @@ export const BotLevel = Schema.Literal("easy", "medium", "hard")
 export type BotLevel = typeof BotLevel.Type
 
 /** A player asks for a bot, which plays until another person joins. */
-export const AddBot = Schema.TaggedStruct("add-bot", { level: BotLevel })
+export const AddBot = Schema.TaggedStruct("add-bot", {
+  level: BotLevel,
+  /** The bot's seat token, by which a tab's node recognises a repeated request. Other nodes ignore it. */
+  token: optional(SeatToken)
+})
 
 /**
  * Asks to be admitted to a room, or with null only to the room list and to `find`. It is sent again to renew the token.

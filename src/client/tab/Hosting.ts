@@ -55,7 +55,7 @@ export const hostIn = async <G extends AnyGame>(
     ? options.link
     : await linkByCode(place, options as HostOptions, name)
   const invitedRoom = roomIn(link === undefined ? page.url() : link)
-  const { node, release } = await Tabs.open(page, {
+  const { node, release, retain } = await Tabs.open(page, {
     found: link === undefined ? Link.ofPage(page) : link === null ? null : Link.parse(link),
     relays,
     iceServers: options.iceServers ?? site.iceServers,
@@ -86,7 +86,7 @@ export const hostIn = async <G extends AnyGame>(
     if (signal?.aborted) throw cancelled()
     signal?.addEventListener("abort", () => ending.abort())
     void node.ended.then(() => ending.abort())
-    const tab = { node, invitedRoom, announce: site.announce, offerCode: offerWhile(place, node.ended) }
+    const tab = { node, retain, invitedRoom, announce: site.announce, offerCode: offerWhile(place, node.ended) }
     const room = await connectIn({ ...options, signal: ending.signal }, tab, page.clock)
     room.subscribe(() => /closed|outdated/.test(room.connection.status) && end())
     return room

@@ -29,6 +29,8 @@ export interface Lease {
   readonly node: NodeInTab
   /** The node stops when its last user has called this. */
   readonly release: () => void
+  /** Adds a user, and returns its `release`. */
+  readonly retain: () => () => void
 }
 
 /** The link of a saved match, which then leads this tab to that match's seat. Rejects with a `ClientError`. */
@@ -55,12 +57,15 @@ export const open = async (page: Page, { found: given, worker, ...settings }: Se
   const forget = (): void => page.nodes.forEach((one, name) => one === started && page.nodes.delete(name))
   if (started !== known) void started.node.then(({ ended }) => ended).then(forget, forget)
   page.nodes.set(key, started)
-  started.users++
-  const node = await started.node
-  let isReleased = false
-  const release = (): void => {
-    if (!isReleased && --started.users === 0) node.stop()
-    isReleased = true
+  const retain = (): () => void => {
+    let isReleased = false
+    started.users++
+    return () => {
+      if (!isReleased && --started.users === 0) node.stop()
+      isReleased = true
+    }
   }
-  return { node, release }
+  const release = retain()
+  const node = await started.node
+  return { node, release, retain }
 }

@@ -147,7 +147,7 @@ export const make = Effect.fnUntraced(function*(
       case "open":
         return open(screen, message.room, message.options)
       case "add-bot":
-        return void run(pageBots.add(screen, message.level))
+        return void run(pageBots.add(screen, message.level, message.token))
       case "restart":
         return feeds.restart(screen)
       case "sign-in":

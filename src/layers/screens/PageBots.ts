@@ -149,9 +149,10 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   })
   for (const bot of saved) if (bot.game === game) run(resume(bot))
 
-  /** Adds a bot to a player's room, or reports why not. */
-  const add = Effect.fnUntraced(function*(screen: Screen, level: BotLevel) {
-    const token = yield* BotsPlaying.freshToken
+  /** Adds a bot to a player's room, or reports why not. A request with the token of a known bot is a repetition. */
+  const add = Effect.fnUntraced(function*(screen: Screen, level: BotLevel, given?: SeatToken) {
+    const token = given ?? (yield* BotsPlaying.freshToken)
+    if ([...saved].some((bot) => bot.token === token)) return
     const { feed, seating, source: holder } = screen
     const view = feed?.newest?.view
     if (seating === null || view === undefined || client.isRemoved?.(view.room, seating.token as SeatToken)) {

@@ -105,7 +105,8 @@ export class CommittedRooms {
     const [{ isInput, moderator, rules }, reign] = [this, this.reign!]
     const slot = { room, state: this.rooms.get(room) ?? null, end: this.ends.get(room) ?? null }
     const readers = this.format >= provingFormat ? "0.4.0" : "0.2.0"
-    const context = { rules, isInput, reign, moderator, readers } as const
+    // The releases that wrote these logs gave an absent player no time to reconnect.
+    const context = { rules, isInput, reign, moderator, readers, awayMs: () => Infinity } as const
     const drafts = draftsOf(context, slot, { node, wish })
     if (typeof drafts === "string") return drafts
     let now = slot.state

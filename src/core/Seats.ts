@@ -94,11 +94,11 @@ export const fresh = (
   state: RoomState,
   { account, alias, next, node, profile, tokenHash }: Taker,
   seatsMax: number,
-  isReserved: (seat: SeatRecord["seat"]) => boolean = () => false
+  isReserved: (record: SeatRecord) => boolean = () => false
 ): ReadonlyArray<Draft> | "full" | "locked" | "removed" => {
   const refusal = Moderation.refusalOf(state, tokenHash, alias)
   if (refusal !== null) return refusal
-  const isHere = ({ awaySince, seat }: SeatRecord) => awaySince === null || isReserved(seat)
+  const isHere = (record: SeatRecord) => record.awaySince === null || isReserved(record)
   const isFull = state.seats.filter(isHere).length >= seatsMax
   const bot = isFull && profile.bot !== true
     ? state.seats.find((one) => isHere(one) && one.profile.bot === true)

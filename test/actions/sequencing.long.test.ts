@@ -46,6 +46,7 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
       assert.propertyVal(yield* Effect.flip(take(shape, 4)), "reason", "full")
       yield* held.present(false)
       yield* Effect.sleep(ClusterConfig.defaults.seatKeptMs - 500)
+      assert.propertyVal(yield* Effect.flip(take(shape, 5)), "reason", "full")
       assert.isTrue(tab.view!.seats[held.seat]!.away)
       yield* Effect.sleep(1_500)
       assert.isUndefined(tab.view!.seats[held.seat])

@@ -129,9 +129,9 @@ describe("a seat", () => {
       assert.isEmpty((yield* stateOf(cluster.node(2))).seats)
     }))
 
-  inTime("is refused in a full room, unless a player is away", () =>
+  inTime("is refused in a full room, unless a player has been away for 10 s", () =>
     Effect.gen(function*() {
-      const cluster = yield* makeCluster({ game: tallyOf({ seatsMax: 2 }) })
+      const cluster = yield* makeCluster({ game: tallyOf({ seatsMax: 2 }), settings: { seatKeptMs: 600_000 } })
       yield* cluster.startAll([1, 2])
       const [first] = [yield* take(cluster, cluster.node(1), 5), yield* take(cluster, cluster.node(2), 6)]
       const client = Context.get(cluster.node(1).context, GameClient)
@@ -139,7 +139,7 @@ describe("a seat", () => {
       yield* advance(200)
       assert.strictEqual((yield* Fiber.join(third)).reason, "full" satisfies SeatError["reason"])
       yield* first.leave
-      yield* advance(100)
+      yield* advance(10_200)
       yield* take(cluster, cluster.node(1), 7)
       const names = (yield* statusOf(cluster.node(2))).players.map(({ name }) => name)
       assert.deepStrictEqual(names, ["player 6", "player 7"])

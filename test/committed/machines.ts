@@ -47,6 +47,7 @@ const gameWith = (bug: Bug): AnyGame => {
 export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> = {}, origin?: Origin) => {
   const [self, game, failures] = [idOf(n), { ...gameWith(bug), ...changes }, [] as Array<Failure>]
   const group = { isSupported: false, isLeader: n === 1 }
+  const time = { nowMs: 0 }
   const rooms = Effect.runSync(Rooms.Rooms.pipe(Effect.provide(Rooms.layer), Effect.provideService(CurrentGame, game)))
   rooms.origin = origin ?? rooms.origin
   const supervisor = new Supervisor(game, {
@@ -62,7 +63,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
     resumed: ignore
   })
   const membership = { self, isLeader: () => group.isLeader, maySwitch: () => group.isSupported, changed: ignore }
-  const queue = new ProposalQueue(self, 4, new Vetting(membership, game, rooms, supervisor))
+  const queue = new ProposalQueue(self, 4, new Vetting(membership, game, rooms, supervisor, () => time.nowMs))
   const propose = (...wishes: ReadonlyArray<object>) => {
     for (const wish of wishes) queue.add(wish as never)
     const gathered = queue.gather()
@@ -78,6 +79,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
     queue,
     rooms,
     state,
+    time,
     lead: (epoch: number) => {
       group.isLeader = true
       return propose({ _tag: "reigns", reign: { epoch, host: self }, cause: "handover", follows: rooms.reign()!.epoch })

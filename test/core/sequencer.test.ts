@@ -13,6 +13,7 @@ import { mainRoom, type Seq, type TokenHash } from "../../src/protocol/Ids.ts"
 import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { notebook } from "../actions/notebook.ts"
+import { logOf, type Node, nodeOf } from "../committed/machines.ts"
 import { supervisorOf } from "./faults/supervised.ts"
 import { reignOf } from "./logs.ts"
 
@@ -22,8 +23,8 @@ const hashOf = (number: number) => `${number}`.padStart(64, "0") as TokenHash
 const taker = { tokenHash: hashOf(1), profile: { name: "Ada", color: "#123456" }, node }
 const moderator = hashOf(2)
 
-const hosted = (game: AnyGame) => {
-  const sequencer = new Sequencer(game, ClusterConfig.defaults, () => 0, supervisorOf(game))
+const hosted = (game: AnyGame, settings = ClusterConfig.defaults) => {
+  const sequencer = new Sequencer(game, settings, () => 0, supervisorOf(game))
   const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, moderator }, null)
   const room = {
     sequencer,
@@ -60,6 +61,51 @@ it("a committed game holds back an away seat's input, on a runner as in a Raft l
   log.restore({ reign, rooms: [runner.state] })
   const wish = { _tag: "inputs", room: mainRoom, inputs: [[1, 1, { note: 1 }]] }
   assert.deepStrictEqual(log.apply({ node, wishes: [wish] as never }), ["nothing"])
+})
+
+describe("a newcomer to a full room", () => {
+  const seats = { min: 1, max: 1 }
+  const newcomer = { _tag: "take-seat", ...taker, tokenHash: hashOf(3) } as const
+  const away = { _tag: "quit-seat", seat: 1, for: "away" }
+
+  it.each<[string, AnyGame]>([
+    ["ticking", notebook("tick")],
+    ["idle", define({ State: Schema.Int, initial: () => 0 })],
+    ["committed", notebook("committed")]
+  ])("gives an absent player 10 s to reconnect: %s", (_, game) => {
+    const room = hosted({ ...game, seats }, { ...ClusterConfig.defaults, seatKeptMs: 600_000 })
+    room.request(away)
+    for (let nowMs = 0; nowMs < 10_200; nowMs += 1_000 / game.tickRate) {
+      if (nowMs < 9_900) assert.strictEqual(room.sequencer.request(room.state, node, newcomer), "full")
+      room.append(room.sequencer.tick(room.state, nowMs))
+    }
+    room.request(newcomer)
+    assert.deepStrictEqual(room.state.seats.map(({ tokenHash }) => tokenHash), [newcomer.tokenHash])
+  })
+
+  it("waits as long in a Raft log, and a later replay reaches the same seats", () => {
+    const [leader, follower, late] = [1, 2, 3].map((n) => nodeOf(n, undefined, { seats })) as [Node, Node, Node]
+    const { commit, replayedBy } = logOf([leader, follower])
+    const take = (n: number) => ({ _tag: "take", room: "a", tokenHash: hashOf(n), profile: taker.profile })
+    const seatsAt = ({ state }: Node) => state()!.seats.map(({ tokenHash }) => tokenHash)
+    commit(leader.propose(take(1)))
+    commit(leader.propose({ ...away, _tag: "quit", room: "a" }))
+    for (const [nowMs, asking, seated] of [[9_999, 2, 1], [10_000, 3, 3]] as const) {
+      follower.time.nowMs = nowMs
+      commit(follower.propose(take(asking)))
+      assert.deepStrictEqual(seatsAt(leader), [hashOf(seated)])
+    }
+    assert.deepStrictEqual(seatsAt(replayedBy(late)), [hashOf(3)])
+  })
+
+  it("takes the seat at once when the requests of an earlier release are replayed", () => {
+    const game = { ...notebook("committed"), seats }
+    const room = hosted(game)
+    room.request(away)
+    const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
+    log.restore({ reign, rooms: [room.state] })
+    assert.deepStrictEqual(log.apply({ node, wishes: [{ ...newcomer, _tag: "take", room: mainRoom }] }), ["done"])
+  })
 })
 
 describe("a batch of actions", () => {

@@ -8,7 +8,7 @@ import type { Draft, RoomState } from "../Room.ts"
 import { digest } from "../SeatTokens.ts"
 import * as Inputs from "../sequencer/Inputs.ts"
 import { opening } from "../sequencer/Opening.ts"
-import { decide, type OrderedRules, type Readers, type Request } from "../sequencer/Requests.ts"
+import { type AwayMs, decide, type OrderedRules, type Readers, type Request } from "../sequencer/Requests.ts"
 
 /** What a log holds under a room's name: the open room, and the end of the previous one. */
 export interface Slot {
@@ -21,6 +21,7 @@ export interface Context {
   readonly rules: OrderedRules
   readonly isInput: (input: unknown) => boolean
   readonly readers: Readers
+  readonly awayMs: AwayMs
   readonly reign: ReignRef
   readonly moderator: TokenHash | undefined
 }
@@ -44,7 +45,7 @@ export const reignedIn = (
 })
 
 export const draftsOf = (
-  { isInput, moderator, readers, reign, rules }: Context,
+  { awayMs, isInput, moderator, readers, reign, rules }: Context,
   { end, room, state }: Slot,
   { node, wish }: NodeRequest
 ): Drafted => {
@@ -55,7 +56,7 @@ export const draftsOf = (
       : "no-room"
   }
   const requested = (request: Request): Drafted => {
-    const decision = decide(rules, state, node, request, readers)
+    const decision = decide(rules, state, node, request, readers, awayMs)
     // A committed game has no matches, so none can have started.
     return decision === "started" ? "full" : decision
   }

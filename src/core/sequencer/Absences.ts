@@ -1,10 +1,11 @@
 /** Decides when a missing player is marked away, and measures each absence for `Lifecycle`. */
 import type { SeatRecord } from "../../protocol/Event.ts"
-import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { vacantNode } from "../../protocol/Placement.ts"
 import * as Timeouts from "../health/Timeouts.ts"
 import { isOpen } from "../Match.ts"
 import type { Draft, RoomState } from "../Room.ts"
+import { AwayTimes } from "./AwayTimes.ts"
 import { seatExpiry, type SeatRules, type SeatTimes } from "./Lifecycle.ts"
 import type { OrderedRules } from "./Requests.ts"
 import type { Period } from "./Timers.ts"
@@ -39,8 +40,7 @@ export class Absences {
   isSuperseded = false
   moveMs: MoveTime = () => 0
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
-  /** Committed games measure absence in real time, because their clock advances only on moves. */
-  private readonly awaySinceMs = new Map<RoomId, ReadonlyMap<SeatId, number>>()
+  private readonly awayTimes = new AwayTimes()
   private allowanceMs = 0
 
   constructor(private readonly game: AttendedRules, private readonly times: AbsenceTimes) {}
@@ -73,17 +73,24 @@ export class Absences {
 
   /** The events that are due. While `keepsSeats` is set, no away player loses a seat. */
   due(state: RoomState, nowMs: number, keepsSeats: boolean): Array<Draft> {
-    if (this.game.ordering === "committed") this.timeAway(state, nowMs)
+    if (this.game.ordering === "committed") this.awayTimes.update(state, nowMs)
     const drafts: Array<Draft> = []
     for (const record of state.seats) {
       const _tag = record.awaySince === null
         ? this.ifMissing(state, record, nowMs)
         : keepsSeats
         ? null
-        : this.ifAway(state, record, nowMs)
+        : this.ifAway(state, record)
       if (_tag !== null) drafts.push({ _tag, seat: record.seat })
     }
     return drafts
+  }
+
+  /** How long an absent player has been away. `skippedTicks` are those that the clock of an idle room lacks. */
+  awayMs({ clock, room }: RoomState, { awaySince, seat }: SeatRecord, skippedTicks: number): number {
+    return this.game.ordering === "committed"
+      ? this.awayTimes.awayMs(room, seat)
+      : (clock + skippedTicks - awaySince!) * 1_000 / this.game.tickRate
   }
 
   /** Whether a player who counts as present is on a missing node. */
@@ -111,13 +118,6 @@ export class Absences {
     return clock - since >= Math.round(ms / (1_000 / this.game.tickRate))
   }
 
-  private timeAway({ room, seats }: RoomState, nowMs: number): void {
-    const before = this.awaySinceMs.get(room)
-    const away = seats.filter(({ awaySince }) => awaySince !== null)
-    if (away.length === 0) this.awaySinceMs.delete(room)
-    else this.awaySinceMs.set(room, new Map(away.map(({ seat }) => [seat, before?.get(seat) ?? nowMs])))
-  }
-
   private ifMissing({ match, room }: RoomState, record: SeatRecord, nowMs: number): "away" | null {
     const { node } = record
     // A vacant seat stays in its game, but must not hold up the next match.
@@ -131,11 +131,11 @@ export class Absences {
     return nowMs - absence.sinceMs >= Math.max(afterMs, this.moveMs(room, record)) ? "away" : null
   }
 
-  private ifAway(state: RoomState, { awaySince, seat }: SeatRecord, nowMs: number): "left" | "substituted" | null {
+  private ifAway(state: RoomState, { awaySince, seat }: SeatRecord): "left" | "substituted" | null {
     const { game, isSuperseded, times } = this
     const hasLasted = (ms: number): boolean =>
       game.ordering === "committed"
-        ? nowMs - this.awaySinceMs.get(state.room)!.get(seat)! >= ms
+        ? this.awayTimes.awayMs(state.room, seat) >= ms
         : this.isOver(state, { since: awaySince!, ms })
     return seatExpiry(game, times, state, { seat, hasLasted, isSuperseded })
   }

@@ -5,7 +5,7 @@
  * A player is absent from the seat's `away` event until its `back`, whatever the cause: a closed page, a silent connection
  * or a missing node. A seat that moves to another device or node without an `away` has not been absent.
  */
-import { roomsMax } from "../../protocol/Event.ts"
+import { roomsMax, type SeatRecord } from "../../protocol/Event.ts"
 import { mainRoom, type SeatId } from "../../protocol/Ids.ts"
 import { emptyRoomMs } from "../../protocol/Limits.ts"
 import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
@@ -54,6 +54,13 @@ export const isInviter = ({ room }: RoomState, seat: SeatId): boolean => seat ==
  */
 export const reservesSeats = ({ lifetime }: Rules, { backend, match, room }: RoomState): boolean =>
   backend?.created !== undefined || lifetime !== undefined || isQuickRoom(room) || (match !== null && isOn(match))
+
+/** Long enough for a reload or a failover. */
+const reconnectMs = 10_000
+
+/** Whether an absent player may only be reconnecting, so that no newcomer may take the seat yet. */
+export const mayBeReconnecting = ({ profile }: SeatRecord, awayMs: number): boolean =>
+  profile.bot !== true && awayMs < reconnectMs
 
 /** Whether no seat may expire yet, because players may still be reconnecting. A lifetime has its own limit. */
 export const keepsAllSeats = (

@@ -1,7 +1,7 @@
 /**
- * Decides which events a client's request produces. The answer depends only on the room's state, so a host, a runner
- * and a committed log all decide alike. Stored Raft logs are replayed through these functions: a change here must not
- * alter the result of any request that an earlier release could have stored.
+ * Decides which events a client's request produces. The answer depends only on the room's state and on how long its
+ * players have been away, so a host, a runner and a committed log all decide alike. Stored Raft logs are replayed through
+ * these functions: a change here must not alter the result of any request that an earlier release could have stored.
  */
 import type * as Action from "../../protocol/Action.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
@@ -18,7 +18,7 @@ import * as QuickMatch from "../QuickMatch.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import * as Seats from "../Seats.ts"
 import { claim } from "../timeline/Vacancies.ts"
-import { isInviter, reservesSeats } from "./Lifecycle.ts"
+import { isInviter, mayBeReconnecting, reservesSeats } from "./Lifecycle.ts"
 
 /** A message about an existing room, other than inputs, without its address. */
 export type Request = InputMessage extends infer Message
@@ -50,7 +50,16 @@ export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRe
  */
 export type Readers = "0.2.0" | "0.4.0" | "current"
 
-const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, readers: Readers): Decision => {
+/** How long an absent player has been away. */
+export type AwayMs = (record: SeatRecord) => number
+
+const take = (
+  rules: OrderedRules,
+  state: RoomState,
+  taker: Seats.Taker,
+  readers: Readers,
+  awayMs: AwayMs
+): Decision => {
   const { account, alias, proof, tokenHash } = taker
   const isCurrent = readers === "current"
   const claimed = state.placed && claim(state, taker)
@@ -71,7 +80,9 @@ const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, readers
     state,
     { ...taker, alias: isCurrent ? alias : undefined },
     Seats.limit(rules, state.options),
-    (seat) => reservesSeats(rules, state) || (isCurrent && isInviter(state, seat))
+    (record) =>
+      reservesSeats(rules, state) || (isCurrent && isInviter(state, record.seat)) ||
+      mayBeReconnecting(record, awayMs(record))
   )
 }
 
@@ -100,7 +111,8 @@ export const decide = (
   state: RoomState,
   from: PeerId,
   request: Request,
-  readers: Readers = "current"
+  readers: Readers,
+  awayMs: AwayMs
 ): Decision => {
   if (request._tag === "settle") {
     const { answer, key } = request
@@ -116,7 +128,7 @@ export const decide = (
         ? [{ _tag: "matched", request: request.request }]
         : []
     case "take-seat":
-      return request.node === from ? take(rules, state, request, readers) : []
+      return request.node === from ? take(rules, state, request, readers, awayMs) : []
     case "quit-seat": {
       const { seat } = request
       const record = seatOf(state, from, seat)

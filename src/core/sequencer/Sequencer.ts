@@ -21,7 +21,7 @@ import * as Boundary from "./Boundary.ts"
 import { IdleRooms } from "./IdleRooms.ts"
 import * as Inputs from "./Inputs.ts"
 import { isExpired } from "./Lifecycle.ts"
-import { decide, type Decision, type Request } from "./Requests.ts"
+import { type AwayMs, decide, type Decision, type Request } from "./Requests.ts"
 import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
 import { dueInTicks } from "./Timers.ts"
@@ -143,7 +143,8 @@ export class Sequencer {
     if (timed.length > 0) return timed
     const normal = Boundary.request(request, this.game.actionBytesMax)
     const readers = this.supervisor.olderPeers.size === 0 ? "current" : "0.4.0"
-    const decision = normal === null ? [] : decide(this.game, state, from, normal, readers)
+    const awayMs: AwayMs = (record) => this.absences.awayMs(state, record, this.idle?.skipped(state) ?? 0)
+    const decision = normal === null ? [] : decide(this.game, state, from, normal, readers, awayMs)
     for (const draft of typeof decision === "string" ? [] : decision) {
       if (draft._tag === "back") this.absences.heardFrom(from)
       // The seat's next client numbers its own inputs from the last applied one.

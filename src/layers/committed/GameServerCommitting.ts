@@ -141,7 +141,7 @@ const startHousekeeping = Effect.fnUntraced(
   }
 )
 
-const makeVetting = Effect.gen(function*() {
+const makeVetting = Effect.fnUntraced(function*(nowMs: () => number) {
   const [game, group, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, RaftGroup, Rooms, NodeIdentity])
   const { peers, supervisor } = yield* Supervision.ofHost
   const [election, deploys, tab] = [yield* Election, yield* Deploys, yield* TabPresence]
@@ -159,7 +159,8 @@ const makeVetting = Effect.gen(function*() {
     { self, isLeader, maySwitch, changed: (change) => run(report(change, rooms.rules, null)) },
     game,
     rooms,
-    supervisor
+    supervisor,
+    nowMs
   )
 })
 
@@ -176,7 +177,7 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
-    const [vetting, deploys] = [yield* makeVetting, yield* Deploys]
+    const [vetting, deploys] = [yield* makeVetting(nowMs), yield* Deploys]
     const queue = new ProposalQueue(self, config.inputsPerTick, vetting)
     const housekeeping = new Housekeeping(game, config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)

@@ -4,7 +4,7 @@
  * tries them again in the log's order.
  */
 import { setBounded } from "../../core/BoundedMap.ts"
-import { endOf } from "../../core/committed/Drafts.ts"
+import { type Context, endOf } from "../../core/committed/Drafts.ts"
 import { judge, type Judgement, loopIn } from "../../core/committed/Judging.ts"
 import { isSuspension, type RecordedRooms, roomOf } from "../../core/committed/RecordedRooms.ts"
 import { recordOf } from "../../core/committed/RoomBytes.ts"
@@ -15,6 +15,7 @@ import { type Proposal, Trial, Verdict } from "../../core/faults/Trial.ts"
 import { storedWith } from "../../core/recording/Recorder.ts"
 import { smallBytesMax } from "../../core/recording/Stored.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
+import { AwayTimes } from "../../core/sequencer/AwayTimes.ts"
 import type { Change } from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Command, type RoomVerdict, verdictFormat, type Wish, type WishOf } from "../../protocol/Committed.ts"
@@ -77,18 +78,21 @@ export class Vetting {
   private readonly isInput: (input: unknown) => boolean
   /** The revision under which `initial` has looped for a room. */
   private readonly unopenable = new Map<RoomId, string>()
+  private readonly awayTimes = new AwayTimes()
 
   constructor(
     private readonly group: Membership,
     private readonly game: AnyGame,
     private readonly rooms: RoomsService,
-    readonly supervisor: Supervisor
+    readonly supervisor: Supervisor,
+    private readonly nowMs: () => number
   ) {
     this.started = { revision: revisionOf(game), atMs: supervisor.policy().atMs }
     this.trial = new Trial(game, Infinity, supervisor.recorder)
     this.renewals = new Renewals(game, rooms.rules)
     this.isInput = guard(game.Input)
     rooms.watch({
+      folded: (state) => this.awayTimes.update(state, nowMs()),
       logged: (before, events, after) => supervisor.recorder.logged(before, events, after),
       judged: (room, node) => {
         const decision = this.unreported.get(room)
@@ -218,7 +222,15 @@ export class Vetting {
     }
     const own = wishes.filter((wish) => roomOf(wish) === room).map((wish) => ({ node: this.group.self, wish }))
     const requests = renewal !== null || waiting.length > 0 ? waiting : own
-    const context = { rules: game, isInput, readers: "current" as const, reign: log.reign!, moderator: log.moderator }
+    if (state !== null) this.awayTimes.update(state, this.nowMs())
+    const context: Context = {
+      rules: game,
+      isInput,
+      readers: "current",
+      awayMs: ({ seat }) => this.awayTimes.awayMs(room, seat),
+      reign: log.reign!,
+      moderator: log.moderator
+    }
     // A suspended room would refuse the moves that have waited for this epoch, so its retry comes first.
     const retries = renewal === null
       ? []

@@ -61,7 +61,7 @@ export class Run {
       ...world,
       isKept: options.kept,
       silenced: () => this.injector.silenced || this.wasSplit
-    })
+    }, () => this.twins.hasImpersonated)
     const { named, observer } = this.observed = observerOf(settings, world, this.oracles, {
       note: (who, words) => trace.note(nowMs(), who, words),
       verbose,

@@ -5,7 +5,7 @@ import type { Script } from "../../src/simulation/faults/Script.ts"
 import { UndoneOracle } from "../../src/simulation/oracles/Undone.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import { idleTally } from "../cluster/tally.ts"
-import { at } from "./mutants/scenario.ts"
+import { at, crash } from "./mutants/scenario.ts"
 
 for (const mode of [{ quorum: true, preempt: false }, { election: "raft" }] as const) {
   const run = (nodes: number, durationMs: number, faults: Script["faults"]) =>
@@ -64,3 +64,23 @@ it.each(["tick", "committed"] as const)(
     assert.deepEqual(noticed.mock.calls.flatMap(([{ name }, notice]) => "lost" in notice ? name : []), ["A2"])
   }
 )
+
+it("a copy's side may elect a host that lacks what the original's side has shown", () => {
+  const { hadImpersonation, violation } = Simulation.run({
+    ...Simulation.defaults,
+    quorum: true,
+    seed: 1n,
+    game: idleTally("tick"),
+    nodes: 3,
+    durationMs: 6_000,
+    script: {
+      disks: "100ms",
+      faults: [
+        at(1_500, { kind: "cloned-dir", slot: 2, side: [0], forMs: 4_000 }),
+        at(3_000, crash(0, 300))
+      ]
+    }
+  })
+  assert.isNull(violation)
+  assert.isTrue(hadImpersonation)
+})

@@ -49,7 +49,10 @@ export class Oracles {
   private readonly reignsByEpoch = new Map<number, Array<Reign>>()
   private clocksDueAtMs = 0
 
-  constructor(private readonly world: Omit<World, "known" | "alive" | "memory" | "reignsOf" | "endedRooms">) {
+  constructor(
+    private readonly world: Omit<World, "known" | "alive" | "memory" | "reignsOf" | "endedRooms">,
+    private readonly hasImpersonated: () => boolean = () => false
+  ) {
     this.memory = new Memory(this.known, this.syncs, world)
     const all: World = {
       ...world,
@@ -204,7 +207,8 @@ export class Oracles {
     this.effects.shown(shown)
     if (isMissed(shown, known.shown)) return
     this.screens.shown(known, shown)
-    if (this.world.quorum) this.survival.shown(known, shown)
+    // A node and its copy can each complete a majority (see `Twins`). The loss that follows must still be reported.
+    if (this.world.quorum && !this.hasImpersonated()) this.survival.shown(known, shown)
     known.shown = shown
     known.shownLine = known.standing?.reign?.root ?? null
     known.shownAtMs = this.world.nowMs()

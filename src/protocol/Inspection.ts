@@ -67,7 +67,8 @@ export const Inspection = Struct({
   game: Struct({ name: Text, version: Int, tickRate: Ms, hasBot: Flag }),
   /** Why the controls do not work here, or null if they do. */
   readOnly: NullOr(Text),
-  status: Schema.Literal("playing", "paused", "suspended"),
+  /** Only a dev server reports `paused`, and only a live server `asleep` or `over`. */
+  status: Schema.Literal("playing", "paused", "suspended", "asleep", "over"),
   /** Every number from `first` to `last` is a position. The players see `current`, and this answer shows `at`. */
   first: Int,
   last: Int,

@@ -2,9 +2,23 @@ import { describe, it } from "vitest"
 import { deletions } from "./backendDeletions.ts"
 import { ada, check, id, reasonOf, run, shopFor } from "./backendGame.ts"
 import { stories } from "./backendStories.ts"
+import { Inspector } from "./timeline/devServer.ts"
 
 describe.each(["Raft", "runners"] as const)("%s:", (way) => {
   it.each(Object.entries(stories))("%s", (_, entry) => run(way, entry))
+
+  it("the inspector reports a room's status, and does not wake it", () =>
+    run(way, {
+      tell: async ({ asleep, create, listed, rooms, running, world }) => {
+        const status = async () => (await new Inspector(running, world).inspect({ id })).status
+        await create()
+        check("new", await status(), "playing")
+        await asleep()
+        check("asleep", [await status(), await listed({ status: "asleep" })], ["asleep", [id]])
+        await rooms().end(id)
+        check("ended", await status(), "over")
+      }
+    }))
 })
 
 it.each(Object.entries(deletions).filter(([, entry]) => !("needs" in entry)))(
@@ -18,7 +32,7 @@ it("quorum: a deleted room does not return", () =>
 it("servers: a sleeping room whose migration has failed is listed as suspended", () =>
   run("servers", {
     nodes: ["A"],
-    tell: async ({ asleep, create, listed, rooms, running, send, way }) => {
+    tell: async ({ asleep, create, listed, rooms, running, send, way, world }) => {
       await create()
       await asleep()
       await running.update(shopFor(way, { version: 2, migrations: { 1: () => "wrong" } }))
@@ -27,6 +41,7 @@ it("servers: a sleeping room whose migration has failed is listed as suspended",
         [id],
         []
       ])
+      check("inspected", (await new Inspector(running, world).inspect({ id })).status, "suspended")
       await rooms().delete(id)
       check("deleted", await listed(), [])
     }

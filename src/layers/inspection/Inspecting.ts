@@ -35,7 +35,7 @@ interface Source {
 
 export interface Surroundings {
   readonly game: AnyGame
-  readonly rooms: Pick<RoomsService, "recording">
+  readonly rooms: Pick<RoomsService, "read" | "recording">
   /** Null on a live server. */
   readonly host: DevHost | null
   readonly quietly: Quietly
@@ -89,6 +89,13 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
     return { timeline, failure }
   })
 
+  /** A recording does not show whether its room is asleep. One that these rules cannot wake is listed as suspended. */
+  const listedStatus = (room: RoomId): Call<Inspection["status"]> =>
+    rooms.read(room).pipe(
+      Effect.map(({ status }) => status),
+      Effect.catchIf(({ reason }) => reason === "unreadable", () => Effect.succeed("suspended" as const))
+    )
+
   const localOf = Effect.fnUntraced(function*(timeline: Timeline, recorded: RecordedFailure) {
     if (retried.get(recorded)?.[0] !== revisionOf(game)) {
       const end = yield* replay(quietly, timeline, timeline.last)
@@ -131,7 +138,7 @@ export const make = ({ game, host, quietly, rooms }: Surroundings): (request: In
       id,
       game: { name, version, tickRate, hasBot: bot !== undefined },
       readOnly: host === null ? isLive : live ? null : "Load this recording into a room to play on from it.",
-      status: statusOf(source),
+      status: live === undefined && recording === undefined ? yield* listedStatus(room) : statusOf(source),
       first,
       last,
       current,

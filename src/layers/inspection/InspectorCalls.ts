@@ -15,7 +15,7 @@ const checked =
     Effect.flatMap(validateBy(schema, request), () => call(request as never))
 
 export const make = Effect.fnUntraced(
-  function*(rooms: Pick<RoomsService, "recording"> | null): Effect.fn.Return<OtherCalls> {
+  function*(rooms: Pick<RoomsService, "read" | "recording"> | null): Effect.fn.Return<OtherCalls> {
     const [dev, game] = [yield* CurrentDevRooms, Option.getOrNull(yield* Effect.serviceOption(CurrentGame))]
     if (rooms === null || game === null) return {}
     const inspect = Inspecting.make({

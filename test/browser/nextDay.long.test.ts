@@ -84,6 +84,15 @@ describe.skipIf(findChromium() === null)("the next day (skipped without Chromium
     await page.goto(address)
     await offerTo(page, "Bo").click()
     assert.deepEqual(await handOf(page), hands[1])
+
+    // A player who has passed the template's list does not get it again from the shell.
+    await page.evaluate("sessionStorage.removeItem('name')")
+    await page.goto(address)
+    await offerTo(page, "Bo").waitFor()
+    await sitDown(page, "Bo")
+    await page.getByRole("button", { name: "Start a game" }).waitFor()
+    assert.equal(await offerTo(page, "Bo").count(), 0)
+
     await page.goto(address)
     await press(page, "Forget")
     await page.getByText("Forget this game with Ada and Cleo?").waitFor()

@@ -27,6 +27,12 @@ export interface SavedMatch {
   readonly forget: () => Promise<void>
 }
 
+/** A registered symbol, because the shell and an app each have a copy of this module. */
+const listedKey = Symbol.for("hostless.listed")
+
+/** Whether the app has asked for the list since this page was loaded. The start screen then does not repeat it. */
+export const isListedByApp = (): boolean => listedKey in globalThis
+
 export const savedIn = (index: MatchIndex): Promise<ReadonlyArray<SavedMatch>> =>
   Promise.all(
     index.all.filter((record) => index.isOffered(record)).map(async ({ id, name, others, playedAtMs, room }) => {
@@ -41,7 +47,8 @@ export const savedIn = (index: MatchIndex): Promise<ReadonlyArray<SavedMatch>> =
 
 /**
  * The matches that this browser can continue, between tabs or on a server, the most recent first. It needs no account and
- * no connection, so a match may have ended meanwhile. Outside a browser the list is empty.
+ * no connection, so a match may have ended meanwhile. Outside a browser the list is empty. Once a page has called this, the
+ * start screen of a built site leaves out its own list.
  * @example
  * ```ts
  * import { connect, listSavedMatches } from "hostless/client"
@@ -56,5 +63,7 @@ export const listSavedMatches = async ({ game, url }: SavedMatchOptions): Promis
     throw new ClientError("invalid", "listSavedMatches() needs the game from define().")
   }
   const browser = profileOrNone()
-  return browser === null ? [] : savedIn(await MatchIndex.open(browser, game.name, url))
+  if (browser === null) return []
+  Reflect.set(globalThis, listedKey, true)
+  return savedIn(await MatchIndex.open(browser, game.name, url))
 }

@@ -1,6 +1,6 @@
 /** The screens before a tab has a game: start one, continue one, or join one with a code or a pasted link. */
 import { Either } from "effect"
-import { savedIn } from "../../client/saved/listSavedMatches.ts"
+import { isListedByApp, savedIn } from "../../client/saved/listSavedMatches.ts"
 import { MatchIndex } from "../../client/saved/MatchIndex.ts"
 import { joinByCode } from "../../client/tab/CodeJoin.ts"
 import type { CodePlace } from "../../client/tab/CodeOffer.ts"
@@ -43,7 +43,7 @@ export class StartScreen {
   private async showStart(): Promise<void> {
     this.attempt?.abort()
     const { page } = this.place
-    const saved = await savedIn(await MatchIndex.open(page))
+    const saved = isListedByApp() ? [] : await savedIn(await MatchIndex.open(page))
     // Another tab may have forgotten the match meanwhile.
     const resume = (id: string): void => void linkOfSaved(page, id).then(this.choose, () => this.showStart())
     const [picture, description] = [metaOf("name=hostless-picture"), metaOf("name=hostless-description")]

@@ -55,9 +55,12 @@ export const checkApp = (app: Given["app"], dataDir: Given["dataDir"] = Option.n
 
 /** Rejects conflicting options before anything starts. */
 export const check = Effect.fnUntraced(function*(
-  { app, dataDir, election, journalKeep, journalSync, peer, scene, transport, undoVersion }: Given & {
-    readonly transport: string | object
-  },
+  { app, dataDir, election, journalKeep, journalSync, peer, scene, storage = Option.none(), transport, undoVersion }:
+    & Given
+    & {
+      readonly storage?: Option.Option<unknown>
+      readonly transport: string | object
+    },
   game: AnyGame
 ) {
   yield* checkScene(scene)
@@ -68,7 +71,7 @@ export const check = Effect.fnUntraced(function*(
         + "Remove --election."
     })
   }
-  if (Option.isNone(dataDir) && (Option.isSome(journalSync) || Option.isSome(journalKeep))) {
+  if (Option.isNone(dataDir) && Option.isNone(storage) && (Option.isSome(journalSync) || Option.isSome(journalKeep))) {
     return yield* new StartError({ detail: "A journal needs a directory. Add --data-dir." })
   }
   if (Option.exists(undoVersion, (undone) => undone <= game.version)) {

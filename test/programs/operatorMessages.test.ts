@@ -1,7 +1,9 @@
-import { Effect, Logger } from "effect"
+import { Effect, Logger, Option } from "effect"
 import { assert, it } from "vitest"
+import { Pong } from "../../src/games/index.ts"
 import { failover } from "../../src/programs/ClusterEvents.ts"
 import { logfmt } from "../../src/programs/Logging.ts"
+import { check } from "../../src/programs/NodeProgram.ts"
 
 it("a log line has one message, and its details as fields", () => {
   const lines: Array<string> = []
@@ -16,4 +18,13 @@ it("a failover claims only what the node knows", () => {
     failover({ cause, from, to: a, interregnumMs: null, nothingLost: true } as never)
   assert.equal(told("silence", a), "A is still the host after it stopped responding. Nothing was lost.")
   assert.equal(told("heal", b), "A is now the host after the network reconnected. Nothing was lost on this node.")
+})
+
+it("--journal-sync needs either --data-dir or --storage", () => {
+  const none = Option.none()
+  const unset = { app: none, dataDir: none, journalKeep: none, scene: none, undoVersion: none }
+  const start = (storage: Option.Option<string>) =>
+    Effect.runSync(check({ ...unset, journalSync: Option.some("actions"), storage } as never, Pong))
+  assert.throws(() => start(none), /Add --data-dir/)
+  assert.doesNotThrow(() => start(Option.some("postgres://db/game")))
 })

@@ -17,7 +17,10 @@ export interface SavedSeat {
   readonly profile: Profile
   readonly token: SeatToken
   readonly tokens?: TokenChain
-  /** For `resume` on another origin: the last `details.view`. `onRollback` fires if the room there lacks that play. */
+  /**
+   * For `resume` on another origin: the last `details.view`. `onRollback` fires if the room there lacks that play.
+   * @internal
+   */
   readonly seen?: Pick<RoomView, "clock" | "lineage" | "seq"> | undefined
 }
 
@@ -70,7 +73,10 @@ export interface RoomSession extends Omit<Room, keyof RoomState | "game" | "fram
   readonly savedSeat: SavedSeat | null
   /** The seats in this room that closed tabs of this browser have left behind. */
   readonly vacantSeats: ReadonlyArray<SavedSeat>
-  /** What `listSavedMatches` gives for the node's game, with the seat to `resume`. Empty if the node runs in this tab. */
+  /**
+   * What `listSavedMatches` gives for the node's game, with the seat to `resume`. Empty if the node runs in this tab.
+   * @internal
+   */
   savedMatches?(): Promise<ReadonlyArray<SavedMatch & { readonly seat: SavedSeat }>>
   /** Like `join`, for a seat that exists. */
   resume(seat: SavedSeat): Promise<void>
@@ -86,9 +92,9 @@ export interface RoomSession extends Omit<Room, keyof RoomState | "game" | "fram
     readonly invite: () => void
     /** The name of the player at the node with this name, or null. */
     readonly playerAt: (node: string) => string | null
-    /** Whether this is the id of the tab itself. The node that serves the tab may be another's. */
+    /** Whether this is the id of the tab itself. The node that serves the tab may be another's. @internal */
     readonly isOwn?: (peerId: string) => boolean
-    /** The seats of the player at the tab with this id. A seat's `node` only names the tab that serves it. */
+    /** The seats of the player at the tab with this id. A seat's `node` only names the tab that serves it. @internal */
     readonly seatsAt?: (peerId: string) => ReadonlyArray<number>
   } | null
 }

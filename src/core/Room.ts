@@ -212,7 +212,7 @@ export const fold = (
   }
 }
 
-/** The room after an event that has made its rules throw. */
+/** The room after an event that has made its rules throw. @internal */
 export const endedByRules = (state: RoomState | null, event: Event): RoomState | Refusal => {
   if (state === null) return "not-open"
   // The handler has run, even if `onAnswer` throws.

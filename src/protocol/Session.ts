@@ -209,7 +209,7 @@ const SignedIn = Schema.TaggedStruct("signed-in", { renewInMs: Schema.NullOr(Cou
 /** `refused` is final. After `expired` or `failed`, the client should sign in again. */
 const SignedOut = Schema.TaggedStruct("signed-out", {
   reason: Schema.Literal("refused", "expired", "failed"),
-  /** See `AuthError`. */
+  /** See `Grounds`. */
   isTemporary: optional(Schema.Literal(true)),
   detail: Schema.String
 })

@@ -7,13 +7,7 @@ import { Told } from "./Told.ts"
  * - `refused`: the token is not good enough. The client gets `detail` and gives up.
  * - `failed`: the token could not be checked. `detail` is logged, and a client that was playing tries again.
  */
-export class AuthError extends Told<AuthError>()("AuthError", {
-  reason: Schema.Literal("refused", "failed"),
-  /** The cause of a refusal, which is logged. The client does not get it. */
-  why: Schema.optional(Schema.String),
-  /** The refusal may be due to a clock or a new key. A client tries again for as long as its earlier token is valid. */
-  isTemporary: Schema.optional(Schema.Boolean)
-}) {}
+export class AuthError extends Told<AuthError>()("AuthError", { reason: Schema.Literal("refused", "failed") }) {}
 
 export interface AuthRequest {
   /** What the client has passed to `connect`, or null. */

@@ -41,7 +41,10 @@ export interface DiscoveryService {
    * The stream is empty if none are configured.
    */
   readonly places: Stream.Stream<Place>
-  /** The addresses that this node was given, with one entry for each place that a name resolves to, or null for none. */
+  /**
+   * The addresses that this node was given, with one entry for each place that a name resolves to, or null for none.
+   * @internal
+   */
   readonly listed?: () => ReadonlyArray<{ readonly given: string; readonly place: Place | null }>
   /** Asks all nodes to answer, without announcing this one. Tells the `stranded` that it cannot reach them. @internal */
   readonly seek?: (stranded: ReadonlyArray<Place>) => void

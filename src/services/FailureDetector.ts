@@ -84,7 +84,10 @@ export interface Detector {
    * peers do not expect any events.
    */
   readonly tellHeld: (held: () => number) => Effect.Effect<void>
-  /** Registers a function that returns true while the host holds back its events, so that the network is not blamed. */
+  /**
+   * Registers a function that returns true while the host holds back its events, so that the network is not blamed.
+   * @internal
+   */
   readonly excuseStall?: (isExpected: () => boolean) => Effect.Effect<void>
 }
 

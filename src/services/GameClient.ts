@@ -208,7 +208,7 @@ export interface Client {
    * `migration`. No more views follow, and the room's seats fail with the same error.
    */
   readonly barred?: (room: RoomId) => Effect.Effect<SeatError>
-  /** For gateways: whether this token names a seat in the room. */
+  /** For gateways: whether this token names a seat in the room. @internal */
   readonly hasSeat?: (room: RoomId, token: SeatToken) => boolean
   /** @internal Whether the player with this token has been removed from the room. */
   readonly isRemoved?: (room: RoomId, token: SeatToken) => boolean

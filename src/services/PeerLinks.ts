@@ -37,7 +37,7 @@ export interface Peer extends
   readonly via: any
   /** In a private cluster: the public key that the peer proved in the handshake, as 64 hex digits. */
   readonly key?: string | undefined
-  /** Set if the peer runs an earlier release: the newest format of events that it can read. */
+  /** Set if the peer runs an earlier release: the newest format of events that it can read. @internal */
   readonly eventFormat?: number | undefined
   /** Without it, the peer has this node's version and schemas. @internal */
   readonly rules?: RulesId | undefined
@@ -159,6 +159,7 @@ export interface Links {
   /**
    * The addresses that this node was given, one entry for each that a name resolves to. `address` is null until the name
    * resolves, and `peerId` until a node has answered there. That node may be this one.
+   * @internal
    */
   readonly listed?: () => ReadonlyArray<
     { readonly given: string; readonly address: string | null; readonly peerId: PeerId | null }

@@ -102,8 +102,12 @@ export interface Watched<P extends Linked> {
    */
   rests: boolean
   offeredSince: number | null
-  /** Whether the peer's last heartbeat reported steady traffic, and for how many ticks its own has arrived (see `Traffic`). */
+  /**
+   * Whether the peer's last heartbeat reported steady traffic, and for how many ticks its own has arrived (see `Traffic`).
+   * @internal
+   */
   flows?: boolean
+  /** @internal */
   fedLooks?: number
   /** The bytes received over its link. `streamedAt` is when that last grew, or when the idle timer was reset. */
   streamed: number
@@ -130,7 +134,7 @@ export interface State<P extends Linked> {
   lookedAt: number
   /** Whether this node's last heartbeats allowed its peers to slow down, so that their silence means nothing. */
   isPatient?: boolean
-  /** Whether traffic may stand in for heartbeats. */
+  /** Whether traffic may stand in for heartbeats. @internal */
   countsTraffic?: boolean
   /** Until when this node assumes that its own network has failed (see `CutOff`). */
   cutOffUntil: number

@@ -93,6 +93,7 @@ export class Store {
     return this.append(to, [row])
   }
 
+  /** @internal */
   purge({ epoch, group, rows, shard, targets }: Purge): boolean {
     if (locksOf(this.registry, group)[shard]?.epoch !== epoch) return false
     if (!targets.every((target) => this.mayTake(target))) return false
@@ -103,6 +104,7 @@ export class Store {
     return this.append(group, rows)
   }
 
+  /** @internal */
   search({ account, after, before, containing, groups, limit }: Search): SearchPage {
     const keys = (account === undefined ? [...this.journals.keys()] : this.keysOf(account))
       .filter((key) => groups.includes(groupIn(key)))

@@ -6,7 +6,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { Account } from "../../protocol/Account.ts"
 import { idOfRoom } from "../../protocol/Unlisted.ts"
 import { invoke, methodsOver } from "../../server/CallArguments.ts"
-import { groundsIn } from "../../server/Grounds.ts"
+import { groundsIn, withGrounds } from "../../server/Grounds.ts"
 import { type RoomsClient, RoomsFailure } from "../../server/RoomsClient.ts"
 import { defineServer, type EffectContext, type HooksWith, type RoomsContext } from "../../server/ServerHooks.ts"
 import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
@@ -31,7 +31,8 @@ const call = <E>(
     }
   )
 
-const authError = (failure: Failure, result: unknown): AuthError => new AuthError({ ...failure, ...groundsIn(result) })
+const authError = (failure: Failure, result: unknown): AuthError =>
+  withGrounds(new AuthError(failure), groundsIn(result))
 
 const startsWithinMs = 10_000
 

@@ -30,7 +30,7 @@ export interface RoomsService {
   readonly log: () => RoomsMachine | null
   /** The newest committed `Reign`. */
   readonly reign: () => ReignRef | null
-  /** Registers a watcher for the lifetime of the layer. */
+  /** Registers a watcher for the lifetime of the layer. @internal */
   readonly watch: (watcher: Partial<RoomsWatcher>) => void
 }
 

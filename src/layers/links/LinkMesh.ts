@@ -58,6 +58,7 @@ export interface MeshOptions {
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
   readonly affiliation?: AffiliationService
+  /** @internal */
   readonly overlay?: OverlayService | null
   /** Set in a private cluster. */
   readonly privacy?: Privacy.Privacy | undefined
@@ -182,6 +183,7 @@ export class LinkMesh implements LinkOwner {
 
   /** Set by the dialer. */
   unanswered: () => ReadonlyArray<Unanswered> = () => []
+  /** @internal */
   listed: NonNullable<Links["listed"]> = () => []
 
   /** Set by a transport that chooses among routes. */

@@ -17,7 +17,10 @@ import { SharedPage } from "../../services/SharedPage.ts"
 
 export type OwnIntroduction = Omit<Introduction, "nonce" | "address">
 
-/** The highest version that this node's operator has taken back. With a majority, one node's history does not show that. */
+/**
+ * The highest version that this node's operator has taken back. With a majority, one node's history does not show that.
+ * @internal
+ */
 export const undoneVersion: Effect.Effect<number | undefined, never, ClusterConfig> = Effect.zipWith(
   ClusterConfig,
   Journal,

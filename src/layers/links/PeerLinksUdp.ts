@@ -5,7 +5,7 @@
 import { Effect, Layer } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
+import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import type { Datagrams } from "../udp/Datagrams.ts"
@@ -72,7 +72,7 @@ export const makeOn = Effect.fnUntraced(function*(
   }
   const mesh = yield* Transport.make(transport, { format, nonce })
   const links = mesh.service()
-  const service = {
+  const service: Links = {
     ...links,
     counters: Effect.map(links.counters, (counters) => ({
       ...counters,
@@ -80,7 +80,8 @@ export const makeOn = Effect.fnUntraced(function*(
     }))
   }
   // The first release returned the service itself.
-  return { ...service, mesh, service }
+  const made: Links & { mesh: typeof mesh; service: Links } = { ...service, mesh, service }
+  return made
 })
 
 const make = Effect.fnUntraced(function*(options: LinkOptions) {

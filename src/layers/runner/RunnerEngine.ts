@@ -2,6 +2,7 @@
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
+import type { RoomState } from "../../core/Room.ts"
 import { Membership } from "../../core/standby/Membership.ts"
 import { placementOf } from "../../core/standby/Registry.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
@@ -64,7 +65,7 @@ export interface Options {
    * For simulator oracles: called with each state when it becomes visible to clients, and the milliseconds since it was
    * ordered.
    */
-  readonly released?: RunnerContext["released"] | undefined
+  readonly released?: ((state: RoomState, ageMs: number) => void) | undefined
   /** @internal Where others reach this runner, if not where its links listen. */
   readonly advertised?: AdvertisedPlace | undefined
 }

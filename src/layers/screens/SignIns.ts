@@ -6,6 +6,7 @@ import { lacksData, renewInMs, verified } from "../../core/SignIn.ts"
 import { loggable } from "../../core/text/Thrown.ts"
 import { olderIdLengthMax } from "../../protocol/Account.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
+import { groundsIn, withGrounds } from "../../server/Grounds.ts"
 import { type AccountsService, AuthError } from "../../services/Accounts.ts"
 import { paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -96,7 +97,7 @@ export const make = Effect.fnUntraced(
       const leftMs = (expiresAtMs ?? Infinity) - now()
       if (leftMs <= 0) {
         const why = `by this server's clock, expiresAt was ${Math.round(-leftMs / 1_000)} s ago`
-        return yield* new AuthError({ reason: "refused", detail: expired, why, isTemporary: true })
+        return yield* withGrounds(refused(expired), { why, isTemporary: true })
       }
       if (account.id !== (holder.account ?? account.id)) {
         return yield* refused("The new token is for another account. Connect again to change accounts.")
@@ -119,7 +120,8 @@ export const make = Effect.fnUntraced(
     const deny = (screen: Screen, message: SignIn, error: AuthError | Obstacle): Effect.Effect<void> => {
       if (!deadlines.has(screen)) return Effect.void
       if (error._tag === "Obstacle") return Effect.sync(() => defer(screen, message, error.detail))
-      const [{ isTemporary, reason, why }, detail] = [error, error.detail.slice(0, reasonLengthMax)]
+      const { isTemporary, why } = groundsIn(error) ?? {}
+      const [{ reason }, detail] = [error, error.detail.slice(0, reasonLengthMax)]
       if (reason === "failed") {
         defer(screen, message, "The server could not check your sign-in. Try again.")
         return report("onAuth", error.detail, [message.token ?? ""])

@@ -58,11 +58,12 @@ export class Known implements AffiliationService {
     return this.meet(peerId, founding ?? null, founding?.hasLog ?? false)
   }
 
+  /** @internal */
   readonly onRefusal = (detail: string): void => {
     if (detail.startsWith(conflictPrefix)) this.conflict = { detail, checksLeft: conflictChecks }
   }
 
-  /** Call once a second, so that refusals that are not repeated are forgotten. */
+  /** Call once a second, so that refusals that are not repeated are forgotten. @internal */
   ageRefusals(): void {
     this.refused.clear()
     if (this.conflict !== null && --this.conflict.checksLeft === 0) this.conflict = null

@@ -70,6 +70,7 @@ const fixedEntries = (listed: ReadonlyArray<PeerId>, { places, unresolved = [] }
 const olderId = (voters: ReadonlyArray<PeerId>): GroupId =>
   GroupId.make((Hash.string(voters.join()) >>> 0).toString(16).padStart(8, "0") + VoterLog.olderGroup)
 
+/** @internal */
 export const make = Effect.fnUntraced(
   function*(known: Known, listed: ReadonlyArray<PeerId>, disk: RaftStorageService, options: Options) {
     const [{ name, peerId }, links, queues] = yield* Effect.all([NodeIdentity, PeerLinks, MessageQueues])

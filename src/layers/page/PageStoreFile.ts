@@ -16,10 +16,12 @@ const File = Schema.parseJson(Schema.Struct({ hostless: Schema.Literal(1), peerI
 const empty: Contents = { access: null, bots: [] }
 
 const load = Effect.fnUntraced(function*(directory: string, peerId: PeerId) {
-  const text = yield* Effect.orElseSucceed(
-    Effect.tryPromise(() => WholeFile.read(directory, fileName, fileBytesMax)),
-    () => ""
-  )
+  const text = yield* Effect.tryPromise({
+    try: () => WholeFile.read(directory, fileName, fileBytesMax),
+    catch: (error) =>
+      `Cannot read ${join(directory, fileName)} (${(error as Error).message}), so the page has a temporary link. `
+      + "The file is left as it is. Make it readable and restart the node to get the earlier link back."
+  })
   if (text === null) return empty
   const file = Schema.decodeOption(File)(text)
   if (Option.isNone(file)) {
@@ -35,7 +37,11 @@ const load = Effect.fnUntraced(function*(directory: string, peerId: PeerId) {
 const make = Effect.fnUntraced(function*(directory: string): Effect.fn.Return<Store, never, NodeIdentity> {
   const { peerId } = yield* NodeIdentity
   yield* Effect.ignore(Effect.tryPromise(() => WholeFile.sweep(directory, fileName)))
-  const found = yield* load(directory, peerId)
+  const found = yield* Effect.catchAll(
+    load(directory, peerId),
+    (problem) => Effect.as(Effect.logWarning(problem), null)
+  )
+  if (found === null) return { found: empty, save: () => Effect.void }
   let contents: Contents = found
   const oneAtATime = yield* Effect.makeSemaphore(1)
   const write = Effect.tryPromise({

@@ -17,14 +17,14 @@ const scratch = (): string => {
   return directory
 }
 
-/** Starts and stops a page server. */
-const serve = (directory: string) => {
+/** Starts and stops a page server. `loaded` runs between reading the file and writing it. */
+const serve = (directory: string, loaded = (): void => {}) => {
   const warnings: Array<string> = []
   return PageServer.pipe(
     Effect.map(({ key, ownKey, page }) => ({ key, ownKey, page, warnings })),
     Effect.provide(
       PageServerHttp.layer({ address: "127.0.0.1", port: 0 }).pipe(
-        Layer.provide(PageStoreFile.layer(directory)),
+        Layer.provide(Layer.tap(PageStoreFile.layer(directory), () => Effect.sync(loaded))),
         Layer.provide(NodeIdentityKept.layer({ directory })),
         Layer.provide(
           Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => warnings.push(String(message))))
@@ -66,8 +66,23 @@ describe("the page of a node with a data directory", () => {
       assert.include((yield* serve(directory)).warnings.join(), `${file} cannot be read`)
       assert.isEmpty((yield* serve(directory)).warnings)
       Fs.rmSync(file)
+      assert.include((yield* serve(directory, () => Fs.mkdirSync(file))).warnings.join(), `Cannot write ${file}`)
+    }))
+
+  it.live("does not replace a file that it has failed to read", () =>
+    Effect.gen(function*() {
+      const directory = scratch()
+      const file = join(directory, PageStoreFile.fileName)
+      const first = yield* serve(directory)
+      const saved = Fs.readFileSync(file)
+      Fs.rmSync(file)
       Fs.mkdirSync(file)
-      assert.include((yield* serve(directory)).warnings.join(), `Cannot write ${file}`)
+      const { warnings } = yield* serve(directory, () => {
+        Fs.rmdirSync(file)
+        Fs.writeFileSync(file, saved)
+      })
+      assert.strictEqual((yield* serve(directory)).key, first.key)
+      assert.include(warnings.join(), `Cannot read ${file} (EISDIR`)
     }))
 })
 

@@ -161,11 +161,15 @@ const withOptions = (rules: AnyRules, state: Applying): Applying | string => {
 /** The room after one action, or the reason for refusing it. */
 const after = (rules: AnyRules, state: Applying, by: Actor, action: unknown): Applying | string => {
   const result = attempt(rules, state, by, action)
-  if (result === undefined) throw new TypeError("onAction and onSpectatorAction must return a state or refuse(reason).")
+  const isLobbyAction = typeof by === "number" && isInLobby(rules, state)
+  if (result === undefined) {
+    const rule = isLobbyAction ? "onLobbyAction" : "onAction and onSpectatorAction"
+    throw new TypeError(`${rule} must return a state or refuse(reason).`)
+  }
   const reason = reasonOf(result)
   if (reason !== null) return reason
   const next = withResult(state, result)
-  return typeof by === "number" && isInLobby(rules, state) ? withOptions(rules, next) : unlessOver(rules, next)
+  return isLobbyAction ? withOptions(rules, next) : unlessOver(rules, next)
 }
 
 /** Marks an action as one that the rules must not get. An earlier release refuses the placeholder too. */

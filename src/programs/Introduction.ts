@@ -18,6 +18,7 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly relay?: ReadonlyArray<string>
   /** Whether the server was started with `--storage`. */
   readonly isSharded?: boolean
+  readonly app?: Option.Option<string>
   readonly dataDir?: Option.Option<string>
   readonly peer?: ReadonlyArray<string>
   readonly server?: Option.Option<string>
@@ -103,7 +104,14 @@ export const lines = (
   const others: ReadonlyArray<readonly [string, string]> = setup.command === "play"
     ? [["Other players", `${hasLink ? "open the game's link, or run" : `run this ${where}`}: ${joinCommand(setup)}`]]
     : [
-      ["Players", hasAccounts ? "sign in through your app." : `run this ${where}: ${joinCommand(setup)}`],
+      [
+        "Players",
+        hasAccounts
+          ? "sign in through your app."
+          : Option.isSome(setup.app ?? Option.none())
+          ? "open your app in a browser."
+          : `run this ${where}: ${joinCommand(setup)}`
+      ],
       [
         "More servers",
         setup.isSharded === true

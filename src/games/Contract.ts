@@ -203,7 +203,8 @@ export interface Game<
   ) => { readonly view: View; readonly privateView?: PrivateView }
   /**
    * Lets clients run the rules ahead of the host, and roll back when they guessed wrong. Clients then receive the whole
-   * state, so a game with secrets cannot use it. It takes the place of `predict` and `ahead`.
+   * state, so a game with secrets cannot use it. They also receive every player's inputs and accepted actions, except
+   * actions that emit an effect. It takes the place of `predict` and `ahead`.
    * @default false
    */
   readonly prediction?: boolean | PredictionOptions

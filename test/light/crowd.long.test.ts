@@ -24,16 +24,16 @@ it.each([
         await world.sleep(100)
       }
       await classroom.settle(3, 5_000)
-      await world.sleep(6_000)
+      // The clients find their spares and spread over the replicas. Each new link costs signals and a directory.
+      await world.sleep(25_000)
       assert.isBelow(seen.events, 30 * 20, "every event is signed once and decrypted thirty times")
 
       const before = { ...seen, atMs: world.nowMs }
       await classroom.act()
       await world.sleep(6_000)
-      // Without a direct route, the first offers are still being repeated.
-      assert.isBelow(seen.events - before.events, isIsolated ? 60 : 5)
+      assert.isBelow(seen.events - before.events, 5)
       const bytesPerHour = 3_600_000 * (seen.frameBytes - before.frameBytes) / (world.nowMs - before.atMs)
-      assert.isBelow(bytesPerHour, 1e6 * defaults.roomMegabytes)
+      assert.isBelow(bytesPerHour, 1e6 * defaults.roomMegabytes / 4, "the quota must also carry a faster game")
 
       for (const replica of classroom.replicas) replica.crash()
       await classroom.settle(3)

@@ -106,8 +106,8 @@ const warningsOf = ({ game, relay, relayOnly, stun, turn, turnCredentials }: Giv
     `${game.name} has AccountData, but nobody signs in between tabs, so join gets no account. Accounts need a server.`
   ],
   ...game.lifetime === undefined ? [] : [
-    `${game.name} has a lifetime, but deadlines fire only while a tab is open, and a browser keeps an unused match for `
-    + "at most 30 days. For more, run the game on a server."
+    `${game.name} has a lifetime, but deadlines fire only while a tab is open, and a browser may delete an unused match `
+    + "earlier (Safari does after seven days). To keep matches reliably, run the game on a server."
   ]
 ]
 

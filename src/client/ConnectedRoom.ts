@@ -389,6 +389,7 @@ export class ConnectedRoom implements Room {
     const { profile: { name }, room, token } = this.seating.wanted
     if (token !== null) this.reporter?.seated({ room, seat, token, name })
     this.seating.seated(seat)
+    this.opening.tab?.showRemoval?.(false)
     this.finder.quick.wait()
     this.queue.leave()
     if (name !== defaultName) this.opening.tab?.node.introduce({ name })
@@ -452,6 +453,8 @@ export class ConnectedRoom implements Room {
     // The tokens stay in the storage, for a reload or for `keepSeat`.
     if (reason === "version" || (reason === "auth" && this.client.session.node?.accounts)) return this.end(error)
     this.keeper?.refused(error)
+    // The built-in page, which has no game, explains a removal itself.
+    if (reason === "removed" && this.game !== undefined) this.opening.tab?.showRemoval?.(true)
     // The seat is still in the stored room, and a repaired migration brings it back.
     if (reason !== "migration") this.seating.refused(reason === "token")
     if ((reason === "no-room" || reason === "expired") && isUnlisted(this.seating.wanted.room)) this.seating.forget()

@@ -41,6 +41,7 @@ export interface Tab {
   readonly offerCode: Shell["offerCode"]
   /** Keeps a node that would stop with its last room running, until the returned function is called. */
   readonly retain?: () => () => void
+  readonly showRemoval?: Shell["showRemoval"]
   readonly invite?: () => void
   readonly enter?: (room: string) => void
 }
@@ -63,12 +64,12 @@ export interface Opening {
 }
 
 /** In a built site, shows the start screen or joins the game in the link. Null in any other page. */
-export const tabOfSite = async (options: Options): Promise<Tab | null> => {
+export const tabOfSite = async (options: Options, arrival?: Promise<void>): Promise<Tab | null> => {
   const { game, name, transport, url } = options
   const site = url === undefined && transport === undefined ? siteFolder() : null
   if (site === null) return null
   const shell = await loadShell(site)
-  const node = await shell.open(game !== undefined, name, options).catch((error: ClientError) => {
+  const node = await shell.open(game !== undefined, name, options, arrival).catch((error: ClientError) => {
     // The shell has its own copy of the class.
     throw error.name === "ClientError" ? new ClientError(error.reason, error.message) : error
   })

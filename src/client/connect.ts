@@ -140,7 +140,9 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
   if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return connectInFrame(options)
   await prepare(options.game)
-  return withFaultNotice(await connectIn(options, await Opening.tabOfSite(options), systemClock))
+  let arrived!: () => void
+  const tab = await Opening.tabOfSite(options, new Promise((resolve) => arrived = resolve))
+  return withFaultNotice(await connectIn(options, tab, systemClock).finally(arrived))
 }
 
 /** The global `hostlessFrame`, which exists only in the inspector's frames. */

@@ -2,11 +2,14 @@
 import { strict as assert } from "node:assert"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { eventually } from "../process/nodes.ts"
+import { complete } from "../process/commands.ts"
+import { eventually, node, program } from "../process/nodes.ts"
 import { join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { linkIn, meetAt, namesIn, profiles, seen, seenCard } from "./party.ts"
-import { buildSite, card, entered, press, startGame } from "./tabs.ts"
+import { buildSite, card, configure, entered, press, startGame, timeouts } from "./tabs.ts"
+import { copyTemplate } from "./templatePages.ts"
+import { edit } from "./templateProject.ts"
 
 describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", () => {
   test.each(["gather", "raftian"])(
@@ -49,4 +52,26 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
       await card(await open(link), "nobody")
     }
   )
+
+  test("the shell covers an app until its first view, and tells a player whom the app removes", async () => {
+    const project = copyTemplate("blank")
+    edit(`${project}/src/main.ts`, /room\.onError\(showError\)/, "Object.assign(window, { room })")
+    await complete(project, node, program, "build", "./game.ts")
+    configure(`${project}/dist-web`, { timeouts })
+    const open = await profiles()
+    const ada = await open(await meetAt(`${project}/dist-web`))
+    const mal = await open(await startGame(ada), (page) =>
+      page.addInitScript(() => {
+        const { close } = HTMLDialogElement.prototype
+        HTMLDialogElement.prototype.close = function() {
+          if (this.open) setTimeout(() => document.body.dataset["uncovered"] ??= "room" in window ? "view" : "nothing")
+          close.call(this)
+        }
+      }))
+    assert.equal(await mal.locator("[data-uncovered]").getAttribute("data-uncovered"), "view")
+
+    await ada.waitForFunction("window.room?.players.length === 2")
+    await ada.evaluate(`room.remove(${await mal.evaluate("room.seat")})`)
+    await mal.getByText("The moderator removed you from this room.").waitFor()
+  })
 })

@@ -26,9 +26,9 @@ export type FaultSource = Pick<Room, "connection" | "restart" | "subscribe">
 export interface Shell {
   /**
    * Starts the tab's node, once. With `isApp`, the shell adds an Invite button and explains waits for a majority. Without
-   * the player's `name`, it asks for one.
+   * the player's `name`, it asks for one. The progress of joining stays on the screen until `arrival` has resolved.
    */
-  readonly open: (isApp: boolean, name?: string, entry?: Entry) => Promise<NodeInTab>
+  readonly open: (isApp: boolean, name?: string, entry?: Entry, arrival?: Promise<void>) => Promise<NodeInTab>
   /** See `Room.offerCode`. */
   readonly offerCode: (listener: (offer: CodeOffer) => void, link: () => string) => () => void
   /** Shows the link, its QR code and the players. */
@@ -41,6 +41,8 @@ export interface Shell {
   readonly announce: Announce
   /** Shows a notice whenever the room has a fault. */
   readonly showFaults: (room: FaultSource) => void
+  /** Shows or hides the notice that the moderator has removed the player from the room. */
+  readonly showRemoval: (isRemoved: boolean) => void
   /** Asks whether to wait for absent players, or with null takes the question back. */
   readonly ask: (absence: Absence | null) => void
 }

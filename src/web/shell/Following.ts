@@ -21,6 +21,7 @@ export class Following {
   /** The other matches that the player has chosen not to join. */
   private readonly declined = new Set<string>()
   private hasPlayed = false
+  private awaitsView = false
   private absence: Absence | null = null
   private shown: { readonly key: string; readonly card: Card | null } | null = null
 
@@ -36,10 +37,19 @@ export class Following {
     node.onAbsence((absence) => this.absence = absence)
   }
 
+  /** A node has its host before the app has its first view, and the app's page would be empty in between. */
+  coverUntil(arrival: Promise<void>): void {
+    this.awaitsView = true
+    void arrival.then(() => {
+      this.awaitsView = false
+      this.update()
+    })
+  }
+
   readonly update = (): void => {
     const { party, status, visitor } = this.node
     const others = status.waiting?.others ?? []
-    this.hasPlayed ||= status.stage === "playing"
+    this.hasPlayed ||= status.stage === "playing" && !this.awaitsView
     if (visitor.name !== null && this.hasPlayed) this.name.set(visitor.name)
     this.connections.showPeers(status.routes?.peers ?? [], party.people)
     // A tab that is cut off has a notice of its own.
@@ -75,14 +85,14 @@ export class Following {
     if (majority !== null && (this.isApp || !hasPlayed)) {
       return [majority, () => cards.noMajority(majority, () => void node.recover())]
     }
-    if (stage === "playing" || stage === "no-majority" || hasPlayed) return null
+    if (stage === "no-majority" || hasPlayed) return null
     if (waiting != null) {
       return [stage, () => cards.waiting(waiting, hasRelay, [this.others.element, this.name.field()])]
     }
     if (stage === "no-relay" || stage === "unreachable") {
       return [[stage, diagnoses], () => cards.problem(stage, diagnoses)]
     }
-    const step = stage === "nobody" ? "searching" : stage
+    const step = stage === "nobody" ? "searching" : stage === "playing" ? "syncing" : stage
     return [step, () => cards.progress(step, hasRelay, node)]
   }
 }

@@ -17,6 +17,7 @@ type Name =
   | "updated"
   | "unmigrated"
   | "moved"
+  | "removed"
   | "blocked"
   | "cut-off"
   | "second-tab"
@@ -46,6 +47,11 @@ export class Notices {
     }
     const notice = this.show("host", words.newHost)
     setTimeout(() => notice.remove(), hostShownMs)
+  }
+
+  showRemoval(isRemoved: boolean): void {
+    if (isRemoved) this.show("removed", words.removed, true)
+    else this.hide("removed")
   }
 
   showFaults(room: FaultSource): void {

@@ -37,6 +37,8 @@ const parts = () =>
 
 export const announce: Shell["announce"] = (rollback) => void parts().then(({ notices }) => notices.announce(rollback))
 export const showFaults: Shell["showFaults"] = (room) => void parts().then(({ notices }) => notices.showFaults(room))
+export const showRemoval: Shell["showRemoval"] = (isRemoved) =>
+  void parts().then(({ notices }) => notices.showRemoval(isRemoved))
 export const ask: Shell["ask"] = (absence) =>
   void parts().then(({ overlay }) => overlay.showFirst(absence && cards.absent(absence)))
 
@@ -71,7 +73,8 @@ const start = async (
   isApp: boolean,
   name: PlayerName,
   link: string | null,
-  isUnlisted: boolean
+  isUnlisted: boolean,
+  arrival: Promise<void> | undefined
 ): Promise<NodeInTab> => {
   const [folder, page] = [siteFolder()!, browserPage()]
   let [node, worker] = [null as NodeInTab | null, null as ReturnType<typeof workers> | null]
@@ -98,6 +101,7 @@ const start = async (
     const started = node = (await Tabs.open(page, { ...site, worker: worker.take, found })).node
     ;(name.onChange = () => started.introduce({ name: name.value }))()
     following = new Following(node, overlay, place, name, isApp)
+    if (arrival !== undefined) following.coverUntil(arrival)
     offering = offerWhile(place, node.ended)
     if (found === null && !isUnlisted) following.inviting.open()
     node.onStatus(following.update)
@@ -113,14 +117,14 @@ const start = async (
   }
 }
 
-export const open: Shell["open"] = async (isApp, name, entry = {}) => {
+export const open: Shell["open"] = async (isApp, name, entry = {}, arrival) => {
   const player = new PlayerName(name)
   const link = entry.resume !== undefined ?
     await Tabs.linkOfSaved(browserPage(), entry.resume) :
     entry.code === undefined
     ? null
     : await linkOfCode(placeOf(await readSite(siteFolder()!)), entry, player.value, opened !== null)
-  return opened ??= start(isApp, player, link, entry.unlisted === true).then(async (node) => {
+  return opened ??= start(isApp, player, link, entry.unlisted === true, arrival).then(async (node) => {
     // The built-in page loads its scene while the node is still joining.
     await node.until((stage) => isApp ? stage === "playing" : stage !== "starting")
     return node

@@ -24,6 +24,7 @@ export const english = {
     "You cannot reach the other players. Check your internet connection. If they play on, your moves may be undone.",
   secondTab:
     "This game was already open in another tab, so you are a new player here. To keep your seat, close this tab and use the other one.",
+  removed: "The moderator removed you from this room.",
   newHost: "The host has changed. The game continues.",
   undone: (seconds: number) =>
     seconds < 1.5

@@ -27,6 +27,7 @@ export const german: Words = {
     "Du erreichst die anderen nicht. Prüfe deine Internetverbindung. Wenn sie weiterspielen, werden deine Züge vielleicht rückgängig gemacht.",
   secondTab:
     "Das Spiel war schon in einem anderen Tab offen, deshalb bist du hier neu dabei. Um deinen Platz zu behalten, schließe diesen Tab und nutze den anderen.",
+  removed: "Die Spielleitung hat dich aus diesem Raum entfernt.",
   newHost: "Der Host hat gewechselt. Das Spiel geht weiter.",
   undone: (seconds) =>
     seconds < 1.5

@@ -27,6 +27,7 @@ export const spanish: Words = {
     "No puedes comunicarte con los demás. Comprueba tu conexión a internet. Si siguen jugando, tus jugadas podrían deshacerse.",
   secondTab:
     "El juego ya estaba abierto en otra pestaña, así que aquí eres un jugador nuevo. Para conservar tu puesto, cierra esta pestaña y usa la otra.",
+  removed: "El moderador te ha expulsado de esta sala.",
   newHost: "El anfitrión ha cambiado. La partida continúa.",
   undone: (seconds) =>
     seconds < 1.5

@@ -8,6 +8,8 @@ import { type Classroom, inClassroom } from "./Classroom.ts"
 import { decode, restore, type StoredParties } from "./StoredParty.ts"
 
 const file = join(import.meta.dirname, "../compat/releases/0.4.0/tabs/parties.json.gz")
+/** The parties were recorded with seed 1. With that seed, a new page can draw the random id of a recorded one. */
+const seed = 2
 
 /** The tabs return the next day in this order, and continue with three replicas. */
 const resume = async (classroom: Classroom, how: keyof StoredParties, order: string, apartMs: number) => {
@@ -24,7 +26,7 @@ const resume = async (classroom: Classroom, how: keyof StoredParties, order: str
 }
 
 it("a match that six tabs of 0.4.0 stored continues with three replicas", () =>
-  inClassroom({}, (classroom: Classroom) => resume(classroom, "crashed together", "123456", 0)))
+  inClassroom({ seed }, (classroom: Classroom) => resume(classroom, "crashed together", "123456", 0)))
 
 for (
   const [how, order] of [
@@ -37,7 +39,7 @@ for (
   slow(it)(
     `tabs of 0.4.0 that ${how} return in the order ${order}, and outlive their replicas`,
     () =>
-      inClassroom({}, async (classroom: Classroom) => {
+      inClassroom({ seed }, async (classroom: Classroom) => {
         await resume(classroom, how, order, 3_000)
         const { lights, replicas, world } = classroom
         await world.sleep(5_000)

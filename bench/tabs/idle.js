@@ -4,6 +4,7 @@ import { define } from "hostless/games"
 
 export default define({
   name: "idle",
+  version: 1,
   seats: { min: 1, max: 256 },
   State: Schema.Struct({ tick: Schema.Int }),
   Action: Schema.Null,

@@ -1,4 +1,5 @@
 /** Thirty people behind one address fit the default limits of `hostless meet`. */
+import { setTimeout } from "node:timers/promises"
 import { assert, it } from "vitest"
 import { defaults } from "../../src/layers/meet/MeetServer.ts"
 import { inClassroom, ledgerGame } from "./Classroom.ts"
@@ -12,8 +13,10 @@ it.each([
   ["on Wi-Fi that isolates its clients", true]
 ])(
   "a class joins at once and outlives all its replicas, %s",
-  (_, isIsolated) =>
-    inClassroom({ game }, async (classroom) => {
+  async (_, isIsolated) => {
+    // The story can block this thread for over a minute, after which Vitest gives up on any report still in flight.
+    await setTimeout(1_000)
+    await inClassroom({ game }, async (classroom) => {
       const { internet, world } = classroom
       const seen = meetAtSchool(classroom)
       const diagnosed = new Set<string>()
@@ -44,4 +47,5 @@ it.each([
       assert.equal(seen.sockets, 30)
       assert.deepEqual([...diagnosed], [], "a replica that has crashed is no fault of the network")
     })
+  }
 )

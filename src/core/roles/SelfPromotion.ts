@@ -44,8 +44,17 @@ const newer = (a: Card, b: Card): number => comparePositions(a.position ?? null,
 
 const outranks = (a: Card, b: Card): boolean => (newer(a, b) || penaltyOf(b) - penaltyOf(a) || Number(a.id < b.id)) > 0
 
+const canStart = (own: Card): boolean => own.role === "light" && !own.lacksEngine && !own.isLeaving
+
+const rivalsOf = ({ others, own }: Situation): ReadonlyArray<Card> =>
+  others.filter(({ bids, rules }) => bids && isSame(rules, own.rules))
+
+/** Tabs give up on a dead replica at different times. The first to do so must not start from an older match. */
+const mustObject = (situation: Situation): boolean =>
+  !situation.hasHost && canStart(situation.own) && rivalsOf(situation).some((one) => newer(situation.own, one) > 0)
+
 const isNeeded = ({ hasHost, hearsReplica, others, own }: Situation): boolean => {
-  if (own.role !== "light" || own.lacksEngine || own.isLeaving) return false
+  if (!canStart(own)) return false
   const engines = others.filter(({ role, rules }) => role !== "light" && isRelated(rules, own.rules))
   if (!engines.some(({ rules }) => isSame(rules, own.rules))) return !hearsReplica
   return !hasHost && engines.every((engine) => newer(own, engine) > 0)
@@ -72,14 +81,14 @@ export class SelfPromotion {
     const isWanted = isNeeded(situation)
     // After an outage of the whole network, the replicas may be the last to reconnect.
     this.hadOutage = isWanted && (this.hadOutage || (isCutOff && hasPlayed))
+    const better = rivalsOf(situation).filter((one) => outranks(one, own)).length
     if (!isWanted || isCutOff) {
       this.neededSinceMs = this.bestSinceMs = null
-      return "rest"
+      return better < 2 && mustObject(situation) ? "bid" : "rest"
     }
     const neededMs = nowMs - (this.neededSinceMs ??= nowMs)
     // A node's answer shows that any replica's would have arrived by now.
     const haste = hearsNode && !hasPlayed ? 1 / 3 : 1
-    const better = others.filter((one) => one.bids && isSame(one.rules, own.rules) && outranks(one, own)).length
     const isNewcomer = !hasPlayed && !hearsNode && own.position == null
     const holdMs = !isNewcomer ? 0 : own.isSlow ? aloneMs : Math.min(aloneMs, newcomerMs + 2 * this.slackMs)
     const bids = better < 2 && neededMs >= holdMs + (answerMs + this.luck * (spreadMs + crowdMs / 2)) * haste

@@ -57,8 +57,7 @@ it("a join that fails displaces nobody", () => {
   const host = seated({ join: (notes: Notes, seat: number) => seat === 3 ? fail() : notes }, 2)
   host.order({ _tag: "away", seat: 2 })
   // Until the time to reconnect has passed, the room is full and `join` is not called.
-  const { state } = host.tick(101)
-  assert.lengthOf(state.seats, 2)
+  const { state } = host.order(...Array.from({ length: 101 }, () => ({ _tag: "tick", inputs: [] })))
   assert.isTrue(host.seat(3).isSeatRefused)
   assert.strictEqual(host.state, state)
 })

@@ -59,7 +59,10 @@ export class LightLinks {
     const stranded = olderThan(dialMs[replicas.length === 0 ? "first" : "spare"] + pauseMs, this.missing, nowMs).filter(
       isHeard
     )
-    const isSearching = stranded.length > 0 || !missing.every(isHeard) || replicas.length + missing.length === 0
+    // Nobody replaces a dead replica before it has missed a roll call, so this waits only for the crowd's turns to dial.
+    const overdue = olderThan(dialMs.first + spreadMs, this.missing, nowMs)
+    const isUnserved = replicas.length === 0 && overdue.length === missing.length
+    const isSearching = isUnserved || stranded.length > 0 || !missing.every(isHeard)
     if (this.search === null) this.turnAtMs = Math.max(this.soughtAtMs + pauseMs, nowMs + this.luck * spreadMs / 4)
     if (isSearching) this.search ??= new Announcing(nowMs)
     else this.search = null

@@ -18,7 +18,7 @@ describe.skipIf(!hasPostgres)("correspondence chess in Express (needs PostgreSQL
   const directory = sharedDirectory()
   const project = join(directory, "chess")
   beforeAll(async () => {
-    renameSync(pack(directory, "--ignore-scripts"), join(directory, "hostless.tgz"))
+    renameSync(await pack(directory, "--ignore-scripts"), join(directory, "hostless.tgz"))
     cpSync(join(examples, "chess"), project, { recursive: true })
     await install(project, "attach.md")
     for (const line of readFileSync(join(root, "docs/attach.md"), "utf8").match(/^npx .+/gm)!) {

@@ -42,8 +42,8 @@ export const sharedDirectory = (): string => {
 }
 
 /** Packs the package that the `npm pack` option selects, and returns the path of its tarball. */
-export const pack = (directory: string, option: string): string =>
-  join(directory, succeed(root, "npm", ["pack", option, "--silent", "--pack-destination", directory]).trim())
+export const pack = async (directory: string, option: string): Promise<string> =>
+  join(directory, (await complete(root, "npm", "pack", option, "--silent", "--pack-destination", directory)).trim())
 
 /** Copies the working tree without its ignored files. */
 export const copyCheckout = async (directory: string): Promise<void> => {

@@ -18,7 +18,7 @@ describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)"
   const { open } = browsing()
   const directory = sharedDirectory()
   beforeAll(async () => {
-    const packed = ["create-hostless", "program"].map((name) => pack(directory, `--workspace=${name}`))
+    const packed = [await pack(directory, "--workspace=create-hostless"), await pack(directory, "--workspace=program")]
     await complete(directory, "npm", ...quietly, "--prefix=.", ...packed)
   })
 

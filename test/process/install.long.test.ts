@@ -131,6 +131,6 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
   test("installs from a git URL", () => gitUrl().then(installs))
   test("runs a git URL with npx, whose cache then vanishes", () => gitUrl().then(usesNpx))
   test("runs a tarball with npx, whose cache then vanishes", () =>
-    usesNpx(pack(temporaryDirectory(), "--ignore-scripts")))
+    pack(temporaryDirectory(), "--ignore-scripts").then(usesNpx))
   test("creates a game from a fresh clone", clones)
 })

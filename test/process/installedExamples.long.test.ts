@@ -51,7 +51,7 @@ describe("a project that installs the package", () => {
   const directory = sharedDirectory()
   let project = ""
   beforeAll(async () => {
-    project = await makeProject(directory, pack(directory, "--ignore-scripts"))
+    project = await makeProject(directory, await pack(directory, "--ignore-scripts"))
     await compile(project)
   })
 

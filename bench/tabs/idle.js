@@ -5,6 +5,9 @@ import { define } from "hostless/games"
 export default define({
   name: "idle",
   version: 1,
+  // `--beside` may name 0.4.0, which has no defaults for these two.
+  tickRate: 20,
+  ordering: "tick",
   seats: { min: 1, max: 256 },
   State: Schema.Struct({ tick: Schema.Int }),
   Action: Schema.Null,

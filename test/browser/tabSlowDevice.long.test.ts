@@ -35,7 +35,7 @@ describe.skipIf(findChromium() === null)("a party (skipped without Chromium)", (
     await entered(slow)
     await until(founder, ({ view }, seat) => view?.seats[seat]?.profile.name === "Di", await join(slow, "Di"))
     await move(slow)
-    assert.equal(await founder.evaluate(() => window.__hostless?.cluster?.nodes.length), 1)
+    assert.equal(await founder.evaluate(() => window.__hostless?.nodes.length), 1)
     assert.notInclude(warnings.join(), "no-stun")
 
     const preloads = [founder, slow].map((page) => page.locator("link[href$='/engine.js']").count())

@@ -15,6 +15,10 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
   get log() {
     return registry.get(state.cluster)?.log ?? null
   },
+  /** The cluster's nodes, which between tabs are the replicas. */
+  get nodes() {
+    return registry.get(state.cluster)?.nodes ?? []
+  },
   get rooms() {
     return registry.get(state.cluster)?.rooms ?? []
   },

@@ -15,16 +15,22 @@ export const isSteady = <P extends Linked>({ fedLooks = 0 }: Watched<P>): boolea
 
 export const isMutual = <P extends Linked>(entry: Watched<P>): boolean => entry.flows === true && isSteady(entry)
 
+/** When a stream stops, the full rate must be back before the timeout. */
+const maySkip = <P extends Linked>({ countsTraffic, options }: State<P>): boolean =>
+  countsTraffic === true && options.suspectAfterMs > sparseEvery * options.beatEveryMs
+
 /** Call on each tick, before `Stalled.look`. Data counts from the start of its interval, so no suspicion comes later. */
 export const look = <P extends Linked>(state: State<P>, entry: Watched<P>, { streamed }: Sight): void => {
   const { fedLooks = 0, peer, suspect } = entry
-  const isFed = state.countsTraffic === true && !suspect && streamed(peer.peerId) > entry.streamed
+  const isFed = maySkip(state) && !suspect && streamed(peer.peerId) > entry.streamed
   entry.fedLooks = isFed && state.isPatient !== true && peer.via.length === 0 ? fedLooks + 1 : 0
   if (!isMutual(entry)) return
   entry.heardAt = Math.max(entry.heardAt, state.lookedAt)
   entry.echoedAt = Math.max(entry.echoedAt, state.lookedAt)
 }
 
-/** Whether the peer can do without this heartbeat. */
-export const replacesBeat = <P extends Linked>({ leaving, sent }: State<P>, entry: Watched<P>): boolean =>
-  isMutual(entry) && !leaving && sent % sparseEvery !== 0
+/** Whether the peer can do without this heartbeat. It counts traffic only once it has heard this node's report. */
+export const replacesBeat = <P extends Linked>({ leaving, sent }: State<P>, entry: Watched<P>): boolean => {
+  const firstReport = sent - ((entry.fedLooks ?? 0) - steadyLooks)
+  return isMutual(entry) && entry.echoed >= firstReport && !leaving && sent % sparseEvery !== 0
+}

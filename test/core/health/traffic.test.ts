@@ -45,6 +45,37 @@ it.each([0, 1, 2, 3])("tells a stalled stream from a cut in one direction, %i ti
   expect(cut(7, "cut")("suspected")).toBe(1)
 })
 
+/** Runs two nodes whose streams begin at these ticks, and loses the heartbeats of one tick. Counts the suspicions. */
+const suspicions = (suspectAfterMs: number, begins: ReadonlyArray<number>, lost: number, pause = Infinity) => {
+  const nodes = begins.map(() => ({ ...Health.initial({ ...options, suspectAfterMs }, null), countsTraffic: true }))
+  for (const node of nodes) step(node, { _tag: "up", now: 0, peer: { peerId, via: [] } })
+  let count = 0
+  for (let tick = 1; tick < 45; tick++) {
+    const now = 50 * tick
+    const outputs = nodes.map((node, at) => {
+      const streamed = () => Math.max(0, Math.min(tick, at === 0 ? pause : Infinity) - begins[at]!)
+      return step(node, { _tag: "tick", now, held: 0, streamed })
+    })
+    for (const [at, all] of outputs.entries()) {
+      for (const output of all) {
+        if (output._tag === "suspected") count++
+        if (output._tag !== "beat" || tick === lost) continue
+        step(nodes[1 - at]!, { _tag: "heard", now, from: peerId, beat: output.beat, way: "link" })
+      }
+    }
+  }
+  return count
+}
+
+it.each([150, 200, 250])("suspects nobody when streams begin or end, with a timeout of %i ms", (suspectAfterMs) => {
+  for (let lag = 0; lag < 8; lag++) {
+    for (let lost = 18; lost < 40; lost++) {
+      expect(suspicions(suspectAfterMs, [0, lag], lost), `lag ${lag}, tick ${lost} lost`).toBe(0)
+    }
+    expect(suspicions(suspectAfterMs, [0, 0], 0, 30 + lag), `pause at ${30 + lag}`).toBe(0)
+  }
+})
+
 it("does not count an idle period against a node's speed", () => {
   const tooSlow = new TooSlow(50)
   const look = (seconds: number, sent: number) => tooSlow.look(1_000 * seconds, () => new Map([[peerId, sent]]))

@@ -1,5 +1,4 @@
 /** Thirty people behind one address fit the default limits of `hostless meet`. */
-import { setTimeout } from "node:timers/promises"
 import { assert, it } from "vitest"
 import { defaults } from "../../src/layers/meet/MeetServer.ts"
 import { inClassroom, ledgerGame } from "./Classroom.ts"
@@ -8,14 +7,14 @@ import { meetAtSchool } from "./SchoolMeet.ts"
 /** Changes on every tick, so that the replicas never rest. */
 const game: typeof ledgerGame = { ...ledgerGame, step: (ledger) => ({ ...ledger }) }
 
-it.each([
+it.for([
   ["with direct routes", false],
   ["on Wi-Fi that isolates its clients", true]
 ])(
   "a class joins at once and outlives all its replicas, %s",
-  async (_, isIsolated) => {
-    // The story can block this thread for over a minute, after which Vitest gives up on any report still in flight.
-    await setTimeout(1_000)
+  async ([, isIsolated], test) => {
+    // This waits for Vitest's pending calls, which would time out while the story blocks the thread.
+    await test.annotate("30 tabs")
     await inClassroom({ game }, async (classroom) => {
       const { internet, world } = classroom
       const seen = meetAtSchool(classroom)
@@ -49,3 +48,22 @@ it.each([
     })
   }
 )
+
+it("a party with light clients sends its meeting server at most 120 events an hour", async (test) => {
+  const minutes = 9
+  await test.annotate(`${minutes} virtual minutes`)
+  await inClassroom({}, async (classroom) => {
+    const seen = meetAtSchool(classroom)
+    await classroom.join(8)
+    await classroom.settle(3)
+    await classroom.world.sleep(25_000)
+    const before = seen.events
+    for (let minute = 0; minute < minutes; minute++) {
+      await classroom.act()
+      await classroom.world.sleep(60_000)
+    }
+    await classroom.check()
+    assert.isAbove(seen.events, before)
+    assert.isAtMost((seen.events - before) * 60 / minutes, 120)
+  })
+})

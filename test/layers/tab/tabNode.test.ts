@@ -111,7 +111,7 @@ describe.each([Gather, Raftian])("a tab that plays $name", (game) => {
           yield* Effect.forEach(tabs, ({ close }) => close)
           const next = { ...game, version: game.version + 1, migrations: { [game.version]: migration } }
           for (const [at, { store }] of tabs.entries()) tabs[at] = yield* openTab(lan, next, { store })
-          yield* Effect.sleep(2_500)
+          yield* Effect.sleep(3_000)
         })
         yield* reload(() => ({}))
         for (const tab of tabs) assert.match(tab.migrationFailure!, /Room "main" cannot be migrated/)

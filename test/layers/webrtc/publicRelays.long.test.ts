@@ -7,9 +7,11 @@ import { Context, Effect, Layer, Logger, LogLevel } from "effect"
 import { assert, it } from "vitest"
 import * as Room from "../../../src/core/Room.ts"
 import * as BotsPlaying from "../../../src/layers/clients/BotsPlaying.ts"
+import * as ReplicaLayers from "../../../src/layers/tab/ReplicaLayers.ts"
 import * as Store from "../../../src/layers/tab/Store.ts"
 import * as TabEngines from "../../../src/layers/tab/TabEngines.ts"
 import * as TabNode from "../../../src/layers/tab/TabNode.ts"
+import { TabRole } from "../../../src/layers/tab/TabRole.ts"
 import * as WebRtcWorker from "../../../src/layers/webrtc/WebRtcWorker.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { Election } from "../../../src/services/Election.ts"
@@ -19,6 +21,7 @@ import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import type { Drivers } from "../../../src/webrtc/Bridge.ts"
 import { allOf } from "../../../src/webrtc/Driver.ts"
 import * as Nostr from "../../../src/webrtc/Nostr.ts"
+import { noFacts } from "../../../src/worker/Serving.ts"
 import { type Account, mistakes } from "../../cluster/cluster.ts"
 import { tallyOf } from "../../cluster/tally.ts"
 import { mockRelay, nostream, nostrRsRelay, strfry } from "./mockRelay.ts"
@@ -43,8 +46,11 @@ const game: ReturnType<typeof tallyOf> = {
 
 /** A whole node with a player, which stays until the scope closes. */
 const openTab = Effect.fnUntraced(function*(drivers: Drivers, isFounder: boolean = false) {
-  const context = yield* Layer.build(TabNode.layer({
-    engine: TabEngines.either,
+  const base = yield* Layer.build(TabNode.layer({
+    load: ReplicaLayers.loaded(TabEngines.either),
+    facts: () => noFacts,
+    learn: () => {},
+    replicas: "all",
     game,
     invitation,
     isFounder,
@@ -53,6 +59,7 @@ const openTab = Effect.fnUntraced(function*(drivers: Drivers, isFounder: boolean
     timeouts,
     transport: WebRtcWorker.layerOver(drivers, { probe: Effect.succeed(withoutStun) })
   }))
+  const context = Context.merge(base, Context.get(base, TabRole).engine()!)
   const account: Account = []
   const profile = { name: "Ada", color: "#123456" }
   const playing = BotsPlaying.play({ room: mainRoom, profile, record: (entry) => void account.push(entry) })
@@ -110,9 +117,10 @@ const room = Effect.gen(function*() {
   for (const [at, meeting] of drivers.entries()) {
     yield* Effect.scoped(Effect.gen(function*() {
       const ninth = yield* openTab({ rtc, meeting })
-      yield* Effect.sleep(500)
+      // With these timeouts, the offer and the answer each wait 400 ms for more candidates.
+      yield* Effect.sleep(1_300)
       assert.equal(yield* ninth.linked, 8, `links through relay ${at} alone`)
-      yield* Effect.sleep(14_500)
+      yield* Effect.sleep(13_700)
       assert.isAbove(ninth.moves(), 0)
       yield* assertAgreed([...players, ninth])
     }))

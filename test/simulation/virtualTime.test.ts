@@ -1,5 +1,6 @@
 /** Virtual time is fast, ordered, deterministic and isolated from the real world. */
 import { Cause, Clock, Deferred, Effect, Exit, Fiber, Queue, Random, Ref, Schedule } from "effect"
+import crypto from "node:crypto"
 import { assert, describe, it } from "vitest"
 import { organ, Organs } from "../../src/services/Organs.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
@@ -8,6 +9,9 @@ import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
 import { RestlessError, VirtualScheduler } from "../../src/simulation/time/VirtualScheduler.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { rarely } from "../setup/often.ts"
+
+const [signer, text] = [crypto.generateKeyPairSync("ed25519"), Buffer.from("text")]
+const signed = crypto.sign(null, text, signer.privateKey)
 
 /** The order in which ten ready fibers ran. */
 const race = Effect.gen(function*() {
@@ -121,6 +125,8 @@ describe("a run detects", () => {
     ["setImmediate", Effect.async<void>((resume) => void setImmediate(() => resume(Effect.void)))],
     ["a promise", Effect.promise(() => Promise.resolve(1))],
     ["an async function", Effect.tryPromise(async () => 1)],
+    ["key derivation with a callback", Effect.sync(() => crypto.pbkdf2("secret", "salt", 1, 8, "sha256", () => {}))],
+    ["verification with a callback", Effect.sync(() => crypto.verify(null, text, signer.publicKey, signed, () => {}))],
     ["queueMicrotask", Effect.sync(() => queueMicrotask(() => {}))]
   ]
   for (const [name, leak] of leaks) {
@@ -132,6 +138,17 @@ describe("a run detects", () => {
   it("a nested run", () => {
     assert.throws(() => VirtualTime.runSync(Effect.sync(() => VirtualTime.runSync(Effect.void))), LeakError)
   })
+})
+
+describe("synchronous cryptography is no leak", () => {
+  const pair = crypto.generateKeyPairSync("x25519")
+  it.each(Object.entries({
+    diffieHellman: () => crypto.diffieHellman(pair),
+    hkdfSync: () => crypto.hkdfSync("sha256", "secret", "salt", "", 8),
+    pbkdf2Sync: () => crypto.pbkdf2Sync("secret", "salt", 1, 8, "sha256"),
+    scryptSync: () => crypto.scryptSync("secret", "salt", 8, { cost: 2 }),
+    verify: () => crypto.verify(null, text, signer.publicKey, signed)
+  }))("%s", (_name, compute) => assert.deepEqual(VirtualTime.runSync(Effect.sync<unknown>(compute)), compute()))
 })
 
 describe("a process in virtual time", () => {

@@ -4,6 +4,7 @@
  * with virtual ones.
  */
 import { createHook } from "node:async_hooks"
+import crypto from "node:crypto"
 import { syncBuiltinESMExports } from "node:module"
 import { Substitutes } from "../Substitutes.ts"
 import * as VirtualCrypto from "./VirtualCrypto.ts"
@@ -66,6 +67,18 @@ const allowConsole = (substitutes: Substitutes): void => {
   }
 }
 
+/** Without a callback these are synchronous and deterministic, but Node still creates an async resource for them. */
+const computations = ["diffieHellman", "hkdfSync", "pbkdf2Sync", "scryptSync", "verify"] as const
+
+const allowComputations = (substitutes: Substitutes): void => {
+  for (const name of computations) {
+    const real = crypto[name] as (...args: ReadonlyArray<unknown>) => unknown
+    const compute = (...args: ReadonlyArray<unknown>): unknown =>
+      typeof args.at(-1) === "function" ? real(...args) : unwatched(() => real(...args))
+    substitutes.put(crypto, name, compute)
+  }
+}
+
 /** The interval that `Effect.never` sets to keep the process alive. It never fires, so it can be ignored. */
 const neverMs = 2 ** 31 - 1
 
@@ -98,6 +111,7 @@ export const watched = <A>(world: VirtualGlobals.World, body: (check: () => void
     VirtualGlobals.install(substitutes, world)
     VirtualCrypto.install(substitutes, world.entropy, { refuse, unwatched })
     allowConsole(substitutes)
+    allowComputations(substitutes)
     allowNever(substitutes)
     syncBuiltinESMExports()
     active = state

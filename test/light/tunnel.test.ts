@@ -100,12 +100,15 @@ describe("a light client", () => {
     "keeps its seat in a full room that newcomers want",
     among({ seats: { min: 1, max: 4 } }, async (c, light) => {
       const waiting = await c.join(2, { spectate: "if-full" })
+      const { seat } = light.room!
       serverOf(c, light).crash()
-      for (let round = 0; round < 20; round++) {
+      // The crashed tab's own seat is kept for 10 s, and then goes to a newcomer.
+      for (let round = 0; round < 60; round++) {
         for (const { room } of waiting) if (room!.seat === null) void room!.join().catch(() => {})
         await c.world.sleep(250)
       }
       await c.check()
+      assert.equal(light.room!.seat, seat)
       assert.equal(waiting.filter(({ room }) => room!.seat !== null).length, 1)
     })
   )

@@ -135,7 +135,7 @@ describe("a project that installs the package", () => {
     // Its bot taps until the rules fail, however long pages take to open.
     nodes.push(start(1))
     const again = (page: typeof pages[number]) => page.getByRole("button", { name: "Start again" })
-    for (const page of pages) await page.getByText("because of an error").first().waitFor()
+    for (const page of pages) await page.getByText("The game is paused").first().waitFor()
     // This program uses Effect's default logger, which writes to standard output.
     const logs = nodes.map(({ stdout }) => stdout).join("")
     assert.match(logs, /reason: RangeError: Nobody taps so often\. at /)

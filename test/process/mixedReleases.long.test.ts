@@ -23,13 +23,17 @@ test(`a node of ${previousVersion} follows and hosts without diverging`, async (
   }
 
   const directories = [temporaryDirectory(), temporaryDirectory(), temporaryDirectory()]
-  const nodes = await Promise.all(directories.map((directory) => start(directory)))
+  // A release cannot open the journal of a later one, so all directories begin with the previous release.
+  const nodes = await Promise.all(directories.map((directory) => start(directory, previous)))
   const [low, middle, high] = (await play(...nodes))
     .map(({ peerId }, at) => ({ peerId, directory: directories[at]!, node: nodes[at]! }))
     .sort((a, b) => a.peerId < b.peerId ? -1 : 1)
-  await low!.node.kill()
-  const old = await start(low!.directory, previous)
-  await play(old, middle!.node, high!.node)
+  const old = low!.node
+  for (const one of [middle!, high!]) {
+    await one.node.kill()
+    one.node = await start(one.directory)
+    await play(old, middle!.node, high!.node)
+  }
   await high!.node.kill()
   await play(old, middle!.node)
   await middle!.node.kill()

@@ -104,6 +104,18 @@ export const stories = {
     const again = evening.open(browser!)
     if (!await evening.world.until(() => again.isPlaying, 10_000)) evening.oracle.fail("playable", "the match waits")
   },
+  "a tab without a copy does not offer to continue": async (evening, everybody) => {
+    const [ada, bo, cy] = everybody as [Browser, Browser, Browser]
+    await leaveInTurn(evening, [ada, bo, cy])
+    // With full storage, Bo's tab starts as a new node.
+    bo.isFull = true
+    const both = [evening.open(bo), evening.open(ada)]
+    await evening.world.sleep(10_000)
+    evening.continueAlone(both.find(({ absence }) => absence !== null)!)
+    if (!await evening.world.until(() => both.every(({ isPlaying }) => isPlaying), 20_000)) {
+      evening.oracle.fail("playable", "the button does nothing")
+    }
+  },
   "a player loses the network": async (evening, everybody) => {
     const both = await gather(evening, everybody.slice(0, 2))
     both[0]!.tab.loseNetwork()

@@ -98,17 +98,21 @@ const make = Effect.gen(function*() {
     lastSeen.away !== null && nowMs() - lastSeen.backAtMs < connectMs && setup.isConnecting?.() === true
     && (engine !== null || links.peers().length === 0)
 
+  const ownPosition = (): MatchPosition | null => engine === null ? stored.position() : engine.position()
+  /** A guest without a copy of the match cannot host, so the choice is left to the players who have one. */
+  const canContinue = (): boolean => setup.isFounder || ownPosition() !== null
+
   const report = (absent: ReadonlyArray<PeerId>, hasHost: boolean): void => {
     const isAsking = absent.length > 0 && !hasHost && nowMs() - lastSeen.backAtMs >= askAfterMs && !isConnecting()
     const isBehind = !hasHost || (engine !== null && lastSeen.frozenForMs >= noticedMs)
     const wait = {
-      absent: isAsking ? absent.map(nameOf) : null,
+      absent: isAsking && canContinue() ? absent.map(nameOf) : null,
       isReconnecting: lastSeen.away === "frozen" && isBehind
     }
     if (last.wait !== (last.wait = JSON.stringify(wait))) setup.onWait?.(wait)
   }
   const publish = (peers: Nodes, hasHost: boolean): void => {
-    const position = hasHost ? null : engine === null ? stored.position() : engine.position()
+    const position = hasHost ? null : ownPosition()
     const awaits = position === null ? [] : lastSeen.missing(peers).filter(mayReturn).sort().slice(0, awaitsMax)
     directory.set({
       position: position ?? undefined,

@@ -106,9 +106,12 @@ export const stories = {
   },
   "a tab without a copy does not offer to continue": async (evening, everybody) => {
     const [ada, bo, cy] = everybody as [Browser, Browser, Browser]
-    await leaveInTurn(evening, [ada, bo, cy])
-    // With full storage, Bo's tab starts as a new node.
+    const apps = await gather(evening, [ada, bo, cy])
+    // Bo's database falls behind, so his tab returns as a new node.
     bo.isFull = true
+    await evening.world.sleep(3_000)
+    for (const app of apps) evening.close(app)
+    await evening.world.sleep(5_000)
     const both = [evening.open(bo), evening.open(ada)]
     await evening.world.sleep(10_000)
     evening.continueAlone(both.find(({ absence }) => absence !== null)!)

@@ -131,7 +131,7 @@ describe("a project that installs the package", () => {
     }
     const nodes = [start(0), start(0)]
     const pages = await Promise.all(nodes.map(async (node) => (await open(await node.firstLine())).page))
-    await take(pages[0]!)
+    for (const page of pages) await take(page)
     // Its bot taps until the rules fail, however long pages take to open.
     nodes.push(start(1))
     const again = (page: typeof pages[number]) => page.getByRole("button", { name: "Start again" })

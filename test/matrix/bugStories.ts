@@ -84,9 +84,7 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
             await running.join(rule)
           }
           await statusIs(stage, rule, "suspended")
-          // The reloaded tab is a new process, whose retry succeeds because its player is back.
-          if (way === "committed tabs" && rule === "away") await statusIs(stage, rule, "connected")
-          else assert.equal(await ledger.move(rule), rule === "leave" ? "cancelled" : "refused")
+          assert.equal(await ledger.move(rule), rule === "leave" ? "cancelled" : "refused")
           await ledger.play(["Bo"])
           if (rule === "step") await running.start("D").then(() => running.settle())
           if (rule === "step" || rule === rules.at(-1)) await failOver(stage, rule.toLowerCase())

@@ -1,5 +1,5 @@
 /** Browser tabs. Each player's tab is a node with that player's name. */
-import type { Room } from "../../../src/client/index.ts"
+import type { Room, TabStatus } from "../../../src/client/index.ts"
 import { Browser } from "../../evenings/Browser.ts"
 import { internetIn, Tab } from "../../evenings/Tab.ts"
 import type { World } from "../../evenings/World.ts"
@@ -9,6 +9,7 @@ import type { Driver } from "./Driver.ts"
 interface Page {
   readonly tab: Tab
   room?: Room
+  status?: TabStatus
 }
 
 export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
@@ -20,6 +21,8 @@ export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
   const open = (): ReadonlyArray<Page> => [...pages.values()].filter(({ tab }) => tab.isOpen)
   const isHost = ({ room }: Page): boolean =>
     room?.connection.host != null && room.connection.host === room.connection.node
+  /** After a cut, two tabs may meet through a third. Until they connect directly, closing it splits them again. */
+  const isForwarded = ({ status }: Page): boolean => status?.routes?.peers.some(({ via }) => via !== null) === true
 
   return {
     founders: [],
@@ -33,16 +36,21 @@ export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
       }
       pages.set(player, page)
       opened.push(page.tab)
-      return page.room = await page.tab.host(options)
+      const onStatus = (status: TabStatus) => {
+        page.status = status
+        options.onStatus?.(status)
+      }
+      return page.room = await page.tab.host({ ...options, onStatus })
     },
     end: async (node, how) => pages.get(node)!.tab.close(how === "stop" ? "close" : "crash"),
     wipe: (node) => void pages.delete(node),
     holders: async () => open().map((page) => ({ node: page.tab.name, isHost: isHost(page) })),
     isSettled: async () => {
       const host = open().find(isHost)?.room!.connection.node
-      return open().every(({ room }) =>
-        room?.connection.host === host && ["connected", "suspended"].includes(room?.connection.status ?? "")
-      )
+      return !open().some(isForwarded) &&
+        open().every(({ room }) =>
+          room?.connection.host === host && ["connected", "suspended"].includes(room?.connection.status ?? "")
+        )
     },
     service: () => {
       throw new Error("A tab's node is in a Worker.")

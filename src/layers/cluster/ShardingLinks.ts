@@ -112,6 +112,8 @@ export const listing = (registry: () => Registry, group: string, self: Self | nu
  */
 const polledStorage = Layer.succeed(MessageStorage.MessageStorage, { ...MessageStorage.noop })
 
+/** How far `Sharding` can lag behind the registry. */
+export const refreshEveryMs = 250
 /** `Sharding` gives each poll of the runners 5 s. */
 const pollWaitMs = 3_000
 
@@ -136,7 +138,7 @@ export const layer = (group: string, self: Self | null) =>
       shardsPerGroup: shardCount,
       availableShardGroups: [group],
       assignedShardGroups: [group],
-      refreshAssignmentsInterval: Duration.millis(250),
+      refreshAssignmentsInterval: Duration.millis(refreshEveryMs),
       shardLockRefreshInterval: Duration.seconds(2),
       entityTerminationTimeout: Duration.seconds(2),
       entityMaxIdleTime: Duration.seconds(10),

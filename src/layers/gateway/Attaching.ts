@@ -20,6 +20,7 @@ import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
 import { deleted, failedOpening, unloadable } from "../cluster/RoomEntity.ts"
+import { refreshEveryMs } from "../cluster/ShardingLinks.ts"
 import * as UndoneRooms from "../cluster/UndoneRooms.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { handleEach } from "../queues/HandleEach.ts"
@@ -94,6 +95,16 @@ const place = (
   )
 }
 
+/** A call just after a shard has moved can reach its former owner, so the first retry in each epoch comes early. */
+const earlyRetries = (rooms: AttachedRooms) => {
+  const retried = new WeakMap<Attached, number | undefined>()
+  return (room: RoomId, attached: Attached): Effect.Effect<void> => {
+    if (retried.get(attached) === attached.reign?.epoch) return Effect.void
+    retried.set(attached, attached.reign?.epoch)
+    return Effect.delay(Effect.sync(() => rooms.watch(room)), refreshEveryMs)
+  }
+}
+
 export const make = Effect.fnUntraced(
   function*(group: string, post: Post, placement: RoomPlacementService, measure: Measure) {
     const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
@@ -138,6 +149,7 @@ export const make = Effect.fnUntraced(
       ({ message }) => message._tag === "seat-refused" ? refusals.publish(message) : Effect.void
     )
 
+    const retryEarly = earlyRetries(rooms)
     const waking = new Set<RoomId>()
     /** Why the last attempt to open a room failed. */
     const refused = new WeakMap<Attached, SeatError["reason"]>()
@@ -155,6 +167,7 @@ export const make = Effect.fnUntraced(
           Effect.map((result) => {
             waking.delete(room)
             refused.delete(attached)
+            if (Either.isLeft(result) && result.left.reason === "away") run(retryEarly(room, attached))
             if (Either.isRight(result)) {
               rooms.watch(room)
             } else if (result.left.reason === "outdated" || result.left.reason === "migration") {

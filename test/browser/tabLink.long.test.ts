@@ -19,14 +19,14 @@ describe.skipIf(findChromium() === null)("a game's link (skipped without Chromiu
   test("friends start without a frozen founder, and more join by code in a frame and without WebRTC", async () => {
     // The template ticks at 10 Hz. Five tabs at 60 Hz saturate two cores.
     const url = await meetAt(await buildSite((await newProject())()))
-    const [open, founder] = [await profiles(), await (await startBrowser())(`${url}?tv`)]
+    const [open, founder] = [await profiles(), await (await startBrowser())(`${url}?tv&utm_source=chat`)]
     const ada = founder.page
     await seenCard(ada, "start")
     await ada.getByLabel("Your name").fill("Ada")
     await press(ada, "Start a game")
     await seenCard(ada, "invitation")
     const link = await linkIn(ada)
-    assert.match(link, /^[^?]*#join=h1-\w+&from=Ada$/)
+    assert.match(link, /^[^?]*\?tv#join=h1-\w+&from=Ada$/)
     await press(ada, "Continue")
     await join(ada, "Ada")
     const pid = await founder.pid()
@@ -35,7 +35,7 @@ describe.skipIf(findChromium() === null)("a game's link (skipped without Chromiu
     let bo: Page, cleo: Page
     try {
       bo = await open(`${link}).`)
-      cleo = await open(link.replace("#join=", "?fbclid=1#/join%3D"))
+      cleo = await open(link.replace("#join=", "&fbclid=1#/join%3D"))
       await card(bo, "nobody")
       await bo.getByLabel("Your name").fill("Bo")
       await cleo.getByText("Also waiting: Bo").waitFor()

@@ -59,6 +59,16 @@ describe.skipIf(findChromium() === null)("the failover demo's page", () => {
 })
 
 describe("the failover demo", () => {
+  it("kills the host once if two clicks arrive just after a standby has failed", async () => {
+    const { demo, ready, state, url } = await startDemo()
+    process.kill((await ready()).nodes.find((node) => node.state === "standby")!.pid!, "SIGKILL")
+    await Promise.all([1, 2].map(() => fetch(`${url}crash`, { method: "POST" })))
+    assert.isNotNull((await state()).last)
+    demo.signal("SIGINT")
+    await demo.end()
+    assert.lengthOf(demo.stderr.match(/^Killed /gm)!, 1)
+  })
+
   it("refuses other pages and callers without its secret, and leaves no node behind when it is killed", async () => {
     const { demo, ready, url } = await startDemo()
     const pids = pidsOf(await ready())

@@ -19,7 +19,7 @@ export interface Controls {
   /** Whether this is the origin of a running node's page. */
   readonly isOwnOrigin: (origin: string) => boolean
   readonly state: Effect.Effect<DemoState>
-  /** Returns once the failover has been measured. Does nothing unless the demo is ready. */
+  /** Returns once the failover has been measured. Does nothing during another crash. */
   readonly crash: Effect.Effect<void>
 }
 

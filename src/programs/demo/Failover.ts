@@ -8,6 +8,7 @@ import { DemoError } from "./DemoProcess.ts"
 import * as DemoServer from "./DemoServer.ts"
 
 const startTimeoutMs = 120_000
+const settleTimeoutMs = 30_000
 
 export interface Options {
   /** A loopback address. */
@@ -44,17 +45,27 @@ const controlsOf = Effect.fnUntraced(function*({ members, observe }: DemoCluster
     ...outcome
   })
 
-  const crashIfReady = Effect.gen(function*() {
-    const all = yield* observe
-    const { isReady, nodes } = stateOf(all)
-    if (!isReady) return
+  // A node may have stalled since the page enabled its button.
+  const crashWhenSettled = Effect.gen(function*() {
+    const all = yield* observe.pipe(
+      Effect.repeat({ until: DemoCluster.isSettled, schedule: Schedule.passthrough(Schedule.spaced(200)) }),
+      Effect.timeoutFail({
+        duration: settleTimeoutMs,
+        onTimeout: () => new DemoError({ detail: "The host was not killed, because not all nodes are playing." })
+      })
+    )
     during = {
-      nodes: nodes.map((node) => node.state === "host" ? { ...node, pid: null, state: "down" } : node),
+      nodes: all.map(nodeOf).map((node) => node.state === "host" ? { ...node, pid: null, state: "down" } : node),
       isReady: false,
       last: null,
       error: null
     }
-    outcome = yield* Effect.match(crash(all), {
+    return yield* crash(all)
+  })
+
+  const unlessBusy = (yield* Effect.makeSemaphore(1)).withPermitsIfAvailable(1)
+  const crashAndReport = Effect.gen(function*() {
+    outcome = yield* Effect.match(crashWhenSettled, {
       onSuccess: (last) => ({ last, error: null }),
       onFailure: ({ detail }) => ({ last: null, error: detail })
     })
@@ -74,7 +85,7 @@ const controlsOf = Effect.fnUntraced(function*({ members, observe }: DemoCluster
     isOwnOrigin: (origin) => members.some(({ process }) => process !== null && new URL(process.page).origin === origin),
     state: Effect.suspend(() => during === null ? Effect.map(observe, stateOf) : Effect.succeed(during)),
     // Forked, so that the measurement finishes even if the page that asked for it goes away.
-    crash: Effect.flatMap(Effect.forkIn(crashIfReady, scope), Fiber.join)
+    crash: Effect.flatMap(Effect.forkIn(unlessBusy(crashAndReport), scope), Fiber.join)
   } satisfies DemoServer.Controls
 })
 

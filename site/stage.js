@@ -39,7 +39,9 @@ const markdownOf = (document) => {
   return withExcerpts(readFileSync(file, "utf8"), file).replace(codeOrLink, (code, text, link, anchor) => {
     if (link === undefined) return code
     const address = bring(posix.join(posix.dirname(document), link))
-    return address === null ? text : `[${text}](${address}${anchor})`
+    if (address === null) return text
+    // Markdown that is shown as source has no headings to link to.
+    return `[${text}](${address}${address.endsWith(".md.html") ? "" : anchor})`
   })
 }
 

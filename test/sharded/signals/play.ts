@@ -49,7 +49,7 @@ type Fault = Effect.Effect<never, ClusterStorageError>
 
 /** Runners on a storage that behaves like a database, and a gateway. */
 const onDatabase = Effect.fnUntraced(function*(count: number, rules: AnyGame = game, probe?: Effect.Effect<void>) {
-  const faults: { read?: Fault | undefined; write?: Fault | undefined; rows?: Fault | undefined } = {}
+  const faults: Partial<Record<"commit" | "read" | "rows" | "write", Fault | undefined>> = {}
   const breakable = Layer.effect(
     ClusterStorage,
     Effect.map(ClusterStorage, (storage): typeof storage => ({
@@ -57,7 +57,7 @@ const onDatabase = Effect.fnUntraced(function*(count: number, rules: AnyGame = g
       probe,
       registry: Effect.suspend(() => faults.read ?? storage.registry),
       journal: (group, room) => faults.read ?? storage.journal(group, room),
-      commit: (command) => faults.write ?? storage.commit(command),
+      commit: (command) => faults.write ?? faults.commit ?? storage.commit(command),
       append: (group, rows) => faults.write ?? faults.rows ?? storage.append(group, rows)
     }))
   )
@@ -109,13 +109,13 @@ export const scenarios = {
   "an outage before a runner has claimed its allowance": Effect.fnUntraced(function*() {
     const { faults, gateway, runner } = yield* onDatabase(1)
     const paused = { "the end of its lease": Effect.map(runner.status, ({ role }) => role !== "host") }
-    faults.write = Effect.never
+    faults.commit = Effect.never
     yield* Effect.forkScoped(gateway.run(bot("first")))
     yield* until(runner.status, ({ players }) => players.length === 1)
     // The registry still lists it as unused, so another runner could replace it without waiting.
     faults.read = Effect.never
     yield* shown(paused)
-    faults.read = faults.write = undefined
+    faults.read = faults.commit = undefined
     yield* clear(paused)
   }),
 

@@ -1,5 +1,6 @@
 /** Searches for moves at which a rule fails. It needs no nodes, so it tries far more of them than a simulated cluster. */
 import { source } from "../../core/Random.ts"
+import { mayIdle } from "../../core/Stepless.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { type BotTurn, generated, isPlaying, ofBots } from "./Choice.ts"
 import { Corpus } from "./Corpus.ts"
@@ -62,7 +63,9 @@ class Walker {
     if (fresh.number === walksBeforeBots && bot) return { ...fresh, style: "bots", movesLeft: walkMovesMax }
     // Walks of 1 to 2 moves, of 2 to 4 and so on each get an equal share of all moves.
     const movesLeft = Math.min(walkMovesMax, Math.floor(1 / random()))
-    const style = pick(random, ["generated", "generated", "waiting", bot ? "bots" : "generated"] as const)!
+    // Without `step`, waiting changes nothing that the generated moves do not.
+    const waiting = mayIdle(this.referee.game) ? "generated" : "waiting"
+    const style = pick(random, ["generated", "generated", waiting, bot ? "bots" : "generated"] as const)!
     return { ...fresh, style, movesLeft }
   }
 

@@ -61,7 +61,9 @@ it.each(["tick", "committed"] as const)(
       script: { disks: "100ms", faults: [at(1_500, { kind: "cloned-dir", slot: 2, side: [0], forMs: 3_000 })] }
     })
     assert.isNull(violation)
-    assert.deepEqual(noticed.mock.calls.flatMap(([{ name }, notice]) => "lost" in notice ? name : []), ["A2"])
+    const told = noticed.mock.calls.flatMap(([{ name }, notice]) => "lost" in notice ? name : [])
+    // Either side may lose. Each of its nodes is told once, and nobody else.
+    assert.oneOf(told.sort().join(), ["A2", "B2,C2"])
   }
 )
 

@@ -330,6 +330,12 @@ export class ConnectedRoom implements Room {
     await arrived
   }
 
+  /** Waits between two attempts to enter. Like them, it rejects if the room is closed or refused. */
+  async pause(ms: number): Promise<void> {
+    this.checkOpen()
+    await this.arrive().finally(this.opening.clock.after(ms, () => this.arrival?.(null)))
+  }
+
   private enter(): void {
     const { link, session } = this.client
     this.isRequested = this.seating.isChosen && session.isWelcome && link.standing._tag === "open"

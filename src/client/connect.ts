@@ -67,9 +67,10 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
   readonly onCheck?: ((check: string, words?: string) => void) | undefined
   /**
    * Called if the servers are in the middle of an update, so that the app can tell the player. With it, `connect` waits for
-   * as long as the update takes, whatever `timeoutMs` says.
+   * as long as the update takes, whatever `timeoutMs` says. If the room cannot be migrated, it is called with that error, and
+   * `connect` waits for corrected rules.
    */
-  readonly onUpdating?: (() => void) | undefined
+  readonly onUpdating?: ((failure?: ClientError) => void) | undefined
   /** Cancels the connection attempt, or closes the room. */
   readonly signal?: AbortSignal | undefined
   /** Replaces WebSockets, along with `url` and `key`. */
@@ -159,6 +160,25 @@ const whyLate = ({ client: { cluster } }: ConnectedRoom): string =>
     ? `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
     : "Its cluster may have no host, or a proxy may be blocking WebSockets."
 
+const migrationRetryMs = 2_000
+
+/** Repeats `enter` for as long as the room cannot be migrated, and reports the first failure. */
+const untilMigrated = async <A>(
+  room: ConnectedRoom,
+  enter: () => Promise<A>,
+  onFailure: (failure: ClientError) => void
+): Promise<A> => {
+  for (let isFirst = true;; isFirst = false) {
+    try {
+      if (!isFirst) await room.pause(migrationRetryMs)
+      return await enter()
+    } catch (error) {
+      if (!(error instanceof ClientError) || error.reason !== "migration") throw error
+      if (isFirst) onFailure(error)
+    }
+  }
+}
+
 /** Finds a node and runs `begin` within the timeout. If that fails, the room is closed. */
 export const reach = async <A>(
   options: ConnectOptions,
@@ -189,15 +209,17 @@ export const reach = async <A>(
         )
     )
     : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
-  const unwatch = room.updates.add(() => {
-    if (tab || !options.onUpdating || !room.client.cluster?.updating) return
+  const onUpdating = tab === null ? options.onUpdating : undefined
+  const wait = (...failure: [ClientError?]): void => {
     unwatch()
     cancel()
-    options.onUpdating()
-  })
+    onUpdating!(...failure)
+  }
+  const unwatch = room.updates.add(() => onUpdating && room.client.cluster?.updating && wait())
+  const enter = (): Promise<A> => begin(room, opening)
   try {
     room.start(found)
-    const result = await begin(room, opening)
+    const result = await (onUpdating ? untilMigrated(room, enter, wait) : enter())
     tab?.node.viewed()
     return result
   } catch (error) {
@@ -222,6 +244,8 @@ export const connectIn = async <G extends AnyGame>(
   if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
     throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")
   }
+  // A second claim would find the seat locked by the first.
+  let claiming: Promise<void> | null | undefined
   return reach(options as ConnectOptions, tab, clock, async (room, opening) => {
     // The start screen asks for a name if the app has not.
     const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
@@ -231,7 +255,7 @@ export const connectIn = async <G extends AnyGame>(
     const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
     const role = spectate === true ? "watch" : autoJoin ? "play" : "resume"
     if (resume === undefined) {
-      const claiming = room.keeper?.claim(choice, role)
+      claiming ??= room.keeper?.claim(choice, role)
       if (claiming) await claiming
       await room.finder.enter(choice, role, true)
     } else if (tab !== null) await room.finder.enter({ ...choice, room: undefined }, role, true)

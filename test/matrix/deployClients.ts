@@ -82,6 +82,27 @@ const stories = {
     }
   },
 
+  "with onUpdating, pages wait for a corrected migration": async ({ running, two, way, world }) => {
+    const [ada, bo] = [await running.join("Ada"), await running.join("Bo")]
+    const seats = [ada.seat, bo.seat, null]
+    await ada.send({ move: "old" })
+    const migrations = { 1: (old: State) => old.moves.length > 0 ? { secret: 1 } : old }
+    await running.update(gameOf(way, "faulty", { version: 2, migrations }))
+    const [told, impatience] = [[] as Array<string>, new AbortController()]
+    const wait = (player: string, options = {}) =>
+      running.join(player, { ...options, onUpdating: (failure) => failure && told.push(failure.reason) })
+    const waiting = Promise.all([wait("Ada"), wait("Bo", { create: false }), wait("Cy", { spectate: true })])
+    const cancelled = wait("Di", { signal: impatience.signal }).catch(({ reason }) => reason)
+    await Promise.race([waiting, world.sleep(40_000)])
+    assert.deepEqual(told, Array(4).fill("migration"))
+    impatience.abort()
+    assert.equal(await cancelled, "cancelled")
+    await running.redeploy({ game: two })
+    const rooms = await waiting
+    await rooms[0].send({ move: "new" })
+    assert.deepEqual([rooms.map(({ seat }) => seat), movesIn(rooms[0])], [seats, ["old", "new"]])
+  },
+
   "an open page whose room no longer fits is suspended, and its actions fail": async ({ running, way, world }) => {
     const ada = await running.join("Ada")
     await ada.send({ move: "old" })

@@ -47,7 +47,7 @@ export class Pages {
         ...this.away.has(player) ? { room: roomName, spectate: true } : { room: this.rooms.get(player)! },
         ...mode.engine === "tabs"
           ? { onStatus: ({ migrationFailure }) => void (migrationFailure && this.warned.add(player)) }
-          : { onUpdating: () => {}, signal: page.loading.signal }
+          : { onUpdating: (failure) => failure && notice(failure), signal: page.loading.signal }
       })
       page.room.onError(notice)
     } catch (error) {

@@ -156,3 +156,7 @@ export const isSound = (registry: Registry): boolean =>
       (numbers.has(lock.owner) && lock.standby !== lock.owner && (lock.standby === 0 || numbers.has(lock.standby)))
     )
   })
+
+/** Whether the shard has a standby, and neither it nor the owner is about to leave. */
+export const keepsTwoCopies = (registry: Registry, { owner, standby }: Lock): boolean =>
+  memberOf(registry, owner)?.isDraining === false && memberOf(registry, standby)?.isDraining === false

@@ -4,7 +4,7 @@ import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { Membership } from "../../core/standby/Membership.ts"
-import { placementOf } from "../../core/standby/Registry.ts"
+import { keepsTwoCopies, placementOf } from "../../core/standby/Registry.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import { load } from "../../games/Load.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -255,11 +255,11 @@ export const layer = (options: Options = {}) =>
     const { journalSync = (yield* CurrentGame).lifetime === undefined ? usualWriteMs : "actions" } = options
     const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
     const known = yield* KnownRegistry
-    // During a deploy, the first and the last runner of a version have no standby. A successor that cannot reach
-    // this runner gets only what is stored.
+    // During a deploy, the first and the last runner of a version have no standby, and a draining one takes its copy
+    // with it. A successor that cannot reach this runner gets only what is stored.
     const actionWrites = new ActionWrites(({ lock }): boolean =>
       storesActions || membership.isAwaited(nowMs()) ||
-      (lock.standby === 0 && known.now.members.some((member) => member.group !== group))
+      (!keepsTwoCopies(known.now, lock) && known.now.members.some((member) => member.group !== group))
     )
     const context = { ...yield* makeContext(options), actionWrites }
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context

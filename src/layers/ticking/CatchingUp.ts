@@ -9,7 +9,7 @@ import * as Nonces from "../../core/Nonces.ts"
 import { isEndOf, type StoredRoom } from "../../core/RoomStore.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
 import { contentCheck, snapshotBytesMax } from "../../games/StateProblems.ts"
-import type { Cut, Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
+import type { Cut, EndReason, Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
@@ -46,27 +46,30 @@ const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head:
   return isOlder && ((suspended ?? backend ?? time?.pauses) !== undefined || events?.some(isNewer)) ? null : events
 }
 
+/** Sends the events that follow a head within this log. */
+const resending = ({ links }: HostContext, counters: { eventsResent: number }) =>
+(
+  mine: Hosting,
+  peer: PeerId,
+  room: RoomId,
+  after: Pick<Head, "reign">,
+  { events, shown }: { readonly events: ReadonlyArray<Event>; readonly shown: Seq }
+) => {
+  counters.eventsResent += events.length
+  return links.send(peer, "replication", {
+    _tag: "events",
+    reign: mine.reign,
+    logs: [{ room, after: equals(after.reign, mine.reign) ? null : after.reign, events, shown, digest: null }]
+  })
+}
+
 export const make = (context: HostContext, { compared }: Ordering) => {
   const { links, nowMs, sequencer: { idle }, store } = context
   /** Each search reapplies seconds of play, so peers must not be able to keep the host busy with them. */
   const searches = new TokenBucket(1, 8, nowMs())
   const counters = { eventsResent: 0, snapshotsSent: 0 }
 
-  /** Sends the events that follow a head within this log. */
-  const resend = (
-    mine: Hosting,
-    peer: PeerId,
-    room: RoomId,
-    after: Pick<Head, "reign">,
-    { events, shown }: { readonly events: ReadonlyArray<Event>; readonly shown: Seq }
-  ) => {
-    counters.eventsResent += events.length
-    return links.send(peer, "replication", {
-      _tag: "events",
-      reign: mine.reign,
-      logs: [{ room, after: equals(after.reign, mine.reign) ? null : after.reign, events, shown, digest: null }]
-    })
-  }
+  const resend = resending(context, counters)
 
   const sendSnapshot = (
     mine: Hosting,
@@ -105,22 +108,26 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     return resend(mine, peer, room, head, { events, shown })
   }
 
+  /** Ends a peer's log of a room that this node does not have. */
+  const close = (mine: Hosting, peer: PeerId, { reign, room, seq }: Head, why: EndReason = "elsewhere") => {
+    const ended: Event = { _tag: "ended", seq: seq + 1 as Seq, why }
+    mine.followers.closes(peer, room, ended.seq)
+    return resend(mine, peer, room, { reign }, { events: [ended], shown: ended.seq })
+  }
+
   /**
    * Handles a room that only the peer has. Either it was opened on the peer's side of a partition, and is fetched and
    * continued; or it ended without the peer, whose log is then closed at its current end.
    */
   const settle = (mine: Hosting, peer: PeerId, head: Head): Effect.Effect<unknown> => {
-    const { reign, room, seq } = head
-    const end = store.head(room)
-    if (!isEndOf(end, head) && context.port?.isDeleted(head) !== true) {
-      return links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room })
-    }
-    const ended: Event = { _tag: "ended", seq: seq + 1 as Seq, why: end?.why ?? "elsewhere" }
-    mine.followers.closes(peer, room, ended.seq)
-    return resend(mine, peer, room, { reign }, { events: [ended], shown: ended.seq })
+    const end = store.head(head.room)
+    return isEndOf(end, head) || context.port?.isDeleted(head) === true
+      ? close(mine, peer, head, end?.why)
+      : links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room: head.room })
   }
 
   return {
+    close,
     counters,
     sendSnapshot,
 

@@ -68,6 +68,7 @@ const whileHostingIn =
 const receiving = (
   context: HostContext,
   continueRoom: (mine: Hosting, room: RoomId) => Effect.Effect<void>,
+  close: ReturnType<typeof CatchingUp.make>["close"],
   late: ReturnType<typeof LateLogs.make>,
   unusable: ReturnType<typeof UnusableCopies.make>,
   step: (mine: Hosting, input: Sync.Input) => Effect.Effect<void>
@@ -101,10 +102,15 @@ const receiving = (
     if (rooms.blocking?.rooms.outranks(snapshot) && mine.running) return
     const { reign, room, seq } = snapshot
     const own = store.head(room)
-    if (wins || own === undefined || Room.compareHeads(snapshot, own) > 0) {
+    // Both sides of a partition can end the same room, so its successor may rank below this side's end.
+    const isSuccessor = own?.ended === true && own.seed !== undefined && snapshot.predecessor?.seed === own.seed
+    if (wins || isSuccessor || own === undefined || Room.compareHeads(snapshot, own) > 0) {
       rooms.adopt(snapshot, mine.reign)
       if (wins) context.buffers.delete(room)
       yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
+    } else if (mine.running && !snapshot.ended) {
+      // A later room of this name has ended. The peer's clients would otherwise wait for a host forever.
+      return yield* close(mine, from, headOf(snapshot))
     }
     if (mine.running) {
       mine.followers.holds(from, room, seq)
@@ -127,7 +133,7 @@ export const make = (
   const { open, order } = ordering
   const drop = dropping(context, ordering, isSure)
   const { detector, game, links, nowMs, rooms, store } = context
-  const { activate, askAgain, counters, differs, missing, sendSnapshot } = CatchingUp.make(context, ordering)
+  const { activate, askAgain, close, counters, differs, missing, sendSnapshot } = CatchingUp.make(context, ordering)
   const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
   const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
   const remind = Reminding.make(context, sendSnapshot)
@@ -184,7 +190,7 @@ export const make = (
     yield* running.open
   })
 
-  const { onBlocked, onSyncState } = receiving(context, continueRoom, late, unusable, step)
+  const { onBlocked, onSyncState } = receiving(context, continueRoom, close, late, unusable, step)
 
   return {
     counters,

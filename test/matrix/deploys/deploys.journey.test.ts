@@ -31,3 +31,7 @@ it("a page that is outdated just after a rollback reports it", () => run({ way: 
 it("an outdated page confirms no move that it has not shown", () => run({ way: "servers" }, 329))
 
 it("an undo completes although a runner restarts with the undone version", () => run({ way: "Raft runners" }, 422))
+
+it("a room continues although both sides of a cut have set its predecessor aside", () => run({ way: "LAN" }, 71))
+
+it("a version's last runner is killed just after the other has drained", () => run({ way: "runners" }, 124))

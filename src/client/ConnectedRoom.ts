@@ -62,6 +62,8 @@ export class ConnectedRoom implements Room {
   /** Settles the pending `connect`, `join` or `watch`. */
   private arrival: ((error: ClientError | null) => void) | null = null
   private isRequested = false
+  /** Set if a failed migration has unseated the player, who asks for the seat again when the room continues. */
+  private isSeatOwed = false
   private framedAtMs: number | null = null
   private readonly changes = new Listeners<void>()
   private readonly errors = new Listeners<ClientError>()
@@ -338,6 +340,7 @@ export class ConnectedRoom implements Room {
 
   private enter(): void {
     const { link, session } = this.client
+    this.isSeatOwed = false
     this.isRequested = this.seating.isChosen && session.isWelcome && link.standing._tag === "open"
     if (!this.isRequested) return
     const { room } = this.seating.wanted
@@ -383,6 +386,7 @@ export class ConnectedRoom implements Room {
       const { seat, shown } = this.client.play
       if (shown !== null) this.reporter?.viewed(shown.view, seat)
       this.takeTurns(this.client.isReady)
+      if (this.isSeatOwed) this.enter()
     }
     this.refresh()
     this.seating.checkOptions()
@@ -462,6 +466,7 @@ export class ConnectedRoom implements Room {
     // The built-in page, which has no game, explains a removal itself.
     if (reason === "removed" && this.game !== undefined) this.opening.tab?.showRemoval?.(true)
     // The seat is still in the stored room, and a repaired migration brings it back.
+    this.isSeatOwed = reason === "migration" && this.arrival === null && this.seating.wanted.token !== null
     if (reason !== "migration") this.seating.refused(reason === "token")
     if ((reason === "no-room" || reason === "expired") && isUnlisted(this.seating.wanted.room)) this.seating.forget()
     if (this.arrival === null && this.finder.quick.recover(error)) return

@@ -9,6 +9,7 @@ const ways: Record<Scenario["title"], ReadonlyArray<Way>> = {
   "the last old server tells its players to reload": ["quorum", "committed"],
   "a room that cannot be migrated refuses its players, and still exists": ["servers", "committed"],
   "with onUpdating, pages wait for a corrected migration": ["servers", "committed", "runners"],
+  "an open page gets its seat back once the rules are corrected": ["servers", "quorum"],
   "an open page whose room no longer fits is suspended, and its actions fail": ["servers", "committed"],
   "a page of an undone version reloads, and learns of the rollback": ["servers", "committed", "runners"]
 }

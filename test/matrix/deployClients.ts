@@ -115,6 +115,19 @@ const stories = {
     ])
   },
 
+  "an open page gets its seat back once the rules are corrected": async ({ one, running, way, world }) => {
+    const ada = await running.join("Ada")
+    const { seat } = ada
+    await ada.send({ move: "old" })
+    const State = one.State.pipe(Schema.filter(({ moves }: State) => !moves.includes("old")))
+    await running.redeploy({ game: gameOf(way, "strict", { State }) })
+    await world.until(() => ada.connection.status === "suspended", 5_000)
+    await running.redeploy({ game: one }, running.nodes.filter((node) => node !== ada.connection.node))
+    await running.redeploy({}, [ada.connection.node!])
+    await world.sleep(3_000)
+    assert.deepEqual([ada.connection.status, ada.seat], ["connected", seat])
+  },
+
   "a page of an undone version reloads, and learns of the rollback": async ({ running, two, way, world }) => {
     const { nodes, release } = running
     await (await running.join("Ada")).send({ move: "old" })

@@ -30,7 +30,9 @@ describe.skipIf(findChromium() === null)("the party template (skipped without Ch
 
     const file = join(project, "server.ts")
     const source = readFileSync(file, "utf8")
-    writeFileSync(file, source.replace("audience: setting(\"AUTH_AUDIENCE\")", "audience: \"another game\""))
+    const edited = source.replace("setting(\"AUTH_AUDIENCE\")", "\"another game\"")
+    assert.notEqual(edited, source)
+    writeFileSync(file, edited)
     await page.getByText("Please sign in to play.").waitFor()
   })
 

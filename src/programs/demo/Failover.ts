@@ -48,7 +48,9 @@ const controlsOf = Effect.fnUntraced(function*({ members, observe }: DemoCluster
   // A node may have stalled since the page enabled its button.
   const crashWhenSettled = Effect.gen(function*() {
     const all = yield* observe.pipe(
-      Effect.repeat({ until: DemoCluster.isSettled, schedule: Schedule.passthrough(Schedule.spaced(200)) }),
+      Effect.filterOrFail(DemoCluster.isSettled),
+      Effect.retry(Schedule.spaced(200)),
+      Effect.orDie,
       Effect.timeoutFail({
         duration: settleTimeoutMs,
         onTimeout: () => new DemoError({ detail: "The host was not killed, because not all nodes are playing." })

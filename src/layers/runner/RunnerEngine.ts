@@ -255,11 +255,11 @@ export const layer = (options: Options = {}) =>
     const { journalSync = (yield* CurrentGame).lifetime === undefined ? usualWriteMs : "actions" } = options
     const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
     const known = yield* KnownRegistry
-    // During a deploy, the first and the last runner of a version have no standby, and a draining one takes its copy
-    // with it. A successor that cannot reach this runner gets only what is stored.
+    // Runners often fail in quick succession during a deploy, so the journal stands in for a missing second copy.
+    // A successor that cannot reach this runner gets only what is stored.
     const actionWrites = new ActionWrites(({ lock }): boolean =>
       storesActions || membership.isAwaited(nowMs()) ||
-      (!keepsTwoCopies(known.now, lock) && known.now.members.some((member) => member.group !== group))
+      (!keepsTwoCopies(known.now, lock) && known.now.members.length > 1)
     )
     const context = { ...yield* makeContext(options), actionWrites }
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context

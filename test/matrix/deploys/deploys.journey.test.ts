@@ -35,3 +35,5 @@ it("an undo completes although a runner restarts with the undone version", () =>
 it("a room continues although both sides of a cut have set its predecessor aside", () => run({ way: "LAN" }, 71))
 
 it("a version's last runner is killed just after the other has drained", () => run({ way: "runners" }, 124))
+
+it("an owner is killed before it has replaced its standby", () => run({ way: "runners" }, 231))

@@ -70,6 +70,11 @@ export class ViewSender {
       || (feed.codec.own !== undefined && this.own.hasChanged(feed.head))
   }
 
+  /** Whether the last view went out without this seat's ack, although each client needs its own. */
+  owesAck({ codec }: RoomFeed, seat: SeatId): boolean {
+    return !codec.tellsAcks && codec.own === undefined && seat !== this.seat
+  }
+
   /** Returns the message for the feed's latest view and records it as sent. Null if there is no view. */
   take(feed: RoomFeed, subscription: number, seat: SeatId | null): Uint8Array | null {
     const { head } = feed

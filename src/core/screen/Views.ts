@@ -97,9 +97,12 @@ export const divergedTicks = (before: Position, view: Position): number | null =
 }
 
 /** Whether the view results from a later event in the same epoch, or shows the same event to another seat. */
-const follows = (before: ReceivedView, { epoch, own, view }: ReceivedView): boolean =>
-  epoch === before.epoch
-  && (view.seq > before.view.seq || (view.seq === before.view.seq && own?.seat !== before.own?.seat))
+const follows = (before: ReceivedView, { epoch, own, view }: ReceivedView): boolean => {
+  if (epoch !== before.epoch) return false
+  if (view.seq !== before.view.seq) return view.seq > before.view.seq
+  return own?.seat !== before.own?.seat
+    || (continues(before.view, view) && Object.keys(view.acks).some((seat) => before.view.acks[seat] === undefined))
+}
 
 /** Whether the log has one entry for each tick between two views, and no other. */
 export const onlyTicks = (from: ReceivedView, to: ReceivedView): boolean =>

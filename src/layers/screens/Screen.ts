@@ -199,6 +199,15 @@ export class Screen implements Watcher {
     this.auditedSeats = null
     this.feed?.eager.add(this)
     this.audit()
+    this.acknowledge(seating)
+  }
+
+  /** Taking over a seat that is still present needs no event, so there may be no next view to carry its ack. */
+  private acknowledge({ held, seat }: Seating): void {
+    const { feed } = this
+    if (feed?.newest == null || !this.views.owesAck(feed, seat)) return
+    const { newest } = feed
+    if (newest.view.seats[seat]?.away === false && held.within(newest) === seat) feed.show(newest)
   }
 
   viewed(): void {

@@ -179,6 +179,10 @@ const untilMigrated = async <A>(
   }
 }
 
+const checkAborted = (signal: AbortSignal | undefined): void => {
+  if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
+}
+
 /** Finds a node and runs `begin` within the timeout. If that fails, the room is closed. */
 export const reach = async <A>(
   options: ConnectOptions,
@@ -191,7 +195,7 @@ export const reach = async <A>(
   const endMs = clock.nowMs() + timeoutMs
   const opening = await Opening.open(options, tab, clock)
   const found = await opening.nodes.find(timeoutMs)
-  if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
+  checkAborted(signal)
   if (found instanceof ClientError) throw found
 
   const room = new ConnectedRoom(options, opening)
@@ -224,6 +228,7 @@ export const reach = async <A>(
     return result
   } catch (error) {
     room.close()
+    if (error instanceof ClientError && error.reason === "cancelled") checkAborted(signal)
     throw error
   } finally {
     unwatch()

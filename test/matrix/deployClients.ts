@@ -92,11 +92,11 @@ const stories = {
     const wait = (player: string, options = {}) =>
       running.join(player, { ...options, onUpdating: (failure) => failure && told.push(failure.reason) })
     const waiting = Promise.all([wait("Ada"), wait("Bo", { create: false }), wait("Cy", { spectate: true })])
-    const cancelled = wait("Di", { signal: impatience.signal }).catch(({ reason }) => reason)
+    const cancelled = wait("Di", { signal: impatience.signal }).catch(({ message, reason }) => [reason, message])
     await Promise.race([waiting, world.sleep(40_000)])
     assert.deepEqual(told, Array(4).fill("migration"))
     impatience.abort()
-    assert.equal(await cancelled, "cancelled")
+    assert.deepEqual(await cancelled, ["cancelled", "The connection attempt was cancelled."])
     await running.redeploy({ game: two })
     const rooms = await waiting
     await rooms[0].send({ move: "new" })

@@ -38,8 +38,8 @@ const branches: Readonly<Record<string, ReadonlyArray<string>>> = {
 /** String literals in the code serve as the fuzzer's dictionary. */
 const isWord = (value: unknown): value is string => typeof value === "string" && value.length > 0 && value.length <= 32
 
-/** The targets load about 6,000 blocks in total. */
-const blocksMax = 2 ** 14
+/** Room for all blocks that the targets load. Each input clears and scans them, so more room makes fuzzing slower. */
+const blocksMax = 2 ** 15
 
 /** Inserts `$blocks[n]++` at the start of each block, numbering from `first`. */
 export const counting = (

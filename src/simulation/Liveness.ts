@@ -161,6 +161,8 @@ export class Liveness {
     const host = hosts[0]!
     const newest = stateOf(host.node)
     if (newest === null) return `${host.node.name} has no room`
+    // A suspended room still ticks and acknowledges inputs, so no other check would notice.
+    if (newest.suspended !== undefined) return `the room is suspended, because ${newest.suspended.rule} has failed`
     const members = host.standing!.reign!.members
     const isRemovalDue = this.cluster.options.settings.quorum === true &&
       members.length > Math.max(all.length, votersKept)

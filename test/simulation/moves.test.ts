@@ -93,21 +93,19 @@ const bugs: Record<string, readonly [rule: string, moves: number, game: Partial<
 }
 
 for (const [what, [rule, moves, members]] of Object.entries(bugs)) {
-  it(`finds a bug that needs ${what}`, () => {
+  it.each(seeds)(`finds a bug that needs ${what}, seed %i`, (seed) => {
     const game = gameOf(members)
-    for (const seed of seeds) {
-      const finding = found(game, seed) ?? assert.fail(`seed ${seed} found nothing`)
-      assert.equal(finding.rule, rule)
-      assert.isAtMost(
-        finding.moves.slice(1).filter((move) => !isIdle(move)).length,
-        moves,
-        JSON.stringify(finding.moves)
-      )
-      const failure = recordedFailure({ ...finding, result: "refused" })
-      const about = { game: game.name, version: 1, room: mainRoom, atMs: 0, from: null }
-      const recording = readRecording(writeRecording({ ...about, events: finding.events, failure })) as Recording
-      assert.equal(`${new Cursor(game, recording).retry().failure?.thrown}`, "Error: planted")
-    }
+    const finding = found(game, seed) ?? assert.fail(`seed ${seed} found nothing`)
+    assert.equal(finding.rule, rule)
+    assert.isAtMost(
+      finding.moves.slice(1).filter((move) => !isIdle(move)).length,
+      moves,
+      JSON.stringify(finding.moves)
+    )
+    const failure = recordedFailure({ ...finding, result: "refused" })
+    const about = { game: game.name, version: 1, room: mainRoom, atMs: 0, from: null }
+    const recording = readRecording(writeRecording({ ...about, events: finding.events, failure })) as Recording
+    assert.equal(`${new Cursor(game, recording).retry().failure?.thrown}`, "Error: planted")
   })
 }
 

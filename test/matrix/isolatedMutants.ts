@@ -17,7 +17,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "storing actions while a successor waits",
     killed,
     /^lost/,
-    edit("layers/runner/RunnerEngine.ts", "|| membership.isAwaited(nowMs())", "")
+    edit(
+      "core/standby/Membership.ts",
+      "this.isAwaited(nowMs) || (nowMs < this.singleFromMs",
+      "(nowMs < this.singleFromMs"
+    )
   ),
   mutant(
     "keeping seats while a successor waits",

@@ -13,11 +13,11 @@
  * lost its gateways *resigns* if it keeps being challenged, because the runners that cannot reach it may have players.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
-import type { Applicant, Command, Member, Registry } from "../../protocol/Registry.ts"
+import type { Applicant, Command, Lock, Member, Registry } from "../../protocol/Registry.ts"
 import type { Pulse } from "../../protocol/Shards.ts"
 import { Handover } from "./Handover.ts"
 import { Predecessor } from "./Predecessor.ts"
-import { empty, isCovered } from "./Registry.ts"
+import { empty, isCovered, keepsTwoCopies } from "./Registry.ts"
 
 export const leaseMs = 1_200
 /** The allowed ratio between the speeds of two machines' clocks. */
@@ -36,6 +36,8 @@ const rejoinAfterMs = 3_000
 const awaitedForMs = 10_000
 /** A successor waits longer than a lease, because the players are still connected to a member that is merely slow. */
 const successorPatienceMs = 4_000
+/** A cluster's last member counts as a single server after this long. Until then, the others may be restarting. */
+const singleAfterMs = 60_000
 
 export type Health = ReadonlyMap<PeerId, "up" | "suspect">
 
@@ -49,6 +51,7 @@ export class Membership {
   readonly predecessor: Predecessor
   private readonly handover = new Handover()
   private awaitedAtMs = -Infinity
+  private singleFromMs = -Infinity
   private hasRead = false
   private registry = empty
   private others: ReadonlyArray<Member> = []
@@ -91,6 +94,8 @@ export class Membership {
     this.predecessor.learn(registry, this.hasRead)
     this.me = me
     this.others = members.filter(({ peerId }) => peerId !== this.self.peerId)
+    const hasCompany = me !== undefined && members.length > 1
+    this.singleFromMs = hasCompany ? Infinity : Math.min(this.singleFromMs, nowMs + singleAfterMs)
     this.challenges = new Map(members.map(({ challenged }) => [challenged, this.challenges.get(challenged) ?? nowMs]))
     for (const by of this.pulses.keys()) if (!members.some(({ number }) => number === by)) this.pulses.delete(by)
   }
@@ -127,6 +132,14 @@ export class Membership {
   /** Whether a new runner that cannot reach this one is waiting for it to stop. */
   isAwaited(nowMs: number): boolean {
     return nowMs - this.awaitedAtMs < awaitedForMs
+  }
+
+  /**
+   * Whether the journal has to stand in for a shard's second copy, because runners often fail in quick succession. A single
+   * server does without one, unless a successor is waiting, which gets only what is stored.
+   */
+  needsJournal(lock: Lock, nowMs: number): boolean {
+    return this.isAwaited(nowMs) || (nowMs < this.singleFromMs && !keepsTwoCopies(this.registry, lock))
   }
 
   hasLease(nowMs: number): boolean {

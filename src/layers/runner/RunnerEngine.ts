@@ -4,7 +4,7 @@ import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { Membership } from "../../core/standby/Membership.ts"
-import { keepsTwoCopies, placementOf } from "../../core/standby/Registry.ts"
+import { placementOf } from "../../core/standby/Registry.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import { load } from "../../games/Load.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -254,12 +254,8 @@ export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
     const { journalSync = (yield* CurrentGame).lifetime === undefined ? usualWriteMs : "actions" } = options
     const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
-    const known = yield* KnownRegistry
-    // Runners often fail in quick succession during a deploy, so the journal stands in for a missing second copy.
-    // A successor that cannot reach this runner gets only what is stored.
     const actionWrites = new ActionWrites(({ lock }): boolean =>
-      storesActions || membership.isAwaited(nowMs()) ||
-      (!keepsTwoCopies(known.now, lock) && known.now.members.length > 1)
+      storesActions || membership.needsJournal(lock, nowMs())
     )
     const context = { ...yield* makeContext(options), actionWrites }
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context

@@ -37,3 +37,5 @@ it("a room continues although both sides of a cut have set its predecessor aside
 it("a version's last runner is killed just after the other has drained", () => run({ way: "runners" }, 124))
 
 it("an owner is killed before it has replaced its standby", () => run({ way: "runners" }, 231))
+
+it("the last runner is killed while the others are restarting", () => run({ way: "runners" }, 254))

@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"
 import { type AnyGame, define } from "../../src/games/index.ts"
-import { modes } from "./modes.ts"
+import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
 const Notes = Schema.Array(Schema.String)
@@ -14,28 +14,52 @@ const kinds = {
   "with secrets": { View: Notes, view: (notes: Notes) => notes, PrivateView: Schema.Int, privateView: () => 7 }
 }
 
+const notesFor = (way: Way, rules: object): AnyGame =>
+  define({
+    name: "notes",
+    ...modes[way].ordering === "committed" ? { ordering: "committed" } : { tickRate: 2 },
+    State: Notes,
+    Action: Schema.String,
+    initial: (): Notes => [],
+    onAction: (notes: Notes, note: string) => [...notes, note],
+    ...rules
+  } as never)
+
 describe.each(["servers", "Raft", "committed", "runners"] as const)("%s", (way) => {
-  it.each(Object.entries(kinds))("a page replaces a connection that is still open, %s", (_, rules) => {
-    const game: AnyGame = define({
-      name: "notes",
-      ...modes[way].ordering === "committed" ? { ordering: "committed" } : { tickRate: 2 },
-      State: Notes,
-      Action: Schema.String,
-      initial: (): Notes => [],
-      onAction: (notes: Notes, note: string) => [...notes, note],
-      ...rules
-    } as never)
-    return story(way, game, null, async (running, world) => {
-      const through = running.nodes.at(-1)!
-      const [bo, first] = [await running.join("Bo", { through }), await running.join("Ada", { through })]
-      const { seat } = first
-      await first.send("first")
-      await world.sleep(1_000)
-      const second: Room | void = await Promise.race([running.visit("Ada", { through }), world.sleep(1_000)])
-      assert.equal(second?.seat, seat)
-      await second!.send("second")
-      await world.sleep(500)
-      assert.deepEqual(bo.view, ["first", "second"])
-    })
-  })
+  it.each(Object.entries(kinds))(
+    "a page replaces a connection that is still open, %s",
+    (_, rules) =>
+      story(way, notesFor(way, rules), null, async (running, world) => {
+        const through = running.nodes.at(-1)!
+        const [bo, first] = [await running.join("Bo", { through }), await running.join("Ada", { through })]
+        const { seat } = first
+        await first.send("first")
+        await world.sleep(1_000)
+        const second: Room | void = await Promise.race([running.visit("Ada", { through }), world.sleep(1_000)])
+        assert.equal(second?.seat, seat)
+        await second!.send("second")
+        await world.sleep(500)
+        assert.deepEqual(bo.view, ["first", "second"])
+      })
+  )
+})
+
+describe.each(["tabs", "committed tabs"] as const)("%s", (way) => {
+  it.each(["Ada", "Bo"])(
+    "%s's tab crashes, and returns before it is missed",
+    (player) =>
+      story(way, notesFor(way, {}), null, async (running, world) => {
+        const rooms = { Ada: await running.join("Ada"), Bo: await running.join("Bo") }
+        const [cy, first] = [await running.join("Cy"), rooms[player as keyof typeof rooms]]
+        const { seat } = first
+        await first.send("first")
+        await world.sleep(5_000)
+        running.kill(player)
+        const second: Room | void = await Promise.race([running.join(player), world.sleep(5_000)])
+        assert.equal(second?.seat, seat)
+        await second!.send("second")
+        await world.sleep(1_000)
+        assert.deepEqual(cy.view, ["first", "second"])
+      }, { nodes: [] })
+  )
 })

@@ -63,6 +63,18 @@ it("a committed game holds back an away seat's input, on a runner as in a Raft l
   assert.deepStrictEqual(log.apply({ node, wishes: [wish] as never }), ["nothing"])
 })
 
+it.each([[[1], true], [[2], false], [[2, 1], false]])(
+  "after stored requests of formats %j, a token's hash is enough to move its seat: %s",
+  (formats, moves) => {
+    const [game, other] = [notebook("committed"), "another"]
+    const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
+    log.restore({ reign, rooms: [hosted(game).state] })
+    const wishes = [{ ...taker, _tag: "take", room: mainRoom, node: other }]
+    for (const format of formats) log.apply({ format, node: other, wishes } as never)
+    assert.strictEqual(log.rooms.get(mainRoom)!.seats[0]!.node, moves ? other : node)
+  }
+)
+
 describe("a newcomer to a full room", () => {
   const seats = { min: 1, max: 1 }
   const newcomer = { _tag: "take-seat", ...taker, tokenHash: hashOf(3) } as const

@@ -83,7 +83,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the token to move a committed seat",
     "a seat of a committed game moves only with its current token",
     /the seat is not at node 1/,
-    edit("core/CommittedRooms.ts", "this.format >= provingFormat", "false")
+    edit("layers/committed/Vetting.ts", "readers: \"current\"", "readers: \"0.2.0\"")
   ),
   mutant(
     "the check of a seat's proof",

@@ -146,13 +146,15 @@ export const backendStories = {
     const [rooms, call] = [yield* roomsOf(gateway), yield* on(gateway, RoomCalling.make)]
     yield* run(visit(north, ada, { points: 1 }))
     const { state } = (yield* Context.unsafeGet(gateway.services, RoomPort).read(north))!
-    const offer = call(runners[0].peerId, { _tag: "undone", state: { ...state, seed: state.seed + 1 } })
-    yield* offer
+    // The second is ahead of all that was deleted, so the next room of this name does not count as its successor.
+    const undone = (n: number) => ({ ...state, seed: state.seed + n, seq: state.seq + n * 100 as typeof state.seq })
+    const offer = (n: number) => call(runners[0].peerId, { _tag: "undone", state: undone(n) })
+    yield* offer(1)
     assert.equal(tracesIn(database.store).length, 2)
     yield* rooms.delete(north)
     yield* Effect.sleep(5_000)
     assert.deepEqual((yield* run(visit(north, "Cy", { points: 4 }))).points, { 1: 4 })
-    assert.equal((yield* offer)._tag, "done")
+    for (const n of [1, 2]) assert.equal((yield* offer(n))._tag, "done")
     assert.deepEqual(tracesIn(database.store), [])
   }),
 

@@ -59,6 +59,10 @@ export const alone = {
     await refused(servers.visit("cy", "a"), /^full/)
     const { fired, moves, seat, sleptMs } = await servers.visit("ann", "a")
     check("seats", [seat, moves, fired, Math.floor(sleptMs / dayMs)], [2, [1], [1], 7])
+    // For the first seconds after a room wakes, every game keeps its seats.
+    await servers.join("ann", { room: "a" })
+    await world.sleep(15_000)
+    await refused(servers.visit("cy", "a"), /^full/)
     check("deadlines", servers.fired, [1])
   }),
 
@@ -225,13 +229,16 @@ export const alone = {
     await moved(servers, "a", 1, 15_000)
     servers.at(1).syncMs = 60_000
     await restart(servers, stamped)
-    await world.sleep(20_000)
+    const isWritten = (): boolean => [...servers.at(1).sleeping.files.keys()].some((name) => name.includes(".v2."))
+    await world.until(isWritten, 400_000)
+    check("migration", isWritten(), true)
     servers.kill(1)
     servers.at(1).sleeping.cutPower((bytes) => bytes - 5)
     servers.at(1).syncMs = 3
     await servers.start(1)
     await hasMoves(servers, "a", [1])
     check("deadlines", servers.fired, [1])
+    check("log", servers.logs.filter((line) => line.includes("damaged")), [])
   }),
 
   "a failed migration harms no room": told({}, async (servers) => {

@@ -180,13 +180,14 @@ export const scenarios = {
     function*(variation: number) {
       const { door, runners, undisturbed } = yield* start(variation)
       const { members } = (yield* runners[0]!.status).sharding!.voters!
-      const follower = runners.find(({ peerId }) => members.some((one) => one.peerId === peerId && !one.isLeader))!
-      // The gateway's heartbeats say "idle" to this follower, as they would if it had a busy peer of its own.
-      const activity = activityOf(follower)
-      const { heard } = activity
-      Object.assign(activity, {
-        heard: ((peer, step) => heard(peer, peer === door.peerId ? "idle" : step)) satisfies typeof heard
-      })
+      const followers = runners.filter(({ peerId }) => members.some((one) => one.peerId === peerId && !one.isLeader))
+      // The gateway's heartbeats say "idle" to the followers, as they would if it had a busy peer of its own.
+      for (const activity of followers.map(activityOf)) {
+        const { heard } = activity
+        Object.assign(activity, {
+          heard: ((peer, step) => heard(peer, peer === door.peerId ? "idle" : step)) satisfies typeof heard
+        })
+      }
       yield* Effect.delay(undisturbed, 5_000)
     }
   )
@@ -199,5 +200,7 @@ export const play: Play<Scenario> = (name, variation) =>
     Effect.scoped(Effect.as(scenarios[name](variation), null)).pipe(
       Effect.catchAll((error) => error instanceof Finding ? Effect.succeed(error.text) : Effect.die(error)),
       Logger.withMinimumLogLevel(LogLevel.Fatal)
-    )
+    ),
+    // Raft draws its election timeouts at random, and only the short ones expire between a slow leader's messages.
+    { seed: variation + 1 }
   )

@@ -44,7 +44,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "reporting a room that cannot open",
-    edits: [edit(view, "problemOf(owner) !== null", "!canHost(owner)")],
+    edits: [edit(view, "!isIdle(room)", "false")],
     scenario: "a room that cannot open",
     caughtBy: /^shown: a new room/
   },

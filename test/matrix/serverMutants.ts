@@ -39,7 +39,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "syncing a move before it is acknowledged",
-    edits: [edit("layers/journal/JournalOver.ts", "isStrict && log.isSyncDue", "false")],
+    edits: [edit("layers/journal/JournalOver.ts", "log.isSyncDue && syncsActions()", "false")],
     scenario: { kind: "damage" },
     caughtBy: /^lost:/
   },

@@ -15,8 +15,14 @@ const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing an action before it is acknowledged",
-    edits: [edit(journal, "isStrict && log.isSyncDue", "false")],
+    edits: [edit(journal, "log.isSyncDue && syncsActions()", "false")],
     scenario: { way: "Raft", title: "one server is down, one loses power, and the third is cut off" },
+    caughtBy: /^lost:/
+  },
+  {
+    lacks: "syncing the actions of a host without followers",
+    edits: [edit(journal, "&& isOnlyCopy()", "&& false")],
+    scenario: { way: "servers", title: "a host without followers loses power right after a move" },
     caughtBy: /^lost:/
   },
   unsynced(

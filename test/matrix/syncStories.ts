@@ -72,6 +72,20 @@ const table = {
     }
   },
 
+  "a host without followers loses power right after a move": {
+    ways: ["servers", "broker"],
+    tell: async (stage) => {
+      const { ledger, running } = stage
+      running.kill(...(await rolesIn(stage)).slice(1))
+      await running.settle()
+      await burst(stage)
+      running.cutPower(...running.nodes)
+      await running.start(...servers)
+      await ledger.play(["Ada"])
+      assert.deepEqual(entriesOf(ledger.history, "vanished"), [], "lost: the only copy was not synced")
+    }
+  },
+
   "all lose power right after a move": {
     ways: ["quorum", "Raft", "Raft runners"],
     tell: async (stage) => {

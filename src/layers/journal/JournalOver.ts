@@ -27,8 +27,8 @@ import * as TickDeferral from "./TickDeferral.ts"
 export interface Options {
   /**
    * What clients wait for before they see a tick. Ticks themselves never wait.
-   * - `100ms`: the write. A power cut loses at most the last 100 ms.
-   * - `actions`: the same, but actions and effects wait for the sync.
+   * - `100ms`: the write. A power cut loses at most the last 100 ms. A host without followers syncs actions and effects.
+   * - `actions`: the same, but actions and effects always wait for the sync.
    * - `ack`: the sync. A power cut loses nothing that was acknowledged.
    * - `off`: the write. A power cut loses up to 10 s.
    *
@@ -165,7 +165,9 @@ export const make = Effect.fnUntraced(function*(
   let [isWhole, checkpointAtMs] = [stored.found.isWhole, nowMs() + checkpointEveryMs]
   let [hasApplied, isUrgent, wasSlow] = [false, false, false]
   let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
+  let isOnlyCopy = (): boolean => false
 
+  const syncsActions = (): boolean => isStrict || (sync === "100ms" && isOnlyCopy())
   const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
   const notifyKept = () =>
     inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
@@ -183,7 +185,7 @@ export const make = Effect.fnUntraced(function*(
     work.unsafeClose()
     if (!log.hasWaiting && !isUrgent && nowMs() < log.recordDueAtMs) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
-    const [hasEvent, isSyncDue] = [hasApplied, isStrict && log.isSyncDue]
+    const [hasEvent, isSyncDue] = [hasApplied, log.isSyncDue && syncsActions()]
     const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || isUrgent)
     const written = files.write(isLast || pacing.isDeferring() ? log.take() : log.take(writingSinceMs))
     const checkpoint = isLast ? files.checkpoint(log) : null
@@ -241,6 +243,7 @@ export const make = Effect.fnUntraced(function*(
       pacing.appended()
     },
     caughtUp: () => void (hasApplied = true),
+    onlyCopyWhile: (condition) => void (isOnlyCopy = condition),
     conclude: (end) => {
       log.conclude(end)
       work.unsafeOpen()

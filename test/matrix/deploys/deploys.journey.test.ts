@@ -39,3 +39,5 @@ it("a version's last runner is killed just after the other has drained", () => r
 it("an owner is killed before it has replaced its standby", () => run({ way: "runners" }, 231))
 
 it("the last runner is killed while the others are restarting", () => run({ way: "runners" }, 254))
+
+it("the host loses power while the others are restarting", () => run({ way: "servers" }, 375))

@@ -46,8 +46,6 @@ export interface JournalService {
   readonly append: (state: RoomState, event: Event | null) => void
   /** Call it when the node follows a host by state records. An event implies it. See `found.isWhole`. @internal */
   readonly caughtUp?: () => void
-  /** While the condition holds, no other node receives the events, so actions and effects wait for a sync. @internal */
-  readonly onlyCopyWhile?: (condition: () => boolean) => void
   /** Records that a room ended at `end` while this node was not following it. */
   readonly conclude: (end: Head) => void
   /** Leaves a room out of later checkpoints, because it is stored elsewhere. A restart may still find it. */

@@ -39,7 +39,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "syncing a move before it is acknowledged",
-    edits: [edit("layers/journal/JournalOver.ts", "log.isSyncDue && syncsActions()", "false")],
+    edits: [edit("layers/journal/JournalOver.ts", "syncsActions && log.isSyncDue", "false")],
     scenario: { kind: "damage" },
     caughtBy: /^lost:/
   },

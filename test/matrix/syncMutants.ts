@@ -15,14 +15,14 @@ const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing an action before it is acknowledged",
-    edits: [edit(journal, "log.isSyncDue && syncsActions()", "false")],
+    edits: [edit(journal, "syncsActions && log.isSyncDue", "false")],
     scenario: { way: "Raft", title: "one server is down, one loses power, and the third is cut off" },
     caughtBy: /^lost:/
   },
   {
-    lacks: "syncing the actions of a host without followers",
-    edits: [edit(journal, "&& isOnlyCopy()", "&& false")],
-    scenario: { way: "servers", title: "a host without followers loses power right after a move" },
+    lacks: "syncing actions without a majority",
+    edits: [edit(journal, "sync !== \"off\" || quorum", "quorum")],
+    scenario: { way: "servers", title: "all lose power right after a move" },
     caughtBy: /^lost:/
   },
   unsynced(

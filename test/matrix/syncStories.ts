@@ -82,12 +82,11 @@ const table = {
       running.cutPower(...running.nodes)
       await running.start(...servers)
       await ledger.play(["Ada"])
-      assert.deepEqual(entriesOf(ledger.history, "vanished"), [], "lost: the only copy was not synced")
     }
   },
 
   "all lose power right after a move": {
-    ways: ["quorum", "Raft", "Raft runners"],
+    ways: ["servers", "broker", "quorum", "Raft", "Raft runners"],
     tell: async (stage) => {
       await burst(stage)
       await blackout(stage)
@@ -95,7 +94,7 @@ const table = {
   },
 
   "all lose power right after a tick's effect": {
-    ways: ["Raft"],
+    ways: ["servers", "Raft"],
     rules: {
       tickRate: 60,
       step: (state: State) => {

@@ -27,8 +27,9 @@ import * as TickDeferral from "./TickDeferral.ts"
 export interface Options {
   /**
    * What clients wait for before they see a tick. Ticks themselves never wait.
-   * - `100ms`: the write. A power cut loses at most the last 100 ms. A host without followers syncs actions and effects.
-   * - `actions`: the same, but actions and effects always wait for the sync.
+   * - `100ms`: the write, or the sync for actions and effects. A power cut loses at most 100 ms of other ticks.
+   *   On a slow disk, play runs ahead of the journal.
+   * - `actions`: the same, but clients also wait for a slow disk.
    * - `ack`: the sync. A power cut loses nothing that was acknowledged.
    * - `off`: the write. A power cut loses up to 10 s.
    *
@@ -49,9 +50,7 @@ export const usualKeep = { bytes: 256e6 }
 const syncEveryMs = 80
 const recordSlackMs = 50
 const checkpointEveryMs = 10_000
-/**
- * A write that takes longer marks the disk as slow. Clients then stop waiting for it, unless they wait for syncs.
- */
+/** A write that takes longer marks the disk as slow. By default, clients then stop waiting for it. */
 const patienceMs = 250
 /** How long a stopping node waits for its last write. */
 const lastWriteMs = 2_000
@@ -155,7 +154,8 @@ export const make = Effect.fnUntraced(function*(
 ) {
   const { files, log, restart, stored } = yield* open(disk, keep)
   const [{ quorum }, clock] = [yield* ClusterConfig, yield* Effect.clock]
-  const isStrict = sync === "ack" || sync === "actions" || quorum
+  const syncsActions = sync !== "off" || quorum
+  const waitsForSlowDisk = sync === "ack" || sync === "actions" || quorum
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const [work, unsynced, unrecorded] = Array.from({ length: 3 }, () => Effect.unsafeMakeLatch(false))
   const [tasks, pacing] = [yield* Mailbox.make<Task>(1), yield* TickDeferral.pacing(log, work)]
@@ -165,9 +165,7 @@ export const make = Effect.fnUntraced(function*(
   let [isWhole, checkpointAtMs] = [stored.found.isWhole, nowMs() + checkpointEveryMs]
   let [hasApplied, isUrgent, wasSlow] = [false, false, false]
   let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
-  let isOnlyCopy = (): boolean => false
 
-  const syncsActions = (): boolean => isStrict || (sync === "100ms" && isOnlyCopy())
   const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
   const notifyKept = () =>
     inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
@@ -185,7 +183,7 @@ export const make = Effect.fnUntraced(function*(
     work.unsafeClose()
     if (!log.hasWaiting && !isUrgent && nowMs() < log.recordDueAtMs) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
-    const [hasEvent, isSyncDue] = [hasApplied, log.isSyncDue && syncsActions()]
+    const [hasEvent, isSyncDue] = [hasApplied, syncsActions && log.isSyncDue]
     const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || isUrgent)
     const written = files.write(isLast || pacing.isDeferring() ? log.take() : log.take(writingSinceMs))
     const checkpoint = isLast ? files.checkpoint(log) : null
@@ -243,7 +241,6 @@ export const make = Effect.fnUntraced(function*(
       pacing.appended()
     },
     caughtUp: () => void (hasApplied = true),
-    onlyCopyWhile: (condition) => void (isOnlyCopy = condition),
     conclude: (end) => {
       log.conclude(end)
       work.unsafeOpen()
@@ -254,7 +251,7 @@ export const make = Effect.fnUntraced(function*(
       isUrgent ||= log.newestOf(room) !== undefined
       return markUndone(log, room, seed)
     },
-    keptUpTo: (room) => stopped !== null ? Infinity : pacing.keptUpTo(room, !isStrict && isSlow()),
+    keptUpTo: (room) => stopped !== null ? Infinity : pacing.keptUpTo(room, !waitsForSlowDisk && isSlow()),
     onceKept: (effect) =>
       Effect.suspend(() => {
         if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect

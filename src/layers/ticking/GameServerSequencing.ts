@@ -161,7 +161,6 @@ export const layer = Layer.scoped(
       context.hosting !== null && equals(context.hosting.reign, reign) ? context.holders(context.hosting) : new Set()
     )
     if (config.quorum) context.journal.watch(syncing.onKept)
-    context.journal.onlyCopyWhile?.(() => context.hosting?.followers.size === 0)
     yield* election.watch((standing) => alone(onStanding(standing)))
     yield* errand(
       "handover requests",

@@ -41,3 +41,5 @@ it("an owner is killed before it has replaced its standby", () => run({ way: "ru
 it("the last runner is killed while the others are restarting", () => run({ way: "runners" }, 254))
 
 it("the host loses power while the others are restarting", () => run({ way: "servers" }, 375))
+
+it("both holders of a move lose power while the third node is restarting", () => run({ way: "servers" }, 138))

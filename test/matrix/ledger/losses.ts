@@ -5,7 +5,7 @@
 import type { Mode } from "../modes.ts"
 import type { Entry, History } from "./History.ts"
 
-/** Play this recent may be on only two nodes, and not synced: 100 ms and one write. */
+/** Play this recent may be on only two nodes, and not in the database: 100 ms and one write. */
 const recentMs = 120
 /** Enough for a round trip, but too short for restarted nodes to have answered. */
 const promptMs = 20
@@ -78,16 +78,13 @@ const hasLostMajority = (moments: ReadonlyArray<Moment>): boolean => {
 const wasTooRecent = (mode: Mode, recent: ReadonlyArray<Moment>): boolean => {
   if (mode.ordering === "committed") return false
   const { up } = recent[0]!
-  const struck = (...types: ReadonlyArray<Entry["type"]>): number =>
-    up.filter((node) =>
-      recent.some(({ entry }) => types.includes(entry.type) && "node" in entry && entry.node === node)
-    )
-      .length
-  const dead = struck("kill", "power cut")
+  const hasDied = (node: string): boolean =>
+    recent.some(({ entry }) => (entry.type === "kill" || entry.type === "power cut") && entry.node === node)
+  const dead = up.filter(hasDied).length
   if (mode.engine === "runners") {
     return mode.storage === "database" && mode.hasLifetime !== true && dead >= Math.min(2, up.length)
   }
-  return !mode.hasMajority && (struck("power cut") === up.length || (dead >= 2 && dead < up.length))
+  return !mode.hasMajority && dead >= 2 && dead < up.length
 }
 
 /** Nodes can die while their acknowledgement is on its way, so a move that was answered promptly counts from its sending. */

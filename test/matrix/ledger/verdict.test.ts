@@ -116,7 +116,7 @@ describe("even with a notice, only some modes may lose a move", () => {
     ["just before all crash", [a, kill("ABC"), start("ABC")], ["LAN", ...runners]],
     ["whose result is on its way when all crash", [a[0]!, 9, kill("ABC"), start("ABC"), 1, a[1]!], runners],
     ["that restarted nodes acknowledge", [a[0]!, 9, kill("ABC"), start("ABC"), 100, a[1]!], []],
-    ["just before all lose power", [a, cutPower("ABC")], [...withoutMajority, ...runners]],
+    ["just before all lose power", [a, cutPower("ABC")], ["LAN", ...runners]],
     ["long before all lose power", [a, 200, cutPower("ABC")], ["LAN"]],
     ["before wipes, one at a time", [a, 200, wipe("A"), settled, wipe("B"), settled, wipe("C")], []],
     ["before a majority is wiped", [a, 200, wipe("AB")], voters],

@@ -25,6 +25,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     scenario: { way: "servers", title: "all lose power right after a move" },
     caughtBy: /^lost:/
   },
+  {
+    lacks: "syncing effects without a majority",
+    edits: [edit(journal, "sync !== \"off\" || quorum", "quorum")],
+    scenario: { way: "servers", title: "all lose power right after a tick's effect" },
+    caughtBy: /^effect repeated:/
+  },
   unsynced(
     "a snapshot",
     edit(

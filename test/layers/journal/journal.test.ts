@@ -73,6 +73,30 @@ describe("a journal", () => {
       })))
   }
 
+  it.each(
+    [
+      [undefined, 100, 100],
+      [undefined, 2_000, 250],
+      ["actions", 2_000, 2_000],
+      ["off", 2_000, 0]
+    ] as const
+  )(
+    "with sync %s and a disk that syncs in %i ms holds back a lasting change for %i ms",
+    (sync, syncMs, heldMs) =>
+      VirtualTime.runSync(Effect.gen(function*() {
+        let delayMs = 0
+        const disk = new MemoryDisk({ write: Effect.void, sync: Effect.suspend(() => Effect.sleep(delayMs)) })
+        const journal = yield* open(disk, { sync })
+        yield* play(journal, 0, 10)
+        yield* Effect.sleep(2_000)
+        delayMs = syncMs
+        journal.append(stateAt(20), null)
+        let waitedMs = 0
+        for (; journal.keptUpTo(mainRoom) < 20; waitedMs++) yield* Effect.sleep(1)
+        assert.closeTo(waitedMs, heldMs, 2)
+      }))
+  )
+
   it("is read up to a flipped bit, and reports being incomplete until it is written again", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk()

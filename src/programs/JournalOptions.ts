@@ -20,7 +20,7 @@ export const all = {
   journalSync: OptionChecks.optional(
     Options.choice("journal-sync", ["100ms", "actions", "ack", "off"]),
     "WHEN",
-    "how much play in --data-dir a power cut can lose; with 100ms, no action or effect unless the disk is slow; with actions or a majority, not even then; with ack, nothing that a player has seen; with off, 10 s (default: 100ms)"
+    "what waits for a sync of --data-dir, and so survives a power cut; 100ms: actions and effects, unless the disk is slow; actions: the same, even on a slow disk; ack: everything; off: nothing; with a majority, actions and effects always wait (default: 100ms)"
   ),
   journalKeep: OptionChecks.optional(
     OptionChecks.parsed("journal-keep", "a size or a number of days, such as 500MB or 30d", parseKeep),

@@ -15,19 +15,19 @@ const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing an action before it is acknowledged",
-    edits: [edit(journal, "syncsActions && log.isSyncDue", "false")],
+    edits: [edit(journal, "isStrict && limits.length > 0", "false")],
     scenario: { way: "Raft", title: "one server is down, one loses power, and the third is cut off" },
     caughtBy: /^lost:/
   },
   {
     lacks: "syncing actions without a majority",
-    edits: [edit(journal, "sync !== \"off\" || quorum", "quorum")],
+    edits: [edit(journal, "background.written(limits)", "background.written([])")],
     scenario: { way: "servers", title: "all lose power right after a move" },
     caughtBy: /^lost:/
   },
   {
     lacks: "syncing effects without a majority",
-    edits: [edit(journal, "sync !== \"off\" || quorum", "quorum")],
+    edits: [edit(journal, "background.written(limits)", "background.written([])")],
     scenario: { way: "servers", title: "all lose power right after a tick's effect" },
     caughtBy: /^effect repeated:/
   },
@@ -35,8 +35,8 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "a snapshot",
     edit(
       "core/journal/WriteAhead.ts",
-      "||= event === null || before === undefined ||",
-      "||= event !== null && before !== undefined &&"
+      "if (event === null || before === undefined ||",
+      "if (event !== null && before !== undefined &&"
     )
   ),
   unsynced("a tick's effect", edit(policy, "(after.outbox?.count ?? 0) !== (before.outbox?.count ?? 0)", "false")),

@@ -27,7 +27,7 @@ const syncsOf = (drafts: ReadonlyArray<Room.Draft | null>, changes?: Rules): Rea
     const event = draft && Room.numbered(draft, before)
     log.take()
     log.append(event === null ? before! : Room.apply(game, before, event, reignOf(1)) as Room.RoomState, event)
-    return log.isSyncDue
+    return log.roomsToSync.has(mainRoom)
   }).slice(1)
 }
 

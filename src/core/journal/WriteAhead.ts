@@ -41,8 +41,8 @@ const recordsOf = ({ ends, rooms }: Held): ReadonlyArray<Record> => [
 export class WriteAhead {
   /** Events dropped because the disk was too slow. A snapshot replaces them. */
   shed = 0
-  /** Whether the waiting changes include one that must survive a power cut (see `Durability`). @internal */
-  isSyncDue = false
+  /** The rooms with a waiting change that must survive a power cut (see `Durability`). @internal */
+  readonly roomsToSync = new Set<RoomId>()
   /** Whether the waiting changes are more than one batch of plain ticks for each room. @internal */
   isWriteDue = false
   private readonly newest = new Map<RoomId, RoomState>()
@@ -71,7 +71,7 @@ export class WriteAhead {
    */
   append(state: RoomState, event: Event | null): void {
     const before = this.newest.get(state.room)
-    this.isSyncDue ||= event === null || before === undefined || needsSync(before, event, state)
+    if (event === null || before === undefined || needsSync(before, event, state)) this.roomsToSync.add(state.room)
     if (before === undefined) this.released.delete(state.room)
     if (state.ended) this.newest.delete(state.room)
     else this.newest.set(state.room, state)
@@ -109,7 +109,8 @@ export class WriteAhead {
 
   /** Records that the room ended while this node was disconnected. */
   conclude(end: Head): void {
-    this.isSyncDue = this.isWriteDue = true
+    this.roomsToSync.add(end.room)
+    this.isWriteDue = true
     this.newest.delete(end.room)
     this.changesOf(end.room).push(end)
   }
@@ -150,7 +151,8 @@ export class WriteAhead {
     }
     this.onItsWay = this.waiting
     this.waiting = new Map()
-    this.isSyncDue = this.isWriteDue = false
+    this.roomsToSync.clear()
+    this.isWriteDue = false
     return write.records
   }
 

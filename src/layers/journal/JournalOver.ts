@@ -4,6 +4,7 @@
  */
 import { Cause, Deferred, Effect, Layer, Mailbox, Option, Schedule } from "effect"
 import { headerOf } from "../../core/journal/Records.ts"
+import { patienceMs } from "../../core/journal/UnsyncedMoves.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
@@ -15,6 +16,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { apart, errand, repeatedly } from "../../services/Organs.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import type { Keep } from "./Archive.ts"
+import * as BackgroundSync from "./BackgroundSync.ts"
 import * as BlockedFiles from "./BlockedFiles.ts"
 import { type Disk, idOf, undoneIdOf, wholeName } from "./Disk.ts"
 import * as LogFiles from "./LogFiles.ts"
@@ -28,7 +30,7 @@ export interface Options {
   /**
    * What clients wait for before they see a tick. Ticks themselves never wait.
    * - `100ms`: the write, or the sync for actions and effects. A power cut loses at most 100 ms of other ticks.
-   *   On a slow disk, play runs ahead of the journal.
+   *   Clients do not wait for a slow disk.
    * - `actions`: the same, but clients also wait for a slow disk.
    * - `ack`: the sync. A power cut loses nothing that was acknowledged.
    * - `off`: the write. A power cut loses up to 10 s.
@@ -46,12 +48,8 @@ export interface Options {
 
 export const usualKeep = { bytes: 256e6 }
 
-/** A sync starts this often, which leaves it 20 of the promised 100 ms to finish. */
-const syncEveryMs = 80
 const recordSlackMs = 50
 const checkpointEveryMs = 10_000
-/** A write that takes longer marks the disk as slow. By default, clients then stop waiting for it. */
-const patienceMs = 250
 /** How long a stopping node waits for its last write. */
 const lastWriteMs = 2_000
 const deferredMax = 1_024
@@ -117,13 +115,6 @@ const recordWhenDue = (log: WriteAhead, nowMs: () => number, unrecorded: Effect.
     return Effect.void
   })
 
-const syncThenPause = (sync: Task, nowMs: () => number, unsynced: Effect.Latch): Task =>
-  Effect.suspend(() => {
-    const untilMs = nowMs() + syncEveryMs
-    unsynced.unsafeClose()
-    return Effect.flatMap(sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
-  })
-
 const stoppedBy = (cause: Cause.Cause<JournalError>, quorum: boolean): Trouble => ({
   what: "stopped",
   detail: `The journal has stopped: ${Cause.prettyErrors(cause)[0]?.message}. `
@@ -135,7 +126,7 @@ const stoppedBy = (cause: Cause.Cause<JournalError>, quorum: boolean): Trouble =
 
 const slowDisk = (place: string, shed: number): Trouble => ({
   what: "slow",
-  detail: `The disk of ${place} is slow; ${shed} events were dropped.`
+  detail: `The disk of ${place} is slow; ${shed > 0 ? `${shed} events were dropped` : "play is saved late"}.`
 })
 
 const markUndone = (log: WriteAhead, room: RoomId, seed: number): string | null => {
@@ -154,12 +145,14 @@ export const make = Effect.fnUntraced(function*(
 ) {
   const { files, log, restart, stored } = yield* open(disk, keep)
   const [{ quorum }, clock] = [yield* ClusterConfig, yield* Effect.clock]
-  const syncsActions = sync !== "off" || quorum
-  const waitsForSlowDisk = sync === "ack" || sync === "actions" || quorum
+  const isStrict = sync === "ack" || sync === "actions" || quorum
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const [work, unsynced, unrecorded] = Array.from({ length: 3 }, () => Effect.unsafeMakeLatch(false))
+  const [work, unrecorded] = Array.from({ length: 2 }, () => Effect.unsafeMakeLatch(false))
   const [tasks, pacing] = [yield* Mailbox.make<Task>(1), yield* TickDeferral.pacing(log, work)]
   const watchers: Array<Effect.Effect<unknown>> = []
+  const background = sync === "100ms" && !quorum
+    ? BackgroundSync.forMoves(files.sync, nowMs, Effect.suspend(() => inOrder(watchers, (effect) => effect)))
+    : BackgroundSync.periodic(files.sync, nowMs)
   /** Effects waiting for the write in flight, and for the next write. */
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
   let [isWhole, checkpointAtMs] = [stored.found.isWhole, nowMs() + checkpointEveryMs]
@@ -183,7 +176,8 @@ export const make = Effect.fnUntraced(function*(
     work.unsafeClose()
     if (!log.hasWaiting && !isUrgent && nowMs() < log.recordDueAtMs) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
-    const [hasEvent, isSyncDue] = [hasApplied, syncsActions && log.isSyncDue]
+    const limits = Array.from(log.roomsToSync, (room) => [room, log.keptUpTo(room)] as const)
+    const [hasEvent, isSyncDue] = [hasApplied, isStrict && limits.length > 0]
     const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || isUrgent)
     const written = files.write(isLast || pacing.isDeferring() ? log.take() : log.take(writingSinceMs))
     const checkpoint = isLast ? files.checkpoint(log) : null
@@ -191,7 +185,7 @@ export const make = Effect.fnUntraced(function*(
     unrecorded.unsafeOpen()
     yield* written
     if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
-    else unsynced.unsafeOpen()
+    else background.written(limits)
     // A node that applies events has caught up with a host, or is the host.
     if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
     const atMs = nowMs()
@@ -211,7 +205,7 @@ export const make = Effect.fnUntraced(function*(
     unrecorded.whenOpen(recordWhenDue(log, nowMs, unrecorded, work)),
     Effect.flatten(Effect.orDie(tasks.take)),
     ...pacing.tasks,
-    ...sync === "100ms" || sync === "actions" ? [unsynced.whenOpen(syncThenPause(files.sync, nowMs, unsynced))] : []
+    ...sync === "100ms" || sync === "actions" ? background.tasks : []
   ])
 
   const resume = Effect.gen(function*() {
@@ -251,7 +245,8 @@ export const make = Effect.fnUntraced(function*(
       isUrgent ||= log.newestOf(room) !== undefined
       return markUndone(log, room, seed)
     },
-    keptUpTo: (room) => stopped !== null ? Infinity : pacing.keptUpTo(room, !waitsForSlowDisk && isSlow()),
+    keptUpTo: (room) =>
+      stopped !== null ? Infinity : Math.min(pacing.keptUpTo(room, !isStrict && isSlow()), background.keptUpTo(room)),
     onceKept: (effect) =>
       Effect.suspend(() => {
         if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect
@@ -260,7 +255,7 @@ export const make = Effect.fnUntraced(function*(
         return Effect.void
       }),
     watch: (effect) => void watchers.push(effect),
-    trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null)
+    trouble: () => stopped ?? (isSlow() || background.isSlow() ? slowDisk(disk.place, log.shed) : null)
   } satisfies WithStorage as JournalService
 })
 

@@ -40,6 +40,16 @@ const play = Effect.fnUntraced(
   }
 )
 
+const withSyncsOf = Effect.fnUntraced(function*(syncMs: number, options?: JournalOver.Options) {
+  let delayMs = 0
+  const disk = new MemoryDisk({ write: Effect.void, sync: Effect.suspend(() => Effect.sleep(delayMs)) })
+  const journal = yield* open(disk, options)
+  yield* play(journal, 0, 10)
+  yield* Effect.sleep(2_000)
+  delayMs = syncMs
+  return { disk, journal }
+})
+
 const logOf = ({ files }: MemoryDisk) => [...files].find(([name]) => name.endsWith(".log"))![1]
 
 describe("a journal", () => {
@@ -84,18 +94,45 @@ describe("a journal", () => {
     "with sync %s and a disk that syncs in %i ms holds back a lasting change for %i ms",
     (sync, syncMs, heldMs) =>
       VirtualTime.runSync(Effect.gen(function*() {
-        let delayMs = 0
-        const disk = new MemoryDisk({ write: Effect.void, sync: Effect.suspend(() => Effect.sleep(delayMs)) })
-        const journal = yield* open(disk, { sync })
-        yield* play(journal, 0, 10)
-        yield* Effect.sleep(2_000)
-        delayMs = syncMs
+        const { journal } = yield* withSyncsOf(syncMs, { sync })
         journal.append(stateAt(20), null)
         let waitedMs = 0
         for (; journal.keptUpTo(mainRoom) < 20; waitedMs++) yield* Effect.sleep(1)
         assert.closeTo(waitedMs, heldMs, 2)
       }))
   )
+
+  it.each([5, 100, 600, 5_000])(
+    "keeps what it has acknowledged in a crash during syncs of %i ms",
+    (syncMs) =>
+      VirtualTime.runSync(Effect.gen(function*() {
+        const { disk, journal } = yield* withSyncsOf(syncMs)
+        // The last of these changes come after a checkpoint.
+        for (let seq = 20; seq < 150; seq++) {
+          journal.append(stateAt(seq), null)
+          while (journal.keptUpTo(mainRoom) < seq) yield* Effect.sleep(5)
+          const left = copyOf(disk)
+          if (syncMs < 250) left.cutPower(() => 0)
+          assert.equal((yield* foundOn(left)).rooms[0]!.seq, seq)
+          yield* play(journal, seq - 1, seq)
+          yield* Effect.sleep(50)
+        }
+        assert.equal(journal.trouble()?.what, syncMs < 250 ? undefined : "slow")
+      }))
+  )
+
+  it("shows the ticks of other rooms during a sync, and tells a waiting room when the sync turns out slow", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const { journal } = yield* withSyncsOf(5_000)
+      const room = "other" as typeof mainRoom
+      let isShown = false
+      journal.append({ ...stateAt(20), room }, null)
+      journal.watch(Effect.sync(() => isShown = journal.keptUpTo(room) >= 20))
+      yield* play(journal, 10, 15)
+      assert.deepEqual([journal.keptUpTo(mainRoom), isShown], [Infinity, false])
+      yield* Effect.sleep(220)
+      assert.isTrue(isShown)
+    })))
 
   it("is read up to a flipped bit, and reports being incomplete until it is written again", () =>
     VirtualTime.runSync(Effect.gen(function*() {

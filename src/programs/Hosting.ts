@@ -18,7 +18,7 @@ const stopDelayMaxMs = 600_000
 export const httpPort = OptionChecks.optional(
   OptionChecks.integer("http-port", 0, portMax),
   "PORT",
-  "the port for the page; 0 picks any free port (or GAME_HTTP_PORT, or else PORT; default: the first free port from 8080)"
+  "the port for the page; 0 picks any free port (or GAME_HTTP_PORT, or else PORT if it is free; default: the first free port from 8080)"
 )
 
 const numberIn = Effect.fnUntraced(function*(variable: string, max: number) {
@@ -30,12 +30,16 @@ const numberIn = Effect.fnUntraced(function*(variable: string, max: number) {
   })
 })
 
-/** PORT may be meant for another program, or for a proxy on this machine, so it never opens the page to the network. */
-const platformPort = (isShared: boolean): Effect.Effect<number | undefined, StartError> =>
-  Effect.tap(numberIn("PORT", portMax), (port) =>
-    port === undefined || isShared ? Effect.void : Effect.logWarning(
-      "PORT is set, but only this machine can reach the page. Add --share if a router must reach it, or else use --http-port."
-    ))
+/** PORT may be meant for another program, so it never stops a server and never opens the page to the network. */
+const platformPort = (isShared: boolean): Effect.Effect<number | undefined> =>
+  numberIn("PORT", portMax).pipe(
+    Effect.tap((port) =>
+      port === undefined || isShared ? Effect.void : Effect.logWarning(
+        "PORT is set, but only this machine can reach the page. Add --share if a router must reach it, or else use --http-port."
+      )
+    ),
+    Effect.catchAll(({ detail }) => Effect.as(Effect.logWarning(`${detail} It is ignored.`), undefined))
+  )
 
 /** The page's options that come from the environment. */
 export const pageOptions = Effect.fnUntraced(function*(given: Pick<Given, "httpPort" | "share">) {
@@ -45,9 +49,10 @@ export const pageOptions = Effect.fnUntraced(function*(given: Pick<Given, "httpP
         + "Start the container with node, or put \"exec\" before \"hostless\" in the script."
     )
   }
+  const port = Option.getOrUndefined(given.httpPort) ?? (yield* numberIn("GAME_HTTP_PORT", portMax))
   return {
-    httpPort: Option.getOrUndefined(given.httpPort) ?? (yield* numberIn("GAME_HTTP_PORT", portMax)) ??
-      (yield* platformPort(given.share)),
+    httpPort: port,
+    platformPort: port === undefined ? yield* platformPort(given.share) : undefined,
     stopDelayMs: yield* numberIn("GAME_STOP_DELAY_MS", stopDelayMaxMs)
   }
 })

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict"
 import { spawnSync } from "node:child_process"
 import { readFileSync, writeFileSync } from "node:fs"
+import { createServer } from "node:net"
 import { join } from "node:path"
 import { onTestFinished, test } from "vitest"
 import { waitsForCommands } from "../../src/programs/Launchers.ts"
@@ -62,7 +63,18 @@ onLinux("a server in the background outlives its shell (needs Linux)", async () 
   assert.equal(await statusOf(`${origin}/alive`), 204)
 })
 
-test.each(["PORT", "GAME_ORIGIN", "GAME_PROXY_HOPS"])("an invalid %s is named", async (variable) => {
+test.each([["is taken", "18434"], ["is not a port", "tcp://10.0.0.1:80"]])(
+  "a server starts if PORT %s, and says so",
+  async (_, PORT) => {
+    const other = createServer().listen(18434)
+    onTestFinished(() => void other.close())
+    const server = new Run(serve(), { PORT })
+    assert.match(new URL(await server.firstLine()).port, /^8[012]\d\d$/)
+    await eventually("the warning", async () => /PORT (is 18434, which is taken|takes a number)/.exec(server.stderr))
+  }
+)
+
+test.each(["GAME_HTTP_PORT", "GAME_ORIGIN", "GAME_PROXY_HOPS"])("an invalid %s is named", async (variable) => {
   const { code, stderr } = await run(serve(), { [variable]: "none" })
   assert.equal(code, 1)
   assert.match(stderr, new RegExp(`${variable}\\)? takes`))

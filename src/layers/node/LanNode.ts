@@ -57,6 +57,8 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
    * @default the first free port from 8080
    */
   readonly httpPort?: number | undefined
+  /** See `PageServerOptions`. @internal */
+  readonly platformPort?: number | undefined
   /**
    * The directory that stores the node's id, its accepted epoch, its page's keys and its rooms (the journal, or a
    * committed game's log). Without it, nothing survives a restart.

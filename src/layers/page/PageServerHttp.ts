@@ -45,6 +45,8 @@ export interface PageServerOptions {
    * @default the first free port from 8080
    */
   readonly port?: number | undefined
+  /** The value of PORT, which may belong to another program. Without `port`, it is used if it is free. @internal */
+  readonly platformPort?: number | undefined
   /** The local IPv4 address at which others reach this node, or `0.0.0.0` for all of them. */
   readonly address: string
   /**
@@ -164,16 +166,25 @@ const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   const store = yield* PageStore
   const before = store?.found.access
   const [key, ownKey] = [options.key ?? before?.key ?? randomKey(), before?.ownKey ?? randomKey()]
-  const requestedPort = options.port ?? null
   const bindPage = (server: Listener, host: string): Effect.Effect<number, GatewayError> => {
-    const asRequested = bind(server, host, options.port)
-    return Effect.tap(
-      // Open pages expect the node on its previous port, so prefer that one unless the option has changed.
-      before?.requestedPort === requestedPort
-        ? Effect.orElse(bind(server, host, before.port), () => asRequested)
-        : asRequested,
-      (port) => store?.save({ access: { key, ownKey, port, requestedPort } })
-    )
+    const bindAt = (requestedPort: number | null): Effect.Effect<number, GatewayError> => {
+      const asRequested = bind(server, host, requestedPort ?? undefined)
+      return Effect.tap(
+        // Open pages expect the node on its previous port, so prefer that one unless the option has changed.
+        before?.requestedPort === requestedPort
+          ? Effect.orElse(bind(server, host, before.port), () => asRequested)
+          : asRequested,
+        (port) => store?.save({ access: { key, ownKey, port, requestedPort } })
+      )
+    }
+    const { platformPort, port = null } = options
+    if (port !== null || platformPort === undefined) return bindAt(port)
+    const warn = (used: number): Effect.Effect<void> =>
+      Effect.logWarning(
+        `PORT is ${platformPort}, which is taken or not permitted, so the page is on port ${used}. `
+          + "Use --http-port or GAME_HTTP_PORT to insist on a port."
+      )
+    return Effect.catchIf(bindAt(platformPort), ({ reason }) => reason === "port", () => Effect.tap(bindAt(null), warn))
   }
   if (options.invitation === undefined || options.key !== undefined) return { bindPage, keys: { key, ownKey } }
   const playerKey = Invitation.playerKeyOf(options.invitation)

@@ -170,6 +170,14 @@ describe("WebGateway: access", () => {
       assert.include(error.detail, "Choose another")
     }))
 
+  it.scoped("PORT is used if it is free and no port is given, and otherwise the default", () =>
+    Effect.gen(function*() {
+      const options = { port: undefined, platformPort: 18433, address: "127.0.0.78" }
+      assert.notStrictEqual((yield* house({}, { ...options, port: 0 })).port, 18433)
+      assert.strictEqual((yield* house({}, options)).port, 18433)
+      assert.closeTo((yield* house({}, options)).port, 8180, 100)
+    }))
+
   it.scoped("by default the first free port from 8080 is used, so a second server gets another", () =>
     Effect.gen(function*() {
       const first = yield* house({}, { port: undefined, address: "127.0.0.77" })

@@ -4,7 +4,7 @@ import type { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { keptDays, PageArchive, PageArchiveError } from "../../services/PageArchive.ts"
 import { answerWithinMs, connector } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, problemOf } from "./PostgresErrors.ts"
-import { revokeDefaultGrants } from "./PostgresGrants.ts"
+import { grantDefaultReads, revokeDefaultGrants } from "./PostgresGrants.ts"
 import { bytea } from "./PostgresListings.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve } from "./PostgresSettings.ts"
@@ -12,7 +12,11 @@ import { resolve } from "./PostgresSettings.ts"
 const transferWithinMs = 30_000
 const [undefinedTable, insufficientPrivilege] = ["42P01", "42501"]
 
-const findTable = `SELECT FROM pg_class WHERE oid = to_regclass('hostless_files')`
+/** The comment marks a table whose grants are settled, so that an administrator's later changes stay. */
+const mark = "COMMENT ON TABLE hostless_files IS 'The files of the pages that hostless serves to players.'"
+const findTable = `
+  SELECT obj_description(oid, 'pg_class') IS NULL AND pg_has_role(relowner, 'USAGE') AS "needsReads"
+  FROM pg_class WHERE oid = to_regclass('hostless_files')`
 const createTable = "CREATE TABLE IF NOT EXISTS hostless_files (cluster text, name text, digest text NOT NULL, "
   + "bytes bytea NOT NULL, renewed timestamptz NOT NULL, PRIMARY KEY (cluster, name))"
 
@@ -58,7 +62,9 @@ export const layer = (url: string, clusterName: string): Layer.Layer<PageArchive
       return {
         renew: (files) =>
           Effect.gen(function*() {
-            if ((yield* run(findTable)).length === 0) yield* run(`${beforeWrite}${createTable};${revokeDefaultGrants}`)
+            const [table] = yield* run(findTable)
+            if (table === undefined) yield* run(`${beforeWrite}${createTable};${revokeDefaultGrants};${mark}`)
+            else if (table["needsReads"]) yield* run(`${beforeWrite}${grantDefaultReads};${mark}`)
             const isCurrent = `name || digest = ANY (${hashes(files.map(({ digest, name }) => name + digest))})`
             const rows = yield* run(
               `${beforeWrite}

@@ -24,8 +24,8 @@ export const checkGrants = async (read: Read, warn: Warn): Promise<void> => {
   const rows = await read(findDefaultGrants)
   if (rows.length === 0) return
   warn("other PostgreSQL roles have access to the rooms", {
-    advice:
-      "The tables hold hidden state and account ids. Unless these roles need them, run this SQL as the tables' owner.",
+    advice: "The tables hold hidden state, account ids and the scripts that players run. "
+      + "Unless these roles need them, run this SQL as the tables' owner.",
     sql: revocationOf(rows)
   })
 }

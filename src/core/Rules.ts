@@ -131,7 +131,7 @@ export interface Rules<State, Input, Action = any> {
   /** Called when a second or more has passed without `step`: the room slept, or no host ran it. */
   readonly onWake?: (state: State, sleptMs: number) => NoInfer<State>
   /** If set, clients receive the state too. */
-  readonly prediction?: boolean | { readonly inputDelayTicks?: number }
+  readonly prediction?: boolean | { readonly inputDelayTicks?: number; readonly publicActions?: boolean }
   readonly seats?: { readonly max: number }
   readonly view: (state: State) => unknown
   readonly View?: Schema.Schema.AnyNoContext

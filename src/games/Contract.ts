@@ -93,6 +93,13 @@ export interface PredictionOptions {
    * @default 0
    */
   readonly inputDelayTicks?: number
+  /**
+   * Sends every client the players' accepted actions instead of the changes that they make, which saves traffic if actions
+   * are frequent. Anybody can then read those actions in full, except the ones that emit an effect. Inputs are public
+   * either way.
+   * @default false
+   */
+  readonly publicActions?: boolean
 }
 
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
@@ -203,8 +210,8 @@ export interface Game<
   ) => { readonly view: View; readonly privateView?: PrivateView }
   /**
    * Lets clients run the rules ahead of the host, and roll back when they guessed wrong. Clients then receive the whole
-   * state, so a game with secrets cannot use it. They also receive every player's inputs and accepted actions, except
-   * actions that emit an effect. It takes the place of `predict` and `ahead`.
+   * state, so a game with secrets cannot use it. They also receive every player's inputs, but no actions unless you
+   * set `publicActions`. It takes the place of `predict` and `ahead`.
    * @default false
    */
   readonly prediction?: boolean | PredictionOptions

@@ -120,9 +120,12 @@ const checkPrediction = (game: AnyGame): string | null => {
   const { prediction = false, tickRate } = game
   if (prediction === false) return null
   if (prediction !== true && !Predicate.isRecord(prediction)) return "prediction must be true, false or an object"
-  const { inputDelayTicks = 0, ...rest }: PredictionOptions = prediction === true ? {} : prediction
+  const { inputDelayTicks = 0, publicActions = false, ...rest }: PredictionOptions = prediction === true
+    ? {}
+    : prediction
   const [unknown] = Object.keys(rest)
-  if (unknown !== undefined) return `prediction has inputDelayTicks, but no ${unknown}`
+  if (unknown !== undefined) return `prediction has inputDelayTicks and publicActions, but no ${unknown}`
+  if (typeof publicActions !== "boolean") return "prediction.publicActions must be true or false"
   const most = Math.ceil(tickRate / 2)
   if (inputDelayTicks !== 0 && !isCountUpTo(inputDelayTicks, most)) {
     return `prediction.inputDelayTicks is ${inputDelayTicks}, but must be an integer from 0 to ${most} (half a second)`

@@ -16,7 +16,7 @@ export const Dust: AnyGame = define({
   tickRate: 20,
   ordering: "tick",
   seats: { min: 1, max: 8 },
-  prediction: true,
+  prediction: { publicActions: true },
   State,
   Input: Schema.Int,
   Action: Schema.String,

@@ -16,8 +16,14 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^endless/
   },
   {
+    lacks: "withholding actions by default",
+    edits: [edit("core/prediction/Trail.ts", "isAllowed && ", "")],
+    scenario: "clients get only the result of an action, unless the game has publicActions",
+    caughtBy: /^revealed/
+  },
+  {
     lacks: "withholding an action that emits an effect",
-    edits: [edit("core/prediction/Trail.ts", "if (!isPrivate) ", "")],
+    edits: [edit("core/prediction/Trail.ts", "_tag !== \"emit\"", "true")],
     scenario: "clients get no account, no refused action and no action with an effect",
     caughtBy: /^revealed/
   }

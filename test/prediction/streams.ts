@@ -120,6 +120,22 @@ export const stories = {
     assert.deepEqual([steps, looks], [300, 1])
   },
 
+  "clients get only the result of an action, unless the game has publicActions": () => {
+    for (const prediction of [true, { inputDelayTicks: 2 }, { publicActions: false }]) {
+      const given: Array<unknown> = []
+      const game: AnyGame = { ...Dust, prediction }
+      const onAction: AnyGame["onAction"] = (state, word, seat) => {
+        given.push(word)
+        return game.onAction!(state, word, seat)
+      }
+      const { play, press, seen } = streamOf(game, { ...game, onAction })
+      play(acting("bid"))
+      play(press(), acting("bid"), ...ticks(2))
+      below(play(press()), 16)
+      assert.deepEqual([given, seen.requests, seen.clock], [[], 0, 4], "revealed: an action has reached the client")
+    }
+  },
+
   "clients get no account, no refused action and no action with an effect": () => {
     const given: Array<unknown> = []
     const game: AnyGame = {

@@ -43,6 +43,12 @@ const remember = (before: unknown, call: Call, after: unknown): void => {
 
 type Callable = Record<PublicRule, (...given: ReadonlyArray<unknown>) => unknown>
 
+/** An action that emits an effect may hold something for the backend alone, such as a voucher's code. */
+const isPublicAction = ({ prediction }: AnyRules, result: unknown): boolean => {
+  const isAllowed = typeof prediction === "object" && prediction.publicActions === true
+  return isAllowed && commandsOf(result).every(({ _tag }) => _tag !== "emit")
+}
+
 /** Calls a rule that the game has, and returns its result. */
 export const called = <Rule extends PublicRule>(
   rules: AnyRules,
@@ -51,8 +57,7 @@ export const called = <Rule extends PublicRule>(
 ): unknown => {
   const result = (rules as unknown as Callable)[rule](...given)
   if (!rules.prediction) return result
-  // An action that emits an effect may hold something for the backend alone, such as a voucher's code.
-  const isPrivate = rule === "onAction" && commandsOf(result).some(({ _tag }) => _tag === "emit")
+  const isPrivate = rule === "onAction" && !isPublicAction(rules, result)
   if (!isPrivate) remember(given[0], [rule, ...given.slice(1)], stateOf(result))
   return result
 }

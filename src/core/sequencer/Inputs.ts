@@ -35,7 +35,7 @@ export const valid = (
 /** The parts of a game that decide when its inputs count. */
 export interface Timed {
   readonly tickRate: number
-  readonly prediction?: boolean | { readonly inputDelayTicks?: number }
+  readonly prediction?: boolean | { readonly inputDelayTicks?: number; readonly publicActions?: boolean }
 }
 
 /** How far from the room's clock an input may aim, besides the input delay. */

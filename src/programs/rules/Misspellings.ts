@@ -49,7 +49,11 @@ const optionalInMatch: ReadonlyArray<keyof MatchRules> = [
 ]
 
 /** Options that belong inside a member of the game. */
-const nested: ReadonlyArray<string> = [...optionalInMatch.map((name) => `match.${name}`), "prediction.inputDelayTicks"]
+const nested: ReadonlyArray<string> = [
+  ...optionalInMatch.map((name) => `match.${name}`),
+  "prediction.inputDelayTicks",
+  "prediction.publicActions"
+]
 
 /** `paths` are what the object's members may stand for. Its own are at `prefix`. */
 const ignored = (object: object, prefix: string, paths: ReadonlyArray<string>): ReadonlyArray<string> =>

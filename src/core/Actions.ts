@@ -15,6 +15,7 @@ import { RoomOptions } from "../protocol/Match.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import { isFinished } from "./backend/Record.ts"
 import { check, fitsExactly } from "./ClientValues.ts"
+import { normalised } from "./Commands.ts"
 import * as Match from "./Match.ts"
 import { called } from "./prediction/Trail.ts"
 import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
@@ -103,7 +104,7 @@ const attempt = (
   const watching = (name: string): unknown =>
     rules.onSpectatorAction === undefined
       ? refuse("You are not playing in a match.")
-      : rules.onSpectatorAction(game, action, name)
+      : normalised(rules.onSpectatorAction(game, action, name), game)
   if (typeof by === "string") {
     return moderation?.isLocked === true ? refuse("The moderator has locked this room.") : watching(by)
   }
@@ -111,7 +112,8 @@ const attempt = (
   if (record === undefined) return refuse("You have no seat in this room.")
   if (moderation?.muted.includes(by) === true) return refuse("The moderator has muted you.")
   if (isInLobby(rules, state)) {
-    return rules.onLobbyAction!(game, action, by, { seats: seats.map(({ seat }) => seat), options: state.options! })
+    const lobby = { seats: seats.map(({ seat }) => seat), options: state.options! }
+    return normalised(rules.onLobbyAction!(game, action, by, lobby), game)
   }
   const plays = match === null || (match.stage === "playing" && match.players.includes(by))
   return plays ? called(rules, "onAction", game, action, by) : watching(record.profile.name)

@@ -2,6 +2,7 @@
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { ruleReturns } from "./RuleReturns.ts"
+import { withoutUndefined } from "./UndefinedFields.ts"
 
 export type Command<Effect = unknown, Event = unknown> =
   | { readonly _tag: "emit"; readonly effect: Effect }
@@ -33,6 +34,13 @@ const unwrapped = (result: unknown): unknown =>
 export const stateOf = (result: unknown): unknown => {
   ruleReturns.count++
   return unwrapped(result)
+}
+
+/** A rule's result without the `undefined` fields of its state. `before` is the state that the rule was given. */
+export const normalised = (result: unknown, before?: unknown): unknown => {
+  const returned = unwrapped(result)
+  const state = withoutUndefined(returned, before)
+  return Object.is(state, returned) ? result : returned === result ? state : including(state, commandsOf(result))
 }
 
 type Commanded<Given, Effect = never, Event = never> = Given extends

@@ -6,7 +6,7 @@ import type { Measure, MeasureOf } from "../protocol/Moderation.ts"
 import { withoutSeat } from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import { idsOf, isUnclaimed, withFormer } from "./backend/Record.ts"
-import { stateOf } from "./Commands.ts"
+import { normalised, stateOf } from "./Commands.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
@@ -27,8 +27,12 @@ export const initialGame = (
   const [{ game, secret }, { seed }] = [room, room.placed ?? room]
   const ownSeed = round === 0 ? seed : seedOf(seed, round)
   const generator = secret === undefined ? undefined : derive(secret, round)
-  if (round > 0 && rules.onLobbyAction !== undefined) return stateOf(rules.initial(ownSeed, options, generator, game))
-  return stateOf(generator === undefined ? rules.initial(ownSeed, options) : rules.initial(ownSeed, options, generator))
+  const first = round > 0 && rules.onLobbyAction !== undefined
+    ? rules.initial(ownSeed, options, generator, game)
+    : generator === undefined
+    ? rules.initial(ownSeed, options)
+    : rules.initial(ownSeed, options, generator)
+  return stateOf(normalised(first))
 }
 
 /** Derives a different seed for each match in a room. */
@@ -59,7 +63,7 @@ export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applyin
     state,
     account === undefined
       ? called(rules, "join", state.game, seat, profile)
-      : rules.join(state.game, seat, profile, account)
+      : normalised(rules.join(state.game, seat, profile, account), state.game)
   )
 }
 
@@ -120,7 +124,7 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
     undefined
   )
   return rules.onSignIn !== undefined && hasJoined(state, seat)
-    ? withResult(next, rules.onSignIn(state.game, seat, profile, account))
+    ? withResult(next, normalised(rules.onSignIn(state.game, seat, profile, account), state.game))
     : next
 }
 

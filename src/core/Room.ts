@@ -16,7 +16,7 @@ import * as Announcing from "./Announcing.ts"
 import { type Applying, around, withResult } from "./Applying.ts"
 import * as Backend from "./backend/Events.ts"
 import { idsOf, isFinished, withFormer } from "./backend/Record.ts"
-import { stateOf } from "./Commands.ts"
+import { normalised, stateOf } from "./Commands.ts"
 import * as Suspended from "./faults/Suspended.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
@@ -237,7 +237,10 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
       ...state,
       suspended: { ...state.suspended, answers: [...state.suspended.answers, { effect: pending.effect, answer }] }
     }
-    : Actions.unlessOver(rules, withResult(state, rules.onAnswer(state.game, pending.effect, answer)))
+    : Actions.unlessOver(
+      rules,
+      withResult(state, normalised(rules.onAnswer(state.game, pending.effect, answer), state.game))
+    )
 }
 
 /** Carries out the rules' commands in order. A removal calls `leave`, which may return more. */

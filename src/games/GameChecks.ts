@@ -1,7 +1,7 @@
 /** Checks the parts of a game's contract that types cannot express. */
 import { Either, ParseResult, Predicate, Schema } from "effect"
 import { actionBytesCeiling } from "../core/ClientValues.ts"
-import { commandsOf, stateOf } from "../core/Commands.ts"
+import { commandsOf, normalised, stateOf } from "../core/Commands.ts"
 import * as Pauses from "../core/Pauses.ts"
 import { keepsTime, spanMaxMs } from "../core/RoomTime.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
@@ -43,7 +43,7 @@ const checkInitial = (game: AnyGame): string | null => {
   const { initial, match, State, View, view } = game
   // A literal keeps the cipher out of the bundles of games that never draw from it.
   const secret: SecretRandom | null = hasSecrets(game) ? { key: "0".repeat(32), drawn: 0 } : null
-  const first = () => secret === null ? initial(0, match?.defaults) : initial(0, match?.defaults, secret)
+  const first = () => normalised(secret === null ? initial(0, match?.defaults) : initial(0, match?.defaults, secret))
   const problem = checkRule("initial", "State", () => exactly(State)(stateOf(first())))
     ?? (commandsOf(first()).length > 0 ? "initial cannot return a command" : null)
     ?? notPlainField(State, first())

@@ -1,6 +1,6 @@
 /** Decides whether a stored room can continue under the running game. Pure. */
 import type { RoomState } from "../core/Room.ts"
-import { guard } from "../protocol/Validation.ts"
+import { stateGuard } from "../protocol/Validation.ts"
 import type { AnyGame } from "./Game.ts"
 import { contentCheck } from "./StateProblems.ts"
 
@@ -17,7 +17,7 @@ export const blocked = (reason: string): Loaded => ({ _tag: "blocked", reason })
 
 const fits = ({ State }: AnyGame, state: unknown): boolean => {
   try {
-    return guard(State)(state)
+    return stateGuard(State)(state)
   } catch {
     return false
   }

@@ -10,6 +10,7 @@ import { faultOf, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
 import { ruleReturns } from "../core/RuleReturns.ts"
 import * as Boundary from "../core/sequencer/Boundary.ts"
+import { withoutUndefined } from "../core/UndefinedFields.ts"
 import type { SeatRecord } from "../protocol/Event.ts"
 import { decodeBody, encodeBody } from "../protocol/Frame.ts"
 import type { Pending } from "../protocol/Outbox.ts"
@@ -47,7 +48,7 @@ const convert = (game: AnyGame, from: number, part: keyof Exclude<Migration, Fun
 }
 
 const stateOf = (game: AnyGame, from: number, old: unknown): unknown => {
-  const state = convert(game, from, "state", old)
+  const state = withoutUndefined(convert(game, from, "state", old))
   const problem = contentCheck(game)(state)
   if (problem !== null) throw new Unfit(problem)
   const excess = schemaProblem(game.State, state, true)

@@ -2,7 +2,7 @@
 import { findNotPlain, statePath } from "../core/Plain.ts"
 import { bodyBytesMax, encodeBody } from "../protocol/Frame.ts"
 import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
-import { guard } from "../protocol/Validation.ts"
+import { stateGuard } from "../protocol/Validation.ts"
 import { hasSecrets } from "../protocol/View.ts"
 import type { AnyGame } from "./Game.ts"
 
@@ -11,7 +11,7 @@ export const contentCheck = (
   game: Pick<AnyGame, "hasSecrets" | "PrivateView" | "State">
 ): (state: unknown) => string | null => {
   const { State } = game
-  const isState = guard(State)
+  const isState = stateGuard(State)
   return (state) => {
     const found = findNotPlain(state)
     if (found !== null) return `${statePath(found.path)} is ${found.what}, which is not plain data`

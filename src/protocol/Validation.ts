@@ -205,9 +205,15 @@ export const decoder = <A, I>(
 export const exactGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => boolean =>
   compileExact(Schema.typeSchema(schema).ast)
 
-/** A faster `Schema.is`. */
-export const guard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => value is A => {
+const guardWith = <A, I>(schema: Schema.Schema<A, I>, exact: boolean): (value: unknown) => value is A => {
   const check = compile(Schema.typeSchema(schema).ast)
   let is: Check | undefined
-  return (value): value is A => check?.(value) === true || (is ??= Schema.is(schema))(value)
+  return (value): value is A => check?.(value) === true || (is ??= Schema.is(schema, { exact }))(value)
 }
+
+/** A faster `Schema.is`. */
+export const guard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => value is A => guardWith(schema, true)
+
+/** Like `guard`, for a game's state. Its `undefined` fields are removed, so a field that allows that value may be missing. */
+export const stateGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => value is A =>
+  guardWith(schema, false)

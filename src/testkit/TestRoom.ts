@@ -5,7 +5,8 @@ import type { Applying } from "../core/Applying.ts"
 import { summaryOf } from "../core/backend/Summaries.ts"
 import { exactChangeGuard } from "../core/checks/ChangeValidation.ts"
 import { check } from "../core/ClientValues.ts"
-import { type Command, commandsOf, stateOf } from "../core/Commands.ts"
+import { type Command, commandsOf, normalised, stateOf } from "../core/Commands.ts"
+import { stateBytesMax, StateCheck } from "../core/faults/StateCheck.ts"
 import * as Match from "../core/Match.ts"
 import { pendingIn } from "../core/Outbox.ts"
 import { playerColors } from "../core/PlayerColors.ts"
@@ -20,6 +21,7 @@ import { FrozenCopies } from "../games/FrozenCopies.ts"
 import type { AnyGame, Outcome } from "../games/Game.ts"
 import { differenceOf } from "../games/Mutations.ts"
 import * as RuleWarnings from "../games/RuleWarnings.ts"
+import { mainRoom } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import { replayed } from "./Recorded.ts"
@@ -139,10 +141,13 @@ class Room implements TestRoom<AnyGame> {
   private readonly memories = new Map<number, unknown>()
   private readonly inputs: Array<SeatInput<unknown>> = []
   private readonly random: () => number
+  private readonly states: StateCheck
+  private hasWarnedOfField = false
 
   constructor(private readonly game: AnyGame, given: TestRoomOptions) {
     const { lobby = [], options, players = [], recording, saved, seed = 1 } = given
     this.random = Random.source(seed)
+    this.states = new StateCheck(game, game.ordering === "committed" ? Infinity : stateBytesMax, this.warnOfField)
     if (recording !== undefined) {
       if ((options ?? saved) !== undefined || lobby.length + players.length > 0) {
         throw new TypeError("A recording has its own players, options and state.")
@@ -197,7 +202,7 @@ class Room implements TestRoom<AnyGame> {
   }
 
   set state(state: unknown) {
-    this.now = matching("The state", state, this.game.State)
+    this.now = this.checked("The state", matching("The state", normalised(state), this.game.State))
   }
 
   get view(): unknown {
@@ -387,6 +392,30 @@ class Room implements TestRoom<AnyGame> {
     return seat
   }
 
+  /** Applies a node's check to a state. `before` is a valid one. */
+  private checked(what: string, state: unknown, before?: unknown): unknown {
+    const { State } = this.game
+    const roomWith = (game: unknown): RoomState => ({ room: mainRoom, game }) as RoomState
+    try {
+      this.states.check(roomWith(state), before === undefined ? null : roomWith(before))
+    } catch (cause) {
+      // A node's message would hide the value of a secret.
+      const problem = schemaProblem(State, state)
+      const reason = problem === null
+        ? `is not valid. ${(cause as Error).message}`
+        : `does not match its schema: ${problem}`
+      throw new TypeError(`${what} ${reason}`, { cause })
+    }
+    return state
+  }
+
+  private readonly warnOfField = (state: unknown): void => {
+    const problem = this.hasWarnedOfField ? null : schemaProblem(this.game.State, state, true)
+    if (problem === null) return
+    this.hasWarnedOfField = true
+    warn(`The state has a field that State does not name, which breaks prediction and migrations: ${problem}`)
+  }
+
   /** Returns the reason for a refusal, or null. */
   private apply(name: keyof AnyGame, ...rest: ReadonlyArray<unknown>): string | null {
     const rule = this.game[name] as ((...all: ReadonlyArray<unknown>) => unknown) | undefined
@@ -398,12 +427,12 @@ class Room implements TestRoom<AnyGame> {
     }
     const copy = this.copies.of(this.now)
     const isTimed = this.game.onDeadline !== undefined && !this.isOver
-    const next = rule.call(this.game, this.now, ...rest)
+    const next = normalised(rule.call(this.game, this.now, ...rest), this.validated)
     const changed = differenceOf(copy, this.now)
     if (changed !== null) throw new TypeError(`${name} has changed ${changed} in place. Return a new state instead.`)
     const reason = reasonOf(next)
     if (reason === null) {
-      this.validated = matching(`The state after ${name}`, stateOf(next), this.game.State, this.validated)
+      this.validated = this.checked(`The state after ${name}`, stateOf(next), this.validated)
       this.copies.of(this.validated, this.now)
       this.now = this.validated
     }

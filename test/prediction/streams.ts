@@ -105,7 +105,7 @@ export const stories = {
 
   "the node repeats no step, and seldom looks for the difference": () => {
     let [steps, looks] = [0, 0]
-    // A difference reads the previous state, while the checksum reads only the new one.
+    // A difference reads the previous state, and so does each step's search for undefined fields. The checksum does not.
     const counted: AnyGame["step"] = (state, inputs) => {
       const [{ grains, moves }, own] = [Dust.step(state, inputs), ++steps]
       return Object.defineProperty({ moves }, "grains", {
@@ -117,7 +117,7 @@ export const stories = {
       })
     }
     streamOf({ ...Dust, step: counted }, Dust).presses(300)
-    assert.deepEqual([steps, looks], [300, 1])
+    assert.deepEqual([steps, looks - (steps - 1)], [300, 1])
   },
 
   "clients get only the result of an action, unless the game has publicActions": () => {

@@ -5,6 +5,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { storedReason } from "../Actions.ts"
 import { forgotten } from "../Announcing.ts"
 import { type Applying, withResult } from "../Applying.ts"
+import { normalised } from "../Commands.ts"
 import * as Match from "../Match.ts"
 import * as Outbox from "../Outbox.ts"
 import * as Players from "../Players.ts"
@@ -87,7 +88,7 @@ export const commanded = (
   const reason = reasonOf(result)
   const keys = CommandKeys.including(backend?.keys ?? [], mark, reason && storedReason(reason), atMs)
   if (reason !== null) return withRecord(before, { keys })
-  const state = withResult(withRecord(before, { keys }), result)
+  const state = withResult(withRecord(before, { keys }), normalised(result, game))
   return match !== null && Match.isOn(match) && rules.outcome(state.game).over
     ? { ...state, match: Match.over(match) }
     : state

@@ -2,7 +2,7 @@
 import type { Schema, SchemaAST } from "effect"
 import { isWithin, passes, rangeOf } from "../../protocol/Filters.ts"
 import { exactGuardOf, guardOf, typeOf } from "../../protocol/PlainForm.ts"
-import { isBuiltIn, isPrimitive } from "../../protocol/Validation.ts"
+import { isBuiltIn, isPrimitive, stateGuard } from "../../protocol/Validation.ts"
 import { counterpart, fieldOf, isRecord, keysToCheck, movesOf, narrowed, noEntries, noFields } from "./Counterparts.ts"
 
 /** For each part of a schema, the objects that have passed it. Checks of values that have objects in common share it. */
@@ -47,7 +47,7 @@ const struct = ({ propertySignatures }: SchemaAST.TypeLiteral, isExact: boolean)
     for (const { check, isOptional, name, range } of fields) {
       const field = value[name]
       if (field === undefined && !Object.hasOwn(value, name)) {
-        if (isOptional) continue
+        if (isOptional || check(undefined, undefined)) continue
         return false
       }
       count++
@@ -164,16 +164,17 @@ const compile = (ast: SchemaAST.AST, isExact: boolean): Check => {
 
 const guards = (isExact: boolean): (schema: Schema.Schema.AnyNoContext) => Check => {
   const compiled = new WeakMap<object, Check>()
-  const checkOf = (ast: SchemaAST.AST): Check => {
-    const [check, is] = [compile(ast, isExact), whole(ast, isExact)]
+  const checkOf = (schema: Schema.Schema.AnyNoContext): Check => {
+    const check = compile(typeOf(schema), isExact)
+    const is = isExact ? exactGuardOf(typeOf(schema)) : stateGuard(schema)
     return (value, before, passed) =>
-      (value === before && value !== undefined) || check(value, before, passed) || is(value, undefined)
+      (value === before && value !== undefined) || check(value, before, passed) || is(value)
   }
-  return (schema) => compiled.get(schema) ?? compiled.set(schema, checkOf(typeOf(schema))).get(schema)!
+  return (schema) => compiled.get(schema) ?? compiled.set(schema, checkOf(schema)).get(schema)!
 }
 
-/** Like `guard` for plain data, but it trusts the parts that the value shares with `before`. */
+/** Like `stateGuard` for plain data, but it trusts the parts that the value shares with `before`. */
 export const changeGuard = /* @__PURE__ */ guards(false)
 
-/** The same for `exactGuard`. */
+/** The same for `exactGuard`. Here too, a field that may be `undefined` may be missing. */
 export const exactChangeGuard = /* @__PURE__ */ guards(true)

@@ -6,7 +6,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { hasSecrets } from "../../protocol/View.ts"
 import { setBounded } from "../BoundedMap.ts"
-import { changeGuard } from "../checks/ChangeValidation.ts"
+import { changeGuard, exactChangeGuard } from "../checks/ChangeValidation.ts"
 import { growthOf } from "../checks/Growth.ts"
 import { findNotPlain, stateDepthMax, statePath } from "../Plain.ts"
 import type { AnyRules } from "../Rules.ts"
@@ -37,7 +37,12 @@ export class StateCheck {
   /** For each room's last game state, how much the room may grow before it has to be measured again. */
   private readonly margins = new Map<RoomId, { game: unknown; bytes: number }>()
 
-  constructor(private readonly rules: CheckedRules, private readonly bytesMax: number) {}
+  /** `onExtraField` is called with each valid game state that has gained a field which `State` does not name. */
+  constructor(
+    private readonly rules: CheckedRules,
+    private readonly bytesMax: number,
+    private readonly onExtraField?: (game: unknown) => void
+  ) {}
 
   /** Throws an error that names the problem. */
   check(state: RoomState, before: RoomState | null): void {
@@ -60,7 +65,11 @@ export class StateCheck {
       throw new TypeError(`${statePath(path)} is ${what}, which is not plain data.`)
     }
     const State = sourceOf(this.rules)?.State ?? this.rules.State
-    if (State === undefined || changeGuard(State)(game, before)) return growth
+    if (State === undefined || (this.onExtraField && exactChangeGuard(State)(game, before))) return growth
+    if (changeGuard(State)(game, before)) {
+      this.onExtraField?.(game)
+      return growth
+    }
     const problem = `The state does not match the State schema: ${schemaProblem(State, game)}`
     throw new TypeError(hasSecrets(this.rules) ? withoutValue(problem) : problem)
   }

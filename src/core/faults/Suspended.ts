@@ -10,6 +10,7 @@ import { unlessOver } from "../Actions.ts"
 import { withoutSeat } from "../Announcing.ts"
 import { type Applying, withResult } from "../Applying.ts"
 import { idsOf, withCall, withFormer } from "../backend/Record.ts"
+import { normalised } from "../Commands.ts"
 import * as Match from "../Match.ts"
 import * as Players from "../Players.ts"
 import type { AnyRules } from "../Rules.ts"
@@ -96,7 +97,7 @@ export const resumed = (rules: AnyRules, before: RoomState, { atMs, repair }: Ev
     atMs
   )
   for (const { answer, effect } of rules.onAnswer === undefined ? [] : answers) {
-    state = unlessOver(rules, withResult(state, rules.onAnswer!(state.game, effect, answer)))
+    state = unlessOver(rules, withResult(state, normalised(rules.onAnswer!(state.game, effect, answer), state.game)))
   }
   for (const { awaySince, node, seat } of before.seats) {
     if (leavers.includes(seat)) state = Players.left(rules, state, seat)

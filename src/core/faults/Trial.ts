@@ -8,7 +8,7 @@ import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import type { PackedRecording } from "../../protocol/Recording.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { withFailed } from "../Actions.ts"
-import { stateOf } from "../Commands.ts"
+import { normalised, stateOf } from "../Commands.ts"
 import { recordedFailure } from "../recording/Failures.ts"
 import { type Recorder, storedWith } from "../recording/Recorder.ts"
 import * as Room from "../Room.ts"
@@ -195,7 +195,7 @@ export class Trial {
     } catch (problem) {
       for (const [rule, result] of this.results.filter(([, one]) => reasonOf(one) === null)) {
         verdict.rule = rule
-        this.states.check({ ...next, game: stateOf(result) }, verdict.state)
+        this.states.check({ ...next, game: stateOf(normalised(result)) }, verdict.state)
       }
       throw problem
     }

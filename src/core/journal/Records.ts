@@ -9,7 +9,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion, type Header, logFormatVersion, PlainRecord } from "../../protocol/Journal.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
-import { guard } from "../../protocol/Validation.ts"
+import { stateGuard } from "../../protocol/Validation.ts"
 import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { logsCodec, type Run } from "../codec/Logs.ts"
 import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
@@ -113,7 +113,7 @@ export const plainOf = ({ body, kind }: Frame): PlainRecord | null =>
 /** Whether the game's schema accepts the room's state. A filter of the schema may throw. */
 export const fits = ({ State }: Pick<RecordedGame, "State">, { game }: RoomSnapshot): boolean => {
   try {
-    return guard(State)(game)
+    return stateGuard(State)(game)
   } catch {
     return false
   }

@@ -5,7 +5,7 @@
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { eventOf } from "../Announcing.ts"
-import { commandsOf, stateOf } from "../Commands.ts"
+import { commandsOf, normalised, stateOf } from "../Commands.ts"
 import { reasonOf, type SeatInput } from "../Rules.ts"
 import type { PredictedRules } from "./PredictedRules.ts"
 import { isSame } from "./Same.ts"
@@ -83,7 +83,7 @@ export class Timeline {
     let isLast = false
     const take = (result: unknown): void => {
       if (isLast || reasonOf(result) !== null) return
-      state = stateOf(result)
+      state = stateOf(normalised(result, state))
       for (const command of commandsOf(result)) {
         if (command._tag === "announce") events.push({ event: eventOf(rules, command), to: command.to })
       }

@@ -4,7 +4,7 @@
  *
  * All clients get these calls. A rule whose arguments come from the backend, such as an account, must not be `called`.
  */
-import { commandsOf, stateOf } from "../Commands.ts"
+import { commandsOf, normalised, stateOf } from "../Commands.ts"
 import type { AnyRules } from "../Rules.ts"
 
 export type PublicRule = "step" | "onAction" | "join" | "leave" | "away" | "back" | "onDeadline" | "onWake"
@@ -55,7 +55,7 @@ export const called = <Rule extends PublicRule>(
   rule: Rule,
   ...given: Parameters<NonNullable<AnyRules[Rule]>>
 ): unknown => {
-  const result = (rules as unknown as Callable)[rule](...given)
+  const result = normalised((rules as unknown as Callable)[rule](...given), given[0])
   if (!rules.prediction) return result
   const isPrivate = rule === "onAction" && !isPublicAction(rules, result)
   if (!isPrivate) remember(given[0], [rule, ...given.slice(1)], stateOf(result))
@@ -75,4 +75,4 @@ export const callsBetween = (before: unknown, after: unknown): ReadonlyArray<Cal
 
 /** The state after these calls. Throws if the rules do. */
 export const repeated = (rules: object, state: unknown, calls: ReadonlyArray<Call>): unknown =>
-  calls.reduce((now, [rule, ...given]) => stateOf((rules as Callable)[rule](now, ...given)), state)
+  calls.reduce((now, [rule, ...given]) => stateOf(normalised((rules as Callable)[rule](now, ...given), now)), state)

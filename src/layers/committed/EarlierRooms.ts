@@ -11,7 +11,7 @@ import { contentCheck } from "../../games/StateProblems.ts"
 import type { Awaiting } from "../../protocol/Carryover.ts"
 import type { Outcome, Records } from "../../protocol/Committed.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
-import { guard } from "../../protocol/Validation.ts"
+import { guard, stateGuard } from "../../protocol/Validation.ts"
 import { readCommand } from "./Commands.ts"
 import { encodeCarryover, encodeSnapshot, readCarryover, readSnapshot } from "./Snapshots.ts"
 
@@ -124,7 +124,9 @@ export class EarlierRooms {
     const rooms = snapshot?.rooms ?? []
     this.isOutdated ||= rooms.some(({ migrated }) => (migrated?.from ?? -1) >= this.origin.rules.version)
     // These formats did not check states, so the nodes that have applied the log play on with an invalid one.
-    if (snapshot === null || (this.isOwn && rooms.length > 0 && !rooms.some((room) => guard(game.State)(room.game)))) {
+    if (
+      snapshot === null || (this.isOwn && rooms.length > 0 && !rooms.some((room) => stateGuard(game.State)(room.game)))
+    ) {
       const problem = rooms.map((room) => contentCheck(game)(room.game)).find(Boolean)
       const because = problem == null ? "" : `, because ${problem}`
       throw new Error(`The Raft snapshot does not contain valid rooms of ${game.name}${because}.`)

@@ -18,7 +18,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import { formatOfBody } from "../../protocol/StoredFormat.ts"
-import { guard } from "../../protocol/Validation.ts"
+import { stateGuard } from "../../protocol/Validation.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { readCommand } from "./Commands.ts"
 import { type EarlierObserver, EarlierRooms, type Origin } from "./EarlierRooms.ts"
@@ -85,7 +85,7 @@ export class RoomsMachine implements StateMachineService {
     origin: Origin,
     private readonly notify: Notify = () => {}
   ) {
-    this.isState = guard(game.State)
+    this.isState = stateGuard(game.State)
     this.earlier = new EarlierRooms(game, own, origin, this.observer)
   }
 

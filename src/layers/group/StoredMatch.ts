@@ -7,7 +7,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { Command, CommittedSnapshot } from "../../protocol/Committed.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { formatOfBody, formats, tooNew } from "../../protocol/StoredFormat.ts"
-import { guard } from "../../protocol/Validation.ts"
+import { guard, stateGuard } from "../../protocol/Validation.ts"
 import { RaftStorageError } from "../../services/RaftStorage.ts"
 import { type Payloads, payloadsOf } from "../raft/StoredPayloads.ts"
 import * as GroupFile from "./GroupFile.ts"
@@ -22,7 +22,7 @@ const [readCommand, readSnapshot] = [bodyReader(Command), bodyReader(CommittedSn
 
 /** Whether the game's schemas accept every stored state and input. */
 const fits = (game: AnyGame, { commands, snapshot }: Payloads): boolean => {
-  const [isState, isInput] = [guard(game.State), guard(game.Input)]
+  const [isState, isInput] = [stateGuard(game.State), guard(game.Input)]
   const inputs = commands.flatMap((body) => readCommand(body)?.wishes ?? [])
     .flatMap((wish) => wish._tag === "inputs" ? wish.inputs : [])
   return inputs.every(([, , input]) => isInput(input))

@@ -5,6 +5,7 @@
 import { Effect } from "effect"
 import { check } from "../../core/ClientValues.ts"
 import { findNotPlain } from "../../core/Plain.ts"
+import { withoutUndefined } from "../../core/UndefinedFields.ts"
 import { againstLimit, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomChange } from "../../protocol/RoomChange.ts"
@@ -82,7 +83,8 @@ export const end = (backend: Backend, { id, key, scores, winner }: RequestOf<"en
       ...(scores !== undefined && { scores: scores.map((one) => ({ ...one })) })
     }, { winner }))
 
-const sendableState = (state: unknown): Call<unknown> => {
+const sendableState = (given: unknown): Call<unknown> => {
+  const state = withoutUndefined(given)
   const found = findNotPlain(state)
   if (found !== null) return invalid(["state", ...found.path].join("."), `is ${found.what}, which is not plain data`)
   const bytes = sizeOf(state)

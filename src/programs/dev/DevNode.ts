@@ -1,11 +1,12 @@
 /** Turns `hostless play` into a node of a dev server (see `protocol/DevChannel.ts`). */
-import { Effect, type Layer, type Queue, Schedule, Schema, type Scope } from "effect"
+import { Effect, type Layer, type Queue, Schedule, type Scope } from "effect"
 import { type Development, withDevelopment } from "../../core/faults/Development.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { isVacant } from "../../core/timeline/Vacancies.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { DevRooms } from "../../layers/inspection/DevRooms.ts"
 import type { Answer, Heads, Problem, Request } from "../../protocol/DevChannel.ts"
+import { stateGuard } from "../../protocol/Validation.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
@@ -35,7 +36,7 @@ const load = (rules: DevRules): Effect.Effect<Edition, Problem> =>
     onTimeout: () => problemOf("The rules did not load within 30 s. Check their top-level await and prepare.")
   })
 
-const fits = ({ game }: Edition, state: RoomState): boolean => Schema.is(game.State)(state.game)
+const fits = ({ game }: Edition, state: RoomState): boolean => stateGuard(game.State)(state.game)
 
 /** There are none until the node runs. */
 interface NodeRooms {

@@ -13,6 +13,7 @@ import { shapeHash } from "../../core/Shape.ts"
 import { asStandIn, idlesNow, mayIdle } from "../../core/Stepless.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
+import { stateGuard } from "../../protocol/Validation.ts"
 
 /** Editors save a file in several steps, so wait for it to settle. */
 const settledMs = 100
@@ -55,7 +56,7 @@ export const following = (first: AnyGame, now: () => AnyGame, misfit: (message: 
       hasReloaded = true
       known = new WeakSet()
     }
-    if (hasReloaded && !(Predicate.isObject(state) && known.has(state)) && !Schema.is(rules.State)(state)) {
+    if (hasReloaded && !(Predicate.isObject(state) && known.has(state)) && !stateGuard(rules.State)(state)) {
       throw misfit("the game's file has changed, and the room's state does not match the new State schema")
     }
     return state

@@ -2,7 +2,7 @@
 import { eventOf } from "../../core/Announcing.ts"
 import { changeGuard } from "../../core/checks/ChangeValidation.ts"
 import { growthOf } from "../../core/checks/Growth.ts"
-import { commandsOf, stateOf } from "../../core/Commands.ts"
+import { commandsOf, normalised, stateOf } from "../../core/Commands.ts"
 import { effectOf } from "../../core/Outbox.ts"
 import { stateDepthMax } from "../../core/Plain.ts"
 import { reasonOf } from "../../core/Rules.ts"
@@ -76,7 +76,7 @@ export const checked = (
       const call = purity.call(name, state, run, givesState ? (copy) => later(() => run(copy)) : run)
       const { result } = call
       if (!givesState || reasonOf(result) !== null) return result
-      checkState(name, stateOf(result), state)
+      checkState(name, stateOf(normalised(result, state)), state)
       // A node would only refuse the move, or suspend the room.
       for (const command of commandsOf(result)) {
         if (command._tag === "emit") effectOf(game, command.effect)

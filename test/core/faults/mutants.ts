@@ -4,6 +4,13 @@ import type { Scenario } from "./scenarios.ts"
 
 const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: string, from: string, to: string]> = [
   ["checking each state", "an invalid result is refused", "faults/Trial", "this.check(verdict, next)", ""],
+  [
+    "removing undefined fields",
+    "an undefined field is missing",
+    "Commands",
+    "withoutUndefined(returned, before)",
+    "returned"
+  ],
   ["waiting for a fix", "a room waits for broken code", "faults/Supervisor", "this.retries.whileBroken(state)", "null"],
   [
     "switching rules together",

@@ -26,6 +26,10 @@ const scenarios = {
   "a room waits until all nodes have switched": () => waitsWhile("switching"),
   "an invalid result is refused": () =>
     seated({ State: Schema.Array(Schema.String), onAction: () => [7] }).act("move")!.length === 1,
+  "an undefined field is missing": () => {
+    const host = seated({ onAction: () => [{ banner: undefined }] })
+    return host.act("clear")!.length === 0 && !("banner" in (host.state.game as [object])[0])
+  },
   "a suspended room keeps its seats": () => {
     const host = seated({ away: fail })
     host.order({ _tag: "away", seat: 1 })

@@ -1,0 +1,99 @@
+/** A field that is `undefined` counts as missing, and nodes, `testRoom` and `simulate` agree on which states are valid. */
+import { Schema } from "effect"
+import { afterEach, assert, it, vi } from "vitest"
+import { withoutUndefined } from "../../src/core/UndefinedFields.ts"
+import { type AnyGame, emit } from "../../src/games/index.ts"
+import { load } from "../../src/games/Load.ts"
+import { migrate } from "../../src/games/Migrate.ts"
+import { checked } from "../../src/simulation/oracles/Rules.ts"
+import { testRoom } from "../../src/testkit/index.ts"
+import { gameWith, Host, seated } from "../core/faults/supervised.ts"
+import { Dust } from "../prediction/dust.ts"
+import { acting, streamOf } from "../prediction/streams.ts"
+
+const listOf = (fields: Schema.Struct.Fields) => Schema.Array(Schema.Struct(fields))
+const optional = listOf({ a: Schema.optional(Schema.Int) })
+const circular: Record<string, unknown> = { a: undefined }
+Object.assign(circular, { left: circular, right: circular })
+
+afterEach(() => void vi.restoreAllMocks())
+
+it.each<[string, Schema.Schema.Any, unknown, unknown]>([
+  ["an optional field", optional, { a: undefined }, {}],
+  ["an exact one", listOf({ a: Schema.optionalWith(Schema.Int, { exact: true }) }), { a: undefined }, {}],
+  ["a required one that allows it", listOf({ a: Schema.UndefinedOr(Schema.Int) }), { a: undefined }, {}],
+  ["an unknown one", listOf({ a: Schema.Unknown, b: Schema.Any }), { a: undefined, b: [{ c: undefined }] }, {
+    b: [{}]
+  }],
+  ["a record's entry", Schema.Array(Schema.Record({ key: Schema.String, value: Schema.Int })), { a: undefined }, {}],
+  ["fields that State does not name", optional, { b: undefined, c: 1 }, { c: 1 }],
+  ["a required field", listOf({ a: Schema.Int }), { a: undefined }, null],
+  ["an array's entry", listOf({ a: Schema.Array(Schema.UndefinedOr(Schema.Int)) }), { a: [undefined] }, null],
+  ["a Map", listOf({ a: Schema.Unknown }), { a: new Map(), b: undefined }, null],
+  ["a cycle", Schema.Array(Schema.Unknown), circular, null],
+  ["too large a state", Schema.Array(Schema.String), "x".repeat(4 << 20), null]
+])("all checks agree on %s", (_, State, entry, kept) => {
+  vi.spyOn(console, "warn").mockImplementation(() => {})
+  const rules = { State, join: (state: unknown) => state, onAction: () => [entry], step: (state: []) => [...state] }
+  const game = gameWith(rules)
+  const host = seated(rules)
+  const room = testRoom(game, { players: ["Ada"] })
+  const findings: Array<string> = []
+  checked(game, (finding) => void findings.push(finding)).game.onAction!([], "go", 1 as never)
+  assert.deepEqual([host.act("go")!.length, findings.length], kept === null ? [1, 1] : [0, 0])
+  if (kept === null) return void assert.throws(() => room.send(1, "go"), /The state after onAction/)
+  room.send(1, "go")
+  room.tick()
+  assert.deepEqual([host.tick().state.game, room.state], [[kept], [kept]])
+  assert.equal(load(game, host.state)._tag, "ready")
+})
+
+it("no rule sees the undefined field of an earlier one", () => {
+  const seen = new Set<string>()
+  const names = ["join", "leave", "away", "back", "step", "onAction", "onSpectatorAction", "onAnswer"]
+  const rule = (name: string) => (state: unknown) => {
+    assert.deepEqual(state, [{}], `before ${name}`)
+    seen.add(name)
+    return name === "onAction" ? emit([{ a: undefined }], "effect") : [{ a: undefined }]
+  }
+  const rules = Object.fromEntries(names.map((name) => [name, rule(name)]))
+  const host = seated({ ...rules, initial: () => [{ a: undefined }] }, 2).tick()
+  host.act("one", "two")
+  host.request({ _tag: "settle", key: host.state.outbox!.pending[0]!.key, answer: { ok: true, value: null } })
+  host.order({ _tag: "actions", by: "Cy", actions: ["cheer"] })
+  host.order({ _tag: "away", seat: 2 }, { _tag: "back", seat: 2, node: host.state.reign.host })
+  host.order({ _tag: "left", seat: 2 })
+  assert.isEmpty(host.tick().failures)
+  assert.sameMembers([...seen], names)
+})
+
+it("testRoom warns once of a field that State does not name", () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+  testRoom(gameWith({ State: optional, step: () => [{ typo: 1 }] })).tick(3)
+  assert.match(warn.mock.calls.join("\n"), /^.*State does not name.*0\.typo.*$/)
+})
+
+it("a migration may return an undefined field", () => {
+  const next = gameWith({ version: 2, State: optional, migrations: { 1: () => [{ a: undefined }] } })
+  assert.deepNestedInclude(migrate(next, 1, new Host(gameWith()).state), { game: [{}] })
+})
+
+it("a predicting client computes the node's state", () => {
+  const game: AnyGame = {
+    ...Dust,
+    step: (state, inputs) => ({ ...Dust.step(state, inputs), moves: Object.keys(state).length, banner: undefined })
+  }
+  const { play, presses, seen } = streamOf(game)
+  presses(3)
+  play(acting("yes"))
+  assert.deepEqual(seen, { warnings: [], requests: 0, clock: 3 })
+})
+
+it("only the objects around an undefined field are copied", () => {
+  const before = { list: Array.from({ length: 40 }, (_, id) => ({ id })), other: {} }
+  assert.strictEqual(withoutUndefined(before), before)
+  const next = Object.freeze({ ...before, list: [...before.list.slice(3), Object.freeze({ id: 40, a: undefined })] })
+  const state = withoutUndefined(next, before) as typeof before
+  assert.deepEqual(state.list.at(-1), { id: 40 })
+  assert.isTrue(state.other === before.other && state.list[0] === before.list[3])
+})

@@ -117,7 +117,7 @@ const completedInTime = (rules: AnyRules, before: RoomState, state: Applying, ev
 export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: EventOf<"reigned">): RoomState =>
   Outbox.salted({
     ...Nonces.recorded(state, event),
-    // A host of an earlier release counts no pauses.
+    // In the logs of 0.4.0, a host counts no pauses.
     ...(state.time && !event.isTried && { time: Pauses.switched(state.time, false) }),
     ...(event.isTried && { isTried: true }),
     ...(event.rules && { rules: event.rules }),

@@ -59,6 +59,6 @@ export const failover = ({ cause, from, interregnumMs, nothingLost, room, to }: 
     }`,
     ` ${causes[cause](from?.peerId === to.peerId ? "it" : from?.name ?? "the previous host")}.`,
     interregnumMs === null ? "" : ` Failover time: ${Math.round(interregnumMs)} ms.`,
-    // A node of 0.4.0 makes this claim after a split too, although the other side may have lost play.
+    // After a split, the other side may have lost play.
     nothingLost ? ` Nothing was lost${cause === "heal" ? " on this node" : ""}.` : ""
   ].join("")

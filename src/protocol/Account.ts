@@ -3,8 +3,6 @@ import { Schema } from "effect"
 
 /** The limit of OpenID Connect's `sub`. */
 export const accountIdLengthMax = 255
-/** A node of 0.4.0 rejects every message with a longer id. */
-export const olderIdLengthMax = 128
 
 export const Account = Schema.Struct({
   id: Schema.String.pipe(Schema.minLength(1), Schema.maxLength(accountIdLengthMax)),

@@ -12,7 +12,7 @@ export const dissolvedMax = 16
 
 const Members = Schema.Array(PeerId).pipe(Schema.maxItems(membersMax))
 
-/** Whether any player is present. Earlier releases do not send it, and count as having one. */
+/** Whether any player is present. If it is missing, one counts as present. */
 const seated = optional(Schema.Boolean)
 
 /** Decides which group survives when two meet (see `core/Weight`). The higher group id wins a tie. */

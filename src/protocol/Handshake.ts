@@ -37,7 +37,7 @@ export const Introduction = Schema.Struct({
   rules: optional(RulesId),
   /** The highest version that the node's operator has taken back. */
   undoes: optional(Count),
-  /** The newest format of events that the node can read. Without it, that is 1. */
+  /** The newest format of events that the node can read. Releases up to 0.4.0 name none, and are refused. */
   eventFormat: optional(Count),
   /** How the cluster elects its host. */
   election: Schema.Literal("bully", "raft"),
@@ -71,7 +71,8 @@ export type Introduction = typeof Introduction.Type
 
 /**
  * Why a link was refused.
- * - `version`, `cluster`, `game`: the protocol version, the cluster, or the game or its version differs.
+ * - `version`: the protocol version differs, or the release is too old.
+ * - `cluster`, `game`: the cluster, or the game or its version differs.
  * - `settings`: a setting that must be the same on all nodes differs.
  * - `self`: the node dialled itself.
  * - `duplicate`: a node with this id is already linked.

@@ -86,7 +86,7 @@ export const ShardMessage = Schema.Union(
     awaitsHandover: optional(Schema.Literal(true)),
     /** The runner refuses this gateway, which lacks `onAuth`. */
     needsAccounts: optional(Schema.Literal(true)),
-    /** No node of 0.4.0, which accepts only shorter account ids, is linked to the runner. */
+    /** Always set. Without it, a gateway of 0.5.0 refuses account ids of over 128 characters. */
     readsLongIds: optional(Schema.Literal(true)),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),

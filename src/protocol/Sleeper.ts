@@ -63,9 +63,7 @@ export const Request = Schema.Union(
     after: Schema.NullOr(RoomId),
     withDamaged: flag
   }),
-  Schema.TaggedStruct("get", { room: RoomId }),
-  Schema.TaggedStruct("put", Put.fields),
-  // Only for a peer that `takesBatches`. `left` counts the rooms that have yet to be copied, including these.
+  // `left` counts the rooms that have yet to be copied, including these.
   Schema.TaggedStruct("get-all", { rooms: batchOf(RoomId) }),
   Schema.TaggedStruct("put-all", { files: batchOf(Put), left: Count })
 )
@@ -76,11 +74,10 @@ export const Reply = Schema.Union(
   Schema.TaggedStruct("hashes", {
     hashes: Schema.Array(Count).pipe(Schema.itemsCount(bucketCount)),
     isStored: Schema.Boolean,
+    /** Always set. Without it, a host of 0.5.0 sends requests that this release does not know. */
     takesBatches: flag
   }),
   Schema.TaggedStruct("list", { marks: Schema.Array(ListedMark).pipe(Schema.maxItems(marksPerReplyMax)) }),
-  Schema.TaggedStruct("get", { file: Schema.NullOr(File) }),
-  Schema.TaggedStruct("put", {}),
   /** The files of as many of the first rooms as fit. */
   Schema.TaggedStruct("get-all", { files: batchOf(Schema.NullOr(File)).pipe(Schema.minItems(1)) }),
   Schema.TaggedStruct("put-all", {}),

@@ -222,8 +222,6 @@ export interface Client {
     readonly rooms: () => Cluster["rooms"]
     /** Whether one of them refuses this gateway, because it has no `Accounts`. */
     readonly needAccounts: () => boolean
-    /** Whether they and all their peers accept longer account ids than 0.4.0 does. */
-    readonly readLongIds: () => boolean
   }
   /** Asks once for a new game in a room whose fault allows that. Repeat it until the fault is over. */
   readonly restart?: (room: RoomId) => Effect.Effect<void>

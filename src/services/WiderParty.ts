@@ -9,7 +9,7 @@ export class WiderParty extends Context.Tag("hostless/WiderParty")<WiderParty, {
   readonly list: () => MemberList
   /** How long `list` stays the same if nobody comes or goes. It is infinite while nobody is away. */
   readonly steadyForMs: () => number
-  /** The linked members that have no card: Node processes and tabs of 0.4.0. */
+  /** The linked members that have no card, which are Node processes. */
   readonly withoutCard: () => ReadonlyArray<Member>
   /** Replaces the members that count as online because they are in the directory. */
   readonly sight: (members: ReadonlyArray<Member>) => void

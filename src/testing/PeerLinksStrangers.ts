@@ -12,6 +12,7 @@ export const strangers = (test: Test, describe: Describe): void => {
   describe("a stranger is refused", () => {
     const refusals: ReadonlyArray<readonly [RefusalReason, string, Partial<Introduction>]> = [
       ["version", "another protocol version", { version: protocolVersion + 1 }],
+      ["version", "a release before 0.5.0", { eventFormat: 1 }],
       ["cluster", "another cluster", { cluster: "other" }],
       ["game", "another game", { game: "chess" }],
       ["game", "another version of the game", { gameVersion: 2 }],

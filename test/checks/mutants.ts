@@ -30,12 +30,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^leak/
   },
   {
-    lacks: "the whole hash for 0.4.0",
-    edits: [edit(digests, "hasOlderPeers ?", "false ?")],
-    scenario: "0.4.0 gets the hash that it knows",
-    caughtBy: /^desync/
-  },
-  {
     lacks: "the whole hash for rules that mutate",
     edits: [edit(digests, "history.isMutated ? null : fresh", "fresh")],
     scenario: "rules that keep mutating cause no desync",

@@ -63,11 +63,11 @@ const finds = (expected: RegExp, ...given: Parameters<typeof findingOf>) => () =
   assert.match(findingOf(...given), expected, `missed: ${expected}`)
 
 /** Compares a host's digests with copies of its states, as a follower that has just joined would. */
-const digests = (hasOlderPeers: boolean, change: (game: any) => void = () => {}) => {
+const digests = (change: (game: any) => void = () => {}) => {
   const { host } = watched(worldOf("list", 2_000).game)
   return Array.from({ length: 5 }, () => {
     change(host.tick().state.game)
-    const digest = digestOf(host.state, hasOlderPeers)
+    const digest = digestOf(host.state)
     assert.ok(matchesDigest(structuredClone(host.state), digest), "desync: an equal state does not match")
     const other: any = structuredClone(host.state)
     other.game.things[700].x++
@@ -94,10 +94,8 @@ export const rules = {
     Object.assign((host.state.game as any).things[0], { card: "the ace" })
     assert.ok(views.own(host.tick().state, first) === null, "leak: the view has the secret")
   },
-  "nodes compare large states by their checksums": () =>
-    assert.deepEqual(digests(false), [true, true, false, false, false]),
-  "0.4.0 gets the hash that it knows": () => assert.ok(!digests(true).includes(false), "desync: it got a checksum"),
-  "rules that keep mutating cause no desync": () => void digests(false, ({ things }) => things[0].x++),
+  "nodes compare large states by their checksums": () => assert.deepEqual(digests(), [true, true, false, false, false]),
+  "rules that keep mutating cause no desync": () => void digests(({ things }) => things[0].x++),
   "the simulator finds a write": finds(/^step mutated state.things.3.x in place, at /, "step", (state) => {
     state.things[3].x++
   }),

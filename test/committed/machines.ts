@@ -62,8 +62,14 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
     requestHalt: ignore,
     resumed: ignore
   })
-  const membership = { self, isLeader: () => group.isLeader, maySwitch: () => group.isSupported, changed: ignore }
-  const queue = new ProposalQueue(self, 4, new Vetting(membership, game, rooms, supervisor, () => time.nowMs))
+  const membership = { self, isLeader: () => group.isLeader, changed: ignore }
+  /** Writes the entries of an earlier release for as long as the test withholds the switch. */
+  class Delaying extends Vetting {
+    override get isNeeded(): boolean {
+      return (group.isSupported || rooms.log()?.isClosed === true || rooms.log()?.records != null) && super.isNeeded
+    }
+  }
+  const queue = new ProposalQueue(self, 4, new Delaying(membership, game, rooms, supervisor, () => time.nowMs))
   const propose = (...wishes: ReadonlyArray<object>) => {
     for (const wish of wishes) queue.add(wish as never)
     const gathered = queue.gather()

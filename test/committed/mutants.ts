@@ -81,12 +81,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edit(vetting, "this.rooms.log()!.blocked.has(room)", "false")
   ),
   mutant(
-    "waiting for every member before the switch",
-    "entries from before the switch replay as they did",
-    /^early/,
-    edit(vetting, "this.group.maySwitch()", "true")
-  ),
-  mutant(
     "stopping at an entry that cannot be decoded",
     "an entry that cannot be decoded is never proposed, and never skipped silently",
     /^Missing expected exception/,

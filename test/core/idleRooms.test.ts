@@ -10,7 +10,6 @@ import { setDeadline } from "../../src/games/index.ts"
 import { wrapRules } from "../../src/games/Mutations.ts"
 import { following } from "../../src/programs/rules/Reloading.ts"
 import { fail, gameWith, Host, note, type Notes, seated } from "./faults/supervised.ts"
-import { reignOf } from "./logs.ts"
 
 const { step } = defaults
 const plain = { onAction: note("action") }
@@ -82,14 +81,6 @@ it("logs nothing in ten minutes, or one event a minute if the room keeps time", 
     return host.tick(6_000).state.seq - seq
   }
   assert.deepEqual([logged(plain), logged(deadlines)], [0, 10])
-})
-
-it("orders every tick while a node of 0.4.0 is linked", () => {
-  const host = seated({ ...plain, step }).tick(23)
-  const { clock, seq } = host.state
-  host.supervisor.olderPeers.add(reignOf(1).host)
-  host.tick(7)
-  assert.deepEqual([host.state.clock - clock, host.state.seq - seq], [7, 7])
 })
 
 it("suspends an idle room whose deadline fails, and fires it after a fix", () => {

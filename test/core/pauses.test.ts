@@ -2,7 +2,6 @@ import { Schema } from "effect"
 import { assert, it } from "vitest"
 import { setDeadline } from "../../src/games/index.ts"
 import { note, type Notes, seated } from "./faults/supervised.ts"
-import { reignOf } from "./logs.ts"
 
 /** A match of two, whose deadline is 5 s away. */
 const playing = () => {
@@ -39,14 +38,4 @@ it("lets no series of brief absences stop the clock for more than the allowance"
   assert.closeTo(host.ms - fromMs, 35_000, 2_000)
   away(2)
   assert.equal(host.state.match!.stage, "frozen")
-})
-
-it("lets the deadline run, as 0.4.0 does, while such a node is linked", () => {
-  const { away, hasFired, host } = playing()
-  away(2)
-  host.tick(20).supervisor.olderPeers.add(reignOf(1).host)
-  const { deadlineMs } = host.state.time!
-  assert.equal(host.tick(49).state.time!.deadlineMs, deadlineMs)
-  assert.isFalse("pauses" in host.tick().state.time!)
-  assert.isTrue(hasFired())
 })

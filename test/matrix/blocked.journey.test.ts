@@ -1,22 +1,12 @@
 /** A room that a node cannot load stays closed, and costs no other room anything. */
-import { Effect, Schema } from "effect"
-import { assert, it } from "vitest"
-import * as Supervision from "../../src/layers/faults/Supervision.ts"
-import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
-import type { PeerId, RoomId } from "../../src/protocol/Ids.ts"
-import { NodeIdentity } from "../../src/services/NodeIdentity.ts"
-import { Replica } from "../../src/services/Replica.ts"
-import { buggy, deploy, empty, failures, statusIs } from "./bugs.ts"
+import { Schema } from "effect"
+import { assert, it, vi } from "vitest"
+import { StateCheck } from "../../src/core/faults/StateCheck.ts"
 import { type Action, rulesFor, type State } from "./ledger/game.ts"
 import { type Mode, modes } from "./modes.ts"
 import { audited, type Stage, story } from "./ways.ts"
 
 type Running = Stage["running"]
-
-const olderPeersOf = (running: Running, node: string): Set<PeerId> => {
-  const known = Effect.provideService(Supervision.ofNode, NodeIdentity, running.service(node, NodeIdentity))
-  return Effect.runSync(known as Effect.Effect<Supervision.Supervision>).supervisor.olderPeers
-}
 
 const isClosed = async (running: Running, through: string): Promise<void> => {
   const result = await running.join("Eve", { room: "spoilt", through, create: through !== "A" }).then(
@@ -104,10 +94,9 @@ it.each(
   const game = rulesFor(modes[way], { onAction, view: ({ moves }: State) => moves })
   return story(way, game, null, async (running, world, logs) => {
     const [ada, bo] = [await running.join("Ada"), await running.join("Bo", { room: "spoilt" })]
-    // Beside a node of release 0.4.0, a host does not check its states.
-    const older = olderPeersOf(running, await running.host()).add(peerIdOf(99))
-    await bo.send({ move: "poison" })
-    older.clear()
+    // Release 0.4.0 did not check its states, so its rooms may hold such a one.
+    const check = vi.spyOn(StateCheck.prototype, "check").mockImplementation(() => {})
+    await bo.send({ move: "poison" }).finally(() => check.mockRestore())
     running.close("Bo")
     for (const [added, removed] of [["D", "C"], ["E", "B"], ["F", "A"]] as const) {
       await running.start(added)
@@ -134,24 +123,3 @@ it.each(
     assert.notMatch(logs.join("\n"), /acknowledged play was undone/)
   })
 })
-
-it("a follower of release 0.4.0 gets nothing of a suspended room", () =>
-  audited("servers", async (stage) => {
-    const { ledger, mode, running, world } = stage
-    running.release = { ...running.release, game: buggy(mode, failures.throws) }
-    await running.start("A", "B")
-    await running.settle()
-    await running.join("Ada")
-    await running.join("Bo", { room: "spoilt" })
-    await running.stop("A")
-    await ledger.move("Bo", { note: "step" })
-    await statusIs(stage, "Bo", "suspended")
-    olderPeersOf(running, "B").add(peerIdOf(0))
-    await running.start("A")
-    await running.settle()
-    await ledger.play(["Ada"])
-    await world.sleep(1_000)
-    assert.notProperty(running.service("A", Replica).now("spoilt" as RoomId), "suspended")
-    assert.equal(await running.host(), "B")
-    await deploy(stage, buggy(mode, null))
-  }, empty))

@@ -1,11 +1,7 @@
 /** The nodes of a committed game agree, although its rules fail on only some of them. */
-import { Effect, Struct } from "effect"
-import { assert, describe, it, onTestFinished, vi } from "vitest"
+import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../src/games/index.ts"
-import * as Commands from "../../src/layers/committed/Commands.ts"
-import * as OwnIntroduction from "../../src/layers/links/OwnIntroduction.ts"
-import { formatOfBody } from "../../src/protocol/StoredFormat.ts"
-import { buggy, empty, failures, found, statusIs, until } from "./bugs.ts"
+import { buggy, empty, failures, found, statusIs } from "./bugs.ts"
 import type { Action, State } from "./ledger/game.ts"
 import { audited, type Stage } from "./ways.ts"
 
@@ -88,33 +84,3 @@ it("a room continues under rules that would fail at its earlier moves", () =>
     await ledger.play(["Bo"])
     await running.join("Ada")
   }, empty))
-
-it("the log switches to verdicts only once every member supports them", () => {
-  const { make } = OwnIntroduction
-  let older = ["A", "B", "C"]
-  onTestFinished(() => void vi.restoreAllMocks())
-  vi.spyOn(OwnIntroduction, "make").mockImplementation((nonce) =>
-    Effect.map(make(nonce), (me) => older.includes(me.name) ? Struct.omit(me, "eventFormat") : me)
-  )
-  const { mock } = vi.spyOn(Commands, "entriesOf")
-  const format = () => Math.max(...mock.results.map(({ value }) => formatOfBody(value[0])))
-  return audited("committed", async (stage) => {
-    const { ledger, running, world } = stage
-    // Only its introduction makes a node older, so it is killed before it can lead the newer ones.
-    older = []
-    running.kill("A", "B", "C")
-    await running.start("A", "B")
-    await ledger.play()
-    await world.sleep(1_000)
-    assert.isBelow(format(), 5, "while a member is away")
-    older = ["C"]
-    await running.start("C")
-    await running.settle()
-    await ledger.play()
-    assert.isBelow(format(), 5, "while a member is older")
-    older = []
-    running.kill("C")
-    await running.start("C")
-    await until(stage, "the log switches", () => format() === 5)
-  }, { limitMs: 120_000 })
-})

@@ -41,6 +41,7 @@ export const introduction = (target: Target, address: string): Introduction => (
   game: Gather.name,
   gameVersion: Gather.version,
   gameShape: shapeHash([Gather.State, Gather.Input]),
+  eventFormat: 2,
   election: "bully",
   quorum: false,
   peerId: `00000000${randomUUID().slice(8)}` as PeerId,

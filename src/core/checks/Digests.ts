@@ -43,9 +43,8 @@ const nextDigest = (state: Room.RoomState): number => {
   return Room.hash(state)
 }
 
-/** `hasOlderPeers` means that a node of 0.4.0 may receive it, which knows no checksums. */
-export const digestOf = (state: Room.RoomState, hasOlderPeers: boolean): number =>
-  hasOlderPeers ? Room.hash(state) : digests.get(state) ?? digests.set(state, nextDigest(state)).get(state)!
+export const digestOf = (state: Room.RoomState): number =>
+  digests.get(state) ?? digests.set(state, nextDigest(state)).get(state)!
 
 /** Whether another node's digest is of an equal state. The kind that matched last is tried first. */
 export const matchesDigest = (state: Room.RoomState, digest: number): boolean => {

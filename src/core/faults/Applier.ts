@@ -55,7 +55,7 @@ export class Applier {
   }
 
   /**
-   * Returns `failed` if this node needs a snapshot. A host of an earlier release has not tried its events, so a failure
+   * Returns `failed` if this node needs a snapshot. In a log of 0.4.0, the host has not tried its events, so a failure
    * ends the room on every node, and the error goes to `threw`.
    */
   apply(

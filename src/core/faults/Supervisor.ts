@@ -62,8 +62,6 @@ export class Supervisor {
   readonly views: ViewCache
   readonly applier: Applier
   readonly recorder: Recorder
-  /** The linked peers that cannot read a verdict. */
-  readonly olderPeers = new Set<PeerId>()
   private readonly trial: Trial
   private readonly loops = new Map<RoomId, Halt & { readonly isAtStart: boolean }>()
   private readonly heldUntilMs = new Map<RoomId, number>()
@@ -90,7 +88,6 @@ export class Supervisor {
     return {
       atMs: Math.max(0, Math.round(wallMs())),
       patience: nowMs() < this.waryUntilMs ? "brief" : "usual",
-      hasVerdicts: this.olderPeers.size === 0,
       disposable: hasOperator && !isStored ? mainRoom : null
     }
   }
@@ -118,7 +115,7 @@ export class Supervisor {
     const policy = this.policy()
     const watched = verdicts.filter(({ proposal }) => views.isWanted(proposal.room))
     const results = attemptEach<unknown>([
-      ...verdicts.map((verdict) => () => this.isUnopenable(verdict) || trial.run(verdict, policy)),
+      ...verdicts.map((verdict) => () => this.isUnopenable(verdict) || trial.run(verdict)),
       ...watched.map((verdict) => () => verdict.states.length > 0 && views.prepare(verdict.state!))
     ], policy.patience)
     let savedBytes = 0
@@ -160,14 +157,14 @@ export class Supervisor {
       return this.retries.whileBroken(state) ?? (state.room === mainRoom ? this.ifUnviewable(state) : [])
     }
     const draft = this.retries.due(state)
-    const mustWait = this.olderPeers.size > 0 || this.deps.nowMs() < (this.heldUntilMs.get(state.room) ?? 0)
+    const mustWait = this.deps.nowMs() < (this.heldUntilMs.get(state.room) ?? 0)
     return draft === null || (draft._tag === "resumed" && mustWait) ? [] : [draft]
   }
 
   /** Decides on a node's request to suspend a room. That node may have other rules, whose failure says nothing about these. */
   onHalt(state: RoomState, { loopsIn, recording, rule, ...attempt }: Omit<Halt, "room">): ReadonlyArray<Draft> {
     if (loopsIn === undefined) {
-      const view = state.suspended === undefined && this.olderPeers.size === 0 ? this.views.shared(state) : null
+      const view = state.suspended === undefined ? this.views.shared(state) : null
       return view instanceof Failed ? this.halt(state, "view", view.thrown) : []
     }
     const isNews = isAttempt(state, attempt) && loopsIn === revisionOf(this.game) &&
@@ -193,8 +190,7 @@ export class Supervisor {
   onRestart(state: RoomState, wanted: Attempt): ReadonlyArray<Draft> {
     if (!this.allowsRestart || !isAttempt(state, wanted) || this.loopsAtStart(state.room)) return []
     if (state.suspended === undefined && !(this.views.shared(state) instanceof Failed)) return []
-    const { atMs, hasVerdicts } = this.policy()
-    return [hasVerdicts ? { _tag: "restarted", atMs } : { _tag: "ended", why: "rules" }]
+    return [{ _tag: "restarted", atMs: this.policy().atMs }]
   }
 
   /** Call often, with the rooms that this node hosts. */

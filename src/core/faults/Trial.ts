@@ -33,8 +33,6 @@ export interface Policy {
   /** Milliseconds since 1970. */
   readonly atMs: number
   readonly patience: Patience
-  /** False while a node of an earlier release takes part. States then go unchecked, and a failure ends its room. */
-  readonly hasVerdicts: boolean
   /** A room that ends instead of being suspended, because it reopens and no fix could find it. */
   readonly disposable: RoomId | null
 }
@@ -104,11 +102,11 @@ type Rule = (...given: ReadonlyArray<unknown>) => unknown
 export const haltOf = (
   rules: Room.AnyRules,
   { room, rule, thrown }: Pick<Failure, "room" | "rule" | "thrown">,
-  { atMs, disposable, hasVerdicts }: Policy
+  { atMs, disposable }: Policy
 ): Extract<Room.Draft, { readonly _tag: "ended" | "suspended" }> => {
   const isLoop = thrown instanceof RuleTimeout
   // A room that reopened would loop again.
-  return !hasVerdicts || isFatal(thrown) || (room === disposable && !isLoop)
+  return isFatal(thrown) || (room === disposable && !isLoop)
     ? { _tag: "ended", why: "rules" }
     : { _tag: "suspended", atMs, rule, ...(isLoop && { loopsIn: revisionOf(rules) }) }
 }
@@ -144,11 +142,11 @@ export class Trial {
   }
 
   /** Applies all proposed events. Run it within a time limit, and pass a failure to `salvage`. */
-  run(verdict: Verdict, policy: Policy): void {
+  run(verdict: Verdict): void {
     verdict.clear()
     for (const draft of verdict.proposal.drafts) {
       const event = verdict.numbered(draft)
-      const next = this.applied(verdict, event, policy)
+      const next = this.applied(verdict, event)
       if (typeof next === "string") return
       verdict.states.push(next)
       verdict.events.push(event)
@@ -168,20 +166,20 @@ export class Trial {
   /** Both steps, for one proposal. */
   decide(proposal: Proposal, policy: Policy): Verdict {
     const verdict = new Verdict(proposal)
-    const run = (): void => this.run(verdict, policy)
+    const run = (): void => this.run(verdict)
     const result = callsRules(proposal.drafts) ? attempt(run, policy.patience) : run()
     if (result instanceof Failed) this.salvage(verdict, result, policy)
     return verdict
   }
 
-  private applied(verdict: Verdict, event: Event, policy: Policy): Room.RoomState | Room.Refusal {
+  private applied(verdict: Verdict, event: Event): Room.RoomState | Room.Refusal {
     const { proposal, state } = this.current = verdict
     this.results = []
     // Only the trials for a log have a recorder. Others must not repeat what the rules have logged.
     const next = (this.recorder && developmentOf(this.game))
       ?.trying(proposal, state, event, Room.apply.bind(null, this.rules, state, event, proposal.reign))
       ?? Room.apply(this.rules, state, event, proposal.reign)
-    if (typeof next !== "string" && policy.hasVerdicts && next.suspended === undefined) {
+    if (typeof next !== "string" && next.suspended === undefined) {
       this.check(verdict, next)
       if (event._tag === "resumed" && state?.suspended?.rule === "view") sharedView(this.rules, next.game)
     }
@@ -204,7 +202,7 @@ export class Trial {
   private add(verdict: Verdict, draft: Room.Draft, policy: Policy): Failed | null {
     if (draft._tag === "seated" && verdict.state?.suspended !== undefined) return null
     const event = verdict.numbered(draft)
-    const next = attempt(() => this.applied(verdict, event, policy), policy.patience)
+    const next = attempt(() => this.applied(verdict, event), policy.patience)
     if (next instanceof Failed) return next
     if (typeof next === "string") return null
     verdict.states.push(next)
@@ -229,7 +227,7 @@ export class Trial {
       verdict.isSeatRefused = state === null || draft._tag === "seated" || draft._tag === "adopted"
       return false
     }
-    if (isRefusable && policy.hasVerdicts && draft._tag === "actions") return this.sift(verdict, draft, policy)
+    if (isRefusable && draft._tag === "actions") return this.sift(verdict, draft, policy)
     const halt = haltOf(this.game, failure, policy)
     const recording = this.fail(verdict, { ...failure, result: halt._tag })
     this.add(verdict, halt._tag === "ended" ? halt : { ...halt, ...storedWith(recording, state) }, policy)
@@ -244,7 +242,7 @@ export class Trial {
     const errors: Array<NonNullable<typeof draft.errors>[number]> = []
     for (const [index, action] of draft.actions.entries()) {
       const event = verdict.numbered({ ...sifted, actions: sifted.actions.slice(0, index + 1) })
-      const result = attempt(() => this.applied(verdict, event, policy), policy.patience)
+      const result = attempt(() => this.applied(verdict, event), policy.patience)
       if (!(result instanceof Failed)) continue
       if (result.thrown instanceof RuleTimeout) return this.contain(verdict, draft, result, policy)
       const { proposal: { room }, rule } = verdict

@@ -1,7 +1,6 @@
 /**
  * Decides what a node without a group does: ask to join one, wait for another node to found one, or found one itself.
  */
-import type { Presence } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { hash } from "../StateHash.ts"
@@ -40,14 +39,8 @@ export const seesMatch = (sights: PeerReports): boolean =>
 export const clusterId = ({ epoch, host }: ReignRef): GroupId =>
   (hash([host, epoch]) >>> 0).toString(16).padStart(8, "0") as GroupId
 
-/** The cluster that a peer belongs to. An earlier release shows only its reign or its group. */
-export const clusterOf = (sight: Presence | null | undefined): GroupId | undefined => {
-  if (sight == null || sight.phase !== undefined) return sight?.cluster
-  return sight.stake === undefined ? sight.group ?? undefined : clusterId(sight.stake.reign.root)
-}
-
 export const seesCluster = (sights: PeerReports): boolean =>
-  [...sights.values()].some((sight) => clusterOf(sight) !== undefined)
+  [...sights.values()].some((sight) => sight?.cluster !== undefined)
 
 export const next = (
   { dissolved, forMs, self, sights, silent }: Situation,

@@ -14,7 +14,7 @@ const ranks = { founding: 0, unplayed: 1, played: 2 }
 
 /**
  * Where durable servers are involved, only a group without play may dissolve, and weights decide only between two of
- * those. An earlier release does not report its phase, and counts as played.
+ * those. A group whose phase is missing counts as played.
  */
 export const verdict = (mine: Phase = "played", theirs: Phase = "played"): "yield" | "weigh" | "stay" => {
   if (mine === "played" || mine === "unknown" || theirs === "unknown") return "stay"

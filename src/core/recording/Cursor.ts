@@ -7,7 +7,7 @@ import type { ReignRef } from "../../protocol/Reign.ts"
 import { summariesOf } from "../backend/Summaries.ts"
 import { type CheckedRules, stateBytesMax } from "../faults/StateCheck.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
-import { type Policy, Trial, Verdict } from "../faults/Trial.ts"
+import { Trial, Verdict } from "../faults/Trial.ts"
 import * as Random from "../Random.ts"
 import type { RoomState } from "../Room.ts"
 import { privateView, sharedView } from "../Secrets.ts"
@@ -33,7 +33,6 @@ export interface Position {
 const batchSize = 32
 const checkpointsMax = 64
 
-const policy: Policy = { atMs: 0, patience: "usual", hasVerdicts: true, disposable: null }
 /** An `opened` event does not name its host. */
 const reign: ReignRef = { epoch: 1 as Epoch, host: noNode }
 
@@ -77,7 +76,7 @@ export class Cursor {
   private after({ count, state }: Position, events: ReadonlyArray<Event>): Position {
     const end = { seq: events[0]!.seq - 1 as Seq }
     const verdict = new Verdict({ room: this.recording.room, state, end, drafts: events, reign })
-    const result = attempt(() => this.trial.run(verdict, policy))
+    const result = attempt(() => this.trial.run(verdict))
     // Other rules may end the room earlier, and the remaining events then change nothing.
     if (!(result instanceof Failed)) return { count: count + events.length, state: verdict.state, failure: null }
     const done = verdict.states.length

@@ -46,10 +46,9 @@ export class IdleRooms {
   /** A lineage keeps its identity while one host has the room in memory, which is how long a count is valid. */
   private readonly counts = new WeakMap<RoomState["lineage"], Count>()
 
-  /** `olderPeers` cannot read `idled`. `isResting` returns whether all nodes are idle tabs, and is null outside a tab. */
+  /** `isResting` returns whether all nodes are idle tabs, and is null outside a tab. */
   constructor(
     private readonly game: AnyRules,
-    private readonly olderPeers: ReadonlySet<unknown>,
     readonly isResting: (() => boolean) | null = null
   ) {}
 
@@ -80,7 +79,7 @@ export class IdleRooms {
   /** How many more ticks need no check. */
   skippable(state: RoomState): number {
     const count = this.counts.get(state.lineage)
-    return count?.seq !== state.seq || this.olderPeers.size > 0 || this.ordersAll ? 0 : count.unchecked
+    return count?.seq !== state.seq || this.ordersAll ? 0 : count.unchecked
   }
 
   skip(state: RoomState, ticks: number): void {
@@ -148,7 +147,7 @@ export class IdleRooms {
   }
 
   private mayLog({ closing, ended, paused, sealed }: RoomState): boolean {
-    return this.olderPeers.size === 0 && !ended && (closing ?? paused ?? sealed) === undefined &&
+    return !ended && (closing ?? paused ?? sealed) === undefined &&
       (idlesNow(this.game) || !mayIdle(this.game))
   }
 

@@ -45,7 +45,7 @@ export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRe
   seats.find((record) => record.seat === seat && record.node === node)
 
 /**
- * The oldest release that has to reach the same state. 0.2.0 moves a seat without its token. Up to 0.4.0 there are no
+ * The release whose stored log is being applied. 0.2.0 moves a seat without its token. Up to 0.4.0 there are no
  * guests or inviters, and every move of a seat calls the rules' `back`.
  */
 export type Readers = "0.2.0" | "0.4.0" | "current"

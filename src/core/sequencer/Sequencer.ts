@@ -41,7 +41,6 @@ type TickRequest = Extract<InputMessage, { readonly _tag: "keep-ticking" }>
 
 const none: ReadonlyArray<Room.Draft> = []
 
-const olderPeer = rejected("unsupported", "A backend can change rooms once all servers run hostless 0.5.0 or later.")
 const stranded = rejected("suspended", "The room's state does not fit these rules. Deploy rules that can migrate it.")
 
 const paused = rejected("conflict", "The room is paused in the inspector.")
@@ -68,7 +67,7 @@ export class Sequencer {
   ) {
     this.absences = new Absences(game, settings)
     this.isInput = guards.get(game) ?? guards.set(game, guard(game.Input)).get(game)!
-    this.idle = mayIdle(game) || isResting !== null ? new IdleRooms(game, supervisor.olderPeers, isResting) : null
+    this.idle = mayIdle(game) || isResting !== null ? new IdleRooms(game, isResting) : null
     this.substitutes = new Substitutes(game)
   }
 
@@ -108,7 +107,7 @@ export class Sequencer {
     if (state.paused !== undefined) return []
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
-    const countsPauses = Pauses.areCounted(this.game) && this.supervisor.olderPeers.size === 0
+    const countsPauses = Pauses.areCounted(this.game)
     const change = countsPauses !== (state.time.pauses !== undefined) && { countsPauses }
     const isBehind = Sleep.isBehind(state.time, atMs - (1 + (this.idle?.skipped(state) ?? 0)) * periodMs)
     if (!isBehind && !change) return []
@@ -142,9 +141,8 @@ export class Sequencer {
     const timed = state.time?.originMs == null || request._tag === "quit-seat" ? [] : this.timed(state)
     if (timed.length > 0) return timed
     const normal = Boundary.request(request, this.game.actionBytesMax)
-    const readers = this.supervisor.olderPeers.size === 0 ? "current" : "0.4.0"
     const awayMs: AwayMs = (record) => this.absences.awayMs(state, record, this.idle?.skipped(state) ?? 0)
-    const decision = normal === null ? [] : decide(this.game, state, from, normal, readers, awayMs)
+    const decision = normal === null ? [] : decide(this.game, state, from, normal, "current", awayMs)
     for (const draft of typeof decision === "string" ? [] : decision) {
       if (draft._tag === "back") this.absences.heardFrom(from)
       // The seat's next client numbers its own inputs from the last applied one.
@@ -158,7 +156,6 @@ export class Sequencer {
   /** Decides on a backend's change to a room that is awake, or to a name that no room has. */
   change(target: Room.RoomState | Vacancy, change: RoomChange): Plan {
     const { game, supervisor } = this
-    if (supervisor.olderPeers.size > 0) return answering(olderPeer)
     const state = "seeds" in target ? null : target
     if (state?.paused !== undefined) return answering(paused)
     if (state?.stranded !== undefined) return answering(stranded)

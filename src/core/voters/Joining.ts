@@ -16,8 +16,6 @@ import { stays } from "./Roster.ts"
 export interface Situation {
   readonly own: Presence
   readonly peers: ReadonlyArray<Presence>
-  /** Whether a listed runner is linked but runs a release that sends no presence. It has a cluster already. */
-  readonly meetsOlderVoter: boolean
   /** Whether a listed runner is linked but has not reported what its disk holds, which may be a cluster's last log. */
   readonly meetsStartingRunner: boolean
   readonly waitedMs: number
@@ -43,8 +41,8 @@ const fellowFounders = ({ own, peers }: Situation): ReadonlyArray<Runner> =>
   peers.filter((peer) => mayFound(peer) && isSameList(peer.list, own.list)).map(({ self }) => self)
 
 const found = (situation: Situation): Step | null => {
-  const { foundAfterMs, meetsOlderVoter, own, peers, waitedMs } = situation
-  if (!mayFound(own) || meetsOlderVoter || peers.some(({ log }) => log !== null)) return null
+  const { foundAfterMs, own, peers, waitedMs } = situation
+  if (!mayFound(own) || peers.some(({ log }) => log !== null)) return null
   if (situation.meetsStartingRunner) return null
   const present = [own.self, ...fellowFounders(situation)]
   if (present.length < majority(own.list.length) || present.some(({ peerId }) => peerId < own.self.peerId)) return null

@@ -68,8 +68,7 @@ const viewing = (
 
 const roomRequests = (
   replica: SeatsHeld.Rooms,
-  server: SeatsHeld.RequestTarget,
-  olderPeers: ReadonlySet<PeerId>
+  server: SeatsHeld.RequestTarget
 ): Pick<Client, "keepTicking" | "restart"> => ({
   restart: (room) =>
     Effect.flatMap(
@@ -79,11 +78,8 @@ const roomRequests = (
           ? Effect.void
           : server.submit((reign) => ({ _tag: "restart", reign, room, ...attemptOf(state) }))
     ),
-  // A host of an earlier release would reject the request, and no room is idle while such a node is linked.
   keepTicking: (room) =>
-    replica.now(room)?.isTried === true && olderPeers.size === 0
-      ? server.submit((reign) => ({ _tag: "keep-ticking", reign, room }))
-      : Effect.void
+    replica.now(room) === null ? Effect.void : server.submit((reign) => ({ _tag: "keep-ticking", reign, room }))
 })
 
 /** Creates the client. The caller should run `giveUpOrphans` about once a second. */
@@ -169,7 +165,7 @@ export const make = Effect.fnUntraced(
         const state = replica.now(room)
         return state !== null && refusalOf(state, hashToken(token)) === "removed"
       },
-      ...roomRequests(replica, server, supervisor.olderPeers),
+      ...roomRequests(replica, server),
       ...(replica.barred && { barred: replica.barred }),
       seatFinder,
       placement: LocalView.stateOf,

@@ -98,21 +98,18 @@ const readingOf = (request: StorageRequest): ((store: Store) => unknown) | null 
 }
 
 /** The most suitable of the other voters, and how suitable they are. */
-const bestOthers = (known: Known, listed: ReadonlyArray<PeerId>) => {
-  const rated = [
-    ...known.live().map((one) => [one.self.peerId, fitnessOf(one)] as const),
-    ...listed.filter((one) => known.older.has(one) && known.health.get(one) === "up").map((one) => [one, 3] as const)
-  ]
+const bestOthers = (known: Known) => {
+  const rated = known.live().map((one) => [one.self.peerId, fitnessOf(one)] as const)
   const fitness = Math.max(0, ...rated.map(([, one]) => one))
   return { fitness, peers: rated.flatMap(([peer, one]) => one === fitness && one > 0 ? [peer] : []) }
 }
 
 /** Sends requests to the other voters, round robin. */
-const byOthers = (known: Known, listed: () => ReadonlyArray<PeerId>) =>
+const byOthers = (known: Known) =>
   Effect.map(Calls, (calls): Ask => {
     let turn = 0
     return (request, read) =>
-      Effect.sync(() => bestOthers(known, listed()).peers).pipe(
+      Effect.sync(() => bestOthers(known).peers).pipe(
         Effect.flatMap((peers) => Effect.fromNullable(peers[turn++ % peers.length])),
         Effect.flatMap((voter) => calls.ask(voter, "storage", encodeBody(request, "msgpack"))),
         Effect.flatMap((body) => Effect.fromNullable(body && read(body)))
@@ -149,7 +146,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
       const known = yield* knownVoters
       yield* VoterRequests.logChanges(known)
       const life = yield* VoterLife.make(known, voters, yield* RaftStorage, options)
-      const [answer, askOthers] = yield* Effect.all([byOwnLog(life.log), byOthers(known, life.listedIds)])
+      const [answer, askOthers] = yield* Effect.all([byOwnLog(life.log), byOthers(known)])
       const calls = yield* Calls
       calls.serve("storage", (body) =>
         Effect.map(Effect.flatMap(Effect.fromNullable(readRequest(body)), answer), (found) =>
@@ -161,7 +158,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
         // If A leads and B can only reach C, B must go through C. Otherwise it could not renew its lease.
         const isLed = leader === own.self.id || (leader !== null && known.health.get(known.linkOf(leader)!) === "up")
         const fitness = isLed ? fitnessOf(own) : Math.min(fitnessOf(own), 0.5)
-        const others = fitness === 3 ? 0 : bestOthers(known, life.listedIds()).fitness
+        const others = fitness === 3 ? 0 : bestOthers(known).fitness
         return others > fitness ? askOthers : fitness > 0 ? answer as Ask : null
       }
       // While the cluster is being founded or found, requests wait for it instead of reporting an outage.
@@ -179,12 +176,12 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
     })
   )
 
-/** The storage for a runner without a disk, which can never become a voter. */
-export const clientLayer = (voters: ReadonlyArray<PeerId>) =>
+/** The storage for a runner without a disk, which can never become a voter. It learns the voters from its peers. */
+export const clientLayer = (_voters: ReadonlyArray<PeerId>) =>
   Layer.effect(
     ClusterStorage,
     Effect.flatMap(
       knownVoters,
-      (known) => Effect.map(byOthers(known, () => voters), (ask) => storageOf(ask, () => noMajority(known)))
+      (known) => Effect.map(byOthers(known), (ask) => storageOf(ask, () => noMajority(known)))
     )
   )

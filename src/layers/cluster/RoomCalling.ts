@@ -9,9 +9,9 @@ import { Calls } from "../links/Calls.ts"
 const readAnswer = bodyReader(RoomAnswer)
 
 export const later: RoomAnswer = { _tag: "later" }
-const tooOld: RoomAnswer = {
+const unreadable: RoomAnswer = {
   _tag: "refused",
-  detail: "A runner has a release of hostless before 0.4.0. Upgrade hostless there before you upgrade the game."
+  detail: "A runner's answer cannot be decoded. Check that all nodes run the same release of hostless."
 }
 
 /** No answer in time counts as `later`. */
@@ -20,5 +20,5 @@ export type CallRunner = (to: PeerId, call: RoomCall) => Effect.Effect<RoomAnswe
 export const make: Effect.Effect<CallRunner, never, Calls> = Effect.map(Calls, (calls) => (to, call) =>
   Effect.map(
     calls.ask(to, "rooms", encodeBody(call, "msgpack")),
-    (body) => body === null ? later : readAnswer(body) ?? tooOld
+    (body) => body === null ? later : readAnswer(body) ?? unreadable
   ))

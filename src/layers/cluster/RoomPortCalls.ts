@@ -23,8 +23,6 @@ const stepRetries = {
   while: ({ reason }: RoomsError): boolean => reason === "unavailable"
 }
 
-export const upgradeFirst = "A node of this cluster runs a release of hostless before 0.5.0. Upgrade all nodes first."
-
 const erasure: RoomPortService["erasure"] = {
   goneWithinMs: 10_000,
   outOfReach: [
@@ -40,7 +38,7 @@ const errorOf = (answer: RoomAnswer): RoomsError =>
   answer._tag === "failed"
     ? new RoomsError({ reason: answer.reason, detail: answer.detail })
     : answer._tag === "refused"
-    ? new RoomsError({ reason: "unsupported", detail: upgradeFirst })
+    ? new RoomsError({ reason: "unsupported", detail: answer.detail })
     : unavailable(
       answer._tag === "elsewhere" ? "The room is moving to another version." : "The runner has not answered."
     )

@@ -9,7 +9,7 @@ import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
 export const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", formats.committed)
 const readOutcomes = bodyReader(Outcomes)
 
-/** A command has the oldest format that can hold it, so that nodes of 0.3.0 play along until it needs more. */
+/** Until the log has switched to records, a command has the oldest format that can hold it. */
 const formatOf = ({ wishes }: Command): number =>
   wishes.some((wish) => wish._tag === "settle" || wish._tag === "match" || "salt" in wish || "account" in wish) ? 3 : 2
 

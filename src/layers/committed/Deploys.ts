@@ -24,8 +24,6 @@ const reportAfterMs = 5_000
 interface Plan {
   /** Whether this leader may log its epoch, and with it its rules. */
   readonly mayHost: boolean
-  /** Whether other rules than those in force should run. */
-  readonly isChange: boolean
   /** The voters that should lead instead, in order of preference. */
   readonly successors: ReadonlyArray<PeerId>
 }
@@ -36,8 +34,6 @@ export interface DeploysService {
     health: ReadonlyMap<PeerId, PeerHealth>,
     heirs: Effect.Effect<ReadonlyArray<PeerId>>
   ) => Effect.Effect<boolean>
-  /** Whether `lead` has last found that other rules should run. */
-  readonly isChangeDue: () => boolean
   readonly hasOtherRules: (peer: PeerId) => boolean
   readonly status: () => Rollout.UpdateStatus
 }
@@ -77,7 +73,7 @@ const makePlanner = Effect.fnUntraced(function*(peers: ReadonlyMap<PeerId, Peer>
     const successors = takesTurns
       ? [...others.filter((one) => one > self), ...others.filter((one) => one < self)]
       : others.filter((one) => target !== null && !isWanted && !mustConvert && isSame(candidateOf(one).rules, target))
-    return { mayHost: isKnown && (log?.hasRules === true || (isWanted && !mustConvert)), isChange, successors }
+    return { mayHost: isKnown && (log?.hasRules === true || (isWanted && !mustConvert)), successors }
   }
 })
 
@@ -91,12 +87,11 @@ const make = Effect.gen(function*() {
   }))
   const planOf = yield* makePlanner(peers)
   const hasOtherRules = (peer: PeerId): boolean => !isSame(rooms.rules, peers.get(peer)?.rules ?? rooms.rules)
-  let [offeredAtMs, unknownSinceMs, isChangeDue] = [-Infinity, Infinity, false]
+  let [offeredAtMs, unknownSinceMs] = [-Infinity, Infinity]
   let failure: string | null = null
 
   const lead: DeploysService["lead"] = Effect.fnUntraced(function*(health, heirs) {
     const [plan, nowMs] = [planOf(health), Number(clock.unsafeCurrentTimeNanos()) / 1e6]
-    isChangeDue = plan.isChange
     unknownSinceMs = rooms.awaiting() === null ? Infinity : Math.min(unknownSinceMs, nowMs)
     if (failure === null && nowMs - unknownSinceMs >= reportAfterMs) {
       yield* Effect.logError(failure = unknownMatch(game, rooms.origin.rules))
@@ -129,7 +124,7 @@ const make = Effect.gen(function*() {
       opaque: () => [...blocked?.keys() ?? []].flatMap((room) => all!.rooms.get(room) ?? [])
     }
   }
-  return { lead, isChangeDue: () => isChangeDue, hasOtherRules, status }
+  return { lead, hasOtherRules, status }
 })
 
 export const layer = Layer.scoped(Deploys, make)

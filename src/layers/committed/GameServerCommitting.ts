@@ -17,7 +17,6 @@ import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, repeatedly, runner } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
-import { TabPresence } from "../../services/TabPresence.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { report } from "../ticking/ChangeReport.ts"
 import { DevHooks } from "../ticking/DevHooks.ts"
@@ -142,21 +141,13 @@ const startHousekeeping = Effect.fnUntraced(
 )
 
 const makeVetting = Effect.fnUntraced(function*(nowMs: () => number) {
-  const [game, group, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, RaftGroup, Rooms, NodeIdentity])
-  const { peers, supervisor } = yield* Supervision.ofHost
-  const [election, deploys, tab] = [yield* Election, yield* Deploys, yield* TabPresence]
+  const [game, rooms, { peerId: self }] = yield* Effect.all([CurrentGame, Rooms, NodeIdentity])
+  const supervisor = yield* Supervision.ofHost
+  const election = yield* Election
   const run = yield* runner("rule changes")
-  const maySwitch = (): boolean => {
-    if (deploys.isChangeDue()) return true
-    const { learners = [], voters = [] } = group.now() ?? {}
-    // An absent tab may never return, and it loads the present release if it does.
-    const awaited = tab() !== null || rooms.reign() === null ? [] : [...voters, ...learners]
-    return supervisor.olderPeers.size === 0 && voters.length > 0 &&
-      awaited.every((one) => one === self || peers.has(one))
-  }
   const isLeader = (): boolean => election.now().role === "host"
   return new Vetting(
-    { self, isLeader, maySwitch, changed: (change) => run(report(change, rooms.rules, null)) },
+    { self, isLeader, changed: (change) => run(report(change, rooms.rules, null)) },
     game,
     rooms,
     supervisor,

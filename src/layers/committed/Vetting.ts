@@ -30,8 +30,6 @@ import type { RoomsService } from "./Rooms.ts"
 export interface Membership {
   readonly self: PeerId
   readonly isLeader: () => boolean
-  /** Whether the log may switch to the present format, which shuts out the nodes of earlier releases. */
-  readonly maySwitch: () => boolean
   /** A change of rules that this node has decided is committed. */
   readonly changed: (change: Change) => void
 }
@@ -109,8 +107,8 @@ export class Vetting {
   get isNeeded(): boolean {
     const log = this.rooms.log()
     if (log === null || !this.group.isLeader()) return false
-    const { earlier, isClosed, records } = log
-    if (records === null) return earlier!.isKnown && (isClosed || this.group.maySwitch())
+    const { earlier, records } = log
+    if (records === null) return earlier!.isKnown
     return this.isHost(records) && records.behind.size + records.backlog.rooms.length + (this.orders?.size ?? 0) > 0
   }
 
@@ -250,7 +248,7 @@ export class Vetting {
     if (drafts[0]!._tag === "resumed" && state?.suspended?.loopsIn === revisionOf(game)) return null
     if (state !== null && supervisor.isHeld(state)) return null
     const named = drafts.map((draft) => draft._tag === "opened" ? { ...draft, rules: this.rooms.rules } : draft)
-    const verdict = this.trial.decide({ ...proposal, drafts: named }, { ...supervisor.policy(), hasVerdicts: true })
+    const verdict = this.trial.decide({ ...proposal, drafts: named }, supervisor.policy())
     supervisor.recorder.tapes.branch(state, verdict.events, verdict.state)
     if (verdict.isUndecided) supervisor.record(verdict)
     return verdict

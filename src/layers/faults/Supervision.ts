@@ -2,7 +2,6 @@
 import { Effect, Schedule } from "effect"
 import { type Halt, Supervisor } from "../../core/faults/Supervisor.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -42,8 +41,7 @@ export const ofNode = Effect.gen(function*() {
       rules: rulesOf(yield* CurrentGame),
       nowMs,
       wallMs: () => clock.unsafeCurrentTimeMillis(),
-      requestHalt: (halt) =>
-        void (supervision.supervisor.olderPeers.size > 0 || run(Effect.schedule(report(halt), reporting)))
+      requestHalt: (halt) => void run(Effect.schedule(report(halt), reporting))
     })
   }
   byNode.set(identity, supervision)
@@ -51,14 +49,11 @@ export const ofNode = Effect.gen(function*() {
   return supervision
 })
 
-/** For the layer that orders events. `peers` are the linked ones that can read a verdict. */
+/** For the layer that orders events. */
 export const ofHost = Effect.gen(function*() {
   const { supervisor } = yield* ofNode
-  const peers = new Set<PeerId>()
   yield* (yield* FailureDetector).watch(inline((change) => {
     if (change._tag === "suspected") supervisor.beWary()
-    if (change._tag === "up") (change.peer.eventFormat === 1 ? supervisor.olderPeers : peers).add(change.peer.peerId)
-    if (change._tag === "down") { for (const set of [supervisor.olderPeers, peers]) set.delete(change.peerId) }
   }))
-  return { supervisor, peers: peers as ReadonlySet<PeerId> }
+  return supervisor
 })

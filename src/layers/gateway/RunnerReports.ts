@@ -5,13 +5,11 @@ import type { Client } from "../../services/GameClient.ts"
 interface Lobby {
   readonly rooms: ReadonlyArray<RoomSummary>
   readonly needsAccounts?: true
-  readonly readsLongIds?: true
 }
 
 export const lacksOnAuth = "the runners have onAuth, but this gateway has none: start it with the same --server"
 
 export const of = (lobbies: ReadonlyMap<unknown, Lobby>): NonNullable<Client["runners"]> => ({
   rooms: () => [...lobbies.values()].flatMap(({ rooms }) => rooms),
-  needAccounts: () => [...lobbies.values()].some(({ needsAccounts }) => needsAccounts),
-  readLongIds: () => lobbies.size > 0 && [...lobbies.values()].every(({ readsLongIds }) => readsLongIds)
+  needAccounts: () => [...lobbies.values()].some(({ needsAccounts }) => needsAccounts)
 })

@@ -58,7 +58,7 @@ export const make = (
   const hasLostFounding = (): boolean =>
     state.isDurable && state.phase === "founding" && nowMs() - state.sinceMs >= forgottenMs
     && [...state.situation.sights].some(([peer, sight]) =>
-      sight?.leader === peer && state.isOtherGroup(sight.group) && Founding.clusterOf(sight) !== undefined
+      sight?.leader === peer && state.isOtherGroup(sight.group) && sight.cluster !== undefined
     )
 
   const mayFound = (): boolean =>

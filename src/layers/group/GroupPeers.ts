@@ -45,7 +45,7 @@ export class GroupPeers {
     if (change._tag === "up") {
       this.sights.set(change.peer.peerId, this.sights.get(change.peer.peerId) ?? null)
       this.ends.delete(change.peer.peerId)
-      // An earlier release does not report it, but only a server has a port for clients, and only a disk counts starts.
+      // A guess until the peer reports it: only a server has a port for clients, and only a disk counts starts.
       const { address, clientPort, incarnation, name, peerId } = change.peer
       const isDurable = this.known.get(peerId)?.isDurable ?? (clientPort !== null && incarnation > 0)
       setBounded(this.known, peerId, { address, name, isDurable }, endsMax)

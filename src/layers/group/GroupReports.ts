@@ -1,6 +1,5 @@
 /** Explains to the operator why a server has no cluster, or that there are two. */
 import { Effect } from "effect"
-import { clusterOf } from "../../core/group/Founding.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { Conflict } from "../../services/Servers.ts"
 import type { GroupState } from "./GroupState.ts"
@@ -34,9 +33,9 @@ export const make = (state: GroupState) => {
 
   const waitsFor = (): string | null => {
     if (!state.isFounding) return null
-    const clustered = [...peers.sights].filter(([, sight]) => clusterOf(sight) !== undefined)
+    const clustered = [...peers.sights].filter(([, sight]) => sight?.cluster !== undefined)
     const [, chosen] = clustered.find(([, sight]) => sight!.group === state.asked?.group) ?? clustered[0] ?? []
-    const members = clustered.filter(([, sight]) => clusterOf(sight) === clusterOf(chosen))
+    const members = clustered.filter(([, sight]) => sight?.cluster === chosen?.cluster)
     if (members.length > 0) {
       return `the cluster of ${members.map(([peer]) => state.serverOf(peer).name).sort().join(", ")} to admit this `
         + "server. That needs a majority of its voters, and \"hostless status\" there shows who is missing"

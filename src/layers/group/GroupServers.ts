@@ -69,7 +69,7 @@ const change = Effect.fnUntraced(function*(state: GroupState, wanted: VoterChang
     const other = members.voters.find((id) => id !== self && members.isUp(id) && !peers.sights.get(id)?.isDurable)
     if (other !== undefined) {
       const { name } = members.serverOf(other)
-      return yield* refuse(`${name} runs an earlier release of hostless, or is not a server with --data-dir.`)
+      return yield* refuse(`${name} is not a server with --data-dir.`)
     }
     const next = Roster.changed(mine.notes.roster, request, members)
     if (typeof next === "string") return yield* refuse(next)

@@ -3,7 +3,7 @@
  * has sent them.
  */
 import { Effect } from "effect"
-import { clusterId, clusterOf } from "../../core/group/Founding.ts"
+import { clusterId } from "../../core/group/Founding.ts"
 import * as Listed from "../../core/group/Listed.ts"
 import { successor } from "../../core/group/Recovering.ts"
 import { isSameMatch, type Situation } from "../../core/group/Regrouping.ts"
@@ -140,7 +140,7 @@ export class GroupState {
   rivalOf(peer: PeerId): GroupId | undefined {
     const sight = this.peers.sights.get(peer)
     if (sight == null || !this.isOtherGroup(sight.group) || (this.cluster ?? this.home) === undefined) return undefined
-    return this.protectsPlay && !isSameMatch(this.stake, sight.stake) ? clusterOf(sight) : undefined
+    return this.protectsPlay && !isSameMatch(this.stake, sight.stake) ? sight.cluster : undefined
   }
 
   /** Counts this node, and those of `nodes` that are up, against the peers that it was given. */
@@ -209,7 +209,7 @@ export class GroupState {
       voters: membership?.voters ?? [],
       learners: membership?.learners ?? [],
       seq: guard.seq(),
-      // An earlier release would give up its stored play for one seated player.
+      // Stored play decides between durable servers, not a seated player.
       seated: !isDurable && (guard.seated?.() ?? true),
       phase,
       ...(cluster !== undefined && { cluster }),

@@ -102,7 +102,17 @@ const differ = (reason: RefusalReason, what: string, mine: unknown, theirs: unkn
   detail: `${what} ${mine} here, ${theirs} there`
 })
 
-/** An earlier release cannot hold a room without its rules, so it needs the same ones. */
+/** The `eventFormat` of 0.5.0, the oldest release that links with this one. Earlier ones name none. */
+const eventFormatMin = 2
+
+/** Both sides log this, so it must not say "here" or "there". */
+const tooOld: Refusal = {
+  reason: "version",
+  detail: "one node runs hostless 0.4.0 or earlier, which cannot link with 0.6.0 or later: "
+    + "upgrade all nodes to 0.5.0 first, or stop them all before you upgrade"
+}
+
+/** Nodes that do not name their rules, such as runners, need the same version and schemas. */
 const compareRules = (me: Introduction, other: Introduction): Refusal | null => {
   if (me.rules !== undefined && other.rules !== undefined && isRelated(me.rules, other.rules)) return null
   if (other.gameVersion !== me.gameVersion) {
@@ -124,17 +134,14 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
   if (other.version !== me.version) return versionsDiffer(me.version, other.version)
   if (other.cluster !== me.cluster) return differ("cluster", "cluster", me.cluster, other.cluster)
   if (other.game !== me.game) return differ("game", "game", me.game, other.game)
+  if ((other.eventFormat ?? 1) < eventFormatMin) return tooOld
   const ofRules = compareRules(me, other)
   if (ofRules !== null) return ofRules
   if (other.accounts !== me.accounts) {
     return differ("settings", "onAuth of --server", onOff(me.accounts === true), onOff(other.accounts === true))
   }
   if (other.quorum !== me.quorum) return differ("settings", "quorum", onOff(me.quorum), onOff(other.quorum))
-  if (other.election !== me.election) {
-    return other.quorum && other.election === "bully"
-      ? { reason: "settings", detail: "the peer's quorum is that of a release before 0.4.0: upgrade hostless there" }
-      : differ("settings", "election by", me.election, other.election)
-  }
+  if (other.election !== me.election) return differ("settings", "election by", me.election, other.election)
   if (other.peerId === me.peerId && !mayBeTwins(me, other)) {
     return { reason: "self", detail: "the peer has this node's own id" }
   }

@@ -22,7 +22,7 @@ export class LinkSender {
     if (link === undefined) return false
     const frame = this.frame(conversation, message)
     if (frame !== null) return this.put(link, frame, conversation, message)
-    const substitute = link.peer?.eventFormat === 1 ? null : withoutRoom(message)
+    const substitute = withoutRoom(message)
     return substitute !== null && this.send(to, ...substitute)
   }
 

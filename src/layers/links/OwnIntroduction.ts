@@ -46,7 +46,7 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     ...(undoes !== undefined && { undoes }),
     gameShape: application.shape ?? 0,
     eventFormat,
-    // A quorum runs on Raft. Earlier releases had another protocol for it, and must not link with this one.
+    // A quorum runs on Raft.
     election: config.quorum ? "raft" : config.election,
     quorum: config.quorum,
     // Runners serve no clients and gateways never link with each other, so neither has to agree with its peers.

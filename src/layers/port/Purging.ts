@@ -3,21 +3,16 @@ import { Effect } from "effect"
 import { distinct } from "../../core/journal/Mentions.ts"
 import type { Deletion, MatchRef } from "../../protocol/Deletion.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
-import { failed, type Search } from "../../protocol/PortMessage.ts"
+import type { Search } from "../../protocol/PortMessage.ts"
 import type { Hosting } from "../ticking/Hosting.ts"
 import { type Deleting, knownAs } from "./Deleting.ts"
 import { hostChanged, isReady, type Parts } from "./Parts.ts"
 import type { Spreading } from "./Spreading.ts"
 
-const withOlderPeers = failed(
-  "unsupported",
-  "Rooms cannot be deleted until every server has been upgraded from hostless 0.4.0."
-)
-
 export type Purging = ReturnType<typeof make>
 
 export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => {
-  const { alone, calls, context: { links, store, supervisor }, deletions: { set } } = parts
+  const { alone, calls, context: { links, store }, deletions: { set } } = parts
 
   /** A host that has lost its majority fails here, so it records no deletion that would take effect much later. */
   const find = Effect.fnUntraced(function*(mine: Hosting, search: Search) {
@@ -50,7 +45,6 @@ export const make = (parts: Parts, deleting: Deleting, spreading: Spreading) => 
   /** `choose` runs with the lock held. Even without a new deletion, those of an earlier attempt have to be stored. */
   const record = Effect.fnUntraced(
     function*(mine: Hosting, choose: Effect.Effect<ReadonlyArray<Omit<Deletion, "number">>>) {
-      if (supervisor.olderPeers.size > 0) return yield* Effect.fail(withOlderPeers)
       const published = yield* alone(Effect.gen(function*() {
         if (!(yield* isReady(parts, mine))) return null
         const all = (yield* choose).filter((one) => !set.has(one)).map((one) => ({ ...one, number: set.nextNumber }))

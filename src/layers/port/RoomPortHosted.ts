@@ -111,7 +111,7 @@ const handlersOf = (
 }
 
 const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<Remains.Remains>) => {
-  const { calls, context: { links, self, supervisor }, deletions, run } = parts
+  const { calls, context: { links, self }, deletions, run } = parts
   const deleting = Deleting.make(parts, places)
   const spreading = new Spreading(parts, deleting)
   const handlers = handlersOf(parts, election, deleting, spreading)
@@ -130,9 +130,6 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
     const { reign, role } = election.now()
     if (reign === null || role === "electing") return Effect.fail(noHost)
     if (role === "host") return handle(request, reign, self)
-    if (supervisor.olderPeers.has(reign.host)) {
-      return Effect.fail(failed("unsupported", "The host runs hostless 0.4.0, which has no calls for a backend."))
-    }
     const isLarge = ["read", "list", "recent", "failures"].includes(request._tag) ||
       (request._tag === "change" && ["import", "resume"].includes(request.change._tag))
     return (isLarge ? large : small).withPermits(1)(

@@ -33,7 +33,7 @@ export class Spreading {
 
   constructor(private readonly parts: Parts, private readonly deleting: Deleting) {}
 
-  /** The peers that take part in a backend's calls. Tabs and earlier releases do not. */
+  /** The peers that take part in a backend's calls. Tabs do not. */
   peers(mine: Hosting): ReadonlyArray<PeerId> {
     return this.all(mine).map(({ peer }) => peer)
   }
@@ -83,7 +83,7 @@ export class Spreading {
   confirm(mine: Hosting) {
     return Effect.suspend(() => {
       const [{ calls, run }, peers] = [this.parts, this.peers(mine)]
-      // Tabs and earlier releases cannot answer, so they count for as long as they follow.
+      // Tabs cannot answer, so they count for as long as they follow.
       const confirmed = [...mine.followers.peers].filter((peer) => !peers.includes(peer))
       for (const peer of isMajority(mine, confirmed) ? [] : peers) {
         run(Effect.option(Effect.map(calls.call(peer, mine.reign, { _tag: "confirm" }), () => confirmed.push(peer))))

@@ -5,7 +5,7 @@ import { eventsWeightMax, weightOfEvents } from "../../core/codec/Weight.ts"
 import type * as Room from "../../core/Room.ts"
 import { isCompared } from "../../core/sequencer/IdleRooms.ts"
 import type { Event } from "../../protocol/Event.ts"
-import type { Epoch, PeerId } from "../../protocol/Ids.ts"
+import type { Epoch } from "../../protocol/Ids.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 
 /**
@@ -26,7 +26,6 @@ export class Bundles<To> {
   constructor(
     private readonly codec: LogsCodec,
     private readonly digestEvery: number,
-    private readonly olderPeers: ReadonlySet<PeerId>,
     private readonly send: (to: To, bits: Uint8Array, bundle: Bundle) => void
   ) {}
 
@@ -34,9 +33,7 @@ export class Bundles<To> {
     const { room, seq } = state
     let bundle = this.waiting.get(to)
     if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [], weight: 0 })
-    const digest = isCompared(events, state, this.digestEvery)
-      ? { seq, hash: digestOf(state, this.olderPeers.size > 0) }
-      : null
+    const digest = isCompared(events, state, this.digestEvery) ? { seq, hash: digestOf(state) } : null
     bundle.epochs.push(epoch)
     bundle.steps.push(step)
     bundle.logs.push({ room, events, after: null, shown: seq, digest })

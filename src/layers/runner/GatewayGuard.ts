@@ -7,7 +7,6 @@ import type { Post } from "../cluster/Post.ts"
 
 const warning = "Refusing a gateway that admits everybody: this runner has onAuth. Start it with the same --server."
 
-/** `paused` keeps a gateway of 0.4.0 from becoming ready too. */
 const refusal = { _tag: "lobby", rooms: [], gateways: [], problem: "paused", needsAccounts: true } as const
 
 /** Returns a function that checks a gateway's greeting, and answers it if the gateway is refused. */

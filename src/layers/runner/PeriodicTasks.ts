@@ -94,7 +94,7 @@ export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
 
 /** Sends the room list and the gateway list to the gateways of this game version, and updates the metrics. */
 export const publishLobby = (
-  { game, gateways: linked, measure, membership, nowMs, supervisor }: RunnerContext,
+  { game, gateways: linked, measure, membership, nowMs }: RunnerContext,
   shards: Shards,
   { trouble }: Storing
 ) =>
@@ -113,7 +113,7 @@ export const publishLobby = (
       ...(problem && { problem }),
       ...(trouble() !== null && { isStorageFailing: true }),
       ...(trouble() === null && membership.awaitsHandover(nowMs()) && { awaitsHandover: true }),
-      ...(supervisor.olderPeers.size === 0 && { readsLongIds: true })
+      readsLongIds: true
     })
     const [hosted, now] = [[...shards.rooms.values()], nowMs()]
     measure("rooms", hosted.length)

@@ -7,7 +7,6 @@ import type { ArchiveError } from "../../services/RoomArchive.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
 import { groupOfRules, shardOf } from "../cluster/Ring.ts"
 import { away } from "../cluster/RoomEntity.ts"
-import { upgradeFirst } from "../cluster/RoomPortCalls.ts"
 import * as Changing from "./Changing.ts"
 import * as Confirming from "./Confirming.ts"
 import * as Purging from "./Purging.ts"
@@ -75,7 +74,6 @@ export const make = Effect.fnUntraced(
         )
       }
       if (!archive.isSupported) return failed("unsupported", noSearch)
-      if (supervisor.olderPeers.size > 0) return failed("unsupported", upgradeFirst)
       post.activity.stir()
       if (call._tag === "list") return { _tag: "list", ...yield* pages.list(call.query) }
       if (call._tag === "mentions") return { _tag: "mentions", ...yield* archive.mentions(call.account, call.after) }

@@ -39,13 +39,11 @@ export class Replication {
     this.toStandbys = new Bundles(
       logsCodec(game.Input),
       digestEvery,
-      context.supervisor.olderPeers,
       (to, bits, { epochs, steps }) => post.send(this.locks.peerOf(to), { _tag: "steps", to, bits, epochs, steps })
     )
     this.toGateways = new Bundles(
       logsCodec(game.Input),
       digestEvery,
-      context.supervisor.olderPeers,
       (to, bits, { epochs }) => post.send(to, { _tag: "events", bits, epochs })
     )
   }
@@ -75,8 +73,6 @@ export class Replication {
       return this.context.post.send(from, { _tag: "absent", room })
     }
     if (hosted.reign.epoch !== epoch) return
-    // A gateway of 0.4.0 would show the room to accounts that it does not admit.
-    if (hosted.state.backend !== undefined && this.context.supervisor.olderPeers.has(from)) return
     this.noteRules(from, message.fingerprint)
     if (head === null) hosted.records.forget(from)
     hosted.audience.watchers.set(from, head)
@@ -106,7 +102,7 @@ export class Replication {
   }
 
   flush(): void {
-    const { changed, context: { nowMs, post, supervisor }, shown, toGateways, toStandbys } = this
+    const { changed, context: { nowMs, post }, shown, toGateways, toStandbys } = this
     if (changed.size + shown.size === 0) return
     const now = nowMs()
     for (const shard of changed) this.replicate(shard, now)
@@ -116,7 +112,7 @@ export class Replication {
       audience.send((to, state, events) =>
         this.withOtherRules.has(to)
           ? post.send(to, { _tag: "record", to: 0, room: state.room, epoch, step: 0, ...records.write(to, state) })
-          : events === null || (supervisor.olderPeers.has(to) && events.some(({ _tag }) => _tag === "idled"))
+          : events === null
           ? post.send(to, { _tag: "room", epoch, state })
           : toGateways.add(to, epoch, events, state)
       )

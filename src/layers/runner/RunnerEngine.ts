@@ -117,7 +117,7 @@ const makeContext = Effect.fnUntraced(
         if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
         else if (!ended && sealed === undefined) measure("passivations", 1)
       },
-      supervisor: (yield* Supervision.ofHost).supervisor
+      supervisor: yield* Supervision.ofHost
     } satisfies RunnerContext as RunnerContext
   }
 )

@@ -32,7 +32,7 @@ const validateInputs = ({ game, logFault }: Dependencies, inputs: ReadonlyArray<
   return { valid, refusal: null }
 }
 
-/** The ticks to forward. A game without `prediction` may share a cluster with older releases, which refuse them. */
+/** The ticks to forward. Only a game with `prediction` uses them. */
 const ticksFor = (game: Timed, { feed, roundTripMs }: Screen, ticks: ReadonlyArray<number> | undefined) =>
   game.prediction ? ticks?.map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, roundTripMs)) : undefined
 

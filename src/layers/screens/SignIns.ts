@@ -1,18 +1,15 @@
 /** Checks clients' tokens with `Accounts`, and takes their access away when a token expires. */
-import { Data, Effect, Option, Schedule } from "effect"
+import { Data, Effect } from "effect"
 import type { Holder } from "../../core/admission/Allowances.ts"
 import { LogLimiter } from "../../core/admission/LogLimiter.ts"
 import { lacksData, renewInMs, verified } from "../../core/SignIn.ts"
 import { loggable } from "../../core/text/Thrown.ts"
-import { olderIdLengthMax } from "../../protocol/Account.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { groundsIn, withGrounds } from "../../server/Grounds.ts"
 import { type AccountsService, AuthError } from "../../services/Accounts.ts"
 import { paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient } from "../../services/GameClient.ts"
 import { organ } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
 import type { GateContext } from "./Gate.ts"
 import { encode, type Screen } from "./Screen.ts"
@@ -34,24 +31,11 @@ const expired = "Your sign-in has expired."
 class Obstacle extends Data.TaggedError("Obstacle")<{ readonly detail: string }> {}
 
 const tooManyConnections = "Your account has reached its limit of connections. Close another tab, and try again."
-const idTooLong =
-  `Account ids of over ${olderIdLengthMax} characters work once all servers run hostless 0.5.0 or later.`
 const wrongResult = "The server's onAuth has returned an invalid result. Its log has the details."
-
-/** Waits a moment, because a gateway that has just started has not heard from its runners. */
-const longIdCheck = Effect.gen(function*() {
-  const { runners } = yield* GameClient
-  const peers = Option.getOrNull(yield* Effect.serviceOption(PeerLinks))?.peers ?? Effect.succeed([])
-  return Effect.filterOrFail(
-    peers,
-    (all) => all.every(({ eventFormat }) => eventFormat !== 1) && runners?.readLongIds() !== false,
-    () => new Obstacle({ detail: idTooLong })
-  ).pipe(Effect.retry({ schedule: Schedule.spaced(lookEveryMs), times: 6 }))
-})
 
 export const make = Effect.fnUntraced(
   function*({ authenticate }: AccountsService, { admit, expel, quotas }: GateContext) {
-    const [{ AccountData }, clock, checkLongId] = yield* Effect.all([CurrentGame, Effect.clock, longIdCheck])
+    const [{ AccountData }, clock] = yield* Effect.all([CurrentGame, Effect.clock])
     const now = (): number => clock.unsafeCurrentTimeMillis()
     const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
     const limiter = new LogLimiter()
@@ -90,9 +74,6 @@ export const make = Effect.fnUntraced(
       }
       const { account, expiresAtMs, name } = found
       const holder: Holder = screen.source
-      if (account.id.length > olderIdLengthMax && holder.account === undefined) {
-        yield* Effect.tapError(checkLongId, () => logRefusal(idTooLong, message))
-      }
       if (!deadlines.has(screen)) return
       const leftMs = (expiresAtMs ?? Infinity) - now()
       if (leftMs <= 0) {

@@ -1,4 +1,4 @@
-/** Moves files between a host and one peer, many in each request. Release 0.4.0 takes only one. */
+/** Moves files between a host and one peer, many in each request. */
 import { Effect } from "effect"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
@@ -30,7 +30,6 @@ export const read = Effect.fnUntraced(function*(stored: SleepStore, rooms: Reado
 })
 
 export class Batches {
-  isSupported = false
   size = sizeMin
 
   constructor(private readonly parts: Parts, private readonly peer: PeerId, private readonly reign: ReignRef) {}
@@ -48,7 +47,7 @@ export class Batches {
         const moved = yield* move(rooms.slice(done, done + size))
         done += moved
         const next = nowMs() - beganMs > batchWithinMs ? size >> 1 : Math.max(size, 2 * moved)
-        if (this.isSupported) this.size = Math.max(sizeMin, Math.min(filesPerBatchMax, next))
+        this.size = Math.max(sizeMin, Math.min(filesPerBatchMax, next))
       }
     })
   }
@@ -56,13 +55,7 @@ export class Batches {
   /** The peer's files of the first rooms. */
   get(rooms: ReadonlyArray<RoomId>): Effect.Effect<Files, Failed> {
     const { parts: { calls }, peer, reign } = this
-    const one = (room: RoomId) => Effect.map(calls.call(peer, reign, { _tag: "get", room }), ({ file }) => file)
-    return this.isSupported
-      ? Effect.map(
-        calls.call(peer, reign, { _tag: "get-all", rooms }),
-        ({ files }) => files.slice(0, rooms.length)
-      )
-      : Effect.forEach(rooms, one, { concurrency: sizeMin })
+    return Effect.map(calls.call(peer, reign, { _tag: "get-all", rooms }), ({ files }) => files.slice(0, rooms.length))
   }
 
   /** Sends the files of the first rooms, and returns the number of those rooms. */
@@ -73,10 +66,7 @@ export class Batches {
       const files = found.flatMap((file, at) =>
         file === null ? [] : { file, evicts: context.store.get(rooms[at]!)?.state.ended !== true }
       )
-      const sending: Effect.Effect<unknown, Failed> = this.isSupported
-        ? calls.call(peer, reign, { _tag: "put-all", files, left })
-        : Effect.forEach(files, (one) => calls.call(peer, reign, { _tag: "put", ...one }), { concurrency: sizeMin })
-      return Effect.as(sending, found.length)
+      return Effect.as(calls.call(peer, reign, { _tag: "put-all", files, left }), found.length)
     })
   }
 }

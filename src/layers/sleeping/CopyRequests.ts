@@ -37,20 +37,16 @@ export const make = (parts: Parts, election: ElectionService, progress: CopyProg
         const { after, bucket, withDamaged = false } = request
         return { _tag: "list", marks: stored.index.marks(bucket, after, withDamaged && stored.isWhole) }
       }
-      case "get":
-        yield* copied(1)
-        return { _tag: "get", file: (yield* stored.read(request.room))?.bytes ?? null }
       case "get-all": {
         const files = yield* Batches.read(stored, request.rooms)
         yield* copied(files.length)
         return { _tag: "get-all", files }
       }
-      case "put":
       case "put-all": {
-        const files = request._tag === "put" ? [request] : request.files
+        const { files } = request
         yield* Effect.forEach(files, (one) => put(reign, one), Batches.writesAtOnce)
         yield* copied(files.length)
-        return { _tag: request._tag }
+        return { _tag: "put-all" }
       }
     }
   })

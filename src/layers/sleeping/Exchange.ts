@@ -106,7 +106,6 @@ const compare = Effect.fnUntraced(function*(exchange: Exchange, bucket: number, 
 const fetch = Effect.fnUntraced(function*(exchange: Exchange) {
   const { batches, mine, parts: { calls, isStored, known, stored: { index } }, peer } = exchange
   const theirs = yield* calls.call(peer, mine.reign, { _tag: "hashes", isStored })
-  batches.isSupported = theirs.takesBatches === true
   exchange.progress.begin(peer)
   const move = Effect.fnUntraced(function*(rooms: ReadonlyArray<RoomId>) {
     const files = yield* batches.get(rooms)

@@ -81,7 +81,7 @@ export const ofState = (game: AnyGame, state: RoomState, wallMs: number): Sleepe
 export const endOf = (game: AnyGame, mark: Mark, wallMs: number): Sleeper =>
   sleeperOf(game, { ...mark, ended: true, version: game.version }, wallMs, null)
 
-/** Between nodes, the end of an expired room carries the room's copy as a second record, which 0.4.0 ignores. */
+/** Between nodes, the end of an expired room carries the room's copy as a second record. */
 export const ofEnd = (sleeper: Sleeper, copy: ExpiredCopy | null = null): SleeperFile => {
   const both = copy && encode(sleeper, copy)
   return { sleeper, state: null, bytes: both !== null && both.length <= fileBytesMax ? both : encode(sleeper) }

@@ -14,7 +14,7 @@ export interface DirectoryService {
   readonly own: () => Card
   /** Changes this tab's card. Values that it already has cause no traffic. */
   readonly set: (change: CardChange) => void
-  /** The other tabs that are present. Node processes and tabs of 0.4.0 have no card. */
+  /** The other tabs that are present. Node processes have no card. */
   readonly others: () => ReadonlyMap<PeerId, Entry>
   /** This replica's host, or for a light client that of a linked replica. */
   readonly host: () => PeerId | null

@@ -8,7 +8,7 @@ export interface HeardReplica {
   readonly peerId: PeerId
   readonly name: string
   readonly endpoint: string
-  /** The rules for which it serves light clients. Null for a Node process, and for a tab of 0.4.0. */
+  /** The rules for which it serves light clients. Null for a Node process. */
   readonly serves: RulesId | null
   /** When it was last heard, by the monotonic clock. */
   readonly heardAtMs: number

@@ -5,7 +5,6 @@ import { problemOfReplicas, usualReplicas } from "../../core/tab/ReplicaCount.ts
 import { describe, isSame } from "../../core/updates/RulesId.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Alarm } from "../../webrtc/Clock.ts"
-import { inline } from "../queues/Subscribers.ts"
 import * as DriverClock from "../webrtc/DriverClock.ts"
 import * as Bidding from "./Bidding.ts"
 import { Directory, linkedCards } from "./Directory.ts"
@@ -29,8 +28,7 @@ const make = Effect.gen(function*() {
   const problem = problemOfReplicas(setup.replicas, setup.game)
   if (problem !== null) return yield* Effect.fail({ detail: `"replicas" in hostless.json ${problem}` })
   const clock = yield* DriverClock.make
-  const setting = quorum ? "all" : setup.replicas ?? usualReplicas
-  directory.set({ replicas: setting })
+  directory.set({ replicas: quorum ? "all" : setup.replicas ?? usualReplicas })
   const changes = yield* RoleChanges.make(clock)
   const settling = new Alarm(clock, directory.settle)
   const mayLeave = Effect.unsafeMakeLatch(false)
@@ -58,10 +56,6 @@ const make = Effect.gen(function*() {
   }
 
   yield* directory.watch(look)
-  // A node of 0.4.0 sees only the tabs that it is linked with.
-  yield* links.watch(
-    inline(() => directory.set({ replicas: links.peers().some(({ rules }) => rules === undefined) ? "all" : setting }))
-  )
   yield* Bidding.run(clock, changes.promote)
 
   return Roles.of({

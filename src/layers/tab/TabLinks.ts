@@ -7,7 +7,7 @@ import type { Watch } from "../../services/Watch.ts"
 export interface TabPeer extends Peer {
   /** A replica's engine is running. A peer that does not know light clients is always a replica. */
   readonly role: "replica" | "light"
-  /** False for a Node process, and for a tab of 0.4.0. */
+  /** False for a Node process. */
   readonly knowsLight: boolean
 }
 

@@ -19,7 +19,6 @@ import { Organs } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
 import { ServedRules } from "../discovery/ServedRules.ts"
-import { Affiliation } from "../links/Affiliation.ts"
 import { Overlay } from "../links/Overlay.ts"
 import * as BaseLayers from "./BaseLayers.ts"
 import { type EngineCode, EngineRuns } from "./EngineRuns.ts"
@@ -80,10 +79,6 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
       CurrentGame.layer(game),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
-      Layer.succeed(Affiliation, {
-        introduce: () => codeHash === undefined ? {} : { fingerprint: codeHash },
-        judge: () => null
-      }),
       Layer.succeed(Overlay, { ...switchboard.overlay, discovery: discovery.wrap }),
       Layer.succeed(ServedRules, rulesOf(game)),
       Layer.succeed(HeardReplicas, discovery.service),

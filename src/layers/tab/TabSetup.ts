@@ -24,7 +24,7 @@ export interface Setup extends WaitHooks {
   readonly isFounder: boolean
   /** See `RulesId`. */
   readonly fingerprint?: string | undefined
-  /** The hash of the built rules. A tab of 0.4.0 links only if it has the same one. */
+  /** The hash of the built rules. */
   readonly codeHash?: string | undefined
   /** The start of the node's name. */
   readonly label: string

@@ -7,8 +7,7 @@ import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { weightOfEvents } from "../../core/codec/Weight.ts"
 import * as Nonces from "../../core/Nonces.ts"
 import { isEndOf, type StoredRoom } from "../../core/RoomStore.ts"
-import { mayRun } from "../../core/updates/RulesId.ts"
-import { contentCheck, snapshotBytesMax } from "../../games/StateProblems.ts"
+import { snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { Cut, EndReason, Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
@@ -24,27 +23,9 @@ type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 const sendable = (events: ReadonlyArray<Event> | null): ReadonlyArray<Event> | null =>
   events !== null && weightOfEvents(events) <= snapshotBytesMax ? events : null
 
-/** Whether release 0.4.0 cannot apply the event. */
-const isNewer = (event: Event): boolean =>
-  ["suspended", "resumed", "restarted", "adopted", "idled"].includes(event._tag) ||
-  ["failed", "isMove", "countsPauses"].some((field) => field in event)
-
-/**
- * Release 0.4.0 would run the rules of a suspended room and end it. A backend's events, or an invalid state, would cost
- * its link.
- */
-const isWithheld = ({ game, rules, supervisor }: HostContext, peer: PeerId, state: RoomSnapshot): boolean =>
-  supervisor.olderPeers.has(peer) &&
-  ((state.suspended ?? state.backend) !== undefined || !mayRun(rules, state) || contentCheck(game)(state.game) !== null)
-
 /** The events that the peer lacks after this head, or null if it needs a snapshot. */
-const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head: Pick<Head, "reign" | "seq">) => {
-  if (context.deploying.deploy.hasOtherRules(peer)) return null
-  const events = sendable(stored.recent.after(head))
-  const isOlder = context.supervisor.olderPeers.has(peer)
-  const { backend, suspended, time } = stored.state
-  return isOlder && ((suspended ?? backend ?? time?.pauses) !== undefined || events?.some(isNewer)) ? null : events
-}
+const eventsFor = (context: HostContext, peer: PeerId, stored: StoredRoom, head: Pick<Head, "reign" | "seq">) =>
+  context.deploying.deploy.hasOtherRules(peer) ? null : sendable(stored.recent.after(head))
 
 /** Sends the events that follow a head within this log. */
 const resending = ({ links }: HostContext, counters: { eventsResent: number }) =>
@@ -80,7 +61,6 @@ export const make = (context: HostContext, { compared }: Ordering) => {
   ) => {
     const state = store.get(room)?.state
     if (state === undefined) return Effect.void
-    if (isWithheld(context, peer, state)) return Effect.sync(() => mine.followers.lacks(peer, room, "unprotected"))
     counters.snapshotsSent += 1
     if (!context.isOpaque(room)) compared.add(state)
     mine.followers.feeds.get(peer)?.reset(state, nowMs())

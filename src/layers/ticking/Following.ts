@@ -31,7 +31,6 @@ export interface Dependencies {
   readonly stored: ReplicaJournal
   readonly desyncs: Desyncs
   readonly deploying: Deploying
-  readonly olderPeers: ReadonlySet<PeerId>
   /** A snapshot from this reign has replaced the room. */
   readonly restored: (state: Room.RoomState, reign: ReignRef) => void
   /** A message from another reign was ignored. */
@@ -44,7 +43,7 @@ const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: Readonly
     : { _tag, reign, logs: held.map(({ room, seq }) => ({ room, seq })) }
 
 /** A follower's answers about rooms that it lacks. */
-const lacking = ({ folding: { rooms }, links, olderPeers, stored: { blocking, vouch } }: Dependencies) => ({
+const lacking = ({ folding: { rooms }, links, stored: { blocking, vouch } }: Dependencies) => ({
   reportMissing: Effect.fnUntraced(function*(from: PeerId, reign: ReignRef, room: RoomId, needsSnapshot = false) {
     if (!blocking.rooms.takeTurn(room, Number(yield* Clock.currentTimeNanos) / 1e6)) return
     const state = rooms.get(room)?.state
@@ -55,9 +54,7 @@ const lacking = ({ folding: { rooms }, links, olderPeers, stored: { blocking, vo
   decline: Effect.fnUntraced(function*(from: PeerId, reign: ReignRef, heads: ReadonlyArray<Head>, reason: string) {
     for (const head of heads.filter((one) => compare(one.reign, reign) <= 0)) {
       yield* blocking.block(head, reason)
-      if (!olderPeers.has(from)) {
-        yield* vouch(links.send(from, "progress", { _tag: "declined", reign, room: head.room }))
-      }
+      yield* vouch(links.send(from, "progress", { _tag: "declined", reign, room: head.room }))
     }
   })
 })

@@ -153,11 +153,7 @@ export class HostContext {
 
   /** See `Hosting.holders`. */
   holders(mine: Hosting): ReadonlySet<PeerId> {
-    const all = mine.holders(this.store.ids(), (room) => this.isStoring() ? this.tipOf(this.store.get(room)!.state) : 0)
-    // An earlier release does not store the heads of blocked rooms.
-    return this.rooms.blocking?.rooms.heads.length
-      ? new Set([...all].filter((peer) => !this.supervisor.olderPeers.has(peer)))
-      : all
+    return mine.holders(this.store.ids(), (room) => this.isStoring() ? this.tipOf(this.store.get(room)!.state) : 0)
   }
 }
 
@@ -179,7 +175,7 @@ export const make = Effect.gen(function*() {
     () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
     () => clock.unsafeCurrentTimeMillis(),
     rooms.deploying ?? (yield* Deploying.make(rooms.store)),
-    (yield* Supervision.ofHost).supervisor
+    yield* Supervision.ofHost
   )
   context.sequencer.absences.moveMs = yield* MovingSeats
   return context

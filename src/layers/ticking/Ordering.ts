@@ -2,7 +2,7 @@
  * Drives the sequencer at the host: numbers the next events of each room, replicates them, and shows those that another
  * node holds too.
  */
-import { Array as Arr, Effect } from "effect"
+import { Effect } from "effect"
 import { digestOf } from "../../core/checks/Digests.ts"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
@@ -29,21 +29,12 @@ const reopenAfterMs = 1_000
 
 /** Sends the events to the followers that have these rules, each in the encoding that it reads. */
 const send = (
-  { game, links, sequencer, store, supervisor: { olderPeers } }: HostContext,
+  { game, links, sequencer }: HostContext,
   { followers, reign }: Hosting,
   logs: ReadonlyArray<LogEvents>,
   isTick: boolean
 ): Effect.Effect<void> => {
   const whole = { _tag: "events", reign, logs } as const
-  // An earlier release gets nothing of a room that is suspended, or that the backend has changed (see `CatchingUp`).
-  const running = olderPeers.size === 0
-    ? logs
-    : logs.filter(({ room }) => (store.get(room)?.state.suspended ?? store.get(room)?.state.backend) === undefined)
-  if (running.length < logs.length) {
-    const [newer, older] = Arr.partition(followers.appliers, (peer) => olderPeers.has(peer))
-    const toOlder = links.broadcast(running.length === 0 ? [] : older, "replication", { ...whole, logs: running })
-    return Effect.zipRight(links.broadcast(newer, "replication", whole), toOlder)
-  }
   if (!isPackable(logs)) return links.broadcast(followers.appliers, "replication", whole)
   const { asked, plain, unasked } = followers.audience(isTick && sequencer.idle?.ordersAll !== false)
   const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
@@ -70,7 +61,7 @@ const logsOf = (context: HostContext) => {
     const state = store.get(room)!.state
     const hasDigest = isCompared(events, state, config.digestEvery) && mine.followers.size > 0
     if (hasDigest) compared.add(state)
-    const digest = hasDigest ? { seq: state.seq, hash: digestOf(state, supervisor.olderPeers.size > 0) } : null
+    const digest = hasDigest ? { seq: state.seq, hash: digestOf(state) } : null
     const shown = mine.shownThere(state, context.tipOf(state), nowMs())
     return { room, after: equals(before, mine.reign) ? null : before, events, shown, digest }
   }

@@ -88,7 +88,7 @@ export const layer = Layer.scopedContext(
       reached.look(rooms)
     }
     const [undone, dev, inspector] = [yield* UndonePlay.make(notices), yield* DevHooks, yield* Inspector]
-    const { applier, olderPeers } = (yield* Supervision.ofNode).supervisor
+    const { applier } = (yield* Supervision.ofNode).supervisor
     const folding: Folding = new Folding(
       game,
       guard(game.Input),
@@ -127,7 +127,6 @@ export const layer = Layer.scopedContext(
       stored,
       desyncs,
       deploying,
-      olderPeers,
       restored: folded,
       fenced: (message, sent) => {
         fenced()
@@ -135,7 +134,7 @@ export const layer = Layer.scopedContext(
       }
     })
     const [codec, sleeps] = [logsCodec(game.Input).hash, (yield* SleepHooks) !== null]
-    const answers = SyncAnswers.make({ rooms, election, links, stored, fenced, codec, sleeps, olderPeers })
+    const answers = SyncAnswers.make({ rooms, election, links, stored, fenced, codec, sleeps })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(
       "sync requests",

@@ -17,12 +17,11 @@ export interface Dependencies {
   readonly stored: ReplicaJournal
   /** Whether this node stores sleeping rooms. */
   readonly sleeps: boolean
-  readonly olderPeers: ReadonlySet<PeerId>
   /** A message from another reign was ignored. */
   readonly fenced: () => void
 }
 
-export const make = ({ codec, election, fenced, stored, links, olderPeers, rooms, sleeps }: Dependencies) => {
+export const make = ({ codec, election, fenced, stored, links, rooms, sleeps }: Dependencies) => {
   /** Sync requests of reigns that this node has not accepted yet, the newest per peer. */
   const early = new Map<PeerId, ReignRef>()
 
@@ -31,8 +30,7 @@ export const make = ({ codec, election, fenced, stored, links, olderPeers, rooms
     return stored.vouch(links.send(from, "progress", {
       _tag: "sync-answer",
       reign,
-      // An earlier release ignores `blocked`, and must not take the heads for complete.
-      forgot: stored.forgot() || (blocked.length > 0 && olderPeers.has(from)),
+      forgot: stored.forgot(),
       ...(blocked.length > 0 && { blocked }),
       heads: stored.heads(),
       ...(stored.deleted && { deletions: stored.deleted.digest }),

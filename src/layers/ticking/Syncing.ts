@@ -236,10 +236,7 @@ export const make = (
 
     /** Repeats the request to peers that have not answered, and checks whose rules should run. */
     askAgain: whileHosting((mine) =>
-      unusable.skipOverdue(mine).pipe(
-        Effect.zipRight(step(mine, { _tag: "ask" })),
-        Effect.flatMap(() => mine.running ? maintain(mine) : reportBlock(context, mine))
-      )
+      Effect.flatMap(step(mine, { _tag: "ask" }), () => mine.running ? maintain(mine) : reportBlock(context, mine))
     )
   }
 }

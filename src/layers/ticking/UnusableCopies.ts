@@ -12,18 +12,17 @@ import type { Hosting } from "./Hosting.ts"
 
 /** Tells followers which rooms are closed, so that they refuse those rooms' clients and keep them closed as hosts. */
 export const announce = (
-  { links, rooms, store, supervisor }: HostContext,
+  { links, rooms, store }: HostContext,
   { reign }: Hosting,
   peers: Iterable<PeerId>,
   heads: ReadonlyArray<Head> = rooms.blocking?.rooms.heads.filter(({ room }) => store.get(room) === undefined) ?? []
 ): Effect.Effect<unknown> => {
   if (heads.length === 0) return Effect.void
-  const readers = [...peers].filter((peer) => !supervisor.olderPeers.has(peer))
-  return links.broadcast(readers, "replication", { _tag: "blocked", reign, heads })
+  return links.broadcast(peers, "replication", { _tag: "blocked", reign, heads })
 }
 
 export const make = (context: HostContext) => {
-  const { nowMs, rooms: { blocking }, store, supervisor } = context
+  const { rooms: { blocking }, store } = context
 
   /** Whether the host would have continued from this log, had it been usable. */
   const prevails = (mine: Hosting, from: PeerId, head: Head): boolean => {
@@ -63,15 +62,6 @@ export const make = (context: HostContext) => {
           if (end !== undefined && store.get(head.room) === undefined) context.rooms.conclude(end)
         }
       }
-    ),
-
-    /** An earlier release does not answer at all if the room is too large to send. The room is adopted if it still arrives. */
-    skipOverdue: (mine: Hosting): Effect.Effect<void> => {
-      const { answers, fetching } = mine.sync
-      if (fetching === null || !supervisor.olderPeers.has(fetching.peer)) return Effect.void
-      const { peer, room, sinceMs } = fetching
-      const head = answers.get(peer)!.find((one) => one.room === room)!
-      return nowMs() - sinceMs < Sync.patienceMs ? Effect.void : skip(mine, peer, head, `node ${peer} does not send it`)
-    }
+    )
   }
 }

@@ -19,7 +19,7 @@ export interface NodeFolder {
   readonly rules: string | null
   /** The module that the Worker loads on demand, relative to this folder. Null if the Worker includes its engine. */
   readonly engine: string | null
-  /** A hash of the built code of the user's own rules, which tabs of 0.4.0 compare. */
+  /** A hash of the built code of the user's own rules. */
   readonly codeHash: string | null
   /** See `RulesId`. */
   readonly fingerprint: string | null

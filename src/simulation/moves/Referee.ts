@@ -2,7 +2,7 @@
 import { summariesOf } from "../../core/backend/Summaries.ts"
 import { stateBytesMax } from "../../core/faults/StateCheck.ts"
 import { attemptEach, Failed } from "../../core/faults/TimeLimit.ts"
-import { type Failure, type Policy, Trial, Verdict } from "../../core/faults/Trial.ts"
+import { type Failure, Trial, Verdict } from "../../core/faults/Trial.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { privateView, sharedView } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -33,7 +33,6 @@ export interface Finding extends Pick<Failure, "event" | "rule" | "thrown"> {
   readonly state: RoomState | null
 }
 
-const policy: Policy = { atMs: 0, patience: "usual", hasVerdicts: true, disposable: null }
 const reign = { epoch: Epoch.make(1), host }
 
 export const isOver = ({ closing, ended }: RoomState): boolean => ended || closing === true
@@ -68,7 +67,7 @@ export class Referee {
     for (const draft of draftsOf(this.game, move, () => progress.state!, this.openedAtMs)) {
       if (progress.state !== null && isOver(progress.state)) break
       const verdict = progress.running = new Verdict({ room: mainRoom, state: progress.state, drafts: [draft], reign })
-      this.trial.run(verdict, policy)
+      this.trial.run(verdict)
       events.push(...verdict.events)
       progress.state = verdict.state
     }

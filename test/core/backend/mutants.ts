@@ -47,14 +47,7 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
     "empty.outbox?.salt",
     "undefined"
   ],
-  ["renewing a lifetime", "an expired room gets a new lifetime", "backend/Openings", "renewed(stored, atMs)", "stored"],
-  [
-    "waiting for earlier releases",
-    "an earlier release gets no change",
-    "sequencer/Sequencer",
-    "supervisor.olderPeers.size > 0",
-    "false"
-  ]
+  ["renewing a lifetime", "an expired room gets a new lifetime", "backend/Openings", "renewed(stored, atMs)", "stored"]
 ]
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = table.map(([lacks, scenario, file, from, to]) => (

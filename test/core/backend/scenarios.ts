@@ -222,11 +222,6 @@ export const scenarios = {
       room.pass()
       same(room.notes, ["deadline"])
     }
-  },
-  "an earlier release gets no change": () => {
-    const room = new Backend()
-    room.supervisor.olderPeers.add("old" as never)
-    same(room.create(), "unsupported")
   }
 }
 

@@ -40,7 +40,6 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
     "suspended.loopsIn !== revisionOf(this.rules)",
     "true"
   ],
-  ["waiting for earlier releases", "an earlier release gets no verdict", "faults/Trial", "!hasVerdicts || ", ""],
   [
     "trusting the host's trial",
     "a follower does not end a room by itself",

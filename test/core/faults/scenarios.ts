@@ -38,11 +38,6 @@ const scenarios = {
   "a process retries a room once": () => seated({ step: fail }).tick(9).failures.length === 1,
   "a loop is not retried under the same rules": () =>
     new Host(gameWith({ step: loop }), seated({ step: loop }).tick()).tick(9).failures.length === 0,
-  "an earlier release gets no verdict": () => {
-    const host = seated({ step: fail })
-    host.supervisor.olderPeers.add("old" as never)
-    return host.tick().state.suspended === undefined
-  },
   "a follower does not end a room by itself": () => {
     const { state } = seated()
     const tick = numbered({ _tag: "tick", inputs: [] }, state)

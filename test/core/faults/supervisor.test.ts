@@ -149,13 +149,6 @@ describe("a suspended room", () => {
   })
 })
 
-it("while a node of an earlier release is linked, the log gets only events that it knows", () => {
-  const host = seated({ onAction: fail })
-  host.supervisor.olderPeers.add("old" as never)
-  host.act("move")
-  assert.include(host.state, { ended: true, why: "rules" })
-})
-
 it("an event that throws ends the room only in a reign whose host has not tried it", () => {
   const { state } = seated()
   const applier = new Applier(gameWith({ step: fail }))

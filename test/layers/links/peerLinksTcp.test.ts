@@ -36,7 +36,7 @@ const foreignPeer = (place: { readonly address: string; readonly port: number })
     length.writeUInt32BE(body.length)
     return Buffer.concat([length, body])
   }
-  const me = { version: ${protocolVersion}, cluster: "test", game: "none", gameVersion: 1, gameShape: 0, election: "bully",
+  const me = { version: ${protocolVersion}, cluster: "test", game: "none", gameVersion: 1, gameShape: 0, eventFormat: 2, election: "bully",
     quorum: false, peerId: "${idOf(1)}", incarnation: 0,
     process: "${
   "cd".repeat(16)

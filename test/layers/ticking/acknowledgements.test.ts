@@ -28,7 +28,6 @@ const host = (closedAt: Seq) => {
     nowMs: () => 0,
     sequencer: {},
     store,
-    supervisor: { olderPeers: new Set() },
     tipOf: () => state.seq
   } as unknown as HostContext
   const ordering = { compared: { add() {} }, showWhatIsHeld: () => null } as unknown as Ordering

@@ -46,7 +46,6 @@ const joining = (own: Presence, ...peers: ReadonlyArray<Presence>) =>
   Joining.next({
     own,
     peers,
-    meetsOlderVoter: false,
     meetsStartingRunner: false,
     waitedMs: 60_000,
     foundAfterMs: 1_000

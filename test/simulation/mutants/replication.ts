@@ -177,7 +177,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   {
     lacks: "ending a room whose rules throw",
     edits: [
-      edit("core/faults/Trial.ts", "!hasVerdicts || isFatal(thrown) || (room === disposable && !isLoop)", "false")
+      edit("core/faults/Trial.ts", "isFatal(thrown) || (room === disposable && !isLoop)", "false")
     ],
     scenario: { nodes: 2, mode: "liveness", durationMs: 1_500, faults: [at(800, { kind: "rules" })] },
     caughtBy: /^5:/

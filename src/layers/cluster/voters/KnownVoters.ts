@@ -27,7 +27,7 @@ export class Known implements AffiliationService {
   cluster: Founding | null = null
   readonly peers = new Map<PeerId, Presence>()
   readonly health = new Map<PeerId, "up" | "suspect">()
-  /** Peers on a release without presences. Their voter id is their peer id. */
+  /** @deprecated Always empty, because releases without presences no longer link. */
   readonly older = new Set<PeerId>()
   /** Where the voters were seen last, perhaps by an earlier process. */
   remembered: ReadonlyArray<Pick<Runner, "peerId" | "place">> = []
@@ -52,11 +52,8 @@ export class Known implements AffiliationService {
     founding: this.cluster && { ...this.cluster, hasLog: hasEntries(this.own) }
   })
 
-  readonly judge = ({ founding, peerId }: Introduction): string | null => {
-    if (founding === undefined) this.older.add(peerId)
-    else this.older.delete(peerId)
-    return this.meet(peerId, founding ?? null, founding?.hasLog ?? false)
-  }
+  readonly judge = ({ founding, peerId }: Introduction): string | null =>
+    this.meet(peerId, founding ?? null, founding?.hasLog ?? false)
 
   /** @internal */
   readonly onRefusal = (detail: string): void => {
@@ -110,7 +107,7 @@ export class Known implements AffiliationService {
     const listed = this.last?.roster.find((one) => one.id === id)?.peerId
     if (listed !== undefined && this.peers.get(listed)?.self.id === id) return listed
     for (const [peer, { self }] of this.peers) if (self.id === id) return peer
-    return this.older.has(id) && this.health.has(id) ? id : undefined
+    return undefined
   }
 
   /** The newest report of the log. Null with PostgreSQL, and before any voter has been heard. */

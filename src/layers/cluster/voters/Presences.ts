@@ -38,7 +38,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   let sent: Presence | null = null
   known.watch(() => {
     activity.stir()
-    const { cluster, health, older, own, peers } = known
+    const { cluster, health, own, peers } = known
     for (const [peer, { cluster: theirs }] of peers) {
       if (cluster === null || theirs === null || theirs.id === cluster.id) continue
       // The next handshake is refused, with a message on both sides.
@@ -47,7 +47,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     }
     if (own === null || own === sent) return
     sent = own
-    for (const peer of health.keys()) if (!older.has(peer)) send(peer, own)
+    for (const peer of health.keys()) send(peer, own)
   })
 
   calls.serve("presence", (body, from) => {
@@ -65,7 +65,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
         const { peerId } = change.peer
         known.health.set(peerId, "up")
         // A presence that arrived before this notice was discarded, so ask for it.
-        if (!known.older.has(peerId)) exchange(peerId)
+        exchange(peerId)
       } else if (change._tag === "down" && change.reason !== "renewed") {
         known.health.delete(change.peerId)
         known.peers.delete(change.peerId)

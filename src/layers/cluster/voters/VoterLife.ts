@@ -130,10 +130,7 @@ export const make = Effect.fnUntraced(
     const situation = (): Joining.Situation => ({
       own: known.own!,
       peers: known.live(),
-      meetsOlderVoter: listedIds().some((one) => known.older.has(one)),
-      meetsStartingRunner: listedIds().some((one) =>
-        known.health.has(one) && !known.peers.has(one) && !known.older.has(one)
-      ),
+      meetsStartingRunner: listedIds().some((one) => known.health.has(one) && !known.peers.has(one)),
       waitedMs: nowMs() - startedMs,
       foundAfterMs
     })
@@ -146,7 +143,7 @@ export const make = Effect.fnUntraced(
         return yield* copied(original)
       }
       if (list.unresolved.length > 0) startedMs = nowMs()
-      const isWaiting = known.cluster === null && !situation().meetsOlderVoter
+      const isWaiting = known.cluster === null
       for (const reason of obstacles.look(isWaiting ? [obstacle()] : [], nowMs()).began) {
         yield* Effect.annotateLogs(Effect.logWarning("waiting for a cluster"), { reason })
       }
@@ -169,6 +166,6 @@ export const make = Effect.fnUntraced(
     else yield* start(stored)
     known.watch(() => running?.log.relink())
     yield* organ("voter membership", paced(stepEveryMs, idleMs, step))
-    return { log: (): VoterLog.VoterLog | null => running?.log ?? null, listedIds, obstacle }
+    return { log: (): VoterLog.VoterLog | null => running?.log ?? null, obstacle }
   }
 )

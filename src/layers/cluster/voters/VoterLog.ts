@@ -21,8 +21,6 @@ import type { Opened } from "./VoterDisk.ts"
 /** The Raft group of every cluster that an earlier release founded. Their ids end with it. */
 export const olderGroup = GroupId.make("runners")
 
-export const upgradeFirst = "A voter runs an earlier release of hostless. Upgrade all voters first."
-
 const format = formats.voters
 const readNote = refusingNewer(
   bodyReader(Schema.Struct({ format: formatUpTo(format), roster: Roster })),
@@ -117,14 +115,13 @@ export const run = Effect.fnUntraced(function*(
   /** Call when a presence has arrived or a link has gone. */
   const relink = (): void => {
     const before = linked
-    const ids = [...[...known.peers.values()].map(({ self }) => self.id), ...known.older]
+    const ids = [...known.peers.values()].map(({ self }) => self.id)
     linked = new Set(ids.filter((one) => one !== id && known.linkOf(one) !== undefined))
     for (const one of before) if (!linked.has(one)) node.linkDown(one)
     for (const one of linked) if (!before.has(one)) node.linkUp(one)
   }
   relink()
 
-  const hasOlderMember = () => notes.roster.some(({ peerId }) => known.older.has(peerId) && known.health.has(peerId))
   /** Null unless this node leads and may change the roster now. */
   const situation = (): Situation | null => {
     if (!raft.isEstablished || last.leader !== id || node.applied.index < notedAt || !isSettled()) return null
@@ -138,9 +135,9 @@ export const run = Effect.fnUntraced(function*(
     return isNoted
   }
 
-  /** On the leader, takes the next step towards the roster. An earlier release could not reach a new voter. */
+  /** On the leader, takes the next step towards the roster. */
   const lead = (): void => {
-    const now = hasOlderMember() ? null : situation()
+    const now = situation()
     const step = now && Leading.next(now, (peer) => node.hasCaughtUp(peer) && known.linkOf(peer) !== undefined)
     if (step?._tag === "record") record(step.roster)
     if (step?._tag === "configure") raft.change(step.request)
@@ -148,7 +145,6 @@ export const run = Effect.fnUntraced(function*(
 
   /** Returns null once the request is committed, or the reason for refusing it. Fails if it should be sent again. */
   const request = Effect.fnUntraced(function*(wanted: VoterChange) {
-    if (hasOlderMember()) return upgradeFirst
     const roster = change(yield* Effect.fromNullable(situation()), wanted)
     if (typeof roster === "string") return roster
     if (!record(roster)) return yield* Effect.fail("busy")

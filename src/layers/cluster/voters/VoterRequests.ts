@@ -9,7 +9,7 @@ import { runner } from "../../../services/Organs.ts"
 import { VoterChanges } from "../../../services/VoterChanges.ts"
 import { Calls } from "../../links/Calls.ts"
 import { type Known, KnownVoters } from "./KnownVoters.ts"
-import { upgradeFirst, type VoterLog } from "./VoterLog.ts"
+import type { VoterLog } from "./VoterLog.ts"
 
 const readChange = bodyReader(VoterChange)
 const readAnswer = bodyReader(Schema.Struct({ refusal: Schema.NullOr(Schema.String) }))
@@ -37,7 +37,6 @@ export const make = Effect.fnUntraced(function*(known: Known, own: () => VoterLo
     const leader = yield* Effect.fromNullable(known.log?.leader)
     if (leader === known.own?.self.id) return yield* here(change)
     const link = yield* Effect.fromNullable(known.linkOf(leader))
-    if (known.older.has(link)) return upgradeFirst
     const body = yield* calls.ask(link, "voters", encodeBody(change, "msgpack"))
     return (yield* Effect.fromNullable(body && readAnswer(body))).refusal
   })

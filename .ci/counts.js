@@ -48,6 +48,13 @@ const timesOf = (modules) => {
 
 export default class Counts {
   began = performance.now()
+  /** @type {RegExp | undefined} */
+  pattern
+
+  /** @param {import("vitest/node").Vitest} vitest */
+  onInit(vitest) {
+    this.pattern = vitest.config.testNamePattern
+  }
 
   onTestRunStart() {
     this.began = performance.now()
@@ -55,7 +62,9 @@ export default class Counts {
 
   /** @param {ReadonlyArray<TestModule>} modules */
   onTestRunEnd(modules) {
+    // Vitest reports the tests that a name pattern leaves out as skipped.
     const tests = modules.flatMap((module) => [...module.children.allTests()])
+      .filter((test) => this.pattern?.test(test.fullName.replaceAll(" > ", " ")) !== false)
     /** @param {string} state */
     const inState = (state) => tests.filter((test) => test.result().state === state)
     const again = tests.filter((test) => test.result().state === "passed" && (test.diagnostic()?.retryCount ?? 0) > 0)

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 /**
- * `npm run test:long`. Runs the in-memory files on all cores, and then the files that start processes, one at a time.
+ * `npm run test:long`. Runs the in-memory tests on all cores, and then the files that start processes, one at a time.
  * `--part memory` or `--part processes` runs one of the two. Other arguments, such as file names, go to Vitest.
  */
 import { spawnSync } from "node:child_process"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
-import { longFiles, root, startsProcesses } from "./suites.js"
+import { filesWithSlowCases, longFiles, root, slowGroup, startsProcesses } from "./suites.js"
 
 /** Returns whether the tests passed. @param {ReadonlyArray<string>} args @param {string} name */
 const vitest = (args, name) => {
@@ -19,17 +19,30 @@ const vitest = (args, name) => {
   return status === 0
 }
 
-const files = longFiles()
-const parts = Object.entries({
-  memory: [`--poolOptions.forks.maxForks=${availableParallelism()}`, ...files.filter((file) => !startsProcesses(file))],
-  processes: files.filter(startsProcesses)
-})
+const parts = [
+  {
+    name: "memory",
+    // Without isolation, a worker loads the source once instead of once for each file.
+    options: [`--poolOptions.forks.maxForks=${availableParallelism()}`, "--no-isolate"],
+    includes: (/** @type {string} */ file) => !startsProcesses(file)
+  },
+  { name: "processes", options: [], includes: startsProcesses }
+]
+
+/** Returns a line for the summary. @param {typeof parts[number]} part */
+const run = ({ includes, name, options }) => {
+  const onlySlowCases = ["--testNamePattern", slowGroup.replace(/[()]/g, "\\$&")]
+  const results = [
+    vitest([...options, ...longFiles().filter(includes)], name),
+    vitest([...options, ...onlySlowCases, ...filesWithSlowCases().filter(includes)], `${name}-slow`)
+  ]
+  return `${name}: ${results.every(Boolean) ? "passed" : "FAILED"}`
+}
 
 const args = process.argv.slice(2)
-const chosen = parts.filter(([name]) => args.length === 0 || args.join(" ") === `--part ${name}`)
+const chosen = parts.filter(({ name }) => args.length === 0 || args.join(" ") === `--part ${name}`)
 if (chosen.length > 0) {
-  const results = chosen.map(([name, given]) => `${name}: ${vitest(given, name) ? "passed" : "FAILED"}`)
-  console.log(results.join("\n"))
+  console.log(chosen.map(run).join("\n"))
 } else if (args.includes("--part")) {
   console.error("--part takes memory or processes, and no other arguments.")
   process.exitCode = 2

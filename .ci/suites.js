@@ -5,14 +5,17 @@ import { join, posix, resolve, sep } from "node:path"
 export const root = resolve(import.meta.dirname, "..")
 
 /** @returns {ReadonlyArray<string>} */
-const testFiles = () =>
+export const testFiles = () =>
   readdirSync(join(root, "test"), { recursive: true, encoding: "utf8" })
     .map((path) => `test/${path.split(sep).join("/")}`)
     .filter((path) => /\.test\.tsx?$/.test(path) && !path.startsWith("test/compat/releases/"))
     .sort()
 
+/** The name of the group that `slow` and `rarely` put their cases in. */
+export const slowGroup = "(slow)"
+
 /** @param {string} path */
-const suiteOf = (path) => /\.(journey|long|soak)\.test\./.exec(path)?.[1] ?? "quick"
+export const suiteOf = (path) => /\.(ci|journey|long|soak)\.test\./.exec(path)?.[1] ?? "quick"
 
 /** @param {string} path */
 const read = (path) => readFileSync(join(root, path), "utf8")
@@ -38,11 +41,11 @@ const reaches = (path, pattern) => {
 /** Whether a file starts processes or browsers, which other tests beside it could starve. @param {string} path */
 export const startsProcesses = (path) => reaches(path, /"(?:node:child_process|playwright-core|puppeteer-core)"/)
 
-/** `*.long.test.ts`, and the quick files that have further cases. */
-export const longFiles = () =>
-  testFiles().filter((path) =>
-    suiteOf(path) === "long" || (suiteOf(path) === "quick" && read(path).includes("setup/often"))
-  )
+export const longFiles = () => testFiles().filter((path) => suiteOf(path) === "long")
+
+/** The files of other suites that have slow cases. */
+export const filesWithSlowCases = () =>
+  testFiles().filter((path) => !["long", "soak"].includes(suiteOf(path)) && read(path).includes("setup/slow"))
 
 /** `*.soak.test.ts`, and the files that take a seed or a number of repetitions. */
 export const soakFiles = () =>

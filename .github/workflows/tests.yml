@@ -9,20 +9,37 @@ permissions:
   contents: read
 
 jobs:
-  tests:
+  ci:
     strategy:
       fail-fast: false
       matrix:
-        # Only in-memory tests run on macOS (one loopback address) and Windows (no Unix sockets, permissions or signals).
-        include:
-          - system: ubuntu-latest
-            tests: ""
-          - system: windows-latest
-            tests: test/core test/protocol test/games test/services test/cluster test/web
-          - system: macos-latest
-            tests: test/core test/protocol test/games test/services test/cluster test/web
+        part: [checks, quick, memory, processes, compat, journeys]
+    runs-on: ubuntu-latest
+    # .ci/run installs Debian's packages, and some tests create network namespaces and containers.
+    container:
+      image: node:20-bookworm
+      options: --privileged --init
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # Some tests build an earlier release.
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash .ci/run ${{ matrix.part }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: ${{ matrix.part }}
+          path: test-results
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 60
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -31,4 +48,5 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run types
-      - run: npx vitest run --project unit ${{ matrix.tests }}
+      # Only in-memory tests run on macOS (one loopback address) and Windows (no Unix sockets, permissions or signals).
+      - run: npx vitest run --project unit --project memory test/core test/protocol test/games test/services test/cluster test/web

@@ -3,7 +3,7 @@ import { Effect, Layer, Metric } from "effect"
 import { assert, it } from "vitest"
 import type { AuthRequest, EffectContext } from "../../src/server/index.ts"
 import { EffectHandler } from "../../src/services/index.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { failureOf, type Shape, story } from "./clusters.ts"
 import { market } from "./shop.ts"
 

@@ -5,7 +5,7 @@ import { listOwnRooms } from "../../src/client/index.ts"
 import { define, setDeadline } from "../../src/games/index.ts"
 import { type AuthRequest, refuse } from "../../src/server/index.ts"
 import { notebook } from "../actions/notebook.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { failureOf, story } from "./clusters.ts"
 
 const dayMs = 86_400_000

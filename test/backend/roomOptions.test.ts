@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import { Pong } from "../../src/games/index.ts"
 import type { World } from "../evenings/World.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { type Cluster, story } from "./clusters.ts"
 
 /** Opens a room through each door, and returns the points that each match is played to. */

@@ -7,7 +7,7 @@ import type { GatherState, GatherView } from "../../src/games/gather/Schemas.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { isPackedView } from "../../src/protocol/ViewBits.ts"
 import { keyOf } from "../layers/screens/screenClient.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { browsing, comes, isDrawn, isNear, join, known, tokenOf, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import * as Proxy from "./fixture/proxy.ts"
@@ -25,7 +25,7 @@ const phone: BrowserContextOptions = {
 const chooseRoom = (page: Page, name: string): Promise<void> => page.locator(".room").filter({ hasText: name }).click()
 
 describe.skipIf(findChromium() === null)("the page", () => {
-  const { atEnd, open } = browsing({ webgl: often(false, true) })
+  const { atEnd, open } = browsing({ webgl: process.env["TEST_LONG"] === "true" })
 
   const serve = async (options: FixtureOptions = {}): Promise<Fixture> => {
     const fixture = await start(options)

@@ -3,6 +3,7 @@ import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
 import { post, second } from "../sleep/post.ts"
 import { type Servers, story } from "../sleep/Servers.ts"
+import { seedsOr } from "../setup/soak.ts"
 
 const failingIf = (fails: (moves: ReadonlyArray<number>) => boolean) =>
   second((old) => fails(old.moves) ? old : { ...old, stamps: 0 })
@@ -104,12 +105,10 @@ it("an update does not wait for a server that left before it", () =>
     assert.isDefined(servers.host)
   }))
 
-const [first, count] = (process.env.UPDATE_SEEDS ?? "1 12").split(" ").map(Number) as [number, number]
-
 describe.each(["bully", "quorum", "raft"] as const)(
   "with %s",
   (mode) =>
-    it.each(Array.from({ length: count }, (_, at) => first + at))(
+    it.each(seedsOr([1], 6))(
       "no move is lost in a faulty update and its correction, seed %i",
       (seed) =>
         story({ mode, seed }, async (servers, world) => {

@@ -6,7 +6,7 @@ import { RoomId, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
 import { notebook, type Notes } from "../actions/notebook.ts"
 import { WebStorage } from "../evenings/Browser.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { withPools } from "./pools.ts"
 
 const one = notebook("tick")

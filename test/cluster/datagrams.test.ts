@@ -1,7 +1,7 @@
 /** Networks that pass streams but block datagrams, between some nodes and in some directions. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { often } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 
@@ -12,9 +12,10 @@ describe("no host is deposed when datagrams are blocked but links work", () => {
     "from the host to all": [[3, 1], [3, 2]],
     "between any two": [[1, 2], [1, 3], [2, 1], [2, 3], [3, 1], [3, 2]]
   } as const
-  for (const [name, blocked] of Object.entries(ways).slice(often(2, 0))) {
-    for (const latencyMs of often([40], [1, 40])) {
-      inTime(`${name}, ${latencyMs} ms apart`, () =>
+  for (const [name, blocked] of Object.entries(ways)) {
+    for (const latencyMs of [1, 40]) {
+      const define = blocked.length > 1 && latencyMs === 40 ? inTime : slow(inTime)
+      define(`${name}, ${latencyMs} ms apart`, () =>
         Effect.gen(function*() {
           const cluster = yield* makeCluster({ latencyMs })
           yield* cluster.startAll([1, 2, 3], { bots: 1 })

@@ -2,9 +2,10 @@ import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { RoomId } from "../../src/protocol/Ids.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
+import { soaked } from "../setup/soak.ts"
 
 describe("a split network", () => {
   inTime(
@@ -124,7 +125,7 @@ describe("a split network", () => {
     }))
 
   for (const quorum of [false, true]) {
-    for (const cutMs of often([700], [700, 1_500, 3_100, 6_300, 9_000, 15_000])) {
+    for (const cutMs of soaked([700], [700, 1_500, 3_100, 6_300, 9_000, 15_000])) {
       inTime(
         `heals within 2 s after a cut of ${cutMs} ms, ${quorum ? "with" : "without"} a quorum`,
         () =>
@@ -199,7 +200,7 @@ describe("a split network", () => {
       assert.sameMembers(ends, ["1: renewed", "2: renewed", "3: renewed", "4: renewed", "4: renewed", "4: renewed"])
     }))
 
-  for (const afterMs of often([40], [0, 20, 40, 60, 80, 100])) {
+  for (const afterMs of soaked([40], [0, 20, 40, 60, 80, 100])) {
     inTime(
       `keeps its host when one node comes back and the host stalls for 100 ms, ${afterMs} ms later`,
       () =>

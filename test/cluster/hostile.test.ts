@@ -14,7 +14,7 @@ import { Organs } from "../../src/services/Organs.ts"
 import { game as committedTally, goesOn } from "../committed/playing.ts"
 import { about, valuesOf } from "../fuzz/messages.ts"
 import { chanceOf } from "../setup/chance.ts"
-import { often } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { soaked } from "../setup/soak.ts"
 import { inTime, settledOn } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
@@ -131,8 +131,9 @@ const afterAll = (
   })
 
 describe("a peer that sends arbitrary well-formed messages", () => {
-  for (const [state, scene] of Object.entries(often(scenes, { ...scenes, ...moreScenes }))) {
-    inTime(
+  for (const [state, scene] of Object.entries({ ...scenes, ...moreScenes })) {
+    const define = state in scenes ? inTime : slow(inTime)
+    define(
       `crashes no part of another node, and leaves the others able to play: ${state}`,
       () =>
         Effect.gen(function*() {

@@ -4,7 +4,7 @@ import { assert, describe } from "vitest"
 import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inTime, unbroken } from "./checks.ts"
 import {
   advance,

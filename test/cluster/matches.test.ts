@@ -6,10 +6,10 @@ import { afterMatch } from "../../src/layers/clients/LateJoin.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { Stage } from "../../src/protocol/Match.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
-import { often } from "../setup/often.ts"
 import { inTime, unbroken } from "./checks.ts"
 import { advance, makeCluster, setbacks, stateOf, type TestNode } from "./cluster.ts"
 import { raceOf } from "./race.ts"
+import { soaked } from "../setup/soak.ts"
 
 const settings = { preempt: false }
 
@@ -147,7 +147,7 @@ describe("a match", () => {
       )
     }))
 
-  for (const at of often([700, 2_800], [0, 700, 1_400, 2_100, 2_800, 3_500, 4_200])) {
+  for (const at of soaked([700, 2_800], [0, 700, 1_400, 2_100, 2_800, 3_500, 4_200])) {
     inTime(
       `whose host dies ${at} ms after the players arrive starts for all or for none`,
       () =>

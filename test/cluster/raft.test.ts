@@ -1,7 +1,7 @@
 /** Whole nodes whose host is the leader of their Raft group. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import {
   advance,
@@ -15,6 +15,7 @@ import {
   statusOf,
   type TestNode
 } from "./cluster.ts"
+import { soaked } from "../setup/soak.ts"
 
 const raft = { election: "raft" } as const
 
@@ -56,7 +57,7 @@ const together = Effect.fnUntraced(function*(ns: ReadonlyArray<number>, options:
 })
 
 describe("with Raft", () => {
-  for (const order of often([[2, 4, 1, 5, 3]], [[1, 2, 3], [3, 1, 2], [5, 4, 3, 2, 1], [2, 4, 1, 5, 3]])) {
+  for (const order of soaked([[2, 4, 1, 5, 3]], [[1, 2, 3], [3, 1, 2], [5, 4, 3, 2, 1], [2, 4, 1, 5, 3]])) {
     inTime(`nodes that start in the order ${order.join(", ")} have one host, and play`, () =>
       Effect.gen(function*() {
         const cluster = yield* together(order)
@@ -148,7 +149,7 @@ describe("with Raft", () => {
       yield* unbroken(cluster.live())
     }))
 
-  for (const flaps of often([17], [8, 17, 30])) {
+  for (const flaps of soaked([17], [8, 17, 30])) {
     slow(inTime)(
       `a host whose network flapped ${flaps} times plays again soon after it stabilises`,
       () =>

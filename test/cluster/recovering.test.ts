@@ -2,7 +2,7 @@
 import { Context, Effect, Logger } from "effect"
 import { assert, describe } from "vitest"
 import { Election } from "../../src/services/Election.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 

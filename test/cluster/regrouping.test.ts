@@ -11,7 +11,7 @@ import type { Reign } from "../../src/protocol/Reign.ts"
 import { Election } from "../../src/services/Election.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { RaftGroupStorageService } from "../../src/services/RaftGroupStorage.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inTime } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 

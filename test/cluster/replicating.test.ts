@@ -8,7 +8,7 @@ import { mainRoom, type Seq } from "../../src/protocol/Ids.ts"
 import { equals, ref, type Reign, type ReignRef } from "../../src/protocol/Reign.ts"
 import type { LogEvents } from "../../src/protocol/Replication.ts"
 import { Replica } from "../../src/services/Replica.ts"
-import { often } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inTime } from "./checks.ts"
 import { advance, type Cluster, idOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 import { hostAndPuppet } from "./hostAndPuppet.ts"
@@ -402,8 +402,9 @@ describe("a follower", () => {
 })
 
 describe("a follower that was cut off", () => {
-  for (const [cutMs, whole] of ([[5_000, false], [300_000, true]] as const).slice(0, often(1, 2))) {
-    inTime(
+  for (const [cutMs, whole] of [[5_000, false], [300_000, true]] as const) {
+    const define = whole ? slow(inTime) : inTime
+    define(
       `for ${cutMs / 1000} s gets ${whole ? "the room whole" : "exactly the events that it lacks"}`,
       () =>
         Effect.gen(function*() {

@@ -1,12 +1,12 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { often } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
+import { soaked } from "../setup/soak.ts"
 
 describe("starting nodes", () => {
   for (const order of [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]]) {
-    for (const pauseMs of often([150], [0, 150, 333])) {
+    for (const pauseMs of soaked([150], [0, 150, 333])) {
       inTime(
         `in the order ${order.join(", ")}, ${pauseMs} ms apart, have one host in 2 s, the highest in 4 s`,
         () =>

@@ -8,11 +8,12 @@ import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { inTime } from "../cluster/checks.ts"
 import { advance, makeCluster, stateOf, statusOf } from "../cluster/cluster.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { agree, awayAt, founded, goesOn, make, together, unbroken, until } from "./playing.ts"
+import { soaked } from "../setup/soak.ts"
 
 describe("a committed game", () => {
-  for (const ns of often([[1], [1, 2, 3]], [[1], [1, 2, 3], [1, 2, 3, 4, 5]])) {
+  for (const ns of soaked([[1], [1, 2, 3]], [[1], [1, 2, 3], [1, 2, 3, 4, 5]])) {
     inTime(`reaches the same state on all of ${ns.length} nodes`, () =>
       Effect.gen(function*() {
         const cluster = yield* make()
@@ -53,7 +54,7 @@ describe("a committed game", () => {
       assert.strictEqual(after.seq, before.seq)
     }))
 
-  for (const ns of often([[1, 2, 3]], [[1, 2, 3], [1, 2, 3, 4, 5]])) {
+  for (const ns of soaked([[1, 2, 3]], [[1, 2, 3], [1, 2, 3, 4, 5]])) {
     inTime(
       `on ${ns.length} nodes survives its leader being killed during play, and loses nothing committed`,
       () =>

@@ -19,7 +19,7 @@ import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { idOf } from "../cluster/cluster.ts"
 import { inDirectory } from "../layers/raft/inDirectory.ts"
 import { children } from "../setup/children.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { storeOf040 } from "./earlierLogs.ts"
 import { countIn, counting } from "./upgrading.ts"
 

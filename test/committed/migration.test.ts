@@ -9,7 +9,7 @@ import { GameClient } from "../../src/services/GameClient.ts"
 import { Replica } from "../../src/services/Replica.ts"
 import { inTime } from "../cluster/checks.ts"
 import { advance, idOf, makeCluster, type TestNode } from "../cluster/cluster.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { together, until } from "./playing.ts"
 import { countIn, counting } from "./upgrading.ts"
 

@@ -7,7 +7,6 @@ import { newestBytesMax, newestKeys } from "../../src/core/udp/NewestSender.ts"
 import { parse } from "../../src/core/udp/Packet.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
 import { fc } from "../setup/chance.ts"
-import { often } from "../setup/often.ts"
 import { soaked } from "../setup/soak.ts"
 import { type Conditions, type End, id, Pair, quantile, whole } from "./udp/Pair.ts"
 
@@ -184,7 +183,7 @@ describe("newest wins", () => {
     ["four datagrams each, on a LAN", { ...lossy, jitterMs: 2 }, 4_000],
     ["fifteen datagrams each, on a LAN", { ...lossy, jitterMs: 2 }, 16_000]
   ] as const
-  for (const [name, conditions, size] of cases.slice(0, often(2, 4))) {
+  for (const [name, conditions, size] of cases) {
     it(`at 20 % loss with reordering, the p99 age is at most 3 ticks plus a round trip: ${name}`, () => {
       const roundTripMs = 2 * (conditions.latencyMs + conditions.jitterMs / 2)
       assert.isBelow(quantile(ages(conditions, size), 0.99), 3 * tickMs + roundTripMs)

@@ -1,6 +1,6 @@
 /** Every input in the fuzzing corpus is accepted or rejected without throwing. `npm run fuzz` looks for more. */
 import { afterAll, assert, describe, it } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import * as Corpus from "./corpus.ts"
 import { targets } from "./targets.ts"
 

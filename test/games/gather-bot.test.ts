@@ -1,7 +1,7 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Gather, type GatherInput, type GatherState } from "../../src/games/index.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { soaked } from "../setup/soak.ts"
 import { botsPlay } from "./bots.ts"
 import { input, type Inputs, joined, scene, seatOf } from "./gatherScenes.ts"

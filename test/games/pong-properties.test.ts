@@ -16,7 +16,7 @@ import {
   velocityFrom
 } from "../../src/games/pong/Board.ts"
 import { fc } from "../setup/chance.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { soaked } from "../setup/soak.ts"
 import {
   begun,

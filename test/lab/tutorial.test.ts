@@ -1,13 +1,12 @@
 /** Checks the tutorial's claims. The lab's mutants show that each probe can fail. */
 import { assert, test } from "vitest"
-import { often } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { hosts, played, probes, scenariosOf, who } from "./probes.ts"
 
-test.each(often([1], Object.keys(probes).map(Number)))(
-  "the claim of chapter %i holds",
-  (chapter) => probes[chapter](scenariosOf(chapter)),
-  60_000
-)
+for (const chapter of Object.keys(probes).map(Number)) {
+  const define = chapter === 1 ? test : slow(test)
+  define(`the claim of chapter ${chapter} holds`, () => probes[chapter](scenariosOf(chapter)), 60_000)
+}
 
 test("the solutions solve their exercises", () => {
   const [stopped, alone, even] = scenariosOf("solutions").map((one) => played(one, one.openMs!))

@@ -2,16 +2,17 @@
 import { Effect, Fiber } from "effect"
 import { assert, it } from "vitest"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { inClassroom, ledgerGame } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
+import { soaked } from "../setup/soak.ts"
 
 it("two tabs swap roles again and again on one connection, and leave no fiber behind", () =>
   inClassroom({ replicas: 1 }, async (c) => {
     await c.join(2)
     const created = c.internet.created()
     const fibers: Array<number> = []
-    for (let round = 0; round < often(4, 24); round++) {
+    for (let round = 0; round < soaked(4, 24); round++) {
       const [replica, light] = [c.replicas[0]!, c.lights[0]!]
       replica.tab.show("suspending")
       await c.until("they have swapped", () => light.isHost && replica.role === "light")

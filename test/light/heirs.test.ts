@@ -3,7 +3,7 @@ import { assert, it } from "vitest"
 import { define } from "../../src/games/Game.ts"
 import { put } from "../../src/layers/tab/Store.ts"
 import type { Checkpoint } from "../../src/protocol/Checkpoint.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
 import { crash, gather, keepsEveryNote, run, type Scenario, stories } from "./heirStories.ts"
 

@@ -15,7 +15,7 @@ import { probe } from "../../src/testing/LinkMessages.ts"
 import { idOf } from "../../src/testing/LinkNodes.ts"
 import * as Homes from "../layers/webrtc/homes.ts"
 import { node } from "../layers/webrtc/network.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 
 type Internet = Effect.Effect.Success<ReturnType<typeof Homes.make>>
 

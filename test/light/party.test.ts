@@ -7,9 +7,10 @@ import { getRecording, listRecordings } from "../../src/client/index.ts"
 import { define } from "../../src/games/Game.ts"
 import { ClusterMembers } from "../../src/services/ClusterMembers.ts"
 import { testRoom } from "../../src/testkit/index.ts"
-import { often, slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
+import { soaked } from "../setup/soak.ts"
 
 type Pupil = Classroom["pupils"][number]
 
@@ -87,7 +88,7 @@ describe("a party with light clients", () => {
 
   it("lets a light moderator lock, remove a light client and the host, and move everybody else", () =>
     inClassroom({ replicas: 3 }, async (c) => {
-      const ada = await gather(c, often(6, 8))
+      const ada = await gather(c, soaked(6, 8))
       for (const path of ["api/members/lock", "api/party/move"]) {
         assert.match((await order(c.host!, path)).text, /Only the moderator/)
       }

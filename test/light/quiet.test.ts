@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { setDeadline } from "../../src/core/Commands.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { census, type Rates } from "./Census.ts"
 import { type Classroom, inClassroom, type Ledger, ledgerGame, type Setting } from "./Classroom.ts"
 
@@ -47,11 +47,11 @@ const failoverMs = async (c: Party["c"], how: "close" | "crash") => {
 }
 
 for (const [name, game] of Object.entries<AnyGame>(games)) {
-  const often = (title: string, story: () => Promise<void>) =>
+  const define = (title: string, story: () => Promise<void>) =>
     (game === ledgerGame ? it : slow(it))(`idle tabs with ${name} ${title}`, story)
   const isCommitted = game.ordering === "committed"
 
-  often("send little, and rarely wake", () =>
+  define("send little, and rarely wake", () =>
     inParty(4, { game }, async ({ alarms, c, count }) => {
       const rate = await count(10)
       expect(alarms).toEqual([])
@@ -61,7 +61,7 @@ for (const [name, game] of Object.entries<AnyGame>(games)) {
       expect(rate(/wake-up/)).toBeLessThan(100)
     }))
 
-  often(
+  define(
     "suspect nobody when they wake, and replace a silent host in about a second",
     () =>
       inParty(3, { game }, async ({ alarms, c }) => {
@@ -76,7 +76,7 @@ for (const [name, game] of Object.entries<AnyGame>(games)) {
       })
   )
 
-  often(
+  define(
     "replace a closed host at once",
     () => inParty(3, { game }, async ({ c }) => expect(await failoverMs(c, "close")).toBeLessThan(400))
   )

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict"
 import { it } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom } from "./Classroom.ts"
 import type { Pupil } from "./Pupil.ts"
 import { serverOf, witness } from "./witness.ts"

@@ -1,7 +1,7 @@
 /** Which tabs are replicas. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
 

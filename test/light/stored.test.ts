@@ -3,7 +3,7 @@ import assert from "node:assert/strict"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { it } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom } from "./Classroom.ts"
 import { decode, restore, type StoredParties } from "./StoredParty.ts"
 

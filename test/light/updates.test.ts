@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import { withSource } from "../../src/core/faults/Revision.ts"
 import { lossReportedWithinMs } from "../../src/core/screen/Losses.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom, type Ledger, ledgerGame } from "./Classroom.ts"
 
 type Game = typeof ledgerGame

@@ -1,6 +1,6 @@
 /** The ledger's stories between tabs, where three spectators are the replicas and the players begin as light clients. */
 import { assert, it } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { stories, type Title, titles, waysOf } from "./stories.ts"
 import { audited } from "./ways.ts"
 

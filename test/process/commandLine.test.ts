@@ -5,7 +5,7 @@ import { createSocket } from "node:dgram"
 import { createServer, type Server } from "node:http"
 import { createServer as createTcpServer } from "node:net"
 import { describe, onTestFinished, test } from "vitest"
-import { often, rarely, slow } from "../setup/often.ts"
+import { rarely, slow } from "../setup/slow.ts"
 import { relaxed } from "./machine.ts"
 import { agreed, eventually, Lan, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
@@ -23,7 +23,7 @@ const served = async (address: string, answer: Parameters<typeof createServer>[1
 const portOf = (server: { address(): unknown }): number => (server.address() as { readonly port: number }).port
 
 describe("help", () => {
-  const words = often(["", "bench failover"], [
+  const words = [
     "",
     "play",
     "status",
@@ -59,11 +59,12 @@ describe("help", () => {
     "bench soak",
     "bench start",
     "bench undisturbed"
-  ])
-  const commands = words.map((line) => line === "" ? [] : line.split(" "))
-  for (const command of commands) {
-    test(["hostless", ...command, "--help"].join(" "), async () => {
-      for (const flag of command.length === 0 ? often(["-h"], ["--help", "-h"]) : ["--help"]) {
+  ]
+  for (const line of words) {
+    const command = line === "" ? [] : line.split(" ")
+    const define = ["", "bench failover"].includes(line) ? test : slow(test)
+    define(["hostless", ...command, "--help"].join(" "), async () => {
+      for (const flag of command.length === 0 ? ["--help", "-h"] : ["--help"]) {
         const { code, stderr, stdout } = await run([...command, flag])
         assert.deepEqual([code, stderr], [0, ""])
         assert.ok(stdout.startsWith(["hostless", ...command].join(" ")), stdout)
@@ -151,8 +152,9 @@ describe("errors before anything starts", () => {
     [["relay", "--port", "70000"], /--port takes a number from 0 to 65535/],
     [["relay", "--host", "192.0.2.77", "--port", "0"], /192\.0\.2\.77 is not an address of this machine.*--host/]
   ]
-  for (const [args, says] of [...cases, ...often([], more)]) {
-    test(args.map((arg) => JSON.stringify(arg.slice(0, 60))).join(" "), async () => {
+  for (const [index, [args, says]] of [...cases, ...more].entries()) {
+    const define = index < cases.length ? test : slow(test)
+    define(args.map((arg) => JSON.stringify(arg.slice(0, 60))).join(" "), async () => {
       const { code, stderr, stdout } = await run(args)
       assert.deepEqual([code, stdout], [1, ""], stderr)
       assert.match(stderr, says)

@@ -1,7 +1,7 @@
 /** What `play` and `serve` print for the person at the terminal. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
-import { rarely } from "../setup/often.ts"
+import { rarely } from "../setup/slow.ts"
 import { relaxed } from "./machine.ts"
 import { agreed, eventually, Lan, Run, temporaryDirectory, untilAll } from "./nodes.ts"
 

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { test } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { agreed, eventually, Lan, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
 interface Kept {

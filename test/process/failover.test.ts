@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
-import { often, rarely, slow } from "../setup/often.ts"
+import { rarely, slow } from "../setup/slow.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, Lan, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
@@ -118,8 +118,8 @@ describe("a host", () => {
     assertNothingLost(nodes, final)
   })
 
-  for (const signal of (["SIGHUP", "SIGTERM", "SIGINT"] as const).slice(0, often(1, 3))) {
-    test(`that receives ${signal} hands over, and exits with code 0`, async () => {
+  for (const signal of ["SIGHUP", "SIGTERM", "SIGINT"] as const) {
+    slow(test)(`that receives ${signal} hands over, and exits with code 0`, async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 3)
       const eyes = others.map((node) => watch(node))

@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
-import { often, rarely, slow } from "../setup/often.ts"
+import { rarely, slow } from "../setup/slow.ts"
 import {
   agreed,
   eventually,
@@ -16,10 +16,11 @@ import {
   untilAll,
   watch
 } from "./nodes.ts"
+import { soaked } from "../setup/soak.ts"
 
 describe("nodes on one network", () => {
   describe("three nodes started within a second", () => {
-    for (const pausesMs of [[0, 400, 500], [0, 0, 0], [0, 800, 50]].slice(0, often(1, 3))) {
+    for (const pausesMs of [[0, 400, 500], [0, 0, 0], [0, 800, 50]].slice(0, soaked(1, 3))) {
       test(`after ${pausesMs.join(", ")} ms find each other, have one host, and the highest id hosts`, async () => {
         const lan = new Lan()
         for (const pauseMs of pausesMs) {

@@ -1,7 +1,7 @@
 /** With --quorum, a host needs a majority of the last reign's members. Two of three continue, but one of two waits. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { agreed, eventually, Lan, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
 const quorum = { args: ["--quorum"] }

@@ -5,7 +5,7 @@ import { rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import { describe, test } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { node, temporaryDirectory } from "./nodes.ts"
 
 const dist = fileURLToPath(new URL("../../dist", import.meta.url))

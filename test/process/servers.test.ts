@@ -1,7 +1,7 @@
 /** Servers and thin clients: real processes on loopback, as users start them. */
 import { afterEach, assert, describe, it } from "vitest"
 import type { RoomSummary } from "../../src/protocol/Session.ts"
-import { often, rarely, slow } from "../setup/often.ts"
+import { rarely, slow } from "../setup/slow.ts"
 import { stopwatch } from "./machine.ts"
 import {
   agreed,
@@ -14,6 +14,7 @@ import {
   type StartOptions,
   untilAll
 } from "./nodes.ts"
+import { soaked } from "../setup/soak.ts"
 
 /** A line of `join --ui none`. */
 interface Told {
@@ -39,7 +40,7 @@ const until = (what: string, sitters: ReadonlyArray<Run>, holds: (told: Told) =>
     throw new Error(`${what}:\n${[...said, ...known].join("\n")}`, { cause })
   })
 
-const points = often(1, 2)
+const points = soaked(1, 2)
 const four = ["--room", "four", "--set", "seats=4", "--set", `points=${points}`]
 
 /** The current test's network. */

@@ -3,14 +3,14 @@ import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
-import { often, rarely, slow } from "../setup/often.ts"
+import { rarely, slow } from "../setup/slow.ts"
 import { run, temporaryDirectory } from "./nodes.ts"
 
 describe("hostless simulate", () => {
   slow(test)("gives byte-equal traces for the same seed, in two processes", async () => {
     const directory = temporaryDirectory()
     const files = ["one.txt", "two.txt"].map((name) => join(directory, name))
-    const options = ["simulate", "--seed", "18446744073709551615", "--duration", often("4s", "8s"), "--nodes", "4"]
+    const options = ["simulate", "--seed", "18446744073709551615", "--duration", "8s", "--nodes", "4"]
     for (const file of files) {
       const { code, stderr } = await run([...options, "--trace", file])
       assert.equal(code, 0, stderr)

@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { transformWithEsbuild } from "vite"
 import { test } from "vitest"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { relaxed } from "./machine.ts"
 import {
   agreed,

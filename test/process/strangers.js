@@ -11,8 +11,7 @@ import { pathToFileURL } from "node:url"
 const built = (/** @type {string} */ path) => import(pathToFileURL(join(import.meta.dirname, "../../dist", path)).href)
 
 /**
- * `waits` says whether to wait for partial requests to time out.
- * @type {{ waits: boolean, page: number, key: string, links: number, clients: number, relay: number }}
+ * @type {{ page: number, key: string, links: number, clients: number, relay: number }}
  */
 const ports = JSON.parse(process.argv[2] ?? "")
 const node = "10.99.0.1"
@@ -127,7 +126,7 @@ const own = [
 ]
 await decided(own)
 const answers = { stranger: await answered("10.99.0.4"), own: await answered("127.0.0.1") }
-const deadline = performance.now() + (ports.waits ? 7_000 : 0)
+const deadline = performance.now() + 7_000
 while (Object.values(half).some(isOpen) && performance.now() < deadline) await setTimeout(20)
 process.stdout.write(JSON.stringify({
   half: Object.fromEntries(Object.entries(half).map(([name, { openMs }]) => [name, openMs()])),

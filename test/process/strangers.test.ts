@@ -3,7 +3,6 @@ import assert from "node:assert/strict"
 import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { test } from "vitest"
-import { often } from "../setup/often.ts"
 import { node, program, Run } from "./nodes.ts"
 
 /** The test is skipped if this account cannot create network namespaces. */
@@ -45,9 +44,7 @@ test.skipIf(!namespaces)(
     const inside = ["nsenter", "--target", String(server.child.pid), "--net", node] as const
     const relay = new Run([program, "relay", "--host", "0.0.0.0", "--port", "32100"], {}, inside)
     await relay.firstLine()
-    const waits = often(false, true)
     const ports = {
-      waits,
       page: 8080,
       key: /key=([0-9a-f]+)/.exec(page)![1],
       links: 43234,
@@ -58,7 +55,7 @@ test.skipIf(!namespaces)(
     assert.equal((await strangers.end()).code, 0, strangers.stderr)
     const found = JSON.parse(strangers.stdout)
     // Their timeout is 5 s.
-    for (const [kind, ms] of waits ? Object.entries(found.half) : []) {
+    for (const [kind, ms] of Object.entries(found.half)) {
       assert.ok(ms !== null && Number(ms) < 6_900, `${kind}: ${ms}`)
     }
     assert.deepEqual(found.held, { page: 16, links: 16, relay: 64 })

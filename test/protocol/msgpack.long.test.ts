@@ -6,8 +6,9 @@ import { assert, it } from "vitest"
 import { unpack } from "../../src/protocol/Msgpack.ts"
 import { depthMax, FrameError } from "../../src/protocol/PlainData.ts"
 import { chanceOf } from "../setup/chance.ts"
+import { soaked } from "../setup/soak.ts"
 
-const rounds = 25
+const rounds = soaked(2, 25)
 const casesPerRound = 20_000
 
 const chance = chanceOf("msgpack")

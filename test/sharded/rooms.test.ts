@@ -8,7 +8,7 @@ import { GameClient } from "../../src/services/GameClient.ts"
 import { RoomPlacement } from "../../src/services/RoomPlacement.ts"
 import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { bot, fleet, game, raftOf, settle, until } from "./fleet.ts"
 
 const test = (

@@ -1,7 +1,7 @@
 import { Clock, Context, Effect } from "effect"
 import { assert, it } from "vitest"
 import { OwnRooms } from "../../src/services/OwnRooms.ts"
-import { slow } from "../setup/often.ts"
+import { slow } from "../setup/slow.ts"
 import { until } from "./fleet.ts"
 import { dayMs, lettersOf, sleeping, stay, viewOf, visit } from "./letters.ts"
 import { withPools } from "./pools.ts"

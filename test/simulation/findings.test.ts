@@ -46,7 +46,7 @@ it("tests that are long-only, skipped or commented out do not count", async () =
     slow(it)("slow", () => {})
     slow(describe)("slow group", () => it("in a slow group", () => {}))
     rarely(() => { it("rare", () => {}) })
-    if (often(false, true)) it("conditional", () => {})
+    if (soaked(false, true)) it("conditional", () => {})
     it.skip("skipped", () => {})
     // it("commented out", () => {})`
   assert.deepStrictEqual(await titlesIn(source), ["plain", "with … nodes"])

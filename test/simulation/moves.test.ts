@@ -14,7 +14,7 @@ import { search } from "../../src/simulation/moves/Search.ts"
 import { shrink } from "../../src/simulation/moves/Shrinking.ts"
 import { Values } from "../../src/simulation/moves/Values.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
-import { often } from "../setup/often.ts"
+import { soaked } from "../setup/soak.ts"
 
 const planted = (): never => {
   throw new Error("planted")
@@ -28,7 +28,7 @@ const found = (game: AnyGame, seed: number, movesMax = 200_000) => {
   return finding && shrink(referee, finding, () => true)
 }
 
-const seeds = often([1], [1, 2, 3, 4, 5])
+const seeds = soaked([1], [1, 2, 3, 4, 5])
 const code = [71, 5, 38]
 const Digit = Schema.Int.pipe(Schema.between(0, 99))
 /** A wrong number starts the combination again. */
@@ -120,7 +120,7 @@ it("reports no moves that fail only once", () => {
 })
 
 it("finds nothing in the built-in games", () => {
-  for (const game of Object.values(games)) assert.isNull(found(game, 1, often(2_000, 20_000)))
+  for (const game of Object.values(games)) assert.isNull(found(game, 1, soaked(2_000, 20_000)))
 })
 
 it("draws valid values from every kind of schema", () => {

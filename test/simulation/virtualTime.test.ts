@@ -8,7 +8,7 @@ import { LeakError } from "../../src/simulation/time/Leaks.ts"
 import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
 import { RestlessError, VirtualScheduler } from "../../src/simulation/time/VirtualScheduler.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { rarely } from "../setup/often.ts"
+import { rarely } from "../setup/slow.ts"
 
 const [signer, text] = [crypto.generateKeyPairSync("ed25519"), Buffer.from("text")]
 const signed = crypto.sign(null, text, signer.privateKey)

@@ -10,10 +10,10 @@ import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, Profile } from "../../src/protocol/Ids.ts"
 import { nodeOf } from "../committed/machines.ts"
 import { FastCheck as fc } from "../setup/chance.ts"
-import { often } from "../setup/often.ts"
 import { anything, nested, text } from "./values.ts"
+import { soaked } from "../setup/soak.ts"
 
-const runs = { numRuns: often(500, 20_000) }
+const runs = { numRuns: soaked(500, 20_000) }
 const Move = Schema.Struct({ dx: Schema.Number, say: Schema.optional(Schema.String) })
 
 it("a value in normal form survives every encoding, even deep in a message, and is its own normal form", () =>

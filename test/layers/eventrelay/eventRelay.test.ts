@@ -7,7 +7,7 @@ import * as EventRelayClientTcp from "../../../src/layers/eventrelay/EventRelayC
 import * as EventRelayTcp from "../../../src/layers/eventrelay/EventRelayTcp.ts"
 import { EventRelay, type EventRelayStanding } from "../../../src/services/EventRelay.ts"
 import { EventRelayClient } from "../../../src/services/EventRelayClient.ts"
-import { slow } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
 
 const host = "127.41.7.1"
 

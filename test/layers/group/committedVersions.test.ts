@@ -23,7 +23,7 @@ import { RaftGroupStorage } from "../../../src/services/RaftGroupStorage.ts"
 import { Replica } from "../../../src/services/Replica.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 import { children } from "../../setup/children.ts"
-import { often, slow } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
 import { inDirectory } from "../raft/inDirectory.ts"
 
 const thread = children()("storageThread")
@@ -152,7 +152,7 @@ describe("the stored log of a committed game", () => {
       })
   )
 
-  it.each(often(["bytes"], ["bytes", "days"]))(
+  it.each(["bytes", "days"])(
     "is listed while set aside, and expires oldest first by %s with its membership",
     (unit) =>
       inDirectory(async (directory) => {

@@ -2,8 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import { often } from "../../setup/often.ts"
 import * as Groups from "./groups.ts"
+import { soaked } from "../../setup/soak.ts"
 
 const { idOf, say, standingOf, textsOf } = Groups
 
@@ -25,7 +25,7 @@ describe("starting nodes", () => {
       assert.strictEqual(yield* say(node, "alone"), 1)
     }))
 
-  for (const order of often([[3, 1, 5, 2, 4]], [[1, 2, 3, 4, 5], [5, 4, 3, 2, 1], [3, 1, 5, 2, 4]])) {
+  for (const order of soaked([[3, 1, 5, 2, 4]], [[1, 2, 3, 4, 5], [5, 4, 3, 2, 1], [3, 1, 5, 2, 4]])) {
     inTime(
       `in the order ${order.join(", ")} form one group, founded by the highest`,
       () =>

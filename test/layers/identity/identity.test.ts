@@ -14,7 +14,7 @@ import type { Reign } from "../../../src/protocol/Reign.ts"
 import { type Identity, type IdentityError, NodeIdentity } from "../../../src/services/NodeIdentity.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 import { children } from "../../setup/children.ts"
-import { slow } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"
 
 const directory: Effect.Effect<string, never, Scope.Scope> = Effect.acquireRelease(

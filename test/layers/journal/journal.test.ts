@@ -13,8 +13,9 @@ import { CurrentGame } from "../../../src/services/CurrentGame.ts"
 import { JournalError, type JournalService } from "../../../src/services/Journal.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyOf } from "../../cluster/tally.ts"
-import { often, slow } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
 import { copyOf, matchOf } from "./disks.ts"
+import { soaked } from "../../setup/soak.ts"
 
 const tally = tallyOf()
 const played = matchOf(tally, 6_000)
@@ -60,7 +61,7 @@ describe("a journal", () => {
         let newest = 0
         const cut = Effect.sync(() => {
           // There is a checkpoint at 500.
-          if (newest === 0 || (newest > often(20, 500) && newest < 497) || newest > 515) return
+          if (newest === 0 || (newest > soaked(20, 500) && newest < 497) || newest > 515) return
           cuts.push({ left: copyOf(disk), acknowledged: Math.min(newest, journal.keptUpTo(mainRoom)) })
         })
         const disk: MemoryDisk = new MemoryDisk({ write: Effect.delay(cut, 1), sync: Effect.delay(cut, 15) })

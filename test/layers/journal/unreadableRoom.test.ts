@@ -20,7 +20,7 @@ import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../../src/services/CurrentGame.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { reignOf } from "../../core/logs.ts"
-import { rarely } from "../../setup/often.ts"
+import { rarely } from "../../setup/slow.ts"
 
 const Note = Schema.Struct({ text: Schema.String.pipe(Schema.maxLength(4_000)) })
 const game = define({

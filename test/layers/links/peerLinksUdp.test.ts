@@ -11,7 +11,8 @@ import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import * as UdpRaw from "../../../src/testing/DatagramPeers.ts"
 import { idOf, type Wiring } from "../../../src/testing/LinkNodes.ts"
 import { suite } from "../../../src/testing/PeerLinksSuite.ts"
-import { often } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
+import { seedsOr } from "../../setup/soak.ts"
 
 /** Silence the warnings about refusals. */
 const quiet = <A, E, R>(effect: Effect.Effect<A, E, R>) => Logger.withMinimumLogLevel(effect, LogLevel.None)
@@ -64,13 +65,11 @@ const virtual = (conditions: Partial<Conditions>) =>
     return wiring
   })
 
-/** Set UDP_SEEDS=20 to run 20 different seeds. */
-const seeds = Number(process.env["UDP_SEEDS"] ?? 1)
-for (const loss of often([], [0, 0.05, 0.2])) {
+for (const loss of [0, 0.05, 0.2]) {
   const conditions = { latencyMs: 1, jitterMs: loss === 0 ? 0 : 3, loss, duplication: loss / 2 }
-  for (let seed = 1; seed <= seeds; seed++) {
-    suite(
-      `UDP on a virtual LAN that loses ${loss * 100} %${seeds === 1 ? "" : `, seed ${seed}`}`,
+  for (const seed of seedsOr([1], 5)) {
+    slow(suite)(
+      `UDP on a virtual LAN that loses ${loss * 100} %, seed ${seed}`,
       virtual(conditions),
       (name, body, timeout) => it(name, () => VirtualTime.runSync(quiet(body() as never), { seed }), timeout),
       describe

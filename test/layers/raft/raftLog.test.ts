@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Effect, Fiber, Stream } from "effect"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import { slow } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"
 

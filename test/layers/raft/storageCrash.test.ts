@@ -8,15 +8,16 @@ import { describe, test } from "vitest"
 import type { Stored } from "../../../src/core/raft/Entry.ts"
 import { StorageDatabase } from "../../../src/layers/raft/StorageDatabase.ts"
 import { children } from "../../setup/children.ts"
-import { often, slow } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
 import { inDirectory } from "./inDirectory.ts"
 import { filesAfter, layOut, record, withoutSyncs } from "./recordedDisk.ts"
 import { applied, someHistory, statesOf, writeOf } from "./storageModel.ts"
+import { soaked } from "../../setup/soak.ts"
 
 const built = children()
 const [child, falling, thread] = [built("storageChild"), built("storageFalling"), built("storageThread")]
 
-const groups = someHistory(often(4, 9))
+const groups = someHistory(soaked(4, 9))
 const states = statesOf(groups)
 
 /** The contents after a restart, and again after one more write and restart. */
@@ -91,7 +92,7 @@ describe("a Raft storage keeps acknowledged writes", () => {
   })
 
   /** Each start takes a while. */
-  const few = often(1, 2)
+  const few = soaked(1, 2)
 
   /** Runs a process that crashes as instructed, and returns its output and exit status. */
   const run = (directory: string, fall: string): Promise<{ lines: ReadonlyArray<string>; signal: string | null }> =>
@@ -111,7 +112,7 @@ describe("a Raft storage keeps acknowledged writes", () => {
     lines.reduce((told, line) => line.startsWith("written ") ? Number(line.slice(8)) : told, 0)
 
   slow(test)("when a real process is killed before or after its syncs", async () => {
-    const every = often(3, 1)
+    const every = soaked(3, 1)
     let falls = 0
     const next = async (how: string, at: number): Promise<void> => {
       const signal = await inDirectory(async (directory) => {
@@ -123,7 +124,7 @@ describe("a Raft storage keeps acknowledged writes", () => {
       falls += 1
       await next(how, at + every)
     }
-    await Promise.all([next("before", 1), next("after", often(2, 1))])
+    await Promise.all([next("before", 1), next("after", soaked(2, 1))])
     assert.ok(falls * every > 4 * few, `${falls} falls`)
   })
 

@@ -8,11 +8,11 @@ import * as RaftStorageSqlite from "../../../src/layers/raft/RaftStorageSqlite.t
 import { StorageDatabase } from "../../../src/layers/raft/StorageDatabase.ts"
 import { Refusal } from "../../../src/layers/raft/StorageRefusal.ts"
 import { children } from "../../setup/children.ts"
-import { often } from "../../setup/often.ts"
 import { inDirectory } from "./inDirectory.ts"
 import { layOut, withoutSyncs } from "./recordedDisk.ts"
 import { conformance, equal, life } from "./storageConformance.ts"
 import { idOf, someHistory, statesOf } from "./storageModel.ts"
+import { soaked } from "../../setup/soak.ts"
 
 const thread = children()("storageThread")
 
@@ -62,7 +62,7 @@ const verdict = (files: ReadonlyMap<string, Buffer>): string =>
   )
 
 /** The number of positions at which each file is truncated. */
-const cuts = often(8, 40)
+const cuts = soaked(8, 40)
 
 /** The sector size in bytes. SQLite repeats a commit's last page to fill a sector of its log. */
 const paddingMax = 2 * (4096 + 24)
@@ -71,7 +71,7 @@ const changedIn = (files: ReadonlyMap<string, Buffer>, name: string, change: (co
   new Map([...files, [name, change(Buffer.from(files.get(name)!))]])
 
 describe("a Raft storage in SQLite", () => {
-  for (const open of often([true], [false, true])) {
+  for (const open of [false, true]) {
     const state = open ? "killed" : "closed"
     const files = filesOf(open)
 

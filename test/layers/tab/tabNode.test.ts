@@ -27,7 +27,7 @@ import { TabPresence } from "../../../src/services/TabPresence.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { noFacts } from "../../../src/worker/Serving.ts"
 import { invitation } from "../../private/nodes.ts"
-import { slow } from "../../setup/often.ts"
+import { slow } from "../../setup/slow.ts"
 import { conformance } from "../raft/storageConformance.ts"
 
 const openTab = Effect.fnUntraced(function*(

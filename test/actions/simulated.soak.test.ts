@@ -2,6 +2,7 @@
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import { type Notes, scribbling } from "./notebook.ts"
+import { freshSeeds } from "../setup/soak.ts"
 
 it.each(
   [
@@ -15,7 +16,7 @@ it.each(
     notesMax = Math.max(notesMax, Object.values(notes).flat().length)
     return notes
   }
-  for (const seed of [1n, 2n, 3n]) {
+  for (const seed of freshSeeds(3).map(BigInt)) {
     const game = { ...scribbling(ordering), view }
     const settings = { ...Simulation.defaults, ...shape, seed, game, durationMs: 12_000, checkRules: true }
     assert.isNull(Simulation.run(settings).violation, `seed ${seed}`)

@@ -2,10 +2,10 @@
 import { assert, test } from "vitest"
 import * as Runs from "../../src/simulation/sharded/Runs.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
-import { seedsOr } from "../setup/soak.ts"
+import { freshSeeds } from "../setup/soak.ts"
 import { mall, market } from "./shop.ts"
 
-const seeds = seedsOr([1], 3)
+const seeds = freshSeeds(3)
 const breathe = () => new Promise((resolve) => setImmediate(resolve))
 
 test.each(

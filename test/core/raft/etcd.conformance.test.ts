@@ -3,7 +3,7 @@
  * configuration or error is compared, not the diagrams. etcd's ids are numbers; its id 0 (no node) and its `u`
  * (metadata update) have no equivalent here.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, it } from "vitest"
 import { type Configuration, initial, isJoint } from "../../../src/core/raft/Configuration.ts"
@@ -12,9 +12,6 @@ import { defaults } from "../../../src/core/raft/Options.ts"
 import { follow, type Progress } from "../../../src/core/raft/Progress.ts"
 import { reached, verdict } from "../../../src/core/raft/Quorum.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
-
-const directory = join(process.cwd(), "..", "shared", "conformance", "etcd-raft")
-const present = existsSync(directory)
 
 interface Case {
   readonly line: number
@@ -55,8 +52,8 @@ const casesOf = (text: string): ReadonlyArray<Case> => {
 }
 
 const files = (folder: string): ReadonlyArray<readonly [file: string, cases: ReadonlyArray<Case>]> =>
-  readdirSync(join(directory, folder)).sort()
-    .map((file) => [file, casesOf(readFileSync(join(directory, folder, file), "utf8"))])
+  readdirSync(folder).sort()
+    .map((file) => [file, casesOf(readFileSync(join(folder, file), "utf8"))])
 
 const idsOf = (args: Case["args"], name: string): ReadonlyArray<PeerId> =>
   (args.get(name) ?? []).filter((id) => id !== "zero") as ReadonlyArray<string> as ReadonlyArray<PeerId>
@@ -148,23 +145,21 @@ const checkChanges = (cases: ReadonlyArray<Case>): void => {
   }
 }
 
-describe.runIf(present)("matches etcd's raft", () => {
-  if (!present) return
+describe("matches etcd's raft", () => {
+  const directory = join(process.env["TEST_CONFORMANCE"]!, "etcd-raft")
   it("has test cases of both kinds", () => {
-    for (const folder of ["quorum", "confchange"]) assert.isNotEmpty(files(folder), folder)
+    for (const folder of ["quorum", "confchange"]) assert.isNotEmpty(files(join(directory, folder)), folder)
   })
-  for (const [file, cases] of files("quorum")) {
+  for (const [file, cases] of files(join(directory, "quorum"))) {
     it(`${file}: ${cases.length} cases`, () => {
       assert.isAbove(cases.length, 0)
       for (const one of cases) checkQuorum(one)
     })
   }
-  for (const [file, cases] of files("confchange")) {
+  for (const [file, cases] of files(join(directory, "confchange"))) {
     it(`${file}: ${cases.length} cases`, () => {
       assert.isAbove(cases.length, 0)
       checkChanges(cases)
     })
   }
 })
-
-if (!present) it.skip(`as etcd's raft: skipped, ${directory} is not there`)

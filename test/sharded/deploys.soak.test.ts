@@ -1,9 +1,9 @@
 /** Deploys and sleeping rooms under random faults. `npm run bench -- shards --deploys` runs more seeds. */
 import { assert, test } from "vitest"
 import * as Runs from "../../src/simulation/sharded/Runs.ts"
-import { seedsOr } from "../setup/soak.ts"
+import { freshSeeds } from "../setup/soak.ts"
 
-test.each(seedsOr([1, 2, 3], 6))("seed %i migrates its rooms without a violation", (seed) => {
+test.each(freshSeeds(6))("seed %i migrates its rooms without a violation", (seed) => {
   const { counts, finding } = Runs.runWithDeploys(seed, 30_000)
   assert.isNull(finding)
   assert.isAbove(counts["migrated"]!, 0)

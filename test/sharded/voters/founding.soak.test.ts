@@ -3,6 +3,7 @@ import { Effect, Logger, LogLevel, Random } from "effect"
 import { assert, test } from "vitest"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { eventually, machines, voting } from "./machines.ts"
+import { freshSeeds } from "../../setup/soak.ts"
 
 const list = [0, 1, 2, 3, 4]
 
@@ -31,6 +32,6 @@ const founding = Effect.gen(function*() {
   return [...clusters]
 })
 
-test.each(Array.from({ length: 200 }, (_, at) => at + 1))("five empty runners form one cluster, seed %i", (seed) => {
+test.each(freshSeeds(40))("five empty runners form one cluster, seed %i", (seed) => {
   assert.lengthOf(VirtualTime.runSync(Logger.withMinimumLogLevel(founding, LogLevel.None), { seed }), 1)
 })

@@ -1,9 +1,9 @@
 /** Sleeping rooms under random faults. */
 import { assert, test } from "vitest"
-import { seedsOr } from "../setup/soak.ts"
+import { freshSeeds } from "../setup/soak.ts"
 import { storm } from "./storm.ts"
 
-const seeds = seedsOr([1], 3)
+const seeds = freshSeeds(3)
 
 test.each((["bully", "quorum", "raft"] as const).flatMap((mode) => seeds.map((seed) => [mode, seed] as const)))(
   "%s, seed %i: no move is lost, and each deadline fires once",

@@ -8,8 +8,9 @@ import type { Recording } from "../../src/protocol/Recording.ts"
 import { readRecording } from "../../src/protocol/RecordingFile.ts"
 import { devStory } from "./timeline/devServer.ts"
 import { committedNotes, counting, notes } from "./timeline/stories.ts"
+import { freshSeeds } from "../setup/soak.ts"
 
-for (let seed = 1; seed <= 24; seed++) {
+for (const seed of freshSeeds(12)) {
   const game = { ...seed % 3 === 0 ? committedNotes : notes, seats: { min: 1, max: 32 } }
   it(`seed ${seed}: all pages show the position that the timeline leads to`, () =>
     devStory(game, counting(), async ({ control, inspect, running, world }) => {

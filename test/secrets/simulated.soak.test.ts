@@ -2,8 +2,9 @@
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import { showdown } from "./showdown.ts"
+import { testSeed } from "../setup/chance.ts"
 
-it.each([[1, false], [3, true]])(
+it.each([[testSeed, false], [testSeed + 2, true]])(
   "thin clients see only their own hands (seed %i)",
   (seed, quorum) => {
     const settings = { ...Simulation.defaults, nodes: 3, players: 4, quorum, durationMs: 15_000 }

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [checks, quick, memory, processes, compat, journeys]
+        part: [checks, quick, memory, compat, processes, journeys]
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages, and some tests create network namespaces and containers.
     container:

@@ -2,6 +2,6 @@
 import { assert, it } from "vitest"
 import { play } from "./bursts.ts"
 
-it("the actions of tabs and of a thin client survive a stall, a reconnect and two failovers", () => {
-  assert.isNull(play(2, 100))
+it("the actions of tabs and of a thin client survive a stall, a reconnect and two failovers", async () => {
+  assert.isNull(await play(2, 100))
 })

@@ -1,14 +1,13 @@
 /** Several clients send bursts of actions through stalls, reconnects and failovers. */
-import { Context, Effect, Layer, Logger, LogLevel, Random, Runtime, type Scope } from "effect"
+import { Context, Effect, Layer, Random, Runtime, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { type Cluster, eventually, inCluster } from "../matrix/effects.ts"
 import { notebook, refusalOf } from "./notebook.ts"
-import { eventually, type Shape, start } from "./shapes.ts"
 import { openTab, playerOf, type Tab } from "./tab.ts"
 
 interface Sender {
@@ -28,9 +27,9 @@ const ofTab = (tab: Tab, author: string): Sender => {
   return { author, results, send: (note) => Effect.sync(() => tab.put({ _tag: "action", id: note, action: { note } })) }
 }
 
-const thinClient = Effect.fnUntraced(function*({ lan }: Shape, game: AnyGame) {
+const thinClient = Effect.fnUntraced(function*({ running }: Cluster, game: AnyGame) {
   const options = { machine: peerIdOf(40), cluster: ClusterConfig.defaults.cluster, games: { [game.name]: game } }
-  const client = Context.get(yield* Layer.build(VirtualClients.layer(lan, options)), GameClient)
+  const client = Context.get(yield* Layer.build(VirtualClients.layer(running.servers.lan, options)), GameClient)
   const held = yield* client.take(mainRoom, playerOf(3))
   const results: Sender["results"] = []
   const record = (note: number, detail: string | null): void => {
@@ -59,12 +58,12 @@ const difference = (actual: ReadonlyArray<unknown>, expected: ReadonlyArray<unkn
 
 /** Returns the first broken guarantee, or null. `another` adds a sender once the tabs are in the room. */
 export const sendBursts = Effect.fnUntraced(function*(
-  shape: Pick<Shape, "dial" | "failover">,
+  cluster: { readonly dial: Cluster["dial"]; readonly failover: Effect.Effect<unknown> },
   failovers: number,
   burst: number,
   another?: Effect.Effect<Sender, unknown, Scope.Scope>
 ) {
-  const tabs = [yield* openTab(shape, 1), yield* openTab(shape, 2, "Sam")] as const
+  const tabs = [yield* openTab(cluster, 1), yield* openTab(cluster, 2, "Sam")] as const
   const senders = [ofTab(tabs[0], `${tabs[0].seat}`), ofTab(tabs[1], "Sam")]
   if (another !== undefined) senders.push(yield* another)
   const notes: Array<number> = []
@@ -87,7 +86,7 @@ export const sendBursts = Effect.fnUntraced(function*(
     yield* sendSome(burst / 4)
     tabs[(round + 1) % 2]!.disconnect()
     yield* sendSome(burst / 2)
-    yield* shape.failover
+    yield* cluster.failover
     yield* settled
   }
   // A batch that is wrongly applied again needs time to show.
@@ -106,14 +105,9 @@ export const sendBursts = Effect.fnUntraced(function*(
 })
 
 /** Sends the bursts of two tabs and a thin client to three servers, in virtual time. */
-export const play = (failovers: number, burst: number): string | null => {
+export const play = (failovers: number, burst: number): Promise<string | null> => {
   const game = notebook("tick")
-  const run = Effect.flatMap(
-    start("servers", game),
-    (shape) => sendBursts(shape, failovers, burst, thinClient(shape, game))
-  )
-  return VirtualTime.runSync(
-    run.pipe(Effect.withRandom(Random.make(0)), Logger.withMinimumLogLevel(LogLevel.None)),
-    { timeLimit: "1 hours" }
-  )
+  return inCluster("quorum", game, (cluster) => sendBursts(cluster, failovers, burst, thinClient(cluster, game)), {
+    hasClientPort: true
+  })
 }

@@ -1,5 +1,5 @@
 /** One suite for the sequencer's three drivers: a host, a committed log and a runner. */
-import { Effect, Fiber, Logger, LogLevel, type Scope } from "effect"
+import { Effect, Fiber, type Scope } from "effect"
 import { assert, describe, it } from "vitest"
 import * as InputLedger from "../../src/core/InputLedger.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
@@ -7,9 +7,10 @@ import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import type { NumberedInput } from "../../src/protocol/Input.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { CurrentGame } from "../../src/services/CurrentGame.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
+import { type Cluster, eventually, inCluster } from "../matrix/effects.ts"
 import { notebook, type Notes, scribbling } from "./notebook.ts"
-import { clientOf, eventually, type Shape, start } from "./shapes.ts"
 import { openTab, playerOf, type Tab } from "./tab.ts"
 
 const numbered = (...inputs: ReadonlyArray<unknown>) =>
@@ -17,36 +18,37 @@ const numbered = (...inputs: ReadonlyArray<unknown>) =>
 
 const until = (what: string, holds: () => boolean) => eventually(what, Effect.sync(holds))
 
-const take = (shape: Shape, number: number) => clientOf(shape.doors()[0]!).take(mainRoom, playerOf(number))
+const clientOf = ({ entrances, running }: Cluster, entrance = 0) => running.service(entrances()[entrance]!, GameClient)
+
+const botOn = (cluster: Cluster, options: Parameters<typeof BotsPlaying.play>[0]) =>
+  BotsPlaying.play(options).pipe(
+    Effect.provideService(GameClient, clientOf(cluster)),
+    Effect.provideService(CurrentGame, cluster.running.release.game)
+  )
+
+const take = (cluster: Cluster, number: number) => clientOf(cluster).take(mainRoom, playerOf(number))
 
 const sendAll = (tab: Tab, { pending }: InputLedger.Ledger) =>
   tab.send({ _tag: "inputs", epoch: tab.session.views.shown!.epoch, inputs: pending as never })
 
-const drivers = [["mesh", "tick"], ["mesh", "committed"], ["runners", "tick"], ["runners", "committed"]] as const
+const drivers = [["LAN", "tick"], ["committed", "committed"], ["runners", "tick"], ["runners", "committed"]] as const
 
-describe.each(drivers)("%s (%s)", (name, ordering) => {
+describe.each(drivers)("%s (%s)", (way, ordering) => {
   const test = (
     title: string,
-    body: (shape: Shape) => Effect.Effect<unknown, unknown, Scope.Scope>,
+    body: (cluster: Cluster) => Effect.Effect<unknown, unknown, Scope.Scope>,
     changes: Partial<AnyGame> = {}
-  ) =>
-    it(title, () =>
-      void VirtualTime.runSync(
-        Logger.withMinimumLogLevel(
-          Effect.flatMap(start(name, { ...notebook(ordering), ...changes }), body),
-          LogLevel.None
-        )
-      ))
+  ) => it(title, () => inCluster(way, { ...notebook(ordering), ...changes }, body))
 
   test(
     "a full room refuses a seat, and an away player's seat expires",
-    Effect.fnUntraced(function*(shape) {
-      const tab = yield* openTab(shape, 1)
-      const [held] = [yield* take(shape, 2), yield* take(shape, 3)]
-      assert.propertyVal(yield* Effect.flip(take(shape, 4)), "reason", "full")
+    Effect.fnUntraced(function*(cluster) {
+      const tab = yield* openTab(cluster, 1)
+      const [held] = [yield* take(cluster, 2), yield* take(cluster, 3)]
+      assert.propertyVal(yield* Effect.flip(take(cluster, 4)), "reason", "full")
       yield* held.present(false)
       yield* Effect.sleep(ClusterConfig.defaults.seatKeptMs - 500)
-      assert.propertyVal(yield* Effect.flip(take(shape, 5)), "reason", "full")
+      assert.propertyVal(yield* Effect.flip(take(cluster, 5)), "reason", "full")
       assert.isTrue(tab.view!.seats[held.seat]!.away)
       yield* Effect.sleep(1_500)
       assert.isUndefined(tab.view!.seats[held.seat])
@@ -55,10 +57,13 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
 
   test(
     "an invalid input is counted and costs only itself",
-    Effect.fnUntraced(function*(shape) {
-      const [tab, held] = [yield* openTab(shape, 1), yield* take(shape, 2)]
+    Effect.fnUntraced(function*(cluster) {
+      const [tab, held] = [yield* openTab(cluster, 1), yield* take(cluster, 2)]
       const rejected = Effect.map(
-        Effect.forEach(new Set([shape.doors()[0]!, yield* shape.host]), ({ status }) => status),
+        Effect.forEach(
+          new Set([cluster.entrances()[0]!, yield* cluster.host]),
+          (node) => Effect.promise(() => cluster.running.status(node))
+        ),
         (all) => all.reduce((sum, { counters }) => sum + counters.framesRejected, 0)
       )
       const before = yield* rejected
@@ -88,8 +93,8 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
 
   test(
     "only the sender learns why an action was refused, and an away player's actions wait",
-    Effect.fnUntraced(function*(shape) {
-      const [tab, held] = [yield* openTab(shape, 1), yield* take(shape, 2)]
+    Effect.fnUntraced(function*(cluster) {
+      const [tab, held] = [yield* openTab(cluster, 1), yield* take(cluster, 2)]
       assert.include(yield* Effect.flip(held.action!({ note: 7 })), { reason: "refused", detail: "7 is unlucky." })
       assert.match((yield* Effect.flip(held.action!({ note: 0.5 }))).detail, /note: Expected an integer, actual 0.5/)
       assert.propertyVal(
@@ -97,7 +102,7 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
         "detail",
         "The action does not match the game's Action schema."
       )
-      yield* clientOf(shape.doors()[1]!).spectatorAction!(mainRoom, "Sam", { note: 2 })
+      yield* clientOf(cluster, 1).spectatorAction!(mainRoom, "Sam", { note: 2 })
       yield* held.present(false)
       yield* until("the player is away", () => tab.view!.seats[held.seat]!.away)
       const waiting = yield* Effect.fork(held.action!({ note: 3 }))
@@ -114,11 +119,11 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
 
   test(
     "a bot acts once per view of its turn, and fails on an invalid action",
-    Effect.fnUntraced(function*(shape) {
-      const tab = yield* openTab(shape, 1)
-      const bot = BotsPlaying.play({ room: mainRoom, profile: playerOf(2).profile, level: "medium" })
+    Effect.fnUntraced(function*(cluster) {
+      const tab = yield* openTab(cluster, 1)
+      const bot = botOn(cluster, { room: mainRoom, profile: playerOf(2).profile, level: "medium" })
       const failure = yield* Effect.flip(
-        Effect.provide(bot, shape.doors()[0]!.services as never) as Effect.Effect<never, Error>
+        bot
       )
       assert.include(failure.message, "note: Expected number")
       yield* Effect.sleep(200)
@@ -137,10 +142,10 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
 
   test(
     "a bot that always has an action sends at most one per tick",
-    Effect.fnUntraced(function*(shape) {
-      const tab = yield* openTab(shape, 1)
-      const bot = BotsPlaying.play({ room: mainRoom, profile: playerOf(2).profile })
-      yield* Effect.forkScoped(Effect.provide(bot, shape.doors()[0]!.services as never) as Effect.Effect<never, Error>)
+    Effect.fnUntraced(function*(cluster) {
+      const tab = yield* openTab(cluster, 1)
+      const bot = botOn(cluster, { room: mainRoom, profile: playerOf(2).profile })
+      yield* Effect.forkScoped(bot)
       yield* Effect.sleep(2_000)
       assert.isAtMost(tab.notes[2]!.at(-1)!, 2 * notebook(ordering).tickRate + 1)
     }),
@@ -150,8 +155,8 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
   if (ordering === "committed") return
   test(
     "a match that does not pause continues without a stalled player, whose action then arrives",
-    Effect.fnUntraced(function*(shape) {
-      const tabs = [yield* openTab(shape, 1), yield* openTab(shape, 2)] as const
+    Effect.fnUntraced(function*(cluster) {
+      const tabs = [yield* openTab(cluster, 1), yield* openTab(cluster, 2)] as const
       assert.isNull(yield* tabs[0].act({ note: 1 }))
       assert.deepStrictEqual(tabs[0].notes, { "Player 1": [1] }, "in the lobby, a player acts as a spectator")
       for (const act of ["ready", "vote"] as const) {
@@ -168,6 +173,7 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
       assert.isNull(yield* Fiber.join(late))
       assert.deepStrictEqual(tabs[1].notes, { 1: [2, 3], 2: [4] })
       tabs[1].stall(600_000)
+      tabs[1].disconnect()
       yield* until("a bot ends the match for the absent player", () => tabs[0].view!.match!.stage === "over")
       assert.deepStrictEqual(tabs[0].notes[2], [4, 99])
     }),

@@ -9,8 +9,8 @@ import type { ScreenMessage } from "../../src/protocol/Session.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { RoomView } from "../../src/protocol/View.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
+import { type Dial, eventually, type Socket } from "../matrix/effects.ts"
 import type { Notes } from "./notebook.ts"
-import { type Dial, eventually, type Socket } from "./shapes.ts"
 
 const isView = guard(RoomView)
 const frameMs = 10

@@ -3,7 +3,7 @@ import { assert, describe, it } from "vitest"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { type AuthRequest, refuse } from "../../src/server/index.ts"
 import { WebStorage } from "../evenings/Browser.ts"
-import { failureOf, story } from "./clusters.ts"
+import { failureOf, withGuests } from "../matrix/guests.ts"
 import { market } from "./shop.ts"
 
 const game = market("tick")
@@ -13,50 +13,50 @@ const onAuth = ({ room, token }: AuthRequest) =>
     ? refuse("Members only.")
     : { id: token, name: `${token}!`, data: { rank: 3 } }
 
-describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"]] as const)(
+describe.each([["Raft", "tick"], ["Raft", "committed"], ["runners", "tick"]] as const)(
   "%s, %s",
-  (shape, ordering) => {
+  (way, ordering) => {
     it("gives an account its seat on another device and after a failover, and bans it on all", () =>
-      story(shape, market(ordering), () => ({ onAuth, onEffect }), async (cluster, world) => {
-        const bo = await cluster.join({ token: "bo", door: 1 })
-        let device = await cluster.join({ token: "ada", door: 0, name: "Forged" })
+      withGuests(way, market(ordering), { onAuth, onEffect }, async (guests, world) => {
+        const bo = await guests.join({ token: "bo", entrance: 1 })
+        let device = await guests.join({ token: "ada", entrance: 0, name: "Forged" })
         assert.deepEqual([device.view.ids, device.players[1]!.name], [{ 1: "bo/3", 2: "ada/3" }, "ada!"])
-        for (const door of [0, 1, 0]) {
+        for (const entrance of [0, 1, 0]) {
           const lost = new Promise((resolve) => device.onError(({ reason }) => resolve(reason)))
           const before = device
-          device = await cluster.join({ token: "ada", door })
+          device = await guests.join({ token: "ada", entrance })
           assert.deepEqual([await lost, before.seat, device.seat], ["token", null, 2])
-          await device.send({ _tag: "team", team: `${door}` })
+          await device.send({ _tag: "team", team: `${entrance}` })
         }
-        cluster.doors[0]!.kill()
+        guests.running.kill(guests.entrances[0]!)
         await device.send({ _tag: "team", team: "after" })
         assert.deepEqual([device.seat, device.view.teams], [2, { 2: "after" }])
         const removed = new Promise((resolve) => device.onError(({ reason }) => resolve(reason)))
         await bo.send({ _tag: "kick", seat: 2 })
         assert.equal(await removed, "removed")
-        assert.match(await failureOf(cluster.join({ token: "ada", door: 1 })), /^removed/)
+        assert.match(await failureOf(guests.join({ token: "ada", entrance: 1 })), /^removed/)
         await world.sleep(100)
       }))
   }
 )
 
 it("follows a link to a room once the player has signed in, and only once", () =>
-  story("servers", game, () => ({ onAuth, onEffect }), async (cluster) => {
+  withGuests("Raft", game, { onAuth, onEffect }, async (guests) => {
     const tab = { url: "http://game.example/#hostless-room=den", storage: new WebStorage() }
-    assert.match(await failureOf(cluster.join({ ...tab, token: "bad" })), /^auth/)
-    const room = await cluster.join({ ...tab, token: "ada" })
+    assert.match(await failureOf(guests.join({ ...tab, token: "bad" })), /^auth/)
+    const room = await guests.join({ ...tab, token: "ada" })
     assert.equal(room.id, "den")
     await room.join({ room: "hall" })
     room.close()
-    assert.equal((await cluster.join({ ...tab, token: "ada" })).id, "hall")
+    assert.equal((await guests.join({ ...tab, token: "ada" })).id, "hall")
   }))
 
 it("shows a client nothing without a valid token for that room", () =>
-  story("servers", game, () => ({ onAuth, onEffect }), async (cluster, world) => {
-    assert.equal(await failureOf(cluster.join()), "auth: Members only.")
-    assert.equal(await failureOf(cluster.join({ token: "ada", room: "vip" })), "auth: Members only.")
+  withGuests("Raft", game, { onAuth, onEffect }, async (guests, world) => {
+    assert.equal(await failureOf(guests.join()), "auth: Members only.")
+    assert.equal(await failureOf(guests.join({ token: "ada", room: "vip" })), "auth: Members only.")
     assert.match(
-      await failureOf(cluster.join({ token: () => Promise.reject(new Error("offline")) })),
+      await failureOf(guests.join({ token: () => Promise.reject(new Error("offline")) })),
       /^auth: .*offline/
     )
     const seat = {
@@ -66,7 +66,7 @@ it("shows a client nothing without a valid token for that room", () =>
     }
     const join = (room: string) => ({ _tag: "join", version: protocolVersion, subscription: 1, room, seat })
     const heard = async (...messages: ReadonlyArray<object>) => {
-      const client = cluster.raw()
+      const client = guests.raw()
       for (const message of messages) client.send(message)
       await world.sleep(1_500)
       return [...new Set(client.heard.map(({ _tag }) => _tag))]
@@ -79,20 +79,20 @@ it("shows a client nothing without a valid token for that room", () =>
     ])
     assert.notInclude(await heard({ _tag: "sign-in", token: "eve", room: "main" }, join("vip")), "snapshot")
     await heard({ _tag: "sign-in", token: "eve", room: "main" }, join("main"))
-    const ada = await cluster.join({ token: "ada" })
+    const ada = await guests.join({ token: "ada" })
     assert.deepEqual([ada.view.ids, ada.rooms.map(({ id }) => id)], [{ 1: "eve/3", 2: "ada/3" }, ["main"]])
   }))
 
 it("ignores an account that a client names at a node without onAuth", () =>
-  story("servers", game, () => ({ onEffect }), async (cluster, world) => {
+  withGuests("Raft", game, { onEffect }, async (guests, world) => {
     const seat = {
       token: "a".repeat(32),
       profile: { name: "Eve", color: "#000000" },
       account: { id: "ada", data: null }
     }
-    cluster.raw().send({ _tag: "join", version: protocolVersion, subscription: 1, room: "main", seat })
+    guests.raw().send({ _tag: "join", version: protocolVersion, subscription: 1, room: "main", seat })
     await world.sleep(500)
-    assert.notInclude(JSON.stringify((await cluster.join()).view.ids), "ada")
+    assert.notInclude(JSON.stringify((await guests.join()).view.ids), "ada")
   }))
 
 it("renews a token, rides out a failing hook, and ends a session whose token has expired", () => {
@@ -102,9 +102,9 @@ it("renews a token, rides out a failing hook, and ends a session whose token has
     const [id, atMs] = token!.split("@")
     return { id: id!, expiresAt: new Date(Number(atMs)) }
   }
-  return story("servers", game, () => ({ onAuth: hook, onEffect }), async (cluster, world, logs) => {
+  return withGuests("Raft", game, { onAuth: hook, onEffect }, async (guests, world, logs) => {
     const fresh = (id: string) => `${id}@${Date.now() + 4_000}`
-    const [ada, bo] = [await cluster.join({ token: () => fresh("ada") }), await cluster.join({ token: fresh("bo") })]
+    const [ada, bo] = [await guests.join({ token: () => fresh("ada") }), await guests.join({ token: fresh("bo") })]
     const [statuses, errors] = [new Set<string>(), [] as Array<string>]
     ada.subscribe(() => statuses.add(`${ada.connection.status} ${ada.seat}`))
     bo.onError(({ message }) => errors.push(message))
@@ -115,7 +115,7 @@ it("renews a token, rides out a failing hook, and ends a session whose token has
       "closed"
     ])
     isDown = true
-    assert.match(await failureOf(cluster.join({ token: fresh("cy") })), /^busy/)
+    assert.match(await failureOf(guests.join({ token: fresh("cy") })), /^busy/)
     await world.sleep(5_000)
     assert.equal(ada.connection.status, "reconnecting")
     isDown = false
@@ -135,10 +135,10 @@ it("lets a slow hook delay only its own client, and names a wrong result", () =>
     ["t".repeat(40)]: { id: "t".repeat(40) }
   }
   const hook = ({ token }: AuthRequest) => (results[token!] ?? { id: token }) as never
-  return story("servers", game, () => ({ onAuth: hook, onEffect }), async (cluster, world, logs) => {
-    const failures = Object.keys(results).map((token) => failureOf(cluster.join({ token, door: 0 })))
+  return withGuests("Raft", game, { onAuth: hook, onEffect }, async (guests, world, logs) => {
+    const failures = Object.keys(results).map((token) => failureOf(guests.join({ token, entrance: 0 })))
     const startMs = world.nowMs
-    await cluster.join({ token: "ada", door: 0 })
+    await guests.join({ token: "ada", entrance: 0 })
     assert.isBelow(world.nowMs - startMs, 500)
     for (const failure of await Promise.all(failures)) assert.match(failure, /^busy/)
     const causes = [/within 10 s/, /id is a text/, /unknown field.*expires/, /AccountData schema.*rank/, /token itself/]

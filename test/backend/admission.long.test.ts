@@ -1,9 +1,9 @@
 import { assert, it } from "vitest"
+import { failureOf } from "../matrix/guests.ts"
 import { story } from "../sleep/Servers.ts"
-import { ofAllShapes } from "./admission.ts"
-import { failureOf } from "./clusters.ts"
+import { ofAllWays } from "./admission.ts"
 
-it.each(Object.entries(ofAllShapes))("on servers, %s", (_, tell) => tell("servers"))
+it.each(Object.entries(ofAllWays))("on servers, %s", (_, tell) => tell("Raft"))
 
 it("on servers, a player at the quota of seats returns to sleeping matches", () =>
   story({ signsIn: true }, async (servers, world) => {

@@ -3,10 +3,10 @@ import type { Play } from "../mutation/Mutant.ts"
 import * as quotas from "./quotaStories.ts"
 import * as signIn from "./signInStories.ts"
 
-export const ofAllShapes = { ...signIn.stories, ...quotas.stories }
+export const ofAllWays = { ...signIn.stories, ...quotas.stories }
 
 export const stories = {
-  ...ofAllShapes,
+  ...ofAllWays,
   "a gateway without onAuth admits nobody": signIn.gatewayWithoutOnAuth,
   "sleeping rooms have a quota, and returning to them is free": quotas.sleepingRooms
 }

@@ -1,16 +1,16 @@
 /** Effects and results, from the public client to the server file and back. */
 import { assert, describe, it } from "vitest"
 import { refuse } from "../../src/server/index.ts"
-import { type Cluster, story } from "./clusters.ts"
+import { type Guests, withGuests } from "../matrix/guests.ts"
 import { market, shop } from "./shop.ts"
 
 const buy = (item: number, times = 1) => ({ _tag: "buy", item, times })
-const waiting = async (cluster: Cluster) =>
-  (await (await cluster.hostOf("a")).status()).rooms.find(({ room }) => room === "a")!.effects
+const waiting = async (guests: Guests) =>
+  (await guests.running.status(await guests.running.host("a"))).rooms.find(({ room }) => room === "a")!.effects
 
-describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"]] as const)(
+describe.each([["Raft", "tick"], ["Raft", "committed"], ["runners", "tick"]] as const)(
   "%s, %s",
-  (shape, ordering) => {
+  (way, ordering) => {
     it("repeats an effect with one key through failures and a failover, and gives the rules its answer once", () => {
       const calls: Array<{ item: number; key: string }> = []
       let isDown = true
@@ -20,13 +20,13 @@ describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"
         if (isDown) throw new Error("connection refused")
         return 10 * item
       }
-      return story(shape, market(ordering), () => ({ onEffect }), async (cluster, world, logs) => {
-        const room = await cluster.join({ room: "a" })
+      return withGuests(way, market(ordering), { onEffect }, async (guests, world, logs) => {
+        const room = await guests.join({ room: "a" })
         await Promise.all([room.send(buy(1)), room.send(buy(2))])
         await world.sleep(1_500)
         assert.deepEqual(room.view.log, ["2: Sold out."])
-        assert.deepEqual(await waiting(cluster), { pending: 1, isFull: false })
-        ;(await cluster.hostOf("a")).kill()
+        assert.deepEqual(await waiting(guests), { pending: 1, isFull: false })
+        await guests.running.killHost("a")
         isDown = false
         await world.sleep(8_000)
         await room.send(buy(3))
@@ -46,14 +46,14 @@ describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"
       let open = () => {}
       let gate = new Promise<void>((resolve) => open = resolve)
       const onEffect = ({ sale }: { sale: number }) => gate.then(() => sold.add(sale).size)
-      return story(shape, market(ordering), () => ({ onEffect }), async (cluster, world, logs) => {
-        const room = await cluster.join({ room: "a" })
+      return withGuests(way, market(ordering), { onEffect }, async (guests, world, logs) => {
+        const room = await guests.join({ room: "a" })
         const errors: Array<string> = []
         room.onError(({ reason }) => errors.push(reason))
         await room.send(buy(1, 256))
         const next = room.send(buy(2))
         await world.sleep(1_000)
-        assert.deepEqual([room.view.sales, await waiting(cluster)], [256, { pending: 256, isFull: true }])
+        assert.deepEqual([room.view.sales, await waiting(guests)], [256, { pending: 256, isFull: true }])
         assert.match(logs.join("\n"), /room paused/)
         open()
         await next
@@ -72,14 +72,14 @@ describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"
     it("shows latecomers nothing of an ended room that still has effects", () => {
       const gates: Array<() => void> = []
       const onEffect = () => new Promise<number>((resolve) => gates.push(() => resolve(0)))
-      return story(shape, market(ordering), () => ({ onEffect }), async (cluster, world) => {
-        const room = await cluster.join({ room: "a", door: 0 })
+      return withGuests(way, market(ordering), { onEffect }, async (guests, world) => {
+        const room = await guests.join({ room: "a", entrance: 0 })
         room.onError(() => {})
         await room.send(buy(1, 2))
         await room.send({ _tag: "throw" }).catch(() => {})
         await world.sleep(500)
-        const salesAtFirst = [0, 1].map((door) =>
-          cluster.join({ room: "a", door, spectate: true }).then(({ view }) => view.sales)
+        const salesAtFirst = [0, 1].map((entrance) =>
+          guests.join({ room: "a", entrance, spectate: true }).then(({ view }) => view.sales)
         )
         for (let step = 0; step < 3; step++) {
           await world.sleep(500)
@@ -92,16 +92,16 @@ describe.each([["servers", "tick"], ["servers", "committed"], ["runners", "tick"
   }
 )
 
-it.each(["servers", "runners"] as const)("%s: a match's result names its accounts, also those that left", (shape) => {
+it.each(["Raft", "runners"] as const)("%s: a match's result names its accounts, also those that left", (way) => {
   const results: Array<unknown> = []
-  const hooks = () => ({
+  const hooks = {
     onAuth: ({ token }: { token: string | null }) => ({ id: `id-${token}`, name: token! }),
     onEffect: () => 0,
     onMatchEnd: (result: unknown) => void results.push(result)
-  })
-  return story(shape, shop, hooks, async (cluster, world) => {
+  }
+  return withGuests(way, shop, hooks, async (guests, world) => {
     const rooms = []
-    for (const token of ["Ada", "Bo", "Cy"]) rooms.push(await cluster.join({ room: "a", token, options: { size: 3 } }))
+    for (const token of ["Ada", "Bo", "Cy"]) rooms.push(await guests.join({ room: "a", token, options: { size: 3 } }))
     for (const room of rooms) room.setReady()
     await world.until(() => rooms[0]!.match!.stage === "playing", 10_000)
     rooms[1]!.leave()
@@ -121,12 +121,13 @@ it("runners deliver a stored effect after they have all restarted, although nobo
   const sold: Array<number> = []
   let isDown = true
   const onEffect = ({ item }: { item: number }) => isDown ? Promise.reject(new Error("down")) : sold.push(item)
-  return story("runners", market("tick"), () => ({ onEffect }), async (cluster, world) => {
-    const room = await cluster.join({ room: "a" })
+  return withGuests("Raft runners", market("tick"), { onEffect }, async (guests, world) => {
+    const room = await guests.join({ room: "a" })
     await room.send(buy(7))
     room.leave()
     await world.sleep(5_000)
-    await cluster.restartAll()
+    guests.running.kill("A", "B", "C")
+    await guests.running.start("A", "B", "C")
     isDown = false
     await world.sleep(15_000)
     assert.deepEqual(sold, [7])

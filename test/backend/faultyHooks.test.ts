@@ -3,8 +3,9 @@ import { Effect, Layer, Metric } from "effect"
 import { assert, it } from "vitest"
 import type { AuthRequest, EffectContext } from "../../src/server/index.ts"
 import { EffectHandler } from "../../src/services/index.ts"
+import { failureOf, withGuests } from "../matrix/guests.ts"
+import type { Way } from "../matrix/modes.ts"
 import { slow } from "../setup/slow.ts"
-import { failureOf, type Shape, story } from "./clusters.ts"
 import { market } from "./shop.ts"
 
 const game = market("tick")
@@ -13,21 +14,21 @@ const failuresCounted = (): number =>
   Effect.runSync(Metric.snapshot).filter(({ metricKey }) => metricKey.name === "hostless_hook_errors_total")
     .reduce((sum, { metricState }) => sum + (metricState as unknown as { count: number }).count, 0)
 
-const besideHangingRooms = (shape: Shape, ordering: "tick" | "committed") => () => {
+const besideHangingRooms = (way: Way, ordering: "tick" | "committed") => () => {
   const onEffect = ({ item }: { item: number }) => item === 0 ? new Promise(() => {}) : item
-  return story(shape, market(ordering), () => ({ onEffect }), async (cluster, world) => {
+  return withGuests(way, market(ordering), { onEffect }, async (guests, world) => {
     for (let at = 1; at <= 9; at++) {
-      await (await cluster.join({ room: `mail-${at}`, address: `10.0.${at}.1` })).send(buy(0, 70))
+      await (await guests.join({ room: `mail-${at}`, address: `10.0.${at}.1` })).send(buy(0, 70))
     }
-    const room = await cluster.join({ room: "wallet" })
+    const room = await guests.join({ room: "wallet" })
     await room.send(buy(7, 2))
     await world.sleep(1_000)
     assert.deepEqual(room.view.log, ["7: 7", "7: 7"])
   })
 }
 
-slow(it)("servers answer an effect while those of nine other rooms hang", besideHangingRooms("servers", "tick"))
-slow(it)("committed nodes answer an effect while others hang", besideHangingRooms("servers", "committed"))
+slow(it)("servers answer an effect while those of nine other rooms hang", besideHangingRooms("Raft", "tick"))
+slow(it)("committed nodes answer an effect while others hang", besideHangingRooms("Raft", "committed"))
 slow(it)("runners answer an effect while others hang", besideHangingRooms("runners", "tick"))
 
 slow(it)("logs a repeated failure at a bounded rate, counts every one, and still logs another", () => {
@@ -36,8 +37,8 @@ slow(it)("logs a repeated failure at a bounded rate, counts every one, and still
     calls++
     throw new Error(["mail is down", "wallet is down", `no row ${key}`][item])
   }
-  return story("servers", game, () => ({ onEffect }), async (cluster, world, logs) => {
-    const [room, before] = [await cluster.join(), failuresCounted()]
+  return withGuests("Raft", game, { onEffect }, async (guests, world, logs) => {
+    const [room, before] = [await guests.join(), failuresCounted()]
     const linesWith = (text: string) => logs.filter((line) => line.includes(text)).length
     for (const item of [0, 1, 2]) {
       await room.send(buy(item, 50))
@@ -65,14 +66,14 @@ it("survives whatever onAuth throws or returns, and logs it without tokens or es
     [secret]: () => Promise.reject(`${secret} ${encodeURIComponent(secret)} ${JSON.stringify(secret)}`)
   }
   const onAuth = ({ token }: AuthRequest) => (hooks[token!]?.() ?? { id: token }) as never
-  return story("servers", game, () => ({ onAuth, onEffect: () => 0 }), async (cluster, _, logs) => {
+  return withGuests("Raft", game, { onAuth, onEffect: () => 0 }, async (guests, _, logs) => {
     for (const token of Object.keys(hooks)) {
       assert.equal(
-        await failureOf(cluster.join({ token })),
+        await failureOf(guests.join({ token })),
         "busy: The server could not check your sign-in. Try again."
       )
     }
-    await cluster.join({ token: "ada" })
+    await guests.join({ token: "ada" })
     const lines = logs.filter((line) => line.includes("onAuth failed"))
     assert.lengthOf(lines, Object.keys(hooks).length)
     assert.match(lines.join(), /no session.*status\W+410/)
@@ -83,8 +84,8 @@ it("survives whatever onAuth throws or returns, and logs it without tokens or es
 slow(it)("repeats the effect of a service that dies, interrupts itself or fails with another error", () => {
   const attempts = [Effect.die(Object.create(null)), Effect.interrupt, Effect.fail(null as never), Effect.succeed(4)]
   const service = Layer.succeed(EffectHandler, { onEffect: (_, { attempt }) => attempts[attempt - 1]! })
-  return story("servers", game, () => service, async (cluster, world) => {
-    const room = await cluster.join()
+  return withGuests("Raft", game, service, async (guests, world) => {
+    const room = await guests.join()
     await room.send(buy(1))
     await world.sleep(2_500)
     assert.deepEqual(room.view.log, ["1: 4"])

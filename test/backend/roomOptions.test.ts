@@ -2,23 +2,25 @@
 import { assert, it } from "vitest"
 import { Pong } from "../../src/games/index.ts"
 import type { World } from "../evenings/World.ts"
+import { type Guests, withGuests } from "../matrix/guests.ts"
 import { slow } from "../setup/slow.ts"
-import { type Cluster, story } from "./clusters.ts"
 
-/** Opens a room through each door, and returns the points that each match is played to. */
-const pointsIn = (cluster: Cluster, world: World, doors: ReadonlyArray<number>) =>
-  Promise.all(doors.map(async (door) => {
-    const room = await cluster.join({ door, room: `room-${door}`, options: { points: 3 }, timeoutMs: 60_000 })
+/** Opens a room through each entrance, and returns the points that each match is played to. */
+const pointsIn = (guests: Guests, world: World, entrances: ReadonlyArray<number>) =>
+  Promise.all(entrances.map(async (entrance) => {
+    const room = await guests.join({ entrance, room: `room-${entrance}`, options: { points: 3 }, timeoutMs: 60_000 })
     await world.until(() => room.match?.options !== undefined, 5_000)
     return room.match!.options!["points"]
   }))
 
-for (const [shape, test] of [["servers", it], ["runners", slow(it)]] as const) {
-  test(`a room gets its options while the ${shape} replace a host`, () =>
-    story(shape, Pong, null, async (cluster, world) => {
-      const host = shape === "servers" ? await cluster.hostOf("main") : cluster.hosts[0]!
-      host.kill()
-      const doors = [0, 1, 2, 3, 4, 5].filter((door) => cluster.doors[door % cluster.doors.length] !== host)
-      assert.deepEqual(await pointsIn(cluster, world, doors), doors.map(() => 3))
+for (const [way, test] of [["Raft", it], ["runners", slow(it)]] as const) {
+  test(`a room gets its options while its host is replaced: ${way}`, () =>
+    withGuests(way, Pong, null, async (guests, world) => {
+      const host = way === "Raft" ? await guests.running.host("main") : "A"
+      guests.running.kill(host)
+      const entrances = [0, 1, 2, 3, 4, 5].filter((entrance) =>
+        guests.entrances[entrance % guests.entrances.length] !== host
+      )
+      assert.deepEqual(await pointsIn(guests, world, entrances), entrances.map(() => 3))
     }))
 }

@@ -3,10 +3,10 @@ import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { WebStorage } from "../evenings/Browser.ts"
-import { failureOf, story } from "./clusters.ts"
+import { failureOf, withGuests } from "../matrix/guests.ts"
 import { market, shop } from "./shop.ts"
 
-const hooks = () => ({ onEffect: () => 0 })
+const hooks = { onEffect: () => 0 }
 const sizesOf = (rooms: ReadonlyArray<Room>) =>
   [...new Set(rooms.map(({ id }) => id))].map((id) =>
     rooms.filter((room) => room.id === id && room.seat !== null).length
@@ -17,10 +17,10 @@ const codeOf = (room: Room) => {
   return code
 }
 
-describe.each(["servers", "runners"] as const)("%s", (shape) => {
+describe.each(["Raft", "runners"] as const)("%s", (way) => {
   it("quick match fills rooms by their options, refills a seat and survives its owner", () =>
-    story(shape, shop, hooks, async (cluster, world) => {
-      const ask = (size: number, more = {}) => cluster.join({ quickMatch: true, options: { size }, ...more })
+    withGuests(way, shop, hooks, async (guests, world) => {
+      const ask = (size: number, more = {}) => guests.join({ quickMatch: true, options: { size }, ...more })
       const rooms = await Promise.all([2, 3, 2, 3, 2, 3, 2].map((size) => ask(size)))
       assert.sameMembers(sizesOf(rooms), [2, 2, 3])
       rooms[1]!.leave()
@@ -33,15 +33,15 @@ describe.each(["servers", "runners"] as const)("%s", (shape) => {
       const reloaded = await ask(4, { storage })
       assert.deepEqual([reloaded.id, reloaded.seat], [waiting.id, 1])
       const later = Promise.all([4, 4, 4].map((size) => ask(size)))
-      ;(await cluster.hostOf("main")).kill()
+      await guests.running.killHost("main")
       assert.deepEqual(sizesOf([reloaded, ...await later]), [4])
       await world.sleep(2_000)
       assert.deepEqual(reloaded.rooms.map(({ id }) => id).filter((id) => id !== "main"), [reloaded.id])
     }))
 
   it("quick match keeps the seat of a player who is briefly away, and offers it once it has lapsed", () =>
-    story(shape, shop, hooks, async (cluster, world) => {
-      const ask = (more = {}) => cluster.join({ quickMatch: true, options: { size: 2 }, ...more })
+    withGuests(way, shop, hooks, async (guests, world) => {
+      const ask = (more = {}) => guests.join({ quickMatch: true, options: { size: 2 }, ...more })
       const storage = new WebStorage()
       const [ada, bo] = [await ask({ storage }), await ask()]
       ada.close()
@@ -49,7 +49,7 @@ describe.each(["servers", "runners"] as const)("%s", (shape) => {
       assert.isTrue(bo.players[0]!.away)
       const others = [await ask(), await ask()]
       assert.notInclude(others.map(({ id }) => id), bo.id)
-      assert.match(await failureOf(cluster.join({ room: bo.id })), /^full/)
+      assert.match(await failureOf(guests.join({ room: bo.id })), /^full/)
       const back = await ask({ storage })
       assert.deepEqual([back.id, back.seat], [bo.id, 1])
       back.close()
@@ -58,17 +58,17 @@ describe.each(["servers", "runners"] as const)("%s", (shape) => {
     }))
 
   it("an unlisted room is found only by its code, which lasts while a spectator shows it", () =>
-    story(shape, shop, hooks, async (cluster, world) => {
+    withGuests(way, shop, hooks, async (guests, world) => {
       const storage = new WebStorage()
-      const create = () => cluster.join({ unlisted: true, spectate: true, storage, options: { size: 3 } })
+      const create = () => guests.join({ unlisted: true, spectate: true, storage, options: { size: 3 } })
       const first = await create()
       const code = codeOf(first)
       first.close()
       const tv = await create()
       tv.onRollback(() => assert.fail("the room was reopened"))
-      const stranger = await cluster.join()
+      const stranger = await guests.join()
       await world.sleep(62_000)
-      const guest = await cluster.join({ code: code.toLowerCase().replace("-", " ") })
+      const guest = await guests.join({ code: code.toLowerCase().replace("-", " ") })
       await world.sleep(1_500)
       assert.deepEqual([codeOf(tv), tv.players.length, guest.match!.options], [code, 1, { size: 3 }])
       assert.deepEqual(stranger.rooms.map(({ id }) => id), ["main"])
@@ -76,21 +76,21 @@ describe.each(["servers", "runners"] as const)("%s", (shape) => {
       assert.match(await failureOf(stranger.join({ code: "AAA-AAA" })), /^no-room: No room has this code/)
       assert.match(await failureOf(stranger.join({ code: "AA" })), /^invalid/)
       assert.match(await failureOf(stranger.join({ room: "typo", create: false })), /^no-room/)
-      assert.match(await failureOf(cluster.join({ room: "code--aaa-aaa" })), /^no-room/)
+      assert.match(await failureOf(guests.join({ room: "code--aaa-aaa" })), /^no-room/)
       assert.deepEqual([stranger.id, stranger.seat], ["main", 1])
 
-      const guess = (one: string) => failureOf(cluster.join({ code: one, address: "192.0.2.1", door: 0 }))
+      const guess = (one: string) => failureOf(guests.join({ code: one, address: "192.0.2.1", entrance: 0 }))
       const answers = []
       for (let at = 0; at < 26; at++) answers.push((await guess(`AAA-A${at + 10}`)).split(":")[0])
       assert.deepEqual([answers[19], answers[25]], ["no-room", "busy"])
       assert.match(await guess(code), /^busy/)
-      assert.equal(await failureOf(cluster.join({ code, address: "192.0.2.2", door: 0 })), "no failure")
+      assert.equal(await failureOf(guests.join({ code, address: "192.0.2.2", entrance: 0 })), "no failure")
     }))
 })
 
 it("a hand-written client can neither open an unlisted room nor guess without paying", () =>
-  story("servers", shop, hooks, async (cluster, world) => {
-    const client = cluster.raw()
+  withGuests("Raft", shop, hooks, async (guests, world) => {
+    const client = guests.raw()
     client.send({ _tag: "open", room: "code--aaa-aaa", options: { size: 2 } })
     client.send({ _tag: "join", version: protocolVersion, subscription: 1, room: "code--aaa-aaa", seat: null })
     await world.sleep(1_000)
@@ -103,25 +103,25 @@ it("a hand-written client can neither open an unlisted room nor guess without pa
   }))
 
 it("a player who returns to an unlisted room waits while others at that address have used up its guesses", () =>
-  story("servers", shop, hooks, async (cluster) => {
-    const { id } = await cluster.join({ unlisted: true })
-    const place = { address: "192.0.2.1", door: 0 }
-    const guess = (at: number) => failureOf(cluster.join({ code: `AAA-A${at}`, ...place }))
+  withGuests("Raft", shop, hooks, async (guests) => {
+    const { id } = await guests.join({ unlisted: true })
+    const place = { address: "192.0.2.1", entrance: 0 }
+    const guess = (at: number) => failureOf(guests.join({ code: `AAA-A${at}`, ...place }))
     for (let at = 10; !(await guess(at)).startsWith("busy");) at++
-    assert.equal(await failureOf(cluster.join({ room: id, ...place })), "no failure")
+    assert.equal(await failureOf(guests.join({ room: id, ...place })), "no failure")
   }))
 
 it("quick match and codes work in a committed game", () =>
-  story("servers", { ...market("committed"), seats: { min: 1, max: 2 } }, hooks, async (cluster, world) => {
-    assert.deepEqual(sizesOf(await Promise.all([1, 2, 3, 4].map(() => cluster.join({ quickMatch: true })))), [2, 2])
-    const own = await cluster.join({ unlisted: true, spectate: true })
+  withGuests("Raft", { ...market("committed"), seats: { min: 1, max: 2 } }, hooks, async (guests, world) => {
+    assert.deepEqual(sizesOf(await Promise.all([1, 2, 3, 4].map(() => guests.join({ quickMatch: true })))), [2, 2])
+    const own = await guests.join({ unlisted: true, spectate: true })
     await world.sleep(62_000)
-    assert.equal((await cluster.join({ code: codeOf(own) })).id, own.id)
+    assert.equal((await guests.join({ code: codeOf(own) })).id, own.id)
   }))
 
 it("players pick teams and options in the lobby, join late, lock the room and send large actions", () =>
-  story("servers", shop, hooks, async (cluster, world) => {
-    const [ada, bo] = [await cluster.join(), await cluster.join()]
+  withGuests("Raft", shop, hooks, async (guests, world) => {
+    const [ada, bo] = [await guests.join(), await guests.join()]
     await bo.send({ _tag: "team", team: "red" })
     assert.equal(await failureOf(bo.send({ _tag: "size", size: 4 })), "refused: Not now.")
     assert.match(await failureOf(ada.send({ _tag: "size", size: 1 })), /too many players/)
@@ -132,13 +132,13 @@ it("players pick teams and options in the lobby, join late, lock the room and se
     await world.until(() => ada.match!.stage === "playing", 10_000)
     assert.deepEqual(ada.view.teams, { 2: "red" })
 
-    const late = await cluster.join()
+    const late = await guests.join()
     assert.deepEqual([late.match!.players, Object.keys(late.view.ids)], [[1, 2, 3], ["1", "2", "3"]])
     await Promise.all(["a", "b"].map((one) => late.send({ _tag: "team", team: one.repeat(15_300) })))
     assert.match(await failureOf(late.send({ _tag: "team", team: "c".repeat(15_400) })), /the limit is 15360/)
     await ada.send({ _tag: "lock", on: true })
-    assert.deepEqual([await failureOf(cluster.join()), ada.moderation.isLocked], ["locked: This room is locked.", true])
+    assert.deepEqual([await failureOf(guests.join()), ada.moderation.isLocked], ["locked: This room is locked.", true])
     await ada.send({ _tag: "lock", on: false })
-    await cluster.join()
-    assert.match(await failureOf(cluster.join()), /^full/)
+    await guests.join()
+    assert.match(await failureOf(guests.join()), /^full/)
   }))

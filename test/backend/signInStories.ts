@@ -3,8 +3,9 @@ import { strict as assert } from "node:assert"
 import type { AnyGame } from "../../src/games/index.ts"
 import { withGrounds } from "../../src/server/Grounds.ts"
 import { type AuthRequest, refuse } from "../../src/server/index.ts"
-import { story as inMode } from "../matrix/ways.ts"
-import { failureOf, type Shape, story } from "./clusters.ts"
+import { failureOf, withGuests } from "../matrix/guests.ts"
+import type { Way } from "../matrix/modes.ts"
+import { story } from "../matrix/ways.ts"
 import { market } from "./shop.ts"
 
 const game: AnyGame = { ...market("tick"), onSpectatorAction: (state) => ({ ...state, sales: state.sales + 1 }) }
@@ -16,7 +17,7 @@ const onAuth = ({ token }: AuthRequest) => {
   if (id === "throws") throw new Error("the provider is down")
   return id === "bad" ? refuse("Sign in.") : { id: id!, expiresAt: atMs === undefined ? undefined : new Date(+atMs) }
 }
-const hooks = () => ({ onAuth, onEffect })
+const hooks = { onAuth, onEffect }
 
 const faults: Record<string, () => string | Promise<string>> = {
   hangs: () => new Promise(() => {}),
@@ -33,15 +34,15 @@ const faulty = (id: string, lifeMs: number, times: number, fault: typeof faults[
 }
 
 export const stories = {
-  "a failed renewal does not interrupt play, but a refusal ends it": (shape: Shape) =>
-    story(shape, game, hooks, async (cluster, world, logs) => {
+  "a failed renewal does not interrupt play, but a refusal ends it": (way: Way) =>
+    withGuests(way, game, hooks, async (guests, world, logs) => {
       const statuses = new Set<string>()
       const rooms = await Promise.all(
-        Object.entries(faults).map(([id, fault]) => cluster.join({ token: faulty(id, 48_000, 1, fault) }))
+        Object.entries(faults).map(([id, fault]) => guests.join({ token: faulty(id, 48_000, 1, fault) }))
       )
       for (const room of rooms) room.subscribe(() => statuses.add(room.connection.status))
-      const banned = await cluster.join({ token: faulty("banned", 8_000, 1, () => "bad") })
-      const never = await cluster.join({ token: faulty("never", 8_000, Infinity, () => "early") })
+      const banned = await guests.join({ token: faulty("banned", 8_000, 1, () => "bad") })
+      const never = await guests.join({ token: faulty("never", 8_000, Infinity, () => "early") })
       for (const room of [banned, never]) room.onError(() => {})
       await world.sleep(50_000)
       assert.deepEqual([...statuses].filter((status) => status !== "connected"), [], "interrupted")
@@ -50,24 +51,24 @@ export const stories = {
       assert.match(logs.join("\n"), /sign-in refused.*not valid yet/)
     }),
 
-  "a player keeps the seat if a token fails after a reconnect": (shape: Shape) =>
-    story(shape, game, hooks, async (cluster, world) => {
+  "a player keeps the seat if a token fails after a reconnect": (way: Way) =>
+    withGuests(way, game, hooks, async (guests, world) => {
       const join = (id: string, times: number, fault: typeof faults[string]) =>
-        cluster.join({ door: 0, token: faulty(id, 600_000, times, fault) })
+        guests.join({ entrance: 0, token: faulty(id, 600_000, times, fault) })
       const rooms = [await join("stale", 1, () => "bad")]
       for (const id of ["rejects", "throws", "early"]) rooms.push(await join(id, Infinity, faults[id]!))
       const banned = await join("banned", Infinity, () => "bad")
       banned.onError(() => {})
-      cluster.doors[0]!.kill()
+      guests.running.kill(guests.entrances[0]!)
       await world.sleep(15_000)
       for (const room of rooms) await room.send(move)
       assert.deepEqual(rooms.map(({ seat }) => seat), [1, 2, 3, 4])
       assert.equal(banned.connection.status, "closed", "admitted")
     }),
 
-  "a refused connection is closed, and gets no second attempt": (shape: Shape) =>
-    story(shape, game, hooks, async (cluster, world) => {
-      const client = cluster.raw()
+  "a refused connection is closed, and gets no second attempt": (way: Way) =>
+    withGuests(way, game, hooks, async (guests, world) => {
+      const client = guests.raw()
       for (const token of ["bad", "ada"]) client.send({ _tag: "sign-in", token, room: null })
       await world.sleep(1_500)
       assert.deepEqual(
@@ -77,20 +78,20 @@ export const stories = {
       )
     }),
 
-  "a removed account with a long id cannot act as a spectator": (shape: Shape) =>
-    story(
-      shape,
+  "a removed account with a long id cannot act as a spectator": (way: Way) =>
+    withGuests(
+      way,
       game,
-      () => ({ onEffect, onAuth: ({ token }) => ({ id: token!.padEnd(255, "x") }) }),
-      async (cluster) => {
-        const [ada, bo] = [await cluster.join({ token: "ada" }), await cluster.join({ token: "bo" })]
+      { onEffect, onAuth: ({ token }) => ({ id: token!.padEnd(255, "x") }) },
+      async (guests) => {
+        const [ada, bo] = [await guests.join({ token: "ada" }), await guests.join({ token: "bo" })]
         assert.equal(bo.view.ids[2], `${"bo".padEnd(255, "x")}/undefined`)
-        assert.equal((await cluster.list({ token: "bo" })).length, 1)
+        assert.equal((await guests.list({ token: "bo" })).length, 1)
         await Promise.all([new Promise(bo.onError), ada.send({ _tag: "kick", seat: 2 })])
-        for (const page of [bo, await cluster.join({ token: "bo", spectate: true })]) {
+        for (const page of [bo, await guests.join({ token: "bo", spectate: true })]) {
           assert.match(await failureOf(page.send(move)), /^refused: You have been removed/, "admitted")
         }
-        const cy = await cluster.join({ token: "cy", spectate: true })
+        const cy = await guests.join({ token: "cy", spectate: true })
         await cy.send(move)
         assert.equal(cy.view.sales, 1)
       }
@@ -99,7 +100,7 @@ export const stories = {
 
 /** The gateway is refused even for the rooms of a runner that lacks the hook too. */
 export const gatewayWithoutOnAuth = () =>
-  inMode("runners", game, hooks(), async (running, world) => {
+  story("runners", game, hooks, async (running, world) => {
     running.release = { game, hooks: { onEffect } }
     await running.restart("B")
     await running.restart("gateway 1")

@@ -1,5 +1,5 @@
-/** `connect` against three virtual nodes, with fake timers. */
-import { Clock, Context, Duration, Effect, Exit, Logger, LogLevel, Schema, Scope } from "effect"
+/** `connect` itself takes no clock, so these tests run three virtual nodes under fake timers instead of the matrix. */
+import { Cause, Clock, Context, Duration, Effect, Exit, Layer, Logger, LogLevel, Schema, Scope } from "effect"
 import { afterEach, assert, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest"
 import {
   connect,
@@ -11,9 +11,14 @@ import {
 import { sourceOf } from "../../src/core/admission/Source.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { Pong } from "../../src/games/Pong.ts"
+import * as ScreensServed from "../../src/layers/screens/ScreensServed.ts"
+import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
+import { Election } from "../../src/services/Election.ts"
+import { Organs } from "../../src/services/Organs.ts"
+import { Rejections } from "../../src/services/Rejections.ts"
 import { Screens } from "../../src/services/Screens.ts"
 import { notebook } from "../actions/notebook.ts"
-import { type Machine, start } from "../actions/shapes.ts"
 
 const game = notebook("tick")
 
@@ -39,6 +44,26 @@ const run = <A>(effect: Effect.Effect<A>): Promise<A> => {
   })
   return settled(Effect.runPromise(effect.pipe(Effect.withClock(clock), Logger.withMinimumLogLevel(LogLevel.None))))
 }
+
+const startNode = Effect.fnUntraced(function*(lan: VirtualLan.VirtualLan, played: AnyGame, rank: number) {
+  const peerId = VirtualNode.peerIdOf(rank)
+  const own = yield* Scope.make()
+  const node = Layer.provideMerge(VirtualNode.layer(lan, { peerId, game: played }), Rejections.layer)
+  const services = yield* Layer.buildWithScope(Layer.provideMerge(ScreensServed.layer, node), own)
+  const kill = Effect.gen(function*() {
+    if (!machine.isAlive) return
+    machine.isAlive = false
+    yield* lan.crash(peerId)
+    // A process whose supervised fiber has failed hands nothing over.
+    yield* Context.unsafeGet(services, Organs).ended("the test", Cause.die("killed"))
+    yield* Scope.close(own, Exit.void)
+  })
+  const machine = { peerId, services, kill, isAlive: true }
+  yield* Effect.addFinalizer(() => kill)
+  return machine
+})
+
+type Machine = Effect.Effect.Success<ReturnType<typeof startNode>>
 
 const endpointOf = (machine: Machine): Endpoint => ({
   address: machine.peerId,
@@ -69,9 +94,14 @@ const memory = (): StorageLike => {
 let scope: Scope.CloseableScope
 
 const cluster = async <G extends AnyGame>(played: G) => {
-  const shape = await run(Scope.extend(start("mesh", played), scope))
-  const host = await run(shape.host)
-  const endpoints = [host, ...shape.doors().filter((one) => one !== host)].map(endpointOf)
+  const lan = await run(Scope.extend(VirtualLan.make({ latencyMs: 2 }), scope))
+  const nodes = await run(Scope.extend(Effect.forEach([3, 2, 1], (rank) => startNode(lan, played, rank)), scope))
+  const host = nodes[0]!
+  await run(Effect.sleep(2_500))
+  await until(() =>
+    nodes.every(({ services }) => Context.unsafeGet(services, Election).now().reign?.host === host.peerId)
+  )
+  const endpoints = nodes.map(endpointOf)
   const transport = { endpoints: async () => endpoints }
   const open = (options: Partial<ConnectOptions<G>> = {}) => settled(connect({ game: played, transport, ...options }))
   return { host, open, endpoints }

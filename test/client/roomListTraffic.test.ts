@@ -1,26 +1,18 @@
-import { Context, Struct } from "effect"
+import { Struct } from "effect"
 import { assert, it } from "vitest"
-import { connectIn } from "../../src/client/connect.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { bodyReader } from "../../src/protocol/Reading.ts"
 import { NodeMessage } from "../../src/protocol/Session.ts"
 import { Screens } from "../../src/services/Screens.ts"
-import { WebStorage } from "../evenings/Browser.ts"
-import { Thread, World } from "../evenings/World.ts"
-import { endpointsOf, game, startServers } from "./clients.ts"
+import { notebook } from "../actions/notebook.ts"
+import { withGuests } from "../matrix/guests.ts"
 
 const read = bodyReader(NodeMessage)
 
-it("sends each client as much of the room list as it needs", () => {
-  const world = new World(1, () => {})
-  return world.run(async () => {
-    const { nodes } = await startServers(world)
-    const [endpoint] = endpointsOf(world, nodes)
-    const join = (room, options = {}, through = endpoint) => {
-      const transport = { endpoints: async () => [through] }
-      return connectIn({ game, room, transport, storage: new WebStorage(), ...options }, null, new Thread(world).clock)
-    }
+it("sends each client as much of the room list as it needs", () =>
+  withGuests("LAN", notebook("tick"), null, async (guests, world) => {
+    const join = (room, options = {}) => guests.join({ room, entrance: 0, ...options })
     /** A client whose socket can be blocked, and that can miss a message or be silent about its wish. */
     const tapped = async (options = {}, isReleased = false) => {
       const tap = { bytes: 0, buffered: 0, misses: 0, drain: () => {} }
@@ -44,11 +36,11 @@ it("sends each client as much of the room list as it needs", () => {
           ask() {},
           end() {}
         }
-        const screen = Context.unsafeGet(nodes[0].services, Screens).attach(socket, sourceOf("127.0.0.1"))
+        const screen = guests.running.service("A", Screens).attach(socket, sourceOf("127.0.0.1"))
         tap.drain = screen.drained
         return { send: (body) => world.after(1, () => screen.receive(body)), close: screen.gone }
       }
-      return Object.assign(tap, { room: await join("own", options, { ...endpoint, open }) })
+      return Object.assign(tap, { room: await join("own", { ...options, tap: (endpoint) => ({ ...endpoint, open }) }) })
     }
 
     for (let at = 0; at < 8; at++) await join(`room-${at}`)
@@ -74,5 +66,4 @@ it("sends each client as much of the room list as it needs", () => {
     for (const room of ["b", "y"]) await Promise.all([join(room), world.sleep(1_200)])
     assert.deepEqual(usual.room.rooms, released.room.rooms)
     assert.match(await join("own", { roomList: "never" }).catch(String), /roomList must be/)
-  })
-}, 60_000)
+  }))

@@ -1,9 +1,9 @@
 /** What the public client sees when servers with journals are updated, well or badly. */
 import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
+import { seedsOr } from "../setup/soak.ts"
 import { post, second } from "../sleep/post.ts"
 import { type Servers, story } from "../sleep/Servers.ts"
-import { seedsOr } from "../setup/soak.ts"
 
 const failingIf = (fails: (moves: ReadonlyArray<number>) => boolean) =>
   second((old) => fails(old.moves) ? old : { ...old, stamps: 0 })

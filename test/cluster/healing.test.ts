@@ -3,9 +3,9 @@ import { assert, describe } from "vitest"
 import { RoomId } from "../../src/protocol/Ids.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { slow } from "../setup/slow.ts"
+import { soaked } from "../setup/soak.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
-import { soaked } from "../setup/soak.ts"
 
 describe("a split network", () => {
   inTime(

@@ -11,8 +11,8 @@ const warningsOf = (machines: ReadonlyArray<{ warnings: Array<string> }>) =>
 
 describe("the first sync after an update", () => {
   for (const how of ["stop", "kill", "silence"] as const) {
-    // A message takes 1 ms, so the answer is under way at 0 ms, and the requests for the rooms at 1 and 3 ms.
-    for (const afterMs of [0, 1, 3]) {
+    // A message takes 2 ms, so the answer is under way at 0 ms, and the requests for the rooms at 2 and 6 ms.
+    for (const afterMs of [0, 2, 6]) {
       test(`survives a ${how} ${afterMs} ms after the newest node has answered`, "bully", function*(all, _, lan) {
         const [[last, ...others], side] = [all, "side" as RoomId]
         yield* last.play(side)

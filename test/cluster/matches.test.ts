@@ -6,10 +6,10 @@ import { afterMatch } from "../../src/layers/clients/LateJoin.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { Stage } from "../../src/protocol/Match.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
+import { soaked } from "../setup/soak.ts"
 import { inTime, unbroken } from "./checks.ts"
 import { advance, makeCluster, setbacks, stateOf, type TestNode } from "./cluster.ts"
 import { raceOf } from "./race.ts"
-import { soaked } from "../setup/soak.ts"
 
 const settings = { preempt: false }
 

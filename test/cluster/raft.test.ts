@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import { slow } from "../setup/slow.ts"
+import { soaked } from "../setup/soak.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import {
   advance,
@@ -15,7 +16,6 @@ import {
   statusOf,
   type TestNode
 } from "./cluster.ts"
-import { soaked } from "../setup/soak.ts"
 
 const raft = { election: "raft" } as const
 

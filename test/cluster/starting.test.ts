@@ -1,8 +1,8 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
+import { soaked } from "../setup/soak.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
-import { soaked } from "../setup/soak.ts"
 
 describe("starting nodes", () => {
   for (const order of [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]]) {

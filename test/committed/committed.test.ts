@@ -9,8 +9,8 @@ import { GameServer } from "../../src/services/GameServer.ts"
 import { inTime } from "../cluster/checks.ts"
 import { advance, makeCluster, stateOf, statusOf } from "../cluster/cluster.ts"
 import { slow } from "../setup/slow.ts"
-import { agree, awayAt, founded, goesOn, make, together, unbroken, until } from "./playing.ts"
 import { soaked } from "../setup/soak.ts"
+import { agree, awayAt, founded, goesOn, make, together, unbroken, until } from "./playing.ts"
 
 describe("a committed game", () => {
   for (const ns of soaked([[1], [1, 2, 3]], [[1], [1, 2, 3], [1, 2, 3, 4, 5]])) {

@@ -2,7 +2,7 @@
  * Virtual time for code that uses promises as well as fibers. `VirtualTime` is synchronous, so it cannot run a page. Here
  * the promises settle between the steps. No real timer or socket gets a turn, so a seed always gives the same run.
  */
-import { Effect, Logger, LogLevel, Random } from "effect"
+import { Cause, Effect, Logger, LogLevel, Random, Scope } from "effect"
 import assert from "node:assert"
 import { Substitutes } from "../../src/simulation/Substitutes.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
@@ -107,6 +107,17 @@ export class World {
     }
   }
 }
+
+/** Runs the effect in the world, with a scope that stays open. */
+export const promise = <A, E>(world: World, effect: Effect.Effect<A, E, Scope.Scope>, thread?: Thread) =>
+  new Promise<A>((resolve, reject) => {
+    const kept = Effect.flatMap(Scope.make(), (scope) => Scope.extend(effect, scope))
+    world.fork(
+      Effect.matchCause(kept, { onSuccess: resolve, onFailure: (cause) => reject(Cause.squash(cause)) }),
+      "",
+      thread
+    )
+  })
 
 /** A page or a Worker, with its clock. It can be frozen and ended. */
 export class Thread extends AnyClock {

@@ -1,22 +1,17 @@
 /** `room.onEvent`, in virtual time. test/matrix follows events through a failover on every engine. */
-import { Context, Effect, Stream } from "effect"
+import { Effect, Stream } from "effect"
 import { assert, it, vi } from "vitest"
 import type { Room } from "../../src/client/index.ts"
 import { fatal } from "../../src/core/faults/Revision.ts"
-import { Gather } from "../../src/games/index.ts"
+import { type AnyGame, Gather } from "../../src/games/index.ts"
 import * as GameEvents from "../../src/layers/clients/GameEvents.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
-import { promise } from "../client/clients.ts"
-import { World } from "../evenings/World.ts"
+import { promise } from "../evenings/World.ts"
 import { Bells, SecretBells } from "./bells.ts"
-import { tableOf, textOf } from "./table.ts"
+import { atTable, textOf } from "./table.ts"
 
-const story = (title: string, test: (world: World) => Promise<void>) =>
-  it(title, () => {
-    const world = new World(1)
-    return world.run(() => Promise.race([test(world), world.sleep(120_000).then(() => assert.fail("timed out"))]))
-  })
+const story = (title: string, game: AnyGame, tell: Parameters<typeof atTable>[1]) => it(title, atTable(game, tell))
 
 const listen = (room: Room<typeof Bells>) => {
   const heard: Array<string> = []
@@ -30,8 +25,7 @@ const listen = (room: Room<typeof Bells>) => {
 const ring = (room: Room<typeof Bells>, text: string, to?: number) =>
   room.send({ text, times: 1, ...(to !== undefined && { to }) })
 
-story("a client catches up after a short absence, and reports a gap after a long one", async (world) => {
-  const table = await tableOf(world, Bells)
+story("a client catches up after a short absence, and reports a gap after a long one", Bells, async (table, world) => {
   const [{ room }, away] = [await table.join(0), await table.join(1)]
   const heard = listen(away.room)
   const during = async (rings: () => Promise<unknown>) => {
@@ -47,43 +41,45 @@ story("a client catches up after a short absence, and reports a gap after a long
   assert.deepEqual(heard, ["gap", ...Array(1_024).fill("x")])
 })
 
-story("a reloaded page gets no event again, and a very late first listener is told of the gap", async (world) => {
-  const table = await tableOf(world, Bells)
-  const first = await table.join(0)
-  await ring(first.room, "old", first.room.seat!)
-  await world.sleep(3_000)
-  const tardy = listen(first.room)
-  await world.sleep(10)
-  first.room.close()
-  const { room } = await table.join(0, { storage: first.storage })
-  const heard: Array<unknown> = []
-  room.onEvent(() => assert.fail("removed"))()
-  room.onEvent((event, info) => heard.push([event, info.predicted, info.tick > 60, room.view]))
-  await ring(room, "new")
-  await world.sleep(100)
-  assert.deepEqual([tardy, heard], [["gap"], [[{ type: "ring", number: 2, text: "new" }, false, true, 2]]])
-})
+story(
+  "a reloaded page gets no event again, and a very late first listener is told of the gap",
+  Bells,
+  async (table, world) => {
+    const first = await table.join(0)
+    await ring(first.room, "old", first.room.seat!)
+    await world.sleep(3_000)
+    const tardy = listen(first.room)
+    await world.sleep(10)
+    first.room.close()
+    const { room } = await table.join(0, { storage: first.storage })
+    const heard: Array<unknown> = []
+    room.onEvent(() => assert.fail("removed"))()
+    room.onEvent((event, info) => heard.push([event, info.predicted, info.tick > 60, room.view]))
+    await ring(room, "new")
+    await world.sleep(100)
+    assert.deepEqual([tardy, heard], [["gap"], [[{ type: "ring", number: 2, text: "new" }, false, true, 2]]])
+  }
+)
 
-story("after a rollback, a client gets the events of the play that continues", async (world) => {
-  const table = await tableOf(world, Bells)
+story("after a rollback, a client gets the events of the play that continues", Bells, async (table, world) => {
   const [{ room: loser }, { room: winner }] = [await table.join(0), await table.join(1)]
   const heard = [listen(loser), listen(winner)]
   await ring(loser, "before")
-  table.split(true)
+  table.running.cut("A")
   await world.sleep(4_000)
   await Promise.all([ring(loser, "undone"), ring(winner, "kept")])
-  table.split(false)
+  table.running.heal()
   await world.sleep(15_000)
   assert.sameMembers(heard[0]!.splice(3), ["rollback", "kept"])
   assert.deepEqual(heard, [["welcome", "before", "undone"], ["welcome", "before", "kept"]])
 })
 
-story("a new room of the same name begins with a gap", async (world) => {
-  const onAction: typeof Bells.onAction = (state, action, seat) => {
-    if (action.text === "boom") throw fatal("boom")
-    return Bells.onAction(state, action, seat)
-  }
-  const table = await tableOf(world, { ...Bells, onAction })
+const onAction: typeof Bells.onAction = (state, action, seat) => {
+  if (action.text === "boom") throw fatal("boom")
+  return Bells.onAction(state, action, seat)
+}
+
+story("a new room of the same name begins with a gap", { ...Bells, onAction }, async (table, world) => {
   const { room } = await table.join(0)
   const heard = listen(room)
   const ended = new Promise((resolve) => room.onError(resolve))
@@ -95,8 +91,7 @@ story("a new room of the same name begins with a gap", async (world) => {
   assert.deepEqual(heard, ["welcome", "old", "gap", "welcome", "new"])
 })
 
-story("with secrets, a seat's event is never on another client's wire", async (world) => {
-  const table = await tableOf(world, SecretBells)
+story("with secrets, a seat's event is never on another client's wire", SecretBells, async (table, world) => {
   // With another schema than its node's, a client gets MessagePack, in which a text can be found.
   const game = { ...SecretBells, ahead: undefined } as never
   const clients = [await table.join(0, { game }), await table.join(1, { game })]
@@ -109,10 +104,9 @@ story("with secrets, a seat's event is never on another client's wire", async (w
   assert.deepEqual([has("for the first"), has("for everyone")], [[true, false, false], [true, true, true]])
 })
 
-story("an Effect program on a node gets its seat's events", async (world) => {
-  const table = await tableOf(world, SecretBells)
+story("an Effect program on a node gets its seat's events", SecretBells, async (table, world) => {
   const { room } = await table.join(1)
-  const client = Context.unsafeGet(table.nodes[0]!.services, GameClient)
+  const client = table.running.service("A", GameClient)
   const player = { token: "1".repeat(32) as SeatToken, profile: { name: "Bot", color: "#e8503a" } }
   const held = await promise(world, client.take(mainRoom, player))
   const all = Stream.runCollect(Stream.take(GameEvents.stream(mainRoom, held), 2))
@@ -127,8 +121,9 @@ story("an Effect program on a node gets its seat's events", async (world) => {
 
 story(
   "a listener in a game without events gets a warning, so that an adapter can listen to any game",
-  async (world) => {
-    const { room } = await (await tableOf(world, Gather)).join(0, { room: "hall" })
+  Gather,
+  async (table) => {
+    const { room } = await table.join(0, { room: "hall" })
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
     room.onEvent(() => {})
     assert.deepEqual(warn.mock.calls, [["hostless: this game defines no Event."]])
@@ -136,7 +131,7 @@ story(
   }
 )
 
-story("a misspelt option of onEvent is refused", async (world) => {
-  const { room } = await (await tableOf(world, Bells)).join(0, { room: "hall" })
+story("a misspelt option of onEvent is refused", Bells, async (table) => {
+  const { room } = await table.join(0, { room: "hall" })
   assert.throws(() => room.onEvent(() => {}, { predict: true } as object), "but not predict")
 })

@@ -3,8 +3,7 @@ import { Schema } from "effect"
 import { assert, describe, it, vi } from "vitest"
 import type { ClientError } from "../../src/client/index.ts"
 import { define, refuse } from "../../src/games/index.ts"
-import { World } from "../evenings/World.ts"
-import { tableOf, textOf } from "./table.ts"
+import { atTable, type Table, textOf } from "./table.ts"
 
 /** Players append letters to a text, and each privately counts their own. Applying a letter twice would show. */
 const Letters = define({
@@ -35,26 +34,21 @@ const Letters = define({
 
 const isResult = (body: Uint8Array) => textOf(body).includes("action-result")
 
-const playing = async (world: World, resultMs: number, othersMs: number) => {
-  const table = await tableOf(world, Letters)
+const playing = async (table: Table, resultMs: number, othersMs: number) => {
   const { room, wire } = await table.join(2)
   wire.delayMsOf = (body) => isResult(body) ? resultMs : othersMs
   const seen: Array<string> = []
   room.onView(({ text }) => seen.at(-1) === `${text} ${room.privateView}` || seen.push(`${text} ${room.privateView}`))
-  return { room, seen, table, wire }
+  return { room, seen, wire }
 }
 
-const story = (title: string, test: (world: World) => Promise<void>) =>
-  it(title, () => {
-    const world = new World(1)
-    return world.run(() => Promise.race([test(world), world.sleep(60_000).then(() => assert.fail("timed out"))]))
-  })
+const story = (title: string, tell: Parameters<typeof atTable>[1]) => it(title, atTable(Letters, tell))
 
 describe.each([["the result", 100, 200], ["the view", 200, 100]])(
   "if %s arrives first",
   (_name, resultMs, othersMs) => {
-    story("actions show at once, in order, and once", async (world) => {
-      const { room, seen, wire } = await playing(world, resultMs, othersMs)
+    story("actions show at once, in order, and once", async (table, world) => {
+      const { room, seen, wire } = await playing(table, resultMs, othersMs)
       const sent = [room.send("a"), room.send("b")]
       assert.deepEqual([room.view.text, room.privateView, room.frame().view.text], ["ab", 2, "ab"])
       await world.sleep(250)
@@ -64,23 +58,22 @@ describe.each([["the result", 100, 200], ["the view", 200, 100]])(
       assert.isTrue(wire.received.some(isResult))
     })
 
-    story("a refused action is taken back before send rejects, and later ones stay", async (world) => {
-      const { room, seen } = await playing(world, resultMs, othersMs)
+    story("a refused action is taken back before send rejects, and later ones stay", async (table) => {
+      const { room, seen } = await playing(table, resultMs, othersMs)
       const refused = room.send("x").catch(({ message }: ClientError) => [message, room.view.text])
       await room.send("a")
       assert.deepEqual(await refused, ["No x.", "a"])
       assert.deepEqual(seen, [" 0", "x 1", "xa 2", "a 1"])
     })
 
-    story("an action stays through another player's move and the loss of the client's node", async (world) => {
-      const { room, seen, table } = await playing(world, resultMs, othersMs)
+    story("an action stays through another player's move and the loss of the client's node", async (table, world) => {
+      const { room, seen } = await playing(table, resultMs, othersMs)
       const other = await table.join(0)
       await world.sleep(500)
       await other.room.send("o")
       const sent = room.send("a")
       await world.sleep(60)
-      table.nodes[2]!.thread.process.crash()
-      table.lan.network.crash(table.nodes[2]!.peerId)
+      table.running.kill("C")
       await sent
       await world.sleep(1_000)
       assert.deepEqual(seen, [" 0", "a 1", "oa 1"])
@@ -88,8 +81,8 @@ describe.each([["the result", 100, 200], ["the view", 200, 100]])(
   }
 )
 
-story("the view keeps ticking under a pending action", async (world) => {
-  const { room } = await playing(world, 400, 400)
+story("the view keeps ticking under a pending action", async (table, world) => {
+  const { room } = await playing(table, 400, 400)
   await world.sleep(1_000)
   const { ticks } = room.view
   const sent = room.send("a")
@@ -98,9 +91,9 @@ story("the view keeps ticking under a pending action", async (world) => {
   await sent
 })
 
-story("an action that cannot be predicted appears when it is confirmed", async (world) => {
+story("an action that cannot be predicted appears when it is confirmed", async (table) => {
   const logged = vi.spyOn(console, "error").mockImplementation(() => {})
-  const { room, seen } = await playing(world, 100, 100)
+  const { room, seen } = await playing(table, 100, 100)
   await Promise.all([room.send("!"), room.send("a"), room.send(7 as never).catch(() => {})])
   assert.deepEqual(seen, [" 0", "a 1", "!a 2"])
   assert.deepEqual(logged.mock.calls.map(([, error]) => String(error)), ["Error: unpredictable"])

@@ -1,8 +1,8 @@
 /** Thin clients get each event exactly once under random faults. */
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"
-import predicted, { chimes } from "./chimes.ts"
 import { testSeed } from "../setup/chance.ts"
+import predicted, { chimes } from "./chimes.ts"
 
 const setups: ReadonlyArray<readonly [string, Partial<Simulation.Settings>]> = [
   ["prediction", { game: predicted }],

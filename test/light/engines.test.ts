@@ -3,9 +3,9 @@ import { Effect, Fiber } from "effect"
 import { assert, it } from "vitest"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { slow } from "../setup/slow.ts"
+import { soaked } from "../setup/soak.ts"
 import { inClassroom, ledgerGame } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
-import { soaked } from "../setup/soak.ts"
 
 it("two tabs swap roles again and again on one connection, and leave no fiber behind", () =>
   inClassroom({ replicas: 1 }, async (c) => {

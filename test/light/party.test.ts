@@ -8,9 +8,9 @@ import { define } from "../../src/games/Game.ts"
 import { ClusterMembers } from "../../src/services/ClusterMembers.ts"
 import { testRoom } from "../../src/testkit/index.ts"
 import { slow } from "../setup/slow.ts"
+import { soaked } from "../setup/soak.ts"
 import { type Classroom, inClassroom, ledgerGame } from "./Classroom.ts"
 import { startProcess } from "./Process.ts"
-import { soaked } from "../setup/soak.ts"
 
 type Pupil = Classroom["pupils"][number]
 

@@ -1,16 +1,15 @@
 /** The node's side of the inspector, behind real clients. */
 import { Schema } from "effect"
 import assert from "node:assert/strict"
-import { describe, it, vi } from "vitest"
-import cards from "../../program/templates/cards/game.ts"
-import duel from "../../program/templates/duel/game.ts"
+import { describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"
 import { devStory, Inspector } from "./timeline/devServer.ts"
 import { committedNotes, counting, noted, notes, shows, stories } from "./timeline/stories.ts"
 import { story } from "./ways.ts"
+import { template } from "../setup/templates.ts"
 
-// A template is a package of its own, with no hostless installed.
-vi.mock("hostless/games", () => import("../../src/games/index.ts"))
+const cards = await template("cards")
+const duel = await template("duel")
 
 describe("a dev server", () => {
   for (const [name, tell] of Object.entries(stories)) it(name, () => tell())

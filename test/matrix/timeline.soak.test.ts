@@ -6,9 +6,9 @@ import { Cursor } from "../../src/core/recording/Cursor.ts"
 import { unpinned } from "../../src/core/timeline/Travel.ts"
 import type { Recording } from "../../src/protocol/Recording.ts"
 import { readRecording } from "../../src/protocol/RecordingFile.ts"
+import { freshSeeds } from "../setup/soak.ts"
 import { devStory } from "./timeline/devServer.ts"
 import { committedNotes, counting, notes } from "./timeline/stories.ts"
-import { freshSeeds } from "../setup/soak.ts"
 
 for (const seed of freshSeeds(12)) {
   const game = { ...seed % 3 === 0 ? committedNotes : notes, seats: { min: 1, max: 32 } }

@@ -3,8 +3,7 @@ import type { AnyGame } from "../../src/games/index.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import { Substitutes } from "../../src/simulation/Substitutes.ts"
-import { promise } from "../client/clients.ts"
-import { World } from "../evenings/World.ts"
+import { promise, World } from "../evenings/World.ts"
 import { Cuts } from "./harness/Cuts.ts"
 import type { Driver, Release } from "./harness/Driver.ts"
 import { nodes } from "./harness/nodes.ts"
@@ -92,11 +91,12 @@ export const story = (
   game: AnyGame,
   hooks: ServerHooks | null,
   tell: (running: Running, world: World, logs: ReadonlyArray<string>) => Promise<void>,
-  options: Pick<Options, "limitMs" | "nodes" | "seed"> = {}
+  options: Pick<Options, "limitMs" | "nodes" | "seed" | "trace"> & { readonly release?: Partial<Release> } = {}
 ): Promise<void> =>
   inWorld(options, async (world, logs) => {
     const first = { nodes: undefined, runners: ["A", "B", "gateway 1"], tabs: ["Founder"] }[modes[way].engine]
-    await tell(await launch(world, modes[way], { game, hooks }, options.nodes ?? first), world, logs)
+    const release = { game, hooks, ...options.release }
+    await tell(await launch(world, modes[way], release, options.nodes ?? first), world, logs)
   })
 
 /** Runs a story with the ledger's game, and fails with `<violation>: <detail>` unless every move is accounted for. */

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { failureOf } from "../backend/clusters.ts"
+import { failureOf } from "../matrix/guests.ts"
 import { atRink, frameMs, settleMs, type Skater } from "./rinks.ts"
 import { Skaters } from "./skaters.ts"
 

@@ -1,10 +1,9 @@
 /** Players who draw 60 frames a second behind a slow connection, on servers, on runners or between tabs. */
 import { type ConnectOptions, type Frame, type Room, simulateNetwork } from "../../src/client/index.ts"
 import type { AnyGame } from "../../src/games/index.ts"
-import { story } from "../backend/clusters.ts"
-import { Browser } from "../evenings/Browser.ts"
-import { internetIn, Tab } from "../evenings/Tab.ts"
-import { World } from "../evenings/World.ts"
+import type { World } from "../evenings/World.ts"
+import { withGuests } from "../matrix/guests.ts"
+import { story } from "../matrix/ways.ts"
 import { type Skaters, track } from "./skaters.ts"
 
 type Game = typeof Skaters
@@ -53,30 +52,26 @@ const rinkOf = (
 /** The input clock follows the median of the pings, so it needs this long to learn a new delay. */
 export const settleMs = 6_000
 
-export const atRink = (shape: "servers" | "runners" | "tabs", game: AnyGame, tell: (rink: Rink) => Promise<void>) => {
-  if (shape !== "tabs") {
-    return story(shape, game, null, async (cluster, world) => {
-      const opener = await cluster.join({ spectate: true })
-      const host = await cluster.hostOf(opener.id)
-      opener.close()
-      const door = cluster.doors.findIndex(({ peerId }) => peerId !== host.peerId)
-      await tell(rinkOf(world, (options) => cluster.join({ door, ...options }), async () => host.freeze()))
-    })
+export const atRink = (engine: "servers" | "runners" | "tabs", game: AnyGame, tell: (rink: Rink) => Promise<void>) => {
+  if (engine !== "tabs") {
+    return withGuests(
+      engine === "servers" ? "Raft" : engine,
+      game,
+      null,
+      async ({ entrances, join, running }, world) => {
+        const opener = await join({ spectate: true })
+        const host = await running.host(opener.id)
+        opener.close()
+        const entrance = entrances.findIndex((node) => node !== host)
+        await tell(rinkOf(world, (options) => join({ entrance, ...options }), async () => running.freeze(host)))
+      }
+    )
   }
-  const world = new World(1)
-  return world.run(async () => {
-    const internet = await internetIn(world)
-    const tabs: Array<{ tab: Tab; room: Room }> = []
-    const connect = async (options: Partial<ConnectOptions>) => {
-      const tab = new Tab(world, internet, new Browser(`${tabs.length}`), `Tab ${tabs.length}`, tabs[0]?.room.link)
-      const room = await tab.host({ game, ...options })
-      tabs.push({ tab, room })
-      return room
-    }
-    const silenceHost = async () =>
-      tabs.find(({ room }) => room.connection.host === room.connection.node)!.tab.freeze(false)
-    await tell(rinkOf(world, connect, silenceHost))
-  })
+  return story("tabs", game, null, (running, world) => {
+    const connect = (options: Partial<ConnectOptions>) =>
+      running.join(options.name ?? `Tab ${running.players.length}`, options)
+    return tell(rinkOf(world, connect, async () => running.freeze(await running.host())))
+  }, { nodes: [] })
 }
 
 /** How far a skater was drawn from one frame to the next. */

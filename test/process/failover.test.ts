@@ -160,7 +160,7 @@ describe("a host", () => {
       assert.equal(after!.players.length, 1)
     })
 
-    test("a lone node exits at once", async () => {
+    slow(test)("a lone node exits at once", async () => {
       const node = await new Lan().start()
       await untilAll("a host", [node], agreed)
       node.signal("SIGINT")

@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
 import { rarely, slow } from "../setup/slow.ts"
+import { soaked } from "../setup/soak.ts"
 import {
   agreed,
   eventually,
@@ -16,7 +17,6 @@ import {
   untilAll,
   watch
 } from "./nodes.ts"
-import { soaked } from "../setup/soak.ts"
 
 describe("nodes on one network", () => {
   describe("three nodes started within a second", () => {

@@ -2,6 +2,7 @@
 import { afterEach, assert, describe, it } from "vitest"
 import type { RoomSummary } from "../../src/protocol/Session.ts"
 import { rarely, slow } from "../setup/slow.ts"
+import { soaked } from "../setup/soak.ts"
 import { stopwatch } from "./machine.ts"
 import {
   agreed,
@@ -14,7 +15,6 @@ import {
   type StartOptions,
   untilAll
 } from "./nodes.ts"
-import { soaked } from "../setup/soak.ts"
 
 /** A line of `join --ui none`. */
 interface Told {

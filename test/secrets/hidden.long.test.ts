@@ -1,7 +1,7 @@
 import { it } from "vitest"
 import { compareGames } from "./hidden.ts"
 
-it.each([["mesh", "tick"], ["servers", "tick"], ["runners", "tick"], ["runners", "committed"]] as const)(
+it.each([["LAN", "tick"], ["quorum", "tick"], ["runners", "tick"], ["runners", "committed"]] as const)(
   "others receive the same bytes whatever the hidden cards are, until one is revealed (%s, %s)",
   compareGames
 )

@@ -2,6 +2,5 @@
 import { it } from "vitest"
 import { compareGames } from "./hidden.ts"
 
-it("others receive the same bytes whatever the hidden cards are, until one is revealed", () => {
-  compareGames("mesh", "committed")
-})
+it("others receive the same bytes whatever the hidden cards are, until one is revealed", () =>
+  compareGames("committed", "committed"))

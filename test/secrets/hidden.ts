@@ -1,12 +1,12 @@
 /** Plays a whole card game in virtual time, and records everything that an opponent and two spectators receive. */
-import { Effect, Logger, LogLevel, Random } from "effect"
+import { Effect, Layer } from "effect"
 import { assert } from "vitest"
 import { viewCodec } from "../../src/core/screen/ViewCodec.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { type InputNumber, mainRoom, type SeatId } from "../../src/protocol/Ids.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { eventually, type ShapeName, start } from "../actions/shapes.ts"
 import { openTab, playerOf, type Tab } from "../actions/tab.ts"
+import { type Cluster, eventually, inCluster } from "../matrix/effects.ts"
+import type { Way } from "../matrix/modes.ts"
 import { fixedHand, type Hand, showdown, type View } from "./showdown.ts"
 
 type Ordering = "tick" | "committed"
@@ -15,26 +15,26 @@ const handOf = (tab: Tab) => tab.session.views.shown?.own?.privateView as Hand |
 const until = (what: string, holds: () => boolean) => eventually(what, Effect.sync(holds))
 
 /** Changes the output of the system's generator, and with it the room's secret, without changing any timing. */
-const varyEntropy = (variation: number) => {
-  const { getRandomValues } = crypto
-  const varied = (bytes: Uint8Array) => {
-    getRandomValues.call(crypto, bytes)
-    bytes[0]! ^= variation
-    return bytes
+const withEntropy = (variation: number) => {
+  let isVaried = false
+  const vary = (): void => {
+    if (isVaried) return
+    isVaried = true
+    // The story restores the real generator when it ends.
+    const { getRandomValues } = crypto
+    Reflect.set(crypto, "getRandomValues", (bytes: Uint8Array) => {
+      getRandomValues.call(crypto, bytes)
+      bytes[0]! ^= variation
+      return bytes
+    })
   }
-  return Effect.acquireRelease(
-    Effect.sync(() => Reflect.set(crypto, "getRandomValues", varied)),
-    () => Effect.sync(() => Reflect.set(crypto, "getRandomValues", getRandomValues))
-  )
+  return { services: Layer.effectDiscard(Effect.sync(vary)) }
 }
 
-const play = Effect.fnUntraced(function*(shapeName: ShapeName, ordering: Ordering, pick: 1 | 2) {
-  yield* varyEntropy(pick)
-  const game = showdown(ordering)
-  const codec = viewCodec(game)
-  const shape = yield* start(shapeName, game)
-  const [player, opponent] = [yield* openTab(shape, 1), yield* openTab(shape, 2)]
-  const [plain, packed] = [yield* openTab(shape, 3, "Plain"), yield* openTab(shape, 4, "Packed")]
+const play = Effect.fnUntraced(function*(cluster: Cluster, pick: 1 | 2) {
+  const codec = viewCodec(cluster.running.release.game)
+  const [player, opponent] = [yield* openTab(cluster, 1), yield* openTab(cluster, 2)]
+  const [plain, packed] = [yield* openTab(cluster, 3, "Plain"), yield* openTab(cluster, 4, "Packed")]
   for (const tab of [opponent, packed]) tab.put({ _tag: "reads", codec })
   // A spectator claims to have held the player's seat.
   const { subscription } = packed.session
@@ -42,9 +42,9 @@ const play = Effect.fnUntraced(function*(shapeName: ShapeName, ordering: Orderin
   packed.send({ _tag: "join", version: protocolVersion, ...claim })
   const observers = [opponent, plain, packed]
   const statuses: Array<string> = []
-  const readStatuses = Effect.suspend(() =>
-    Effect.forEach(shape.doors(), ({ status }) => Effect.map(status, (one) => statuses.push(JSON.stringify(one))))
-  )
+  const readStatuses = Effect.promise(async () => {
+    for (const node of cluster.entrances()) statuses.push(JSON.stringify(await cluster.running.status(node)))
+  })
 
   const swap = Effect.gen(function*() {
     assert.isNull(yield* player.act({ swap: handOf(player)!.cards[0] }))
@@ -56,7 +56,7 @@ const play = Effect.fnUntraced(function*(shapeName: ShapeName, ordering: Orderin
   yield* until("the pick is applied", () => handOf(player)?.pick === pick)
   yield* readStatuses
   const hand = handOf(player)
-  yield* shape.failover
+  yield* cluster.failover
   for (const tab of [player, ...observers]) tab.disconnect()
   yield* Effect.sleep(1_000)
   assert.deepStrictEqual(handOf(player), hand)
@@ -80,21 +80,14 @@ const play = Effect.fnUntraced(function*(shapeName: ShapeName, ordering: Orderin
 })
 
 /** Plays two games with different hidden cards and secret inputs, and compares the bytes that others received. */
-export const compareGames = (shape: ShapeName, ordering: Ordering): void => {
-  const [one, other] = ([1, 2] as const).map((pick) =>
-    VirtualTime.runSync(
-      Effect.scoped(play(shape, ordering, pick)).pipe(
-        Effect.withRandom(Random.make(1)),
-        Logger.withMinimumLogLevel(LogLevel.None)
-      ),
-      { timeLimit: "1 hours" }
-    )
-  )
-  assert.notDeepEqual(one!.cards, other!.cards)
-  one!.hidden.forEach((bodies, observer) => {
+export const compareGames = async (way: Way, ordering: Ordering): Promise<void> => {
+  const one = await inCluster(way, showdown(ordering), (cluster) => play(cluster, 1), withEntropy(1))
+  const other = await inCluster(way, showdown(ordering), (cluster) => play(cluster, 2), withEntropy(2))
+  assert.notDeepEqual(one.cards, other.cards)
+  one.hidden.forEach((bodies, observer) => {
     assert.isAbove(bodies.length, 10)
-    assert.deepStrictEqual(bodies, other!.hidden[observer])
-    assert.notDeepEqual(one!.revealed[observer], other!.revealed[observer])
+    assert.deepStrictEqual(bodies, other.hidden[observer])
+    assert.notDeepEqual(one.revealed[observer], other.revealed[observer])
   })
-  assert.deepStrictEqual(one!.statuses, other!.statuses)
+  assert.deepStrictEqual(one.statuses, other.statuses)
 }

@@ -1,8 +1,8 @@
 /** The simulator's oracles, including the one for private views, accept a card game under random faults. */
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"
-import { showdown } from "./showdown.ts"
 import { testSeed } from "../setup/chance.ts"
+import { showdown } from "./showdown.ts"
 
 it.each([[testSeed, false], [testSeed + 2, true]])(
   "thin clients see only their own hands (seed %i)",

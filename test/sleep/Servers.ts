@@ -1,27 +1,19 @@
-/** Servers with disks in virtual time, behind the public client. */
-import { Clock, Context, Effect, Exit, Layer, Scope } from "effect"
-import { connectIn, type ConnectOptions } from "../../src/client/connect.ts"
-import type { Endpoint } from "../../src/client/index.ts"
-import { sourceOf } from "../../src/core/admission/Source.ts"
+/** Adds what stories about sleeping rooms need to the matrix's servers, which are numbered here by their rank. */
+import { Clock, type Context, Effect } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
-import * as ServerFile from "../../src/layers/backend/ServerFile.ts"
-import * as Shutdown from "../../src/layers/engine/Shutdown.ts"
-import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
-import * as ScreensServed from "../../src/layers/screens/ScreensServed.ts"
-import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
-import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
-import { RoomId } from "../../src/protocol/Ids.ts"
-import { Capacity } from "../../src/services/Capacity.ts"
+import type { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import { mainRoom, type PeerId, RoomId } from "../../src/protocol/Ids.ts"
 import { Election } from "../../src/services/Election.ts"
-import { JournalError } from "../../src/services/Journal.ts"
 import { Replica } from "../../src/services/Replica.ts"
-import { Screens } from "../../src/services/Screens.ts"
-import { SimulatedDisk } from "../../src/simulation/SimulatedDisk.ts"
-import { WebStorage } from "../evenings/Browser.ts"
-import { Thread, World } from "../evenings/World.ts"
-import { post } from "./post.ts"
+import { promise, type World } from "../evenings/World.ts"
+import type { Archive, JoinOptions } from "../matrix/harness/Driver.ts"
+import type { Running } from "../matrix/harness/Running.ts"
+import * as Matrix from "../matrix/ways.ts"
+import { dayMs, post } from "./post.ts"
 
-export type Mode = "bully" | "quorum" | "raft"
+const ways = { bully: "servers", quorum: "quorum", raft: "Raft" } as const
+
+export type Mode = keyof typeof ways
 
 export interface Options {
   readonly mode?: Mode
@@ -33,23 +25,23 @@ export interface Options {
   readonly trace?: ((line: string) => void) | undefined
 }
 
-/** What outlives a server's process. */
 class Machine {
-  readonly disk: SimulatedDisk
+  readonly name: string
+  readonly peerId: PeerId
+  readonly archive: Archive
   readonly sleeping: MemoryDisk
-  /** How long a sync of a sleeping room's file takes, or null if it fails. */
-  syncMs: number | null = 3
-  process: { thread: Thread; scope: Scope.CloseableScope; services: Context.Context<never> | null } | null = null
+  /** Whether its process has started, and has not ended. */
+  isReady = false
 
-  constructor(readonly rank: number, world: World) {
-    this.disk = new SimulatedDisk(VirtualNode.peerIdOf(rank), world.chance.stream(`disk ${rank}`), "100ms")
-    const full = new JournalError({ reason: "disk", detail: "the disk is full" })
-    const sync = Effect.suspend(() => this.syncMs === null ? Effect.fail(full) : Effect.sleep(this.syncMs))
-    this.sleeping = new MemoryDisk({ write: Effect.sleep(1), sync })
+  constructor(readonly rank: number, private readonly running: Running) {
+    this.name = `server-${rank}`
+    this.peerId = running.servers.peerIdOf(this.name)
+    this.archive = running.servers.archive!(this.name)
+    this.sleeping = this.archive.disk
   }
 
   get<I, S>(tag: Context.Tag<I, S>): S {
-    return Context.unsafeGet(this.process!.services!, tag)
+    return this.running.service(this.name, tag)
   }
 
   get files(): ReadonlyArray<string> {
@@ -58,23 +50,27 @@ class Machine {
 }
 
 export class Servers {
-  game: AnyGame
-  /** The keys with which each effect has been delivered. */
-  readonly effects = new Map<number, Set<string>>()
-  private readonly machines = new Map<number, Machine>()
-  private readonly storages = new Map<string, WebStorage>()
-  private lan!: VirtualLan.VirtualLan
+  private readonly machines: Array<Machine> = []
+  private readonly started = new Set<number>()
 
-  constructor(readonly world: World, readonly logs: ReadonlyArray<string>, private readonly options: Options) {
-    this.game = options.game ?? post
+  constructor(
+    readonly matrix: Running,
+    readonly world: World,
+    readonly logs: ReadonlyArray<string>,
+    /** The keys with which each effect has been delivered. */
+    private readonly effects: ReadonlyMap<number, ReadonlySet<string>>
+  ) {}
+
+  get game(): AnyGame {
+    return this.matrix.release.game
   }
 
-  get network() {
-    return this.lan.network
+  set game(game: AnyGame) {
+    this.matrix.release = { ...this.matrix.release, game }
   }
 
   get running(): ReadonlyArray<Machine> {
-    return [...this.machines.values()].filter(({ process }) => process?.services != null)
+    return this.machines.filter(({ isReady }) => isReady)
   }
 
   get host(): Machine | undefined {
@@ -87,7 +83,8 @@ export class Servers {
   }
 
   at(rank: number): Machine {
-    return this.machines.get(rank) ?? this.machines.set(rank, new Machine(rank, this.world)).get(rank)!
+    while (this.machines.length <= rank) this.machines.push(new Machine(this.machines.length, this.matrix))
+    return this.machines[rank]!
   }
 
   /** Whether any running server has the room in memory. */
@@ -95,10 +92,8 @@ export class Servers {
     return this.running.some((one) => one.get(Replica).now(RoomId.make(room)) !== null)
   }
 
-  run<A>(effect: Effect.Effect<A, unknown>, name = "", thread?: Thread): Promise<A> {
-    return new Promise((onSuccess, onFailure) =>
-      this.world.fork(Effect.match(effect, { onSuccess, onFailure }), name, thread)
-    )
+  run<A>(effect: Effect.Effect<A, unknown>): Promise<A> {
+    return promise(this.world, effect)
   }
 
   wallMs(): Promise<number> {
@@ -107,69 +102,31 @@ export class Servers {
 
   /** Starts the servers, and gives them time to find each other. */
   async start(...ranks: ReadonlyArray<number>): Promise<void> {
-    this.lan ??= await this.run(
-      Effect.flatMap(Scope.make(), (scope) => Scope.extend(VirtualLan.make({ latencyMs: 2 }), scope))
-    )
-    await Promise.all(ranks.map((rank) => this.launch(rank)))
-    await this.world.sleep(this.machines.size === 1 ? 1_500 : 4_000)
+    await Promise.all(ranks.map(async (rank) => {
+      this.started.add(rank)
+      await this.matrix.start(this.at(rank).name)
+      this.at(rank).isReady = true
+    }))
+    await this.world.sleep(this.started.size === 1 ? 1_500 : 4_000)
   }
 
-  async launch(rank: number): Promise<void> {
-    const { mode = "bully", roomsMax = 1_024, signsIn } = this.options
-    const machine = this.at(rank)
-    const { disk, sleeping } = machine
-    const node = VirtualNode.layerOf(this.lan, {
-      game: this.game,
-      identity: disk.identity(`server-${rank}`),
-      journal: disk.journal(),
-      groups: disk.groups(),
-      sleeping,
-      election: mode === "raft" ? mode : "bully",
-      settings: { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, quorum: mode !== "bully" }
-    })
-    const hooks = ServerFile.layer({
-      ...(signsIn && { onAuth: ({ token }) => ({ id: token! }) }),
-      onEffect: (move, { key }) => void this.effects.set(move, (this.effects.get(move) ?? new Set<string>()).add(key))
-    })
-    const layer = Layer.merge(ScreensServed.layer, Shutdown.layer).pipe(
-      Layer.provideMerge(node),
-      Layer.provide([hooks, Layer.succeed(Capacity, { screens: 4_096, rooms: roomsMax })])
-    )
-    const process: Machine["process"] = {
-      thread: new Thread(this.world),
-      scope: Effect.runSync(Scope.make()),
-      services: null
-    }
-    machine.process = process
-    process.services = await this.run(Layer.buildWithScope(layer, process.scope), `${rank}`, process.thread)
-  }
-
-  /** Like `kill -9`. */
+  /** Kills those of the servers that are running. */
   kill(...ranks: ReadonlyArray<number>): void {
-    for (const machine of ranks.map((rank) => this.at(rank))) {
-      machine.process?.thread.process.crash()
-      machine.process = null
-      machine.disk.crash(false)
-      this.network.crash(machine.disk.peerId)
+    for (const machine of this.running.filter(({ rank }) => ranks.includes(rank))) {
+      machine.isReady = false
+      this.matrix.kill(machine.name)
     }
   }
 
-  /** Like Ctrl-C. */
   async stop(rank: number): Promise<void> {
-    const { scope, thread } = this.at(rank).process!
-    await this.run(Scope.close(scope, Exit.void), `${rank}`, thread)
-    this.kill(rank)
+    this.at(rank).isReady = false
+    await this.matrix.stop(this.at(rank).name)
   }
 
   /** The players of one name share a storage, and so a seat. `through` is the server that the client tries first. */
-  join(name: string, { through, ...options }: Partial<ConnectOptions> & { through?: number; address?: string }) {
-    const storage = this.storages.get(name) ?? this.storages.set(name, new WebStorage()).get(name)!
-    const endpoints = async () =>
-      [...through === undefined ? [] : [this.at(through)], ...this.running].map((one) =>
-        this.endpointOf(one, options.address)
-      )
-    const given = { game: this.game, name, token: name, storage, transport: { endpoints }, ...options }
-    return connectIn(given, null, new Thread(this.world).clock)
+  join(name: string, { through, ...options }: Omit<JoinOptions, "through"> & { through?: number }) {
+    const first = through === undefined ? this.running[0] : this.at(through)
+    return this.matrix.visit(name, { room: mainRoom, ...first && { through: first.name }, ...options })
   }
 
   /** Joins, makes the move if there is one, and disconnects. Returns the room as the player saw it last. */
@@ -189,42 +146,22 @@ export class Servers {
     }
     throw new Error(`sleep: ${rooms.filter((room) => this.isAwake(room)).join(", ")} did not fall asleep`)
   }
-
-  private endpointOf(machine: Machine, address = "127.0.0.1"): Endpoint {
-    const { world } = this
-    return {
-      address: machine.disk.peerId,
-      probe: async () => machine.process?.services != null ? "open" : null,
-      open: (events) => {
-        const { process } = machine
-        const carry = (deliver: () => void) => void world.after(1, () => machine.process === process && deliver())
-        if (process?.services == null) return { send: () => {}, close: () => {} }
-        carry(events.opened)
-        const screen = machine.get(Screens).attach({
-          isOpen: () => true,
-          bufferedBytes: () => 0,
-          send: (body) => ((copy) => carry(() => events.message(copy)))(body.slice()),
-          sendNewest: null,
-          ask: () => carry(() => screen.heard()),
-          end: () => carry(() => events.closed(false))
-        }, sourceOf(address))
-        return { send: (body) => carry(() => screen.receive(body)), close: () => carry(screen.gone) }
-      }
-    }
-  }
 }
 
 export type Story = (servers: Servers, world: World) => Promise<void>
 
 export const story = (options: Options, tell: Story): Promise<void> => {
-  const logs: Array<string> = []
-  const world = new World(options.seed ?? 1, (line) => {
-    logs.push(line)
-    options.trace?.(line)
-  })
-  return world.run(async () => {
-    await tell(new Servers(world, logs, options), world)
-    const stopped = logs.find((line) => line.includes("Node stopped"))
-    if (stopped !== undefined) throw new Error(`crash: ${stopped}`)
-  })
+  const { game = post, mode = "bully", roomsMax = 1_024, seed = 1, signsIn, trace } = options
+  const effects = new Map<number, Set<string>>()
+  return Matrix.story(
+    ways[mode],
+    game,
+    {
+      ...signsIn && { onAuth: ({ token }) => ({ id: token! }) },
+      onEffect: (move, { key }) => void effects.set(move, (effects.get(move) ?? new Set<string>()).add(key))
+    },
+    (running, world, logs) => tell(new Servers(running, world, logs, effects), world),
+    // Months pass while the servers are down.
+    { limitMs: 365 * dayMs, nodes: [], release: { roomsMax }, seed, trace }
+  )
 }

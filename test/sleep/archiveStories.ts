@@ -52,7 +52,7 @@ export const indexed = {
     fill(servers.at(2).sleeping, 1_000, await servers.wallMs())
     await servers.start(2)
     await servers.join("bo", { room: "main" })
-    servers.at(1).syncMs = 40
+    servers.at(1).archive.syncMs = 40
     await servers.start(1)
     const status = async () => (await servers.run(servers.at(1).get(NodeStatus).status)).copying
     const copying = await status()
@@ -69,7 +69,7 @@ export const indexed = {
     await servers.start(2)
     await servers.visit("bo", "main", { move: 1 })
     fill(servers.at(1).sleeping, 300, await servers.wallMs())
-    servers.at(2).syncMs = 40
+    servers.at(2).archive.syncMs = 40
     await servers.start(1)
     await world.sleep(1_000)
     check("files", [servers.host!.rank, roomsAt(servers, 2)], [2, 300])

@@ -5,7 +5,6 @@ import { play, type Scenario } from "./stories.ts"
 /** One test for each of the stories. */
 export const each = (stories: object, mode: Mode) =>
   test.each(Object.keys(stories) as Array<Scenario["name"]>)("%s", async (name) => {
-    const lines: Array<string> = []
-    const finding = await play({ name, mode }, 0, (line) => lines.push(line))
-    assert.isNull(finding, [finding, ...lines.slice(-30)].join("\n"))
+    const finding = await play({ name, mode }, 0)
+    assert.isNull(finding, finding ?? undefined)
   })

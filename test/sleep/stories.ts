@@ -161,12 +161,12 @@ export const alone = {
 
   "a full disk keeps a room in memory until it can be stored": told({}, async (servers, world) => {
     await servers.start(1)
-    servers.at(1).syncMs = null
+    servers.at(1).archive.syncMs = null
     await servers.visit("ann", "a", { move: 1 })
     await world.sleep(12_000)
     check("storing", servers.isAwake("a"), true)
     logged(servers, /cannot sleep.*the disk is full/)
-    servers.at(1).syncMs = 3
+    servers.at(1).archive.syncMs = 3
     await servers.asleep("a")
     await hasMoves(servers, "a", [1])
   }),
@@ -174,12 +174,12 @@ export const alone = {
   "a power cut while a room is stored loses nothing": told({}, async (servers, world) => {
     await servers.start(1)
     await moved(servers, "a", 1)
-    servers.at(1).syncMs = 60_000
+    servers.at(1).archive.syncMs = 60_000
     await servers.visit("ann", "a", { move: 2 })
     await world.sleep(20_000)
     servers.kill(1)
     servers.at(1).sleeping.cutPower((bytes) => bytes - 5)
-    servers.at(1).syncMs = 3
+    servers.at(1).archive.syncMs = 3
     await servers.start(1)
     await hasMoves(servers, "a", [1, 2])
   }),
@@ -227,14 +227,14 @@ export const alone = {
   "a crash during a migration loses nothing": told({}, async (servers, world) => {
     await servers.start(1)
     await moved(servers, "a", 1, 15_000)
-    servers.at(1).syncMs = 60_000
+    servers.at(1).archive.syncMs = 60_000
     await restart(servers, stamped)
     const isWritten = (): boolean => [...servers.at(1).sleeping.files.keys()].some((name) => name.includes(".v2."))
     await world.until(isWritten, 400_000)
     check("migration", isWritten(), true)
     servers.kill(1)
     servers.at(1).sleeping.cutPower((bytes) => bytes - 5)
-    servers.at(1).syncMs = 3
+    servers.at(1).archive.syncMs = 3
     await servers.start(1)
     await hasMoves(servers, "a", [1])
     check("deadlines", servers.fired, [1])
@@ -409,7 +409,7 @@ export const together = {
     for (const room of rooms) await servers.visit("ann", room, { move: 1 })
     await servers.asleep(...rooms)
     await servers.join("bo", { room: "main", through: follower(servers) }).then((bo) => bo.send({ move: 1 }))
-    servers.at(9).syncMs = 3_000
+    servers.at(9).archive.syncMs = 3_000
     await servers.start(9)
     servers.kill(servers.host!.rank)
     await world.sleep(18_000)
@@ -420,12 +420,12 @@ export const together = {
   "a host hands over only to a server that has every room": told({}, async (servers, world) => {
     await servers.start(1, 2, 3)
     const slow = servers.running.findLast((one) => one !== servers.host)!
-    slow.syncMs = null
+    slow.archive.syncMs = null
     await servers.visit("ann", "a", { move: 1 })
     await world.sleep(8_000)
-    check("handover", await servers.run(servers.host!.get(GameServer).handOver!(slow.disk.peerId)), false)
+    check("handover", await servers.run(servers.host!.get(GameServer).handOver!(slow.peerId)), false)
     await servers.stop(servers.host!.rank)
-    slow.syncMs = 3
+    slow.archive.syncMs = 3
     await hasMoves(servers, "a", [1])
   }),
 
@@ -462,10 +462,10 @@ export const withQuorum = {
     const members = () => servers.host!.get(Election).now().reign!.members.length
     await servers.start(1)
     await moved(servers, "a", 1)
-    servers.at(2).syncMs = null
+    servers.at(2).archive.syncMs = null
     await servers.start(2)
     check("members", members(), 1)
-    servers.at(2).syncMs = 3
+    servers.at(2).archive.syncMs = 3
     await world.sleep(5_000)
     check("members", members(), 2)
   })

@@ -7,7 +7,7 @@ const rooms = ["a", "b", "c", "d", "e", "f", "g", "h"]
 
 /** Without a quorum, only one server at a time fails, and none is cut off: anything else may undo play. */
 const faults = async (servers: Servers, mode: Mode, untilMs: number): Promise<void> => {
-  const { network, world } = servers
+  const { matrix, world } = servers
   const chance = world.chance.stream("faults")
   let [ranks, lastRank] = [[1, 2, 3], 3]
   while (world.nowMs < untilMs) {
@@ -25,13 +25,13 @@ const faults = async (servers: Servers, mode: Mode, untilMs: number): Promise<vo
     const forMs = chance.between(100, 15_000)
     world.log(`fault: ${kind} ${rank} for ${Math.round(forMs)} ms`)
     if (kind === "disk") {
-      servers.at(rank).syncMs = chance.happens(0.5) ? null : 800
+      servers.at(rank).archive.syncMs = chance.happens(0.5) ? null : 800
       await world.sleep(forMs)
-      servers.at(rank).syncMs = 3
+      servers.at(rank).archive.syncMs = 3
     } else if (kind === "cut") {
-      network.cut(servers.at(rank).disk.peerId, null)
+      matrix.cut(servers.at(rank).name)
       await world.sleep(forMs)
-      network.heal(servers.at(rank).disk.peerId, null)
+      matrix.heal()
     } else if (kind === "replace") {
       await servers.start(++lastRank)
       await servers.stop(rank)

@@ -10,8 +10,8 @@ import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, Profile } from "../../src/protocol/Ids.ts"
 import { nodeOf } from "../committed/machines.ts"
 import { FastCheck as fc } from "../setup/chance.ts"
-import { anything, nested, text } from "./values.ts"
 import { soaked } from "../setup/soak.ts"
+import { anything, nested, text } from "./values.ts"
 
 const runs = { numRuns: soaked(500, 20_000) }
 const Move = Schema.Struct({ dx: Schema.Number, say: Schema.optional(Schema.String) })

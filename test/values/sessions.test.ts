@@ -3,4 +3,4 @@ import { it } from "vitest"
 import { echo, play } from "./sessions.ts"
 
 it("arbitrary values leave the servers and journals of a game that keeps them alike", () =>
-  play("servers", echo("tick"), 12))
+  play("quorum", echo("tick"), 12))

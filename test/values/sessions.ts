@@ -1,10 +1,7 @@
 /** Sends arbitrary values through real sessions, and compares the nodes' states and their reopened journals. */
-import { Arbitrary, Context, Effect, Logger, LogLevel, Option, Schema } from "effect"
+import { Arbitrary, Effect, Option, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
-import { join } from "node:path"
-import { fileURLToPath } from "node:url"
-import { assert, inject } from "vitest"
+import { assert } from "vitest"
 import * as InputLedger from "../../src/core/InputLedger.ts"
 import { Restoring } from "../../src/core/journal/Restoring.ts"
 import { continues } from "../../src/core/journal/Segment.ts"
@@ -15,6 +12,7 @@ import type { RoomState } from "../../src/core/Room.ts"
 import * as Boundary from "../../src/core/sequencer/Boundary.ts"
 import { type AnyGame, define } from "../../src/games/Game.ts"
 import { idOf, numbered } from "../../src/layers/journal/Disk.ts"
+import type { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as Reading from "../../src/layers/journal/Reading.ts"
 import { readLog } from "../../src/layers/journal/StoredLog.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
@@ -22,27 +20,14 @@ import { decodeBody, encodeBody, type Format } from "../../src/protocol/Frame.ts
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { exactGuard } from "../../src/protocol/Validation.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
 import { Replica } from "../../src/services/Replica.ts"
-import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { clientOf, eventually, type Machine, type Shape, type ShapeName, start } from "../actions/shapes.ts"
 import { openTab, type Tab, tokenOf } from "../actions/tab.ts"
+import { type Cluster, eventually, inCluster } from "../matrix/effects.ts"
+import { isGateway } from "../matrix/harness/Driver.ts"
+import { modes, type Way } from "../matrix/modes.ts"
 import { FastCheck as fc, testSeed } from "../setup/chance.ts"
 import { anything, around, text } from "./values.ts"
-
-const at = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
-
-export const templates = readdirSync(at("program/templates")).filter((name) => name !== "all")
-
-/** A template's rules, with the library taken from the source. */
-export const template = async (name: string): Promise<AnyGame> => {
-  const [from, to] = [at(`program/templates/${name}`), join(inject("scratch"), `template-${name}-${process.pid}`)]
-  mkdirSync(to, { recursive: true })
-  for (const file of readdirSync(from).filter((file) => /\.[jt]s$/.test(file))) {
-    const source = readFileSync(join(from, file), "utf8").replaceAll(/(?<=from "\.\/\w+\.)js"/g, "ts\"")
-    writeFileSync(join(to, file.replace(/js$/, "ts")), source.replaceAll("hostless/games", at("src/games/index.ts")))
-  }
-  return (await import(join(to, "game.ts")) as { default: AnyGame }).default
-}
 
 /** A game that keeps whatever it is given. */
 export const echo = (ordering: "tick" | "committed"): AnyGame => {
@@ -89,7 +74,7 @@ const sendInput = Effect.fnUntraced(function*(tab: Tab, input: unknown, format: 
 })
 
 /** A connection that sends these messages, stays for a moment and is gone. */
-const visit = Effect.fnUntraced(function*({ dial }: Shape, round: number, messages: Array<object>, format: Format) {
+const visit = Effect.fnUntraced(function*({ dial }: Cluster, round: number, messages: Array<object>, format: Format) {
   const socket = dial(round, (body) => assert.isNotNull(readFromNode(body)))
   for (const message of messages) yield* Effect.delay(Effect.sync(() => socket.send(encoded(message, format))), 60)
   socket.close()
@@ -113,7 +98,7 @@ const begin = (tabs: ReadonlyArray<Tab>) =>
   )
 
 /** Compares what the machines hold at each event, down to the order of keys and the sign of zero. */
-const comparing = () => {
+const comparing = ({ running }: Cluster) => {
   const seen = new Map<string, unknown>()
   const found = { compared: 0, differences: [] as Array<unknown> }
   const compare = (key: string, value: unknown): void => {
@@ -128,20 +113,19 @@ const comparing = () => {
   }
   const compareState = ({ game, match, options, room, seats, seed, seq }: RoomState): void =>
     compare(`${room} ${seed} ${seq}`, [game, match?.held ?? null, options, seats.map(({ profile }) => profile)])
-  const watch = (machine: Machine) =>
-    Option.match(Context.getOption(machine.services, Replica), {
-      onSome: (replica) => replica.follow(mainRoom, ({ state }) => compareState(state)),
-      onNone: () => clientOf(machine).follow(mainRoom, ({ view }) => compare(`${view.seq}`, view.game))
-    })
+  const watch = (node: string) =>
+    isGateway(node)
+      ? running.service(node, GameClient).follow(mainRoom, ({ view }) => compare(`${view.seq}`, view.game))
+      : running.service(node, Replica).follow(mainRoom, ({ state }) => compareState(state))
   return { found, compareState, watch }
 }
 
-const reopen = Effect.fnUntraced(function*(game: AnyGame, { journal }: Machine, isRestarted: boolean) {
-  const logs = numbered(yield* journal!.list).filter(({ kind }) => kind === "log")
-  const { cut, damaged, log } = new Restoring(game, yield* Effect.forEach(logs, (one) => readLog(journal!, one)))
+const reopen = Effect.fnUntraced(function*(game: AnyGame, journal: MemoryDisk, isRestarted: boolean) {
+  const logs = numbered(yield* journal.list).filter(({ kind }) => kind === "log")
+  const { cut, damaged, log } = new Restoring(game, yield* Effect.forEach(logs, (one) => readLog(journal, one)))
   assert.isEmpty([...damaged, ...cut])
   const main = log.newestOf(mainRoom)!
-  const segments = yield* Reading.read(journal!, game, idOf(main))
+  const segments = yield* Reading.read(journal, game, idOf(main))
   // A host that died with events which nobody else had returns by a snapshot. No other gap is allowed.
   const beforeGaps = segments.slice(0, -1).filter((segment, at) => !continues(segment, segments[at + 1]!))
   assert.isAtMost(beforeGaps.length, isRestarted ? 1 : 0)
@@ -165,14 +149,14 @@ const roundsOf = (game: AnyGame, count: number) =>
   )
 
 /** Throws if a client's values cost anybody else anything. */
-export const play = (shapeName: ShapeName, game: AnyGame, rounds: number): void =>
-  void VirtualTime.runSync(Logger.withMinimumLogLevel(
-    Effect.scoped(Effect.gen(function*() {
-      const shape = yield* start(shapeName, game)
-      const { compareState, found, watch } = comparing()
-      const [ada, eve] = [yield* openTab(shape, 1), yield* openTab(shape, 2)]
-      const first = shape.doors()
-      yield* Effect.forEach(first, watch)
+export const play = (way: Way, game: AnyGame, rounds: number): Promise<void> =>
+  inCluster(
+    way,
+    game,
+    Effect.fnUntraced(function*(cluster) {
+      const { compareState, found, watch } = comparing(cluster)
+      const [ada, eve] = [yield* openTab(cluster, 1), yield* openTab(cluster, 2)]
+      yield* Effect.forEach(cluster.entrances(), watch)
       yield* begin([ada, eve])
       const valid = fc.sample(Arbitrary.make(game.Input), { seed: 1, numRuns: 50 })
         .find((input) => typeof Boundary.unchangedInput(game.Input, input) !== "string")
@@ -185,30 +169,29 @@ export const play = (shapeName: ShapeName, game: AnyGame, rounds: number): void 
         const messages = round % 4 === 0
           ? [{ _tag: "open", room, options }, { ...join, room, seat }, { _tag: "ping", at: 0 }, { _tag: "leave" }]
           : [join, { ...batch, spectator: name }]
-        yield* visit(shape, round, messages, format)
+        yield* visit(cluster, round, messages, format)
       }
       assert.isAbove(applied, rounds / 10, "enough inputs were valid")
 
       // The replacement starts from its disk or from a snapshot.
-      yield* shape.failover
-      yield* Effect.forEach(shape.doors().filter((door) => !first.includes(door)), watch)
+      const restarted = yield* cluster.failover
+      if (cluster.entrances().includes(restarted)) yield* watch(restarted)
       yield* Effect.sleep(1_000)
       assert.isTrue(yield* sendInput(ada, valid, "msgpack"), "the other player can still play")
       yield* Effect.sleep(500)
 
       const isState = exactGuard(game.State)
-      for (const door of shape.doors()) {
-        const replica = Option.getOrNull(Context.getOption(door.services, Replica))
-        const rooms = replica === null ? [] : yield* replica.rooms
-        const stored = door.journal === undefined ? [] : yield* reopen(game, door, !first.includes(door))
+      const hasJournal = modes[way].storage === "disks" && game.ordering === "tick"
+      for (const node of cluster.entrances().filter((one) => !isGateway(one))) {
+        const rooms = yield* cluster.running.service(node, Replica).rooms
+        const stored = hasJournal ? yield* reopen(game, cluster.running.disks(node)[0]!, node === restarted) : []
         for (const state of [...rooms, ...stored]) {
           assert.isTrue(isState(state.game), "the state has no foreign fields")
           compareState(state)
         }
-        if (door.journal !== undefined) assert.sameMembers(stored.map(idOf), rooms.map(idOf))
+        if (hasJournal) assert.sameMembers(stored.map(idOf), rooms.map(idOf))
       }
       assert.deepEqual(found.differences.slice(0, 1), [])
       assert.isAbove(found.compared, applied)
-    })),
-    LogLevel.None
-  ))
+    })
+  )

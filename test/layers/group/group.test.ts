@@ -2,8 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import * as Groups from "./groups.ts"
 import { soaked } from "../../setup/soak.ts"
+import * as Groups from "./groups.ts"
 
 const { idOf, say, standingOf, textsOf } = Groups
 

@@ -14,8 +14,8 @@ import { JournalError, type JournalService } from "../../../src/services/Journal
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyOf } from "../../cluster/tally.ts"
 import { slow } from "../../setup/slow.ts"
-import { copyOf, matchOf } from "./disks.ts"
 import { soaked } from "../../setup/soak.ts"
+import { copyOf, matchOf } from "./disks.ts"
 
 const tally = tallyOf()
 const played = matchOf(tally, 6_000)

@@ -9,10 +9,10 @@ import type { Stored } from "../../../src/core/raft/Entry.ts"
 import { StorageDatabase } from "../../../src/layers/raft/StorageDatabase.ts"
 import { children } from "../../setup/children.ts"
 import { slow } from "../../setup/slow.ts"
+import { soaked } from "../../setup/soak.ts"
 import { inDirectory } from "./inDirectory.ts"
 import { filesAfter, layOut, record, withoutSyncs } from "./recordedDisk.ts"
 import { applied, someHistory, statesOf, writeOf } from "./storageModel.ts"
-import { soaked } from "../../setup/soak.ts"
 
 const built = children()
 const [child, falling, thread] = [built("storageChild"), built("storageFalling"), built("storageThread")]

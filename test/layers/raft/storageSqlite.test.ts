@@ -8,11 +8,11 @@ import * as RaftStorageSqlite from "../../../src/layers/raft/RaftStorageSqlite.t
 import { StorageDatabase } from "../../../src/layers/raft/StorageDatabase.ts"
 import { Refusal } from "../../../src/layers/raft/StorageRefusal.ts"
 import { children } from "../../setup/children.ts"
+import { soaked } from "../../setup/soak.ts"
 import { inDirectory } from "./inDirectory.ts"
 import { layOut, withoutSyncs } from "./recordedDisk.ts"
 import { conformance, equal, life } from "./storageConformance.ts"
 import { idOf, someHistory, statesOf } from "./storageModel.ts"
-import { soaked } from "../../setup/soak.ts"
 
 const thread = children()("storageThread")
 

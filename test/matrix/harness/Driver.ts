@@ -1,9 +1,11 @@
 /** What an engine provides, so that every story can run on it. */
-import type { Context } from "effect"
+import type { Context, Layer } from "effect"
 import type { ConnectOptions } from "../../../src/client/connect.ts"
-import type { HostOptions, Room } from "../../../src/client/index.ts"
+import type { Endpoint, HostOptions, Room } from "../../../src/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
 import type { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
+import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
 import type { Timeouts } from "../../../src/services/ClusterConfig.ts"
@@ -20,11 +22,40 @@ export interface Release {
   readonly settings?: Partial<Timeouts>
   /** For nodes and runners: `--max-rooms`. */
   readonly roomsMax?: number | undefined
+  /** For nodes and runners: services that replace the defaults, as in an Effect app that embeds them. */
+  readonly services?: Layer.Layer<never> | undefined
+  /** For nodes: whether they run without a data directory, whatever the mode. */
+  readonly hasNoJournal?: boolean | undefined
+  /** For nodes: whether they also serve thin clients over UDP. */
+  readonly hasClientPort?: boolean | undefined
+  /** For nodes and runners: whether they run inside a span, where Effect wraps each error in a proxy. */
+  readonly isTraced?: boolean | undefined
 }
 
 export interface JoinOptions extends Partial<ConnectOptions & HostOptions> {
   /** The node that the client tries first. By default, players are spread over the nodes. A tab uses its own. */
   readonly through?: string
+  /** The player's IP address. The default is the loopback address, which has no quotas. */
+  readonly address?: string
+  /** Wraps each connection to a server, so that a story can watch or disturb it. */
+  readonly tap?: (endpoint: Endpoint) => Endpoint
+}
+
+/** The disk on which a server without runners keeps its sleeping rooms. */
+export interface Archive {
+  readonly disk: MemoryDisk
+  /** How long a sync takes, or null if it fails as on a full disk. */
+  syncMs: number | null
+}
+
+/** What only nodes and runners have. */
+export interface Servers {
+  readonly lan: VirtualLan
+  /** Gives the node its id if it has none yet. Later ids rank higher. */
+  readonly peerIdOf: (node: string) => PeerId
+  /** The player's endpoints, beginning with the one that the options ask for. */
+  readonly endpoints: (player: string, options: JoinOptions) => ReadonlyArray<Endpoint>
+  readonly archive?: (node: string) => Archive
 }
 
 export type Ending = "stop" | "kill" | "power cut"
@@ -37,12 +68,15 @@ export interface Driver {
   readonly start: ((node: string, release: Release) => Promise<void>) | null
   /** Only a clean stop takes time. */
   readonly end: (node: string, how: Ending) => Promise<void>
+  /** Stops the node's thread, and leaves its connections open. */
+  readonly freeze: (node: string) => void
   readonly wipe: (node: string) => void
   /** The running nodes that hold the room in memory. */
   readonly holders: (room: string) => Promise<ReadonlyArray<{ readonly node: string; readonly isHost: boolean }>>
   /** Whether the running nodes form one cluster, in which all of them are ready. */
   readonly isSettled: () => Promise<boolean>
   readonly join: (player: string, options: JoinOptions & { readonly game: AnyGame }) => Promise<Room>
+  readonly servers?: Servers
   /** Tabs have none. */
   readonly backend?: (node: string) => RoomsClient
   /** The journal and the sleeping rooms of a server without runners. */

@@ -3,8 +3,11 @@ import { Context, Effect, Exit, Layer, Scope } from "effect"
 import { connectIn } from "../../../src/client/connect.ts"
 import type { Endpoint } from "../../../src/client/index.ts"
 import * as ServerFile from "../../../src/layers/backend/ServerFile.ts"
+import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
 import * as RoomsOverPort from "../../../src/layers/rooms/RoomsOverPort.ts"
+import * as ClientGatewayUdp from "../../../src/layers/screens/ClientGatewayUdp.ts"
 import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
+import * as VirtualClients from "../../../src/layers/virtual/VirtualClients.ts"
 import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
@@ -15,11 +18,10 @@ import { Rejections } from "../../../src/services/Rejections.ts"
 import { Rooms } from "../../../src/services/Rooms.ts"
 import type { RoomsError } from "../../../src/services/RoomsError.ts"
 import { Screens } from "../../../src/services/Screens.ts"
-import { promise } from "../../client/clients.ts"
 import { WebStorage } from "../../evenings/Browser.ts"
-import { Thread, type World } from "../../evenings/World.ts"
+import { promise, Thread, type World } from "../../evenings/World.ts"
 import type { Cuts } from "./Cuts.ts"
-import type { Driver, Release } from "./Driver.ts"
+import type { Driver, Release, Servers } from "./Driver.ts"
 import { endpointOf } from "./endpoint.ts"
 
 /** Heartbeats are most of a story's cost, so they are slower than by default. */
@@ -31,13 +33,14 @@ export const settingsOf = ({ settings, undoVersion }: Release) => ({
   ...undoVersion !== undefined && { undoVersion }
 })
 
-interface Program extends Pick<Release, "hooks" | "roomsMax"> {
+interface Program extends Pick<Release, "hasClientPort" | "hooks" | "isTraced" | "roomsMax" | "services"> {
   readonly peerId: PeerId
   readonly servesClients: boolean
   readonly layerOf: (thread: Thread) => Layer.Layer<never, unknown, unknown>
 }
 
-interface Process extends Program {
+interface Process {
+  readonly peerId: PeerId
   readonly thread: Thread
   readonly scope: Scope.CloseableScope
   /** Null until the process has started. */
@@ -60,13 +63,19 @@ export class Processes {
 
   readonly service: Driver["service"] = (node, tag) => Context.unsafeGet(this.running.get(node)!.services!, tag)
 
-  readonly join: Driver["join"] = (player, { through, ...options }) => {
+  readonly freeze: Driver["freeze"] = (node) => this.running.get(node)!.thread.freeze(false)
+
+  readonly join: Driver["join"] = (player, { address, tap, through, ...options }) => {
     const storage = this.storages.get(player) ?? this.storages.set(player, new WebStorage()).get(player)!
     const first = through ?? [...this.servers][[...this.storages.keys()].indexOf(player) % this.servers.size]!
-    const endpoints = async () => [...new Set([first, ...this.servers])].map((node) => this.endpoint(player, node))
+    const endpoints = async () => this.endpoints(player, { address, tap, through: first })
     const given = { token: player, storage, transport: { endpoints }, ...options }
     return connectIn(given, null, new Thread(this.world).clock)
   }
+
+  readonly endpoints: Servers["endpoints"] = (player, { address = "127.0.0.1", tap = (one) => one, through }) =>
+    [...new Set([...through === undefined ? [] : [through], ...this.servers])]
+      .map((node) => tap(this.endpoint(player, address, node)))
 
   readonly backend = (node: string): RoomsClient => {
     const call = (name: keyof RoomsClient) => async (...args: ReadonlyArray<unknown>) => {
@@ -80,9 +89,9 @@ export class Processes {
   }
 
   async start(node: string, program: Program): Promise<void> {
-    const { hooks, layerOf, peerId, roomsMax = ofPlayer.rooms, servesClients } = program
+    const { hooks, layerOf, peerId, roomsMax = ofPlayer.rooms, servesClients, services = Layer.empty } = program
     const [thread, scope] = [new Thread(this.world), Effect.runSync(Scope.make())]
-    const process: Process = { ...program, thread, scope, services: null, onExit: new Set() }
+    const process: Process = { peerId, thread, scope, services: null, onExit: new Set() }
     thread.aheadMs = () => this.world.aheadMs.get(node) ?? 0
     this.running.set(node, process)
     this.names.set(peerId, node)
@@ -92,11 +101,16 @@ export class Processes {
     const whole = servesClients
       ? Layer.provideMerge(ScreensServed.layer, Layer.provideMerge(engine, Rejections.layer))
       : engine
-    const layer = Layer.provide(whole, [
+    const port = Layer.provide(VirtualClients.portLayer(this.lan), NodeIdentityFixed.layer({ peerId }))
+    const withPort = program.hasClientPort && servesClients
+      ? Layer.provide(Layer.provideMerge(ClientGatewayUdp.layer, whole), port)
+      : whole
+    const layer = Layer.provide(Layer.provide(withPort, services), [
       hooks === null ? Layer.empty : ServerFile.layer(hooks),
       Layer.succeed(Capacity, { ...ofPlayer, rooms: roomsMax })
     ]) as unknown as Layer.Layer<never>
-    process.services = await this.run(node, Layer.buildWithScope(layer, scope))
+    const build = Layer.buildWithScope(layer, scope)
+    process.services = await this.run(node, program.isTraced ? Effect.withSpan(build, "main") : build)
   }
 
   /** Runs the process's finalisers, as on SIGTERM. Call `kill` afterwards. */
@@ -128,8 +142,8 @@ export class Processes {
     })
   }
 
-  private endpoint(player: string, node: string): Endpoint {
-    return endpointOf(this.world, node, () => this.cuts.keepFrom(player, node), () => {
+  private endpoint(player: string, address: string, node: string): Endpoint {
+    return endpointOf(this.world, node, address, () => this.cuts.keepFrom(player, node), () => {
       const process = this.running.get(node)
       return process?.services == null ? null : { screens: this.service(node, Screens), onExit: process.onExit }
     })

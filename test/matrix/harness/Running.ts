@@ -3,11 +3,13 @@ import type { Context } from "effect"
 import type { ClientError, Room } from "../../../src/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
 import type { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import type { Status } from "../../../src/protocol/Status.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
-import type { World } from "../../evenings/World.ts"
+import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+import { promise, type World } from "../../evenings/World.ts"
 import type { Operation } from "../ledger/History.ts"
 import type { Cuts } from "./Cuts.ts"
-import { type Driver, type Ending, isGateway, type JoinOptions, type Release } from "./Driver.ts"
+import { type Driver, type Ending, isGateway, type JoinOptions, type Release, type Servers } from "./Driver.ts"
 
 export const roomName = "table"
 
@@ -44,6 +46,12 @@ export class Running {
   /** The nodes that are running, gateways included. */
   get nodes(): ReadonlyArray<string> {
     return [...this.known].filter(this.driver.isUp)
+  }
+
+  /** The network and the disks of nodes and runners. */
+  get servers(): Servers {
+    if (this.driver.servers === undefined) throw new Error("story: tabs have no servers")
+    return this.driver.servers
   }
 
   /** The players whose pages are open or loading. */
@@ -112,6 +120,12 @@ export class Running {
   /** Kills nodes, whose disks lose the writes that were not synced. A browser's storage loses nothing. */
   cutPower(...nodes: ReadonlyArray<string>): void {
     for (const node of nodes) void this.end(node, "power cut")
+  }
+
+  /** Like SIGSTOP: the node falls silent, and its connections stay open. The ledger does not know this fault. */
+  freeze(node: string): void {
+    this.world.log(`story: freeze ${node}`)
+    this.driver.freeze(node)
   }
 
   /** Kills nodes if they are running, and empties their disks. */
@@ -223,6 +237,10 @@ export class Running {
 
   service<I, S>(node: string, tag: Context.Tag<I, S>): S {
     return this.driver.service(node, tag)
+  }
+
+  status(node: string): Promise<Status> {
+    return promise(this.world, this.service(node, NodeStatus).status)
   }
 
   /** A tab may wait for others before it shows its room, and the story may close it meanwhile. */

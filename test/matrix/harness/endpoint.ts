@@ -25,6 +25,7 @@ const pipe = (world: World, isCut: () => boolean): (deliver: () => void) => void
 export const endpointOf = (
   world: World,
   address: string,
+  clientAddress: string,
   isCut: () => boolean,
   listening: () => Server | null
 ): Endpoint => ({
@@ -73,7 +74,7 @@ export const endpointOf = (
         reset()
         world.after(0, () => server.onExit.delete(reset) && screen.gone())
       }
-    }, sourceOf("127.0.0.1"))
+    }, sourceOf(clientAddress))
     return { send: (body) => toServer(() => screen.receive(body)), close }
   }
 })

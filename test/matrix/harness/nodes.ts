@@ -9,18 +9,26 @@ import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
+import { JournalError } from "../../../src/services/Journal.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import { SimulatedDisk } from "../../../src/simulation/SimulatedDisk.ts"
 import type { Thread } from "../../evenings/World.ts"
 import type { Mode } from "../modes.ts"
 import { brokerIn } from "./broker.ts"
-import type { Driver, Release } from "./Driver.ts"
+import type { Archive, Driver, Release } from "./Driver.ts"
 import { type Processes, settingsOf } from "./Processes.ts"
 
 interface DataDirectory {
   readonly rank: number
   readonly disk: SimulatedDisk
-  readonly sleeping: MemoryDisk
+  readonly archive: Archive
+}
+
+const emptyArchive = (): Archive => {
+  const full = new JournalError({ reason: "disk", detail: "the disk is full" })
+  const sync = Effect.suspend(() => archive.syncMs === null ? Effect.fail(full) : Effect.sleep(archive.syncMs))
+  const archive: Archive = { disk: new MemoryDisk({ write: Effect.sleep(1), sync }), syncMs: 3 }
+  return archive
 }
 
 /** The virtual LAN has no addresses to dial, so a listed node counts as found once it has linked. */
@@ -36,7 +44,7 @@ const listing = (lan: VirtualLan, node: string, self: PeerId, peers: ReadonlyArr
 }
 
 export const nodes = (processes: Processes, mode: Mode): Driver => {
-  const { cuts, isUp, join, lan, service, world } = processes
+  const { cuts, endpoints, freeze, isUp, join, lan, service, world } = processes
   const throughBroker = brokerIn(world, cuts)
   const directories = new Map<string, DataDirectory>()
   let ranks = 0
@@ -45,18 +53,19 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
   const emptyDirectory = (rank = ranks++): DataDirectory => ({
     rank,
     disk: new SimulatedDisk(VirtualNode.peerIdOf(rank), world.chance.stream(`disk ${rank}`), "100ms"),
-    sleeping: new MemoryDisk({ write: Effect.sleep(1), sync: Effect.sleep(3) })
+    archive: emptyArchive()
   })
+  const directoryOf = (node: string): DataDirectory =>
+    directories.get(node) ?? directories.set(node, emptyDirectory()).get(node)!
 
   const layerOf = (node: string, release: Release) => (thread: Thread) => {
     const [{ game, peers = [] }, settings] = [release, settingsOf(release)]
-    const { disk, rank, sleeping } = directories.get(node)!
+    const { archive, disk, rank } = directories.get(node)!
     const network = mode.transport === "broker"
       ? throughBroker(lan, node, thread, `10.0.0.${rank + 1}`)
       : listing(lan, node, disk.peerId, peers)
-    const identity = mode.storage === "none"
-      ? NodeIdentityFixed.layer({ peerId: disk.peerId, name: node })
-      : disk.identity(node)
+    const hasDisk = mode.storage === "disks" && !release.hasNoJournal
+    const identity = hasDisk ? disk.identity(node) : NodeIdentityFixed.layer({ peerId: disk.peerId, name: node })
     const common = { game, identity, groups: disk.groups() }
     const engine: Layer.Layer<VirtualNode.Services> = game.ordering === "committed"
       ? VirtualNode.committedLayerOf(network, {
@@ -66,7 +75,7 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
       })
       : VirtualNode.layerOf(network, {
         ...common,
-        ...mode.storage === "disks" && { journal: disk.journal(), sleeping },
+        ...hasDisk && { journal: disk.journal(), sleeping: archive.disk },
         election: mode.election,
         settings: { ...settings, quorum: mode.hasMajority }
       })
@@ -78,27 +87,27 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
+    freeze,
+    servers: {
+      lan,
+      endpoints,
+      peerIdOf: (node) => directoryOf(node).disk.peerId,
+      archive: (node) => directoryOf(node).archive
+    },
     backend: processes.backend,
-    disks: (node) => [directories.get(node)!.disk["files"], directories.get(node)!.sleeping],
+    disks: (node) => [directories.get(node)!.disk["files"], directories.get(node)!.archive.disk],
     start: (node, release) => {
-      const { hooks, roomsMax } = release
-      if (mode.storage === "none" || !directories.has(node)) directories.set(node, emptyDirectory())
-      const { peerId } = directories.get(node)!.disk
-      return processes.start(node, {
-        peerId,
-        hooks,
-        roomsMax,
-        servesClients: true,
-        layerOf: layerOf(node, release)
-      })
+      if (mode.storage === "none") directories.delete(node)
+      const { peerId } = directoryOf(node).disk
+      return processes.start(node, { ...release, peerId, servesClients: true, layerOf: layerOf(node, release) })
     },
     end: async (node, how) => {
       if (how === "stop") await processes.shutDown(node)
       if (!isUp(node)) return
       processes.kill(node)
-      const { disk, sleeping } = directories.get(node)!
+      const { archive, disk } = directories.get(node)!
       disk.crash(how === "power cut")
-      if (how === "power cut") sleeping.cutPower()
+      if (how === "power cut") archive.disk.cutPower()
     },
     wipe: (node) => void directories.delete(node),
     holders: async (room) =>

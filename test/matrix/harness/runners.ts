@@ -20,7 +20,7 @@ interface Machine {
 const emptyDisk = (): RaftStorageMemory.Disk => new RaftStorageMemory.Disk({ sync: Effect.sleep(1) })
 
 export const runners = (processes: Processes, mode: Mode): Driver => {
-  const { cuts, isUp, join, lan, service, world } = processes
+  const { cuts, endpoints, freeze, isUp, join, lan, service, world } = processes
   const machines = new Map<string, Machine>()
   const machineOf = (node: string): Machine =>
     machines.get(node)
@@ -43,9 +43,11 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
     isUp,
     join,
     service,
+    freeze,
+    servers: { lan, endpoints, peerIdOf: (node) => machineOf(node).peerId },
     backend: processes.backend,
     start: (node, release) => {
-      const [{ game, hooks, roomsMax, undoVersion }, settings] = [release, settingsOf(release)]
+      const [{ game, undoVersion }, settings] = [release, settingsOf(release)]
       const machine = machineOf(node)
       const options = { peerId: machine.peerId, name: node, incarnation: ++machine.starts, game, settings, undoVersion }
       const layerOf = () =>
@@ -53,7 +55,7 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
           ? VirtualCluster.gatewayLayer(lan, options)
           : VirtualCluster.runnerLayer(lan, storageOf(machine), options)
       applyCuts()
-      return processes.start(node, { peerId: machine.peerId, hooks, roomsMax, servesClients: isGateway(node), layerOf })
+      return processes.start(node, { ...release, peerId: machine.peerId, servesClients: isGateway(node), layerOf })
     },
     end: async (node, how) => {
       if (how === "stop") await processes.shutDown(node)

@@ -43,6 +43,7 @@ export const tabs = async (world: World, cuts: Cuts): Promise<Driver> => {
       return page.room = await page.tab.host({ ...options, onStatus })
     },
     end: async (node, how) => pages.get(node)!.tab.close(how === "stop" ? "close" : "crash"),
+    freeze: (node) => pages.get(node)!.tab.freeze(false),
     wipe: (node) => void pages.delete(node),
     holders: async () => open().map((page) => ({ node: page.tab.name, isHost: isHost(page) })),
     isSettled: async () => {

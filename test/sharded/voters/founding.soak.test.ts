@@ -2,8 +2,8 @@
 import { Effect, Logger, LogLevel, Random } from "effect"
 import { assert, test } from "vitest"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
-import { eventually, machines, voting } from "./machines.ts"
 import { freshSeeds } from "../../setup/soak.ts"
+import { eventually, machines, voting } from "./machines.ts"
 
 const list = [0, 1, 2, 3, 4]
 

@@ -1,6 +1,0 @@
-/** Arbitrary values from clients, sent to every template through runners. */
-import { it } from "vitest"
-import { echo, play, template, templates } from "./sessions.ts"
-
-it.each(templates)("the %s template", async (name) => play("runners", await template(name), 24))
-it.each(["tick", "committed"] as const)("a %s game that keeps them", (ordering) => play("runners", echo(ordering), 40))

@@ -25,7 +25,7 @@ test("every block of code is type-checked or run", () => {
   const checked = [...[...examples, ...fragments].map(read), ...templates]
   // That test runs the page's first block in each listed language.
   const run = new Set(
-    [...read("test/process/eventRelay.test.ts").matchAll(/\bexample\("(\w+)"/g)].map(([, language]) =>
+    [...read("test/process/eventRelay.ci.test.ts").matchAll(/\bexample\("(\w+)"/g)].map(([, language]) =>
       blocks.find((block) => block.document === "docs/event-relay.md" && block.language === language)
     )
   )

@@ -1,4 +1,4 @@
-/** With `games.test.ts`, each broker and each kind of cluster goes through an outage. */
+/** With `games.ci.test.ts`, each broker and each kind of cluster goes through an outage. */
 import { byRaft, gather, pong, through } from "./gamesPlayed.ts"
 
 through({ NATS: [byRaft, pong], RabbitMQ: [gather] })

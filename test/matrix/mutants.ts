@@ -1,4 +1,4 @@
-/** Mutants that show that the ledger notices. `mutants.journey.test.ts` runs them on every commit. */
+/** Mutants that show that the ledger notices. `mutants.ci.test.ts` runs them on every commit. */
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import { ways } from "./modes.ts"
 import type { Scenario } from "./stories.ts"

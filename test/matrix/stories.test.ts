@@ -1,4 +1,4 @@
-/** One story on each engine. `stories.journey.test.ts` runs all of them in every mode. */
+/** One story on each engine. `stories.ci.test.ts` runs all of them in every mode. */
 import { it } from "vitest"
 import { run } from "./stories.ts"
 

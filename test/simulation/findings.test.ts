@@ -53,7 +53,7 @@ it("tests that are long-only, skipped or commented out do not count", async () =
   assert.deepStrictEqual(["a.test.ts", "a.long.test.ts", "a.ts"].filter(runsInCi), ["a.test.ts"])
 })
 
-it("the tests that the findings name exist, and run in npm test", async () => {
+it("the tests that the findings name exist, and run in CI", async () => {
   const named = findings.flatMap(({ tests }) => tests)
   const titles = new Map<string, ReadonlyArray<string>>()
   for (const file of new Set(named.map(([one]) => one))) {
@@ -61,5 +61,5 @@ it("the tests that the findings name exist, and run in npm test", async () => {
     if (runsInCi(file) && existsSync(url)) titles.set(file, await titlesIn(readFileSync(url, "utf8")))
   }
   const missing = named.filter(([file, title]) => titles.get(file)?.includes(title) !== true)
-  assert.deepStrictEqual(missing, [], "keep these tests in npm test, or name others in test/simulation/findings.ts")
+  assert.deepStrictEqual(missing, [], "keep these tests in CI, or name others in test/simulation/findings.ts")
 })

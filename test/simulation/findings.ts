@@ -10,7 +10,7 @@ type Test = readonly [file: string, title: string]
 
 interface Finding {
   readonly what: string
-  /** Scripted tests in `npm test` that fail without the fix. */
+  /** Scripted tests in CI that fail without the fix. */
   readonly tests: readonly [Test, ...Array<Test>]
   readonly seed: bigint
   readonly seconds: number
@@ -117,7 +117,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a node showed its own log when a newer host released more of a different one",
     tests: [
-      ["cluster/replicating.test.ts", "does not apply a newer host's visibility limit to its own diverged log"]
+      ["cluster/replicating.ci.test.ts", "does not apply a newer host's visibility limit to its own diverged log"]
     ],
     seed: 18n,
     seconds: 30,
@@ -251,7 +251,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a player kept a seat that the other side of a partition had given away",
     tests: [
-      ["cluster/seats.test.ts", "lost in a split is reported as gone if the room has since filled up"]
+      ["cluster/seats.ci.test.ts", "lost in a split is reported as gone if the room has since filled up"]
     ],
     seed: 1007n,
     seconds: 20,
@@ -273,7 +273,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a server that missed a player's departure kept the seat, so inputs sent elsewhere were ignored",
     tests: [
-      ["cluster/seats.test.ts", "is marked away even if the host was silent when its player left"]
+      ["cluster/seats.ci.test.ts", "is marked away even if the host was silent when its player left"]
     ],
     seed: 40041n,
     seconds: 20,
@@ -321,7 +321,7 @@ export const findings: ReadonlyArray<Finding> = [
     what: "a lagging server presented an old state as the new host's to a player of a crashed host",
     tests: [
       ["core/replica/folding.test.ts", "carries the epoch of its last event, regardless of the current host"],
-      ["cluster/replicating.test.ts", "shows events under the reign that ordered them, whichever host releases them"]
+      ["cluster/replicating.ci.test.ts", "shows events under the reign that ordered them, whichever host releases them"]
     ],
     seed: 20n,
     seconds: 30,
@@ -407,7 +407,7 @@ export const findings: ReadonlyArray<Finding> = [
     what: "a host that had lied about its epoch was never believed again, which stalled the cluster",
     tests: [
       [
-        "core/bully.lies.test.ts",
+        "core/bully.lies.ci.test.ts",
         "beyond the limit is eventually accepted from the node's own host, which has left all other reigns"
       ]
     ],

@@ -1,7 +1,8 @@
+import { execFileSync } from "node:child_process"
 import { mkdtempSync, readFileSync } from "node:fs"
-import { join } from "node:path"
+import { join, relative } from "node:path"
 import { assert, inject, it } from "vitest"
-import { longFiles, soakFiles, startsProcesses } from "../../.ci/suites.js"
+import { filesWithSlowCases, longFiles, soakFiles, startsProcesses, suiteOf, testFiles } from "../../.ci/suites.js"
 import { type Exit, runSearch, type Search } from "./search.ts"
 import { runShell } from "./shell.ts"
 
@@ -48,8 +49,22 @@ it("a command's log has the command and its output, and a command that overruns 
 })
 
 it("a file's suites follow from its name and its imports", () => {
-  assert.includeMembers(longFiles(), ["test/cluster/bridges.long.test.ts", "test/cluster/healing.test.ts"])
-  assert.notInclude(longFiles(), "test/core/raft/simulation.test.ts")
-  assert.includeMembers(soakFiles(), ["test/core/raft/simulation.test.ts", "test/fuzz/fuzz.soak.test.ts"])
-  assert.deepEqual(["test/cluster/healing.test.ts", "test/process/smoke.test.ts"].map(startsProcesses), [false, true])
+  assert.include(longFiles(), "test/cluster/bridges.long.test.ts")
+  assert.notInclude(longFiles(), "test/cluster/healing.ci.test.ts")
+  assert.include(filesWithSlowCases(), "test/cluster/healing.ci.test.ts")
+  assert.notInclude(filesWithSlowCases(), "test/core/raft/simulation.ci.test.ts")
+  assert.includeMembers(soakFiles(), ["test/core/raft/simulation.ci.test.ts", "test/fuzz/fuzz.soak.test.ts"])
+  assert.deepEqual(["test/cluster/healing.ci.test.ts", "test/process/smoke.ci.test.ts"].map(startsProcesses), [
+    false,
+    true
+  ])
+})
+
+it("no test file is left out of every suite", () => {
+  const listed = execFileSync("npx", ["vitest", "list", "--filesOnly", "--json"], { encoding: "utf8" })
+  const configured = JSON.parse(listed).map(({ file }: { file: string }) => relative(".", file))
+  const expected = testFiles().filter((path) =>
+    ["quick", "ci"].includes(suiteOf(path)) && (process.env["TEST_CONFORMANCE"] || !path.includes(".conformance."))
+  )
+  assert.sameMembers(configured, [...expected])
 })

@@ -2,7 +2,7 @@
  * A peer lies at the highest rate and with the highest numbers that others accept, and they play on unaffected. Lies
  * that only a host can make are out of scope (docs/guarantees.md).
  *
- * To run a whole day: `LIAR_HOURS=24 npx vitest run --dangerouslyIgnoreUnhandledErrors test/cluster/lying.test.ts`. The
+ * To run a whole day: `LIAR_HOURS=24 npx vitest run --dangerouslyIgnoreUnhandledErrors test/cluster/lying.ci.test.ts`. The
  * flag is needed because Vitest treats a worker that is busy for so long as lost.
  */
 import { Effect } from "effect"

@@ -3,10 +3,10 @@ import { Schema } from "effect"
 import assert from "node:assert/strict"
 import { describe, it } from "vitest"
 import type { Room } from "../../src/client/index.ts"
+import { template } from "../setup/templates.ts"
 import { devStory, Inspector } from "./timeline/devServer.ts"
 import { committedNotes, counting, noted, notes, shows, stories } from "./timeline/stories.ts"
 import { story } from "./ways.ts"
-import { template } from "../setup/templates.ts"
 
 const cards = await template("cards")
 const duel = await template("duel")

@@ -25,6 +25,10 @@ const lagMax = 10
 /** The cluster must stay settled for this long. */
 const settledForMs = 500
 const playForMs = 1_000
+/** A slow game plays for longer, because a tick at either end of that time may fall outside it. */
+const playTicksMin = 10
+/** An input waits for the next tick, and a follower may learn only with the one after it that it can show that tick. */
+const answerTicks = 2
 /** The minimum fraction of the expected ticks that must be applied. */
 const ticksShareMin = 0.9
 const recoverEveryMs = 2_000
@@ -69,13 +73,26 @@ export class Liveness {
     return this.cluster.cables.lateMs
   }
 
+  /** How much later than in a fast game on a LAN an input or an effect may be answered. */
+  private get answerLateMs(): number {
+    return this.lateMs + this.msOf(answerTicks)
+  }
+
+  private get playMs(): number {
+    return Math.max(playForMs, this.msOf(playTicksMin))
+  }
+
   private get settleMs(): number {
     const listenMs = Math.max(0, ...this.cluster.nodes().map((node) => node.listensLongerMs))
-    return settleWithinMs + listenMs + settleTrips * this.cluster.cables.roundTripMs + 2 * this.lateMs
+    return settleWithinMs + listenMs + settleTrips * this.cluster.cables.roundTripMs + 2 * this.answerLateMs
   }
 
   private ticksOf(ms: number): number {
     return ms * this.cluster.game.tickRate / 1_000
+  }
+
+  private msOf(ticks: number): number {
+    return ticks * 1_000 / this.cluster.game.tickRate
   }
 
   /** Without a majority, a host waits for missing nodes before it changes the rules, even if they will never return. */
@@ -204,9 +221,9 @@ export class Liveness {
       }
     }
     // A thin client may still be looking for another server.
-    const [waiting] = this.oracles.unheard(this.time.elapsedMs - settledForMs - this.lateMs)
+    const [waiting] = this.oracles.unheard(this.time.elapsedMs - settledForMs - this.answerLateMs)
     return waiting === undefined
-      ? this.oracles.effects.overdue(this.lateMs)
+      ? this.oracles.effects.overdue(this.answerLateMs)
       : `the inputs of ${waiting} are not acknowledged`
   }
 
@@ -231,7 +248,7 @@ export class Liveness {
   private play(): Effect.Effect<ReadonlyArray<Start>> {
     return Effect.gen(this, function*() {
       const before = this.oracles.alive().map(({ node }) => ({ node, state: stateOf(node)! }))
-      yield* Effect.sleep(Duration.millis(playForMs))
+      yield* Effect.sleep(Duration.millis(this.playMs))
       // A retransmission that begins meanwhile lengthens the wait.
       for (let ms = 0; ms < this.lateMs; ms += lookEveryMs) yield* Effect.sleep(Duration.millis(lookEveryMs))
       return before
@@ -239,22 +256,22 @@ export class Liveness {
   }
 
   private checkPlay(before: ReadonlyArray<Start>): void {
-    const { ordering, tickRate } = this.cluster.game
+    const { ordering } = this.cluster.game
     // A committed game does not tick by itself, and neither does an idle room.
     const idles = mayIdle(this.cluster.game)
     const newest = Math.max(...before.map(({ state }) => state.seq))
-    const due = ordering === "committed" || idles ? 0 : playForMs * tickRate / 1_000
+    const due = ordering === "committed" || idles ? 0 : Math.round(this.ticksOf(this.playMs))
     const states = new Map<number, Set<number>>()
     for (const { node, state } of before) {
       const now = stateOf(node)!
       if (!equals(now.reign, before[0]!.state.reign)) this.fail("5", `the host changed again, to ${now.reign.host}`)
       if (now.clock - state.clock < due * ticksShareMin) {
-        this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${Math.round(due)} ticks`)
+        this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${due} ticks`)
       }
       if (idles && now.seq < newest) this.fail("5", `${node.name} still lacks event ${newest}`)
       states.set(now.seq, (states.get(now.seq) ?? new Set()).add(Room.hash(now)))
     }
-    for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs - this.lateMs)) {
+    for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs - this.answerLateMs)) {
       this.fail("5", `the inputs of ${player} are not acknowledged`)
     }
     for (const [seq, hashes] of states) {

@@ -5,16 +5,20 @@ import { Liveness } from "../../src/simulation/Liveness.ts"
 import type { Known } from "../../src/simulation/oracles/Known.ts"
 import type { Oracles } from "../../src/simulation/oracles/Oracles.ts"
 import type { SimulatedCluster } from "../../src/simulation/SimulatedCluster.ts"
+import * as Simulation from "../../src/simulation/Simulation.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { tallyOf } from "../cluster/tally.ts"
 import { reignOf, rules } from "../core/logs.ts"
 import { play } from "./mutants/play.ts"
-import { at, B, forever } from "./mutants/scenario.ts"
+import { A, at, B, C, forever } from "./mutants/scenario.ts"
+import { settings } from "./settings.ts"
 import { knownOf, standingIn, stateAfter } from "./staged.ts"
 
 /** Checks hand-made nodes that never change, and returns the findings. */
 const demand = (all: ReadonlyArray<Known>, change: object, recovered = () => {}): string => {
   const cluster = {
     cables: { lateMs: 0, roundTripMs: 0 },
+    game: rules,
     nodes: () => all.map(({ node }) => node),
     missing: () => [],
     ended: [],
@@ -33,6 +37,17 @@ const demand = (all: ReadonlyArray<Known>, change: object, recovered = () => {})
 it("a node that is still shutting down when the faults end is restarted", () => {
   const faults = [at(599, { kind: "quit", slot: B, downMs: forever })]
   assert.isNull(play({ nodes: 2, mode: "liveness", durationMs: 600, faults }, 0))
+})
+
+it("a game with one tick per second settles after two copies of a node have played", () => {
+  const { violation } = Simulation.run(settings({
+    game: tallyOf({ tickRate: 1 }),
+    players: 2,
+    quorum: true,
+    durationMs: 2_500,
+    script: { disks: "100ms", faults: [at(1_000, { kind: "cloned-dir", slot: C, side: [A], forMs: forever })] }
+  }))
+  assert.isNull(violation)
 })
 
 it("a Raft cluster has not settled while a node is still a learner", () => {

@@ -61,11 +61,14 @@ export class WayOracle {
     return orders && this.standsForMs(known, now) < playWithinMs ? now - reignedAtMs : 0
   }
 
+  /** How long the node's next tick has been overdue. */
   private standsForMs(known: Known, now: number): number {
     const clock = known.state?.clock ?? 0
     const last = this.ticks.get(known)
     const recoveries = known.standing?.reign?.recoveries ?? 0
-    if (last?.clock === clock && last.recoveries === recoveries && !this.isIdle(known)) return now - last.atMs
+    if (last?.clock === clock && last.recoveries === recoveries && !this.isIdle(known)) {
+      return Math.max(0, now - last.atMs - 1_000 / known.node.game.tickRate)
+    }
     this.ticks.set(known, { clock, recoveries, atMs: now })
     return 0
   }

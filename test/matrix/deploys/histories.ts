@@ -6,6 +6,7 @@ import { audited, type Options, type Story } from "../ways.ts"
 import { deploys, type Kind, kindsOf, wake } from "./deploys.ts"
 import { Fleet } from "./Fleet.ts"
 import { firstEdition, lasting } from "./game.ts"
+import { stories, type Title } from "./stories.ts"
 
 export interface Scenario {
   readonly way: Way
@@ -84,5 +85,8 @@ export const run = (scenario: Scenario, seed: number, trace?: Options["trace"]):
   return audited(scenario.way, storyOf(plan), { nodes: [], players: [], seed, rules, trace, limitMs: 180_000 })
 }
 
-export const play: Play<Scenario> = (scenario, variation, trace) =>
-  run(scenario, variation + 1, trace).then(() => null, ({ message }: Error) => message)
+export const play: Play<Scenario | Title> = (scenario, variation, trace) => {
+  const seed = variation + 1
+  const played = typeof scenario === "string" ? stories[scenario](seed) : run(scenario, seed, trace)
+  return played.then(() => null, ({ message }: Error) => message)
+}

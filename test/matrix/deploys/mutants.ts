@@ -1,10 +1,12 @@
-/** Mutants of the six rules in docs/architecture/updates.md, in their order. The ledger must catch each of them. */
+/** Mutants of deploys. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./histories.ts"
+import type { Title } from "./stories.ts"
 
 const [change, rollout] = ["games/Change.ts", "core/updates/Rollout.ts"]
 
-export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+/** The six rules in docs/architecture/updates.md, in their order. The ledger must catch each of them. */
+const rules: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "one history for a name across versions",
     edits: [edit("core/updates/RulesId.ts", "Math.min(version, ...Object.keys(migrations).map(Number))", "version")],
@@ -54,3 +56,58 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^lost: Cy/
   }
 ]
+
+const membership = "core/standby/Membership.ts"
+
+const regressions: ReadonlyArray<Mutant<Title>> = [
+  {
+    lacks: "resending a suspended room",
+    edits: [edit("layers/ticking/Reminding.ts", "sends.push(sendSnapshot(mine, peer, room, \"lag\"))", "continue")],
+    scenario: "a follower that doubts its host still gets a suspended room",
+    caughtBy: /^stuck: Ada is not told/
+  },
+  {
+    lacks: "leaving a stopped version's rooms to the oldest running one",
+    edits: [edit("layers/runner/Alarms.ts", "!versions.inherits(from)", "versions.isRunning(from)")],
+    scenario: "a canary leaves the rooms of a stopped version to the one in force",
+    caughtBy: /^canary:/
+  },
+  {
+    lacks: "reporting a pending rollback when the room closes",
+    edits: [edit("client/ConnectedRoom.ts", "output._tag === \"set-back\" ? this.news.handle(output) : ", "")],
+    scenario: "a page that closes just after a rollback reports it",
+    caughtBy: /^untold:/
+  },
+  {
+    lacks: "withholding the result of a move that an outdated page has not shown",
+    edits: [edit("core/screen/ActionQueue.ts", "known] = last === undefined", "known] = false")],
+    scenario: "an outdated page confirms no move that it has not shown",
+    caughtBy: /^confirmed:/
+  },
+  {
+    lacks: "resuming an undo that a later runner asks for",
+    edits: [edit("layers/runner/Undoing.ts", "number > latest && asking.has(peerId)", "false")],
+    scenario: "an undo completes although a runner restarts with the undone version",
+    caughtBy: /^stuck:/
+  },
+  {
+    lacks: "adopting the successor of an ended room",
+    edits: [edit("layers/ticking/Syncing.ts", "wins || isSuccessor ||", "wins ||")],
+    scenario: "a room continues although both sides of a cut have ended its predecessor",
+    caughtBy: /^(lost|stuck): Di/
+  },
+  {
+    lacks: "storing the actions of a cluster's last runner",
+    edits: [edit(membership, "nowMs + singleAfterMs", "nowMs")],
+    scenario: "the last runner is killed after the others have drained",
+    caughtBy: /^lost:/
+  },
+  {
+    lacks: "storing the actions of a room without a standby",
+    edits: [edit(membership, "!keepsTwoCopies(this.registry, lock)", "false")],
+    scenario: "the last runner is killed after the others have crashed",
+    caughtBy: /^lost:/
+  }
+]
+
+export const mutants: ReadonlyArray<Mutant<Scenario | Title>> = [...rules, ...regressions]

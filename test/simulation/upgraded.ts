@@ -1,5 +1,6 @@
 /** Two versions of a game, for simulated upgrades. */
 import type { AnyGame } from "../../src/games/Game.ts"
+import type { Settings } from "../../src/simulation/Simulation.ts"
 import { tallyAt, tallyOf } from "../cluster/tally.ts"
 
 /** The tally and its third version, whose state counts its migrations. */
@@ -7,3 +8,12 @@ export const tallies = (ordering: AnyGame["ordering"]): { readonly game: AnyGame
   game: { ...tallyOf(), ordering },
   upgrade: { ...tallyAt(3), ordering }
 })
+
+/** Every kind of cluster that can be upgraded. */
+export const setups: Readonly<Record<string, Partial<Settings>>> = {
+  "bully elections": tallies("tick"),
+  "Raft elections": { ...tallies("tick"), election: "raft" },
+  "a quorum": { ...tallies("tick"), quorum: true },
+  "thin clients": { ...tallies("tick"), players: 2, transport: "udp" },
+  "a committed game": tallies("committed")
+}

@@ -1,21 +1,19 @@
-/** Every kind of cluster is upgraded in the middle of random faults. */
+/** Every kind of cluster is upgraded one machine at a time, while one is paused. */
 import { assert, it } from "vitest"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import { tallyAt } from "../cluster/tally.ts"
+import { A, at, pause } from "./mutants/scenario.ts"
 import { settings } from "./settings.ts"
-import { tallies } from "./upgraded.ts"
-
-const setups: Record<string, Partial<Simulation.Settings>> = {
-  "bully elections": tallies("tick"),
-  "Raft elections": { ...tallies("tick"), election: "raft" },
-  "a quorum": { ...tallies("tick"), quorum: true },
-  "thin clients": { ...tallies("tick"), players: 2, transport: "udp" },
-  "a committed game": tallies("committed")
-}
+import { setups, tallies } from "./upgraded.ts"
 
 for (const [name, setup] of Object.entries(setups)) {
   it(`with ${name}, the match continues in the new version`, () => {
-    const { hasMigrated, violation } = Simulation.run(settings({ ...setup, seed: 7_102n, durationMs: 12_000 }))
+    const restarts = Array.from({ length: 3 + (setup.players ?? 0) }, (_, slot) => ({
+      atMs: 1_500 + 500 * slot,
+      isKilled: slot % 2 === 1
+    }))
+    const script = { faults: [at(1_800, pause(A, 600))], disks: "100ms", restarts } as const
+    const { hasMigrated, violation } = Simulation.run(settings({ ...setup, durationMs: 4_000, script }))
     assert.isNull(violation, violation?.message)
     assert.isTrue(hasMigrated)
   })

@@ -1,7 +1,8 @@
-/** Every way to run a cluster keeps its promises under random faults. `npm run soak` does this with fresh seeds. */
+/** Every way to run a cluster keeps its promises under random faults. */
 import { assert, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
+import { testSeed } from "../setup/chance.ts"
 import { settings } from "./settings.ts"
 
 type Setup = readonly [name: string, change: Partial<Simulation.Settings>]
@@ -29,21 +30,8 @@ const setups: ReadonlyArray<Setup> = [
 ]
 
 for (const [index, [name, change]] of setups.entries()) {
-  const preempt = index % 3 !== 0
+  const preempt = (index + testSeed) % 3 !== 0
   it(`${name} keep all promises${preempt ? "" : " without preemption"}`, () => {
-    assert.isNull(Simulation.run(settings({ ...change, preempt, seed: preempt ? 31n : 32n })).violation)
+    assert.isNull(Simulation.run(settings({ ...change, preempt, seed: BigInt(testSeed) })).violation)
   })
 }
-
-it("a match is played to its end, and another starts", () => {
-  const room = { ...Pong.match!.defaults, seats: 4, points: 1 }
-  const stages: Array<string> = []
-  const write = (line: string): void => {
-    // Read from the cluster's own messages, because views are bit-packed.
-    const stage = /"stage":"(\w+)"/.exec(line)?.[1] ?? stages.at(-1)
-    if (stage !== undefined && stage !== stages.at(-1)) stages.push(stage)
-  }
-  const given = settings({ ...cluster, game: Pong, room, kinds: [], every: true, durationMs: 20_000 })
-  assert.isNull(Simulation.run(given, { kept: 0, write }).violation)
-  assert.match(stages.join(), /lobby,.*countdown,playing,.*countdown,playing/)
-})

@@ -36,7 +36,7 @@ export const observerOf = (
   const exactness = new Map([old, next ?? old].map((game) => [game.version, new ExactnessOracle(game, world)]))
   const upgrades = next === undefined
     ? null
-    : new UpgradeOracle({ ...rulesOf(settings), fail, old, next, oracles, silenced: () => injector().silenced })
+    : new UpgradeOracle({ ...rulesOf(settings), ...world, old, next, oracles })
   const events = new EventOracle(world)
   const journals = new JournalOracle(world, oracles.syncs)
   const { tickRate } = settings.game
@@ -48,6 +48,7 @@ export const observerOf = (
     },
     restored: (node, journal) => {
       journals.restored(node, journal)
+      oracles.restored(node)
       undone.restored(node)
       upgrades?.restored(node)
     },

@@ -24,8 +24,10 @@ import type { Trace } from "./Trace.ts"
 import { Twins } from "./Twins.ts"
 import { type PromiseName, Violation } from "./Violation.ts"
 
-/** The promises that still apply after a node has mistaken a copy for its original (see `Twins`). */
+/** The promises that apply even while a node mistakes a copy for its original (see `Twins`). */
 const despiteImpersonation: ReadonlySet<PromiseName> = new Set(["twins", "reported", "kept", "5", "6", "alive"])
+/** The other oracles remember epochs and events, whose numbers the copy has used for a second history. */
+const afterImpersonation: ReadonlySet<PromiseName> = new Set([...despiteImpersonation, "2"])
 
 export class Run {
   /** The virtual time of the last check. */
@@ -38,9 +40,8 @@ export class Run {
   private readonly cluster: SimulatedCluster
   private readonly twins: Twins
   private readonly injector: FaultInjector
-  /** Whether nodes are, or ever were, without a relay between them, which is a partition. */
+  /** Whether nodes are without a relay between them, which is a partition. */
   private isSplit = false
-  private wasSplit = false
 
   constructor(
     private readonly settings: Settings,
@@ -60,8 +61,8 @@ export class Run {
     this.oracles = new Oracles({
       ...world,
       isKept: options.kept,
-      silenced: () => this.injector.silenced || this.wasSplit
-    }, () => this.twins.hasImpersonated)
+      isSilenced: () => this.isSilenced
+    }, () => this.twins.isImpersonating)
     const { named, observer } = this.observed = observerOf(settings, world, this.oracles, {
       note: (who, words) => trace.note(nowMs(), who, words),
       verbose,
@@ -72,14 +73,21 @@ export class Run {
     this.cluster = new SimulatedCluster(lan, time, scheduler, chance, observer, { ...options, handler })
     lan.network.onDelivery = (delivery) => trace.delivered(nowMs(), named(delivery.from), named(delivery.to), delivery)
     const { broke, died, said } = observer
-    this.twins = new Twins(this.cluster, chance, { broke, died, said }, world)
+    this.twins = new Twins(this.cluster, chance, { broke, died, said }, { ...world, splits: this.oracles.splits })
     this.injector = new FaultInjector(this.cluster, time, disturbances, this.note, this.twins, chance.stream("delays"))
+  }
+
+  private get isSilenced(): boolean {
+    const { cluster, injector, isSplit, time, twins } = this
+    return time.elapsedMs <= injector.silentUntilMs || isSplit || cluster.cables.unjammedForMs <= 0
+      || (twins.isImpersonating && cluster.twin?.isUp === true)
   }
 
   private readonly note = (words: string): void => this.trace.note(this.time.elapsedMs, null, words)
 
   private readonly fail: World["fail"] = (promise, detail) => {
-    if (this.twins.hasImpersonated && !despiteImpersonation.has(promise)) return
+    const { hasImpersonated, isImpersonating } = this.twins
+    if (hasImpersonated && !(isImpersonating ? despiteImpersonation : afterImpersonation).has(promise)) return
     this.violation ??= new Violation(promise, detail, this.time.elapsedMs)
   }
 
@@ -101,7 +109,6 @@ export class Run {
     this.checkedAtMs = this.time.elapsedMs
     if (this.checkedAtMs > startWithinMs && cluster.isSplit !== this.isSplit) {
       this.isSplit = !this.isSplit
-      this.wasSplit = true
       this.disturbances.happen("rest")
     }
     upgrades?.look(cluster)

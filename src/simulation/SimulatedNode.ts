@@ -17,7 +17,7 @@ import { type Client, GameClient } from "../services/GameClient.ts"
 import { GameServer } from "../services/GameServer.ts"
 import { Journal, type JournalService } from "../services/Journal.ts"
 import { Organs, type OrgansService } from "../services/Organs.ts"
-import { PeerLinks } from "../services/PeerLinks.ts"
+import { carriersOf, PeerLinks } from "../services/PeerLinks.ts"
 import { Replica } from "../services/Replica.ts"
 import { RoomOrdering } from "../services/RoomOrdering.ts"
 import type { SimulatedDisk } from "./SimulatedDisk.ts"
@@ -80,6 +80,7 @@ export class SimulatedNode extends SimulatedProcess {
   private organs: OrgansService | null = null
   private client: Client | null = null
   private detector: FailureDetector["Type"] | null = null
+  private links: PeerLinks["Type"] | null = null
 
   constructor(private readonly options: Options) {
     super(options)
@@ -137,6 +138,7 @@ export class SimulatedNode extends SimulatedProcess {
       this.recover = () => Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)
       this.detector = Context.get(context, FailureDetector)
+      this.links = Context.get(context, PeerLinks)
       if (serves) {
         yield* Context.get(context, Replica).follow(mainRoom, ({ state }) => this.options.observer.served(state, this))
       }
@@ -174,6 +176,14 @@ export class SimulatedNode extends SimulatedProcess {
   /** The largest allowance that it has measured for the path to a live peer. */
   get allowanceMs(): number {
     return this.detector === null ? 0 : longestOf(Effect.runSync(this.detector.health))
+  }
+
+  /** How it reaches each peer that it does not suspect. */
+  get healthyLinks(): ReadonlyMap<PeerId, "direct" | "relayed"> {
+    if (this.detector === null || this.links === null) return new Map()
+    const [health, peers] = Effect.runSync(Effect.all([this.detector.health, this.links.peers]))
+    const healthy = peers.filter(({ peerId }) => health.get(peerId)?.state === "up")
+    return new Map(healthy.map((peer) => [peer.peerId, carriersOf(peer).length === 0 ? "direct" : "relayed"]))
   }
 
   /** Whether it waits because it assumes that its own network has failed. */

@@ -2,7 +2,8 @@
  * Runs a node from a copy of another's data directory, and checks that one of the two stops once any node meets both.
  *
  * A node that meets only the copy cannot tell it from a restart of the original. The copy then speaks for the original
- * with an outdated memory, and the promises about epochs and logs no longer apply (`hasImpersonated`).
+ * with an outdated memory, and the promises about epochs and logs do not apply. Play is safe again once the copy
+ * has stopped and all nodes have one history.
  */
 import type { World } from "./oracles/World.ts"
 import type { SimulatedCluster } from "./SimulatedCluster.ts"
@@ -16,6 +17,9 @@ const detectedWithinMs = 4_000
 
 const linkedWithinMs = 4_000
 
+/** Enough for every thin client to have left the history that has lost. */
+const repairedAfterMs = 5_000
+
 interface Pair {
   readonly twin: SimulatedNode
   /** The original's process when the twin started. */
@@ -26,6 +30,8 @@ interface Pair {
 
 export class Twins {
   hasImpersonated = false
+  /** Whether the play of either history may still be undone. */
+  isImpersonating = false
   private pair: Pair | null = null
   private copies = 0
 
@@ -33,7 +39,7 @@ export class Twins {
     private readonly cluster: SimulatedCluster,
     private readonly chance: Chance,
     private readonly observer: Pick<NodeObserver, "broke" | "died" | "said">,
-    private readonly world: Pick<World, "disturbances" | "fail" | "nowMs">
+    private readonly world: Pick<World, "disturbances" | "fail" | "nowMs" | "splits">
   ) {}
 
   /** Null if no node with a data directory runs there. */
@@ -68,7 +74,7 @@ export class Twins {
   readonly linked = (node: SimulatedNode, name: string): void => {
     const { pair, world: { disturbances, fail, nowMs } } = this
     if (pair?.twin.name !== name) return
-    this.hasImpersonated = true
+    this.hasImpersonated = this.isImpersonating = true
     // Before the copy started, all nodes had time to link with the original, which has been healthy since.
     const calmMs = Math.min(disturbances.calmMs((scope) => scope !== "twin"), this.cluster.cables.unjammedForMs)
     if (
@@ -102,8 +108,12 @@ export class Twins {
   }
 
   look(): void {
-    const { cluster, pair, world: { disturbances, fail, nowMs } } = this
-    if (pair === null || !pair.twin.isUp) return
+    const { cluster, pair, world: { disturbances, fail, nowMs, splits } } = this
+    if (pair === null) return
+    if (!pair.twin.isUp) {
+      this.isImpersonating &&= !splits.isWholeFor(repairedAfterMs) || cluster.missing().length > 0
+      return
+    }
     // Nodes of two versions do not link, so none could meet both. The update retires the copy.
     const { game, slot } = pair.twin
     const original = cluster.at(slot)

@@ -69,7 +69,7 @@ export const worldOf = (all: ReadonlyArray<Known>, change: Partial<World> = {}) 
     known: new Map(all.map((known) => [known.node.peerId, known])),
     reignsOf: () => [],
     alive: () => all,
-    silenced: () => false,
+    splits: { since: () => false },
     endedRooms: new Set(),
     memory: { holds: () => true },
     cables: () => ({ wholeForMs: () => Infinity }),

@@ -87,7 +87,7 @@ export class Run {
       fail,
       isCommitted: raftian !== null,
       isKept: true,
-      silenced: () => true,
+      isSilenced: () => true,
       cables: () => this.cluster.cables
     })
     this.cluster = new SimulatedCluster(lan, time, this.scheduler, chance, this.observer(), {

@@ -7,7 +7,16 @@ import type { VirtualClock } from "../time/VirtualClock.ts"
 import type { Twins } from "../Twins.ts"
 import { type Delay, Delays } from "./Delays.ts"
 import type { Disturbances } from "./Disturbances.ts"
-import { describe, type Fault, type FaultKind, mistakeKinds, type PlannedFault, scopeOf, silences } from "./Fault.ts"
+import {
+  describe,
+  type Fault,
+  type FaultKind,
+  mistakeKinds,
+  type PlannedFault,
+  type Scope,
+  scopeOf,
+  silences
+} from "./Fault.ts"
 import { FaultTimer } from "./FaultTimer.ts"
 import { NetworkFaults } from "./NetworkFaults.ts"
 import { type Mistake, Restarts } from "./Restarts.ts"
@@ -20,6 +29,14 @@ const tryAgainMs = 200
 /** A fault that waits for a node to follow a host fires after this time at the latest. */
 const armedMsMax = 3_000
 
+/** A stream waits longer with each retransmission, so it may stall for as long again as an outage lasted, up to this. */
+const backsOffMsMax = 5_000
+
+/** Even a fault without a duration, such as a new address, takes this long to show. */
+const noticedMs = 100
+
+const networkScopes: ReadonlySet<Scope> = new Set(["cuts", "holes", "cables"])
+
 type Armed = PlannedFault & { readonly fault: { readonly kind: "clog-reign" } }
 
 type Failure = Exclude<Fault, Mistake | Armed["fault"]>
@@ -29,8 +46,10 @@ const isMistake = (fault: Fault): fault is Mistake => mistakeKinds.includes(faul
 export class FaultInjector {
   /** How often each kind took effect. */
   readonly fired = new Map<FaultKind, number>()
-  /** Whether any fault so far could have made a live node unresponsive. */
-  silenced = false
+  /** Until when the faults so far can make a live node unresponsive. */
+  silentUntilMs = -Infinity
+  /** The latest time in which the network was faulty without a break. */
+  private outage = { fromMs: 0, toMs: 0 }
   /** Faults that wait for a node to follow a host. */
   private readonly armed: Array<Armed> = []
   /** Scripted faults that are due and wait for their condition. */
@@ -42,7 +61,7 @@ export class FaultInjector {
 
   constructor(
     private readonly cluster: SimulatedCluster,
-    time: VirtualClock,
+    private readonly time: VirtualClock,
     private readonly disturbances: Disturbances,
     private readonly note: (words: string) => void,
     private readonly twins: Twins,
@@ -97,7 +116,22 @@ export class FaultInjector {
     const { kind } = planned.fault
     this.disturbances.happen(scopeOf(planned.fault))
     this.fired.set(kind, (this.fired.get(kind) ?? 0) + 1)
-    if (silences(kind)) this.silenced = true
+    if (silences(kind)) this.silence(planned.fault)
+  }
+
+  private silence(fault: Fault): void {
+    const nowMs = this.time.elapsedMs
+    const endMs = nowMs + ("forMs" in fault ? fault.forMs : 0) + ("lateMs" in fault ? fault.lateMs : 0)
+    this.silentUntilMs = Math.max(this.silentUntilMs, endMs + noticedMs)
+    if (!networkScopes.has(scopeOf(fault))) return
+    const fromMs = nowMs <= this.outageUntilMs ? this.outage.fromMs : nowMs
+    this.outage = { fromMs, toMs: Math.max(this.outage.toMs, endMs) }
+    this.silentUntilMs = Math.max(this.silentUntilMs, this.outageUntilMs)
+  }
+
+  private get outageUntilMs(): number {
+    const { fromMs, toMs } = this.outage
+    return toMs + Math.min(toMs - fromMs, backsOffMsMax)
   }
 
   private arm(planned: Armed): void {
@@ -124,6 +158,7 @@ export class FaultInjector {
   stop(): void {
     this.note("all faults are over")
     this.timer.isStopped = true
+    this.silentUntilMs = Math.min(this.silentUntilMs, this.time.elapsedMs + backsOffMsMax)
     this.delays.active.clear()
     this.cluster.mend()
     this.disturbances.endAll()

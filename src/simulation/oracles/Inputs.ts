@@ -183,8 +183,10 @@ export class InputOracle {
     if (seat.lastInput >= acknowledged || acknowledgedIn === null || !isLossless(this.world, known)) return
     if (acknowledgedLine === null || !equals(acknowledgedLine, known.standing?.reign?.root ?? null)) return
     // An input must survive while a node that held it is up or, with a quorum, while a majority remembers it.
-    const { isCommitted, memory, quorum } = this.world
-    const held = quorum ? memory.holds(acknowledgedLine, acknowledgedAtMs) : holders.some(({ node }) => node.isUp)
+    const { isCommitted, memory, quorum, splits } = this.world
+    const held = quorum
+      ? memory.holds(acknowledgedLine, acknowledgedAtMs)
+      : !splits.since(acknowledgedAtMs) && holders.some(({ node }) => node.isUp)
     if (!held) return
     // A committed log has a single order. Otherwise, only the states of newer reigns must contain the input.
     const isDue = isCommitted ? state.seq >= acknowledgedBy : compare(state.reign, acknowledgedIn) > 0

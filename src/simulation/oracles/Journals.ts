@@ -1,6 +1,6 @@
 /**
  * Checks that a restarted node recovers everything that its clients saw, unless its disk failed, and that a damaged
- * journal is detected. A power cut may cost only what there was no time to sync.
+ * journal is detected. A power cut, a pause or a slow disk may cost only what there was no time to sync.
  */
 import * as Room from "../../core/Room.ts"
 import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
@@ -30,10 +30,11 @@ export class JournalOracle {
     this.last.set(peerId, node)
     const [latest, folded] = before === undefined ? [null, null] : [shownOf(before), stateOf(before)]
     const synced = this.syncs.of(disk)
-    const shown = !disk.lostUnsynced ? latest : synced?.node === before ? synced?.shown ?? null : null
-    const state = found.rooms.find(({ room }) => room === mainRoom)
+    // Without a quorum, play runs ahead of a disk that hangs, and a pause can end the wait for one.
     const wasImpatient = disk.sync !== "ack" && !this.world.quorum && (disk.wasSlow || before?.lastStop !== null)
-    const isExcused = wasImpatient || (disk.wasHarmed && !found.isWhole)
+    const shown = !disk.lostUnsynced && !wasImpatient ? latest : synced?.node === before ? synced?.shown ?? null : null
+    const state = found.rooms.find(({ room }) => room === mainRoom)
+    const isExcused = disk.wasHarmed && !found.isWhole
     if (trouble()?.what !== "stopped") disk.looked()
     // A room that ended, or whose log was replaced by another, need not be recovered.
     if (isExcused || shown === null || folded === null || folded.ended) return

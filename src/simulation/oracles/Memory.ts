@@ -2,6 +2,7 @@
  * Tracks, with a quorum, which shown states docs/guarantees.md allows to be forgotten.
  * - All so far, once a majority of a reign's members lack their data at the same time. Without journals, a restart does
  *   that. A wiped member counts until a reign no longer lists it.
+ * - All so far, while a copy of a node speaks for the original, because each of the two can complete a majority.
  * - After a power cut, those that a member had no time to sync, unless they have an action or an effect.
  * - After a crash and an upgrade, the plain ticks of the last second. `UpgradeOracle` checks that no other disk had them.
  */
@@ -44,6 +45,10 @@ export class Memory {
     const line = this.lines.get(keyOf(reign.root))
     if (line === undefined) this.lines.set(keyOf(reign.root), { reign, forgottenAtMs: -Infinity, unsynced: new Map() })
     else if (compare(reign, line.reign) > 0) line.reign = reign
+  }
+
+  impersonated(): void {
+    for (const line of this.lines.values()) line.forgottenAtMs = this.world.nowMs()
   }
 
   droppedTicks(untilMs: number): void {

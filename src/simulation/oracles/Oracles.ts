@@ -12,6 +12,7 @@ import type { SimulatedNode } from "../SimulatedNode.ts"
 import { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
 import { ActionOracle } from "./Actions.ts"
+import { CommonPlayOracle } from "./CommonPlay.ts"
 import { EffectOracle } from "./Effects.ts"
 import { InputOracle } from "./Inputs.ts"
 import { keyOf, type Known, mayDropTicks, shownOf, stateOf } from "./Known.ts"
@@ -20,6 +21,7 @@ import { Memory } from "./Memory.ts"
 import { OrderOracle } from "./Order.ts"
 import { ReignOracle } from "./Reigns.ts"
 import { ScreenOracle } from "./Screens.ts"
+import { Splits } from "./Splits.ts"
 import { SurvivalOracle } from "./Survival.ts"
 import { Syncs } from "./Syncs.ts"
 import { ThinScreenOracle } from "./ThinScreens.ts"
@@ -35,6 +37,7 @@ export class Oracles {
   /** Whether an operator has forced a recovery. */
   hasRecovered = false
   readonly effects: EffectOracle
+  readonly splits: Splits
   private readonly reigns: ReignOracle
   private readonly logs: LogOracle
   private readonly screens: ScreenOracle
@@ -44,23 +47,26 @@ export class Oracles {
   private readonly ways: WayOracle
   private readonly order: OrderOracle
   private readonly survival: SurvivalOracle
+  private readonly commonPlay: CommonPlayOracle
   private readonly memory: Memory
   /** Almost always one reign per epoch. */
   private readonly reignsByEpoch = new Map<number, Array<Reign>>()
   private clocksDueAtMs = 0
 
   constructor(
-    private readonly world: Omit<World, "known" | "alive" | "memory" | "reignsOf" | "endedRooms">,
-    private readonly hasImpersonated: () => boolean = () => false
+    private readonly world: Omit<World, "known" | "alive" | "memory" | "reignsOf" | "endedRooms" | "splits">,
+    private readonly isImpersonating: () => boolean = () => false
   ) {
     this.memory = new Memory(this.known, this.syncs, world)
+    this.splits = new Splits({ ...world, alive: () => this.alive() })
     const all: World = {
       ...world,
       known: this.known,
       endedRooms: new Set(),
       alive: () => this.alive(),
       reignsOf: (epoch) => this.reignsByEpoch.get(epoch) ?? [],
-      memory: this.memory
+      memory: this.memory,
+      splits: this.splits
     }
     this.reigns = new ReignOracle(all)
     this.logs = new LogOracle(all)
@@ -72,11 +78,15 @@ export class Oracles {
     this.ways = new WayOracle(all)
     this.order = new OrderOracle(all)
     this.survival = new SurvivalOracle(all)
+    this.commonPlay = new CommonPlayOracle(all)
   }
 
   started(node: SimulatedNode): void {
     const former = this.known.get(node.peerId)
-    if (former && mayDropTicks(former.node, node)) this.memory.droppedTicks(former.shownAtMs)
+    if (former && mayDropTicks(former.node, node)) {
+      this.memory.droppedTicks(former.shownAtMs)
+      this.commonPlay.forget()
+    }
     this.known.set(node.peerId, {
       node,
       followed: new Set(),
@@ -93,6 +103,10 @@ export class Oracles {
       orderedDeposed: 0,
       tasks: -1
     })
+  }
+
+  restored(node: SimulatedNode): void {
+    if (this.splits.restored(node)) this.commonPlay.forget()
   }
 
   alive(): ReadonlyArray<Known> {
@@ -163,6 +177,10 @@ export class Oracles {
   }
 
   look(): void {
+    if (this.isImpersonating()) {
+      this.memory.impersonated()
+      this.commonPlay.forget()
+    }
     for (const known of this.known.values()) {
       if (known.node.state === "leaving" || known.node.state === "ended") known.leavesSinceMs ??= this.world.nowMs()
       if (known.node.room !== null) this.lookAt(known)
@@ -171,6 +189,8 @@ export class Oracles {
     if (this.world.quorum) this.memory.look()
     if (this.world.nowMs() < this.clocksDueAtMs) return
     this.clocksDueAtMs = this.world.nowMs() + clocksEveryMs
+    this.splits.look()
+    if (!this.world.quorum) this.commonPlay.look()
     this.screens.look()
     // A committed room does not tick without inputs.
     if (!this.world.isCommitted) this.ways.look()
@@ -208,7 +228,7 @@ export class Oracles {
     if (isMissed(shown, known.shown)) return
     this.screens.shown(known, shown)
     // A node and its copy can each complete a majority (see `Twins`). The loss that follows must still be reported.
-    if (this.world.quorum && !this.hasImpersonated()) this.survival.shown(known, shown)
+    if (this.world.quorum && !this.isImpersonating()) this.survival.shown(known, shown)
     known.shown = shown
     known.shownLine = known.standing?.reign?.root ?? null
     known.shownAtMs = this.world.nowMs()

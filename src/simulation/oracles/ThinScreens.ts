@@ -22,9 +22,10 @@ export const lineOf = (reigns: ReadonlyArray<Reign>): ReignRef | null => reigns.
 
 /** Whether a state that these nodes held at that time must still exist. */
 const isKept = (
-  { memory, quorum, silenced }: World,
+  { memory, quorum, splits }: World,
   { atMs, holders, line }: Pick<Sight, "atMs" | "holders" | "line">
-): boolean => quorum ? line !== null && memory.holds(line, atMs) : !silenced() && holders.some(({ node }) => node.isUp)
+): boolean =>
+  quorum ? line !== null && memory.holds(line, atMs) : !splits.since(atMs) && holders.some(({ node }) => node.isUp)
 
 export class ThinScreenOracle {
   private readonly sights = new Map<SimulatedPlayer, Sight>()

@@ -20,15 +20,16 @@ import type { World } from "./World.ts"
 
 const rememberedMin = 8_192
 
-export interface Options extends Pick<World, "fail" | "isCommitted" | "quorum" | "silenced"> {
+export interface Options extends Pick<World, "fail" | "isCommitted" | "nowMs" | "quorum"> {
   readonly old: AnyGame
   readonly next: AnyGame
-  readonly oracles: Pick<Oracles, "hasRecovered" | "known">
+  readonly oracles: Pick<Oracles, "hasRecovered" | "known" | "splits">
 }
 
-/** The newest state of a match that the old version has shown, and the members at that time. */
+/** The newest state of a match that the old version has shown, when it was shown, and the members at that time. */
 interface Shown {
   readonly state: Room.RoomState
+  readonly atMs: number
   readonly members: ReadonlyArray<PeerId>
 }
 
@@ -53,6 +54,8 @@ export class UpgradeOracle {
   private readonly ended = new Set<number>()
   /** The seeds of the games that nodes without the old match have founded, and of the rooms that followed those. */
   private readonly rivals = new Set<number>()
+
+  private isOver = false
 
   constructor(private readonly options: Options) {}
 
@@ -92,6 +95,16 @@ export class UpgradeOracle {
       } else if (isOld) this.shownByOld(node, shown)
       else if (shown.migrated !== undefined) this.played(node, shown)
     }
+    if (this.isOver || this.options.quorum || !this.hasUpgradedAll(cluster)) return
+    // A later split would excuse the loss of any play, so the upgrade is judged as soon as it is over.
+    this.isOver = true
+    this.settled(cluster)
+  }
+
+  private hasUpgradedAll(cluster: SimulatedCluster): boolean {
+    const { next, oracles: { splits } } = this.options
+    return splits.isWholeFor(0) && cluster.missing().length === 0
+      && cluster.nodes().every((node) => shownOf(node)?.rules?.version === next.version)
   }
 
   /** Call it once the cluster has settled. */
@@ -117,7 +130,7 @@ export class UpgradeOracle {
     const before = this.newest.get(state.seed)
     if (before !== undefined && Room.compareHeads(state, before.state) <= 0) return
     const members = this.options.oracles.known.get(peerId)?.standing?.reign?.members ?? [peerId]
-    this.newest.set(state.seed, { state, members })
+    this.newest.set(state.seed, { state, atMs: this.options.nowMs(), members })
   }
 
   private heldOld(node: SimulatedNode, state: Room.RoomState): void {
@@ -178,19 +191,18 @@ export class UpgradeOracle {
   /**
    * The newest state of a match that has to survive the upgrade. A committed one does, unless a majority is wiped or a
    * recovery is forced. Otherwise it is the newest that a disk has kept, and `JournalOracle` limits what a crash may
-   * cost there. Without a majority, a split or a fork can undo any play.
+   * cost there. Without a majority, a fork or a split since that state can undo it.
    */
   private survivor(seed: number): Room.RoomState | null {
-    const { isCommitted, oracles: { hasRecovered, known }, quorum, silenced } = this.options
-    const { members = [], state: newest = null } = this.newest.get(seed) ?? {}
+    const { isCommitted, oracles: { hasRecovered, known, splits }, quorum } = this.options
+    const { atMs = 0, members = [], state: newest = null } = this.newest.get(seed) ?? {}
     const lasts = [...this.lastOld.values()].filter(({ state }) => state.seed === seed)
     if (newest === null || lasts.length === 0 || hasRecovered) return null
     const wiped = members.filter((id) => known.get(id)?.node.disk?.isWiped)
     if (quorum && wiped.length >= majority(members.length)) return null
     if (isCommitted) return newest
-    if (!quorum && (silenced() || lasts.some(({ state }) => !holds(state, newest) && !holds(newest, state)))) {
-      return null
-    }
+    const hasForked = lasts.some(({ state }) => !holds(state, newest) && !holds(newest, state))
+    if (!quorum && (hasForked || splits.silencedSince(atMs))) return null
     const kept = lasts.filter(({ node }) => node.disk?.isWiped !== true)
       .flatMap(({ node, state }) => node.hasStoppedCleanly ? state : this.recovered.get(node.disk) ?? [])
       .flatMap((state) => holds(state, newest) ? [newest] : holds(newest, state) ? [state] : [])

@@ -7,6 +7,7 @@ import type { Disturbances } from "../faults/Disturbances.ts"
 import type { PromiseName } from "../Violation.ts"
 import type { Known } from "./Known.ts"
 import type { Memory } from "./Memory.ts"
+import type { Splits } from "./Splits.ts"
 
 export interface World {
   readonly nowMs: () => number
@@ -22,8 +23,10 @@ export interface World {
   readonly reignsOf: (epoch: number) => ReadonlyArray<Reign>
   /** The nodes that are running or paused. */
   readonly alive: () => ReadonlyArray<Known>
-  /** Whether any fault so far could have made a live node unresponsive. */
-  readonly silenced: () => boolean
+  /** Whether a fault could be making a live node unresponsive now. */
+  readonly isSilenced: () => boolean
+  /** Tracks when the cluster may have had two histories. */
+  readonly splits: Splits
   /** The seeds of rooms that ended while they had players. No node keeps their state. */
   readonly endedRooms: Set<number>
   /** Tracks what the members of each reign still remember. */
@@ -36,8 +39,8 @@ export interface World {
 }
 
 /**
- * Whether everything that this node showed to its clients must survive. That is the case if no live node was ever
- * unresponsive or, with a quorum, if a majority holds it. Two lines of reigns that started separately share no
+ * Whether everything that this node showed to its clients must survive. That is the case if the cluster has not been
+ * split since or, with a quorum, if a majority holds it. Two lines of reigns that started separately share no
  * majority, so one is lost when they meet. A majority that restarted without disks has forgotten its state.
  */
 export const isLossless = (world: World, known: Known): boolean =>
@@ -45,4 +48,4 @@ export const isLossless = (world: World, known: Known): boolean =>
     ? known.shownLine === null
       || (equals(known.standing?.reign?.root ?? null, known.shownLine)
         && world.memory.holds(known.shownLine, known.shownAtMs))
-    : !world.silenced()
+    : !world.splits.since(known.shownAtMs)

@@ -1,7 +1,7 @@
 /** Mutants of the journal and of recovery from it. */
 import type { Fault } from "../../../src/simulation/faults/Fault.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import { A, at, hangDisk, type Scenario } from "./scenario.ts"
+import { A, at, hangDisk, pause, type Scenario } from "./scenario.ts"
 
 const blackout = (power: boolean): Fault => ({ kind: "blackout", order: [A], power, downMs: 50, apartMs: 0 })
 
@@ -12,6 +12,12 @@ const restartAfterCheckpoint: Scenario = {
   durationMs: 12_000,
   faults: [at(11_500, blackout(false))]
 }
+
+const readsOldestFirst = [
+  edit("core/journal/Restoring.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
+  // Keeps the older file, which otherwise exists beside the newer one for only a few milliseconds.
+  edit("layers/journal/LogFiles.ts", "Effect.forEach(older,", "Effect.forEach(older.slice(0, -1),")
+]
 
 export const journal: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -54,12 +60,18 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^kept:/
   },
   {
+    lacks: "reading the newest journal file first, long after a pause and a slow disk",
+    edits: readsOldestFirst,
+    scenario: {
+      ...restartAfterCheckpoint,
+      disks: "100ms",
+      faults: [at(800, pause(A, 20)), at(1_000, hangDisk(A, 200)), ...restartAfterCheckpoint.faults]
+    },
+    caughtBy: /^kept:/
+  },
+  {
     lacks: "reading the newest journal file first",
-    edits: [
-      edit("core/journal/Restoring.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
-      // Keeps the older file, which otherwise exists beside the newer one for only a few milliseconds.
-      edit("layers/journal/LogFiles.ts", "Effect.forEach(older,", "Effect.forEach(older.slice(0, -1),")
-    ],
+    edits: readsOldestFirst,
     scenario: restartAfterCheckpoint,
     caughtBy: /^kept:/
   }

@@ -1,4 +1,5 @@
 /** Mutants of log replication, the sync after an election, and a node's response to its own failures. */
+import type { Fault } from "../../../src/simulation/faults/Fault.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import {
   A,
@@ -8,7 +9,9 @@ import {
   type CatchUp,
   clog,
   crash,
+  D,
   forever,
+  loss,
   partition,
   pause,
   type Rule,
@@ -20,6 +23,21 @@ const unevenFollowers: Scenario = {
   durationMs: 2_500,
   network: { latencyMs: 2, jitterMs: 40 },
   faults: [at(1_500, crash(C))]
+}
+
+const adoptsNoLog = edit(
+  "core/sync/Sync.ts",
+  "for (let next = ahead(now, context); next !== null; next = ahead(now, context)) {",
+  "for (let next = ahead(now, context); next !== null && next.room === next.peer; next = ahead(now, context)) {"
+)
+
+/** Each may cost some play, but none excuses what a later crash loses. */
+const earlierFaults: Readonly<Record<string, Fault>> = {
+  "a pause": pause(D, 600),
+  "a split": partition([A], 600),
+  "packet loss": loss(0.2, 200),
+  "a new address": { kind: "readdress", slot: B },
+  "a blackout": { kind: "blackout", order: [A, B, C, D], power: false, downMs: 100, apartMs: 0 }
 }
 
 /**
@@ -44,15 +62,39 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   },
   {
     lacks: "adopting the newest log",
-    edits: [
-      edit(
-        "core/sync/Sync.ts",
-        "for (let next = ahead(now, context); next !== null; next = ahead(now, context)) {",
-        "for (let next = ahead(now, context); next !== null && next.room === next.peer; next = ahead(now, context)) {"
-      )
-    ],
+    edits: [adoptsNoLog],
     scenario: unevenFollowers,
     caughtBy: /^[234]:/
+  },
+  ...Object.entries(earlierFaults).map(([name, fault]) => ({
+    lacks: `adopting the newest log, seconds after ${name}`,
+    edits: [adoptsNoLog],
+    scenario: { ...unevenFollowers, nodes: 4, durationMs: 4_000, faults: [at(800, fault), at(3_500, crash(D))] },
+    caughtBy: /^[23]:/
+  })),
+  {
+    lacks: "adopting the newest log, seconds after a copy has stopped",
+    edits: [adoptsNoLog],
+    scenario: {
+      ...unevenFollowers,
+      nodes: 4,
+      disks: "100ms",
+      durationMs: 11_500,
+      faults: [at(1_000, { kind: "cloned-dir", slot: B, side: [A], forMs: 1_000 }), at(11_000, crash(D))]
+    },
+    caughtBy: /^2:/
+  },
+  {
+    lacks: "keeping the play from before a split",
+    edits: [
+      edit(
+        "layers/ticking/Syncing.ts",
+        "if (store.get(mainRoom) === undefined) yield* open(",
+        "if (store.get(mainRoom) !== undefined) store.evict(mainRoom)\nyield* open("
+      )
+    ],
+    scenario: { durationMs: 3_000, faults: [at(1_500, partition([C], 1_000))] },
+    caughtBy: /^kept: .* that all nodes had shown/
   },
   {
     lacks: "waiting for every peer's log position before play resumes",

@@ -1,6 +1,6 @@
 /** Mutants of the rules by which a match moves to a new version of its game. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import type { Scenario } from "./scenario.ts"
+import { A, at, pause, type Scenario } from "./scenario.ts"
 
 /** The nodes stop cleanly at these times, and start again with the new version. */
 const ticking = (...times: ReadonlyArray<number>): Scenario => ({
@@ -17,6 +17,12 @@ const killed = (atMs: number): Scenario => ({
   ...ticking(atMs),
   restarts: Array.from({ length: 3 }, () => ({ atMs, isKilled: true }))
 })
+
+const setsAside = edit(
+  "games/Change.ts",
+  "const isUndo = ",
+  "if (from.version < game.version) return aside\nconst isUndo = "
+)
 
 export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -44,10 +50,14 @@ export const upgrades: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^kept: .* recovered/
   },
   {
+    lacks: "continuing the match of an earlier version, between two pauses",
+    edits: [setsAside],
+    scenario: { ...killed(2_500), durationMs: 6_500, faults: [at(800, pause(A, 20)), at(6_000, pause(A, 20))] },
+    caughtBy: /^upgrade: .*does not continue/
+  },
+  {
     lacks: "continuing the committed log of an earlier version",
-    edits: [
-      edit("games/Change.ts", "const isUndo = ", "if (from.version < game.version) return aside\nconst isUndo = ")
-    ],
+    edits: [setsAside],
     scenario: { ...killed(1_000), upgraded: "committed" },
     caughtBy: /^upgrade: .*does not continue/
   }

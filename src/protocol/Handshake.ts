@@ -13,6 +13,7 @@ import { Head } from "./Event.ts"
 import { Count, GroupId, Name, PeerId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { RulesId } from "./RulesId.ts"
+import { SlowRules } from "./SlowRules.ts"
 
 export const AuthSuite = Schema.Literal("none")
 
@@ -117,7 +118,10 @@ export const Refused = Schema.TaggedStruct("refused", {
 export const Goodbye = Schema.TaggedStruct("goodbye", { reason: Schema.String.pipe(Schema.maxLength(64)) })
 
 /** A keepalive, sent periodically on an established link. A link that does not deliver it is considered dead. */
-export const Here = Schema.TaggedStruct("here", {})
+export const Here = Schema.TaggedStruct("here", {
+  /** 0.5.0 ignores it. */
+  slow: optional(SlowRules)
+})
 
 /** Asks whether a link's process still runs, when another process claims its id. The answer repeats the number. */
 export const LinkPing = Schema.TaggedStruct("ping", { number: Count })

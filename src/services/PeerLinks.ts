@@ -7,6 +7,7 @@ import type { Introduction } from "../protocol/Handshake.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { RoutesStatus } from "../protocol/Routes.ts"
 import type { RulesId } from "../protocol/RulesId.ts"
+import type { SlowRules } from "../protocol/SlowRules.ts"
 import type { Counters } from "../protocol/Status.ts"
 import { type Place, unbound } from "./Discovery.ts"
 import { Told } from "./Told.ts"
@@ -110,6 +111,10 @@ export interface Links {
   readonly send: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => Effect.Effect<boolean>
   /** `send` for plain callbacks. @internal */
   readonly sendNow?: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => boolean
+  /** Notifies all peers without waiting for the event loop, which the rules are blocking. @internal */
+  readonly reportSlow?: (notice: SlowRules) => void
+  /** Sets the listener for the notices of peers. @internal */
+  readonly onSlow?: (listener: (from: PeerId, notice: SlowRules) => void) => void
   /** The bytes in the outbox of the peer's link. @internal */
   readonly backlogBytes?: (peer: PeerId) => number
   /** Sends one message to several peers, encoding it once. Peers without a link are skipped. */

@@ -3,7 +3,7 @@ export class Substitutes {
   private readonly undo: Array<() => void> = []
 
   /** Replaces a property until `restore` is called. */
-  put(target: object, key: string, value: unknown): void {
+  put(target: object, key: PropertyKey, value: unknown): void {
     const before = Object.getOwnPropertyDescriptor(target, key)
     Object.defineProperty(target, key, {
       value,

@@ -27,7 +27,15 @@ export default define({
   outcome: () => ({ standings: [], over: false, winner: null })
 })`
 
-const broken = `export const draw = (move) => {
+const broken = `let words = null
+const dictionary = () => {
+  if (words !== null) return words
+  words = new Set()
+  for (const endMs = Date.now() + 700; Date.now() < endMs;);
+  return words.add("word")
+}
+export const draw = (move) => {
+  if (move === "word" && !dictionary().has(move)) throw new Error("the dictionary is half-built")
   const hand = []
   if (move === "first") Promise.reject(new Error("nobody awaits this"))
   while (move === "hoard") hand.push(0.5)
@@ -48,7 +56,7 @@ const patiently = { timeoutMs: 90_000 }
 export const until = (what: string, holds: () => unknown) =>
   eventually(what, async () => await holds() || null, patiently)
 
-export type Kind = "Raft" | "bully" | "committed" | "runners"
+export type Kind = "Raft" | "bully" | "UDP" | "committed" | "runners"
 
 export const buggyServers = async (kind: Kind, count: number) => {
   const project = projectWith({ "game.mjs": rules(kind === "committed"), "deck.mjs": broken, "server.mjs": server })
@@ -59,16 +67,27 @@ export const buggyServers = async (kind: Kind, count: number) => {
       ...`serve --ip ${ip} --http-port 0 --cluster ${lan.cluster} --discovery-port ${lan.discoveryPort}`.split(" "),
       ...Object.entries({ "--game": file, "--server": join(project, "server.mjs"), "--data-dir": temporaryDirectory() })
         .flat(),
-      ...{ Raft: ["--election", "raft"], bully: [], committed: [], runners: ["--storage", `raft:${addresses}`] }[kind]
+      ...{
+        Raft: ["--election", "raft"],
+        bully: [],
+        UDP: ["--transport", "udp"],
+        committed: [],
+        runners: ["--storage", `raft:${addresses}`]
+      }[kind]
     ]
     return new Machine(() => new RealNode(ip, ip, args, keptSeats))
   })
   const nodes = () => machines.map(({ node }) => node)
   const ready = async () => {
-    await untilAll("a whole cluster", nodes(), (status, all) =>
-      kind === "runners"
-        ? status.sharding!.isReady && status.sharding!.runners.length === count
-        : agreed(status, all) && (kind === "bully" || status.election.voters.length === count), patiently)
+    await untilAll(
+      "a whole cluster",
+      nodes(),
+      (status, all) =>
+        kind === "runners"
+          ? status.sharding!.isReady && status.sharding!.runners.length === count
+          : agreed(status, all) && (kind === "bully" || kind === "UDP" || status.election.voters.length === count),
+      patiently
+    )
   }
   const start = () => Promise.all(machines.map((machine) => machine.start())).then(ready)
   await start()
@@ -96,6 +115,9 @@ export const survivesLoop = async (kind: Kind, move: "draw" | "hoard"): Promise<
   const { deployFix, enter, lines, nodes, ready } = await buggyServers(kind, 3)
   const [ada, bo] = [await enter("a"), await enter("b")]
   await ada.send("first")
+  // This rule is slow enough to cost its server the role of host, but no server may cut it short.
+  await ada.send("word")
+  await ready()
   let result: string | undefined
   ada.send(move).then(() => result = "applied", ({ reason }) => result = reason)
   const waits: Array<number> = []
@@ -113,14 +135,10 @@ export const survivesLoop = async (kind: Kind, move: "draw" | "hoard"): Promise<
   assert.deepEqual(bo.view, waits.map((_, at) => `${at}`))
   assert.include(lines(/^onError.*/gm), "onError a onAction suspended RuleTimeout")
   assert.isTrue(nodes().every(({ running }) => running))
-  console.log(
-    `${kind}: the other room waited ${Math.round(Math.max(...waits))} ms; servers that looped: ${
-      lines(/^onError/gm).length
-    }`
-  )
+  assert.lengthOf(lines(/^onError.*/gm), 1, lines(/^onError.*|room held back/gm).join())
 
   await deployFix()
   await until("the room to resume", () => ada.connection.status === "connected")
   await ada.send(move)
-  assert.deepEqual(ada.view, ["first", move])
+  assert.deepEqual(ada.view, ["first", "word", move])
 }

@@ -2,7 +2,7 @@
 import { assert, test } from "vitest"
 import { buggyServers, survivesLoop, until } from "./buggyProject.ts"
 
-test.each([["bully", "draw"], ["committed", "draw"], ["runners", "draw"], ["Raft", "hoard"]] as const)(
+test.each([["bully", "draw"], ["UDP", "draw"], ["committed", "draw"], ["runners", "draw"], ["Raft", "hoard"]] as const)(
   "a looping move suspends only its room: %s, %s",
   (kind, move) => survivesLoop(kind, move)
 )

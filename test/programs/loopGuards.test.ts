@@ -1,6 +1,6 @@
 /** Loops that `hostless build` has guarded, under the Worker's timer. */
 import { assert, describe, it, onTestFinished } from "vitest"
-import { attempt, attemptEach, Failed, install, RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
+import { attempt, attemptEach, Failed, install, observed, RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
 import * as LoopTimer from "../../src/core/tab/LoopTimer.ts"
 import { withLoopGuards } from "../../src/programs/site/LoopGuards.ts"
 
@@ -48,6 +48,16 @@ describe("a guarded loop", () => {
   it("does not count the time in which its tab was frozen", async () => {
     const { rule } = await compile("for (let n = 0; n < 99; n++) spend(n === 9 ? 60_000 : 5); return 1")
     assert.equal(attempt(rule), 1)
+  })
+
+  it("is reported once if it is slow, and runs on", async () => {
+    const { clock, rule } = await compile("for (let n = 0; n < 70; n++) spend(10); return 1")
+    const reportedAtMs: Array<number> = []
+    assert.equal(
+      observed({ slow: () => reportedAtMs.push(clock.ms), interrupted: assert.fail }, () => attempt(rule)),
+      1
+    )
+    assert.deepEqual(reportedAtMs, [60])
   })
 
   it("gets the whole limit in each task of a batch, and none outside a task", async () => {

@@ -122,7 +122,7 @@ const unlessDeadlineFails = (rules: BackendRules, state: RoomState, resumed: Dra
   const timed: ReadonlyArray<Draft> = isBehind(time, suspension.atMs) ? [{ _tag: "timed", atMs }] : []
   const [failure] = new Trial(rules, stateBytesMax).decide(
     { room, state, reign, drafts: [resumed, ...timed, { _tag: "tick", inputs: [] }] },
-    { atMs, patience: "usual", disposable: null }
+    { atMs, disposable: null }
   ).failures
   return failure?.rule === "onDeadline" ? failed(failure.rule, failure.thrown) : [resumed]
 }

@@ -35,10 +35,9 @@ export const judge = (
     const drafts = draftsOf(context, { ...slot, state }, request)
     const isDecided = typeof drafts === "string" || drafts.length === 0
     const trial = isDecided ? null : decide({ ...slot, state, drafts, reign: context.reign })
-    if (trial === null || trial.isUndecided) {
+    if (trial === null) {
       outcomes.push(typeof drafts === "string" ? drafts : "nothing")
-      if (trial === null) continue
-      break
+      continue
     }
     trials.push(trial)
     outcomes.push(trial.isSeatRefused ? "refused" : trial.state === state ? "nothing" : "done")

@@ -1,9 +1,9 @@
 /**
  * A node's policy for rules that fail, which all engines share. Synchronous.
  *
- * A loop silences its host for long enough to be replaced, and the player then repeats the move at the next host. So for
- * a while after any peer has fallen silent, rules get only a brief trial, and a room that needs more is held back. By
- * then the first host has interrupted the loop, and has asked its successor to suspend the room.
+ * A loop silences its host for long enough to be replaced, and the player then repeats the move at the next host. So a node
+ * whose trial is slow tells its peers, from within the rule, and they hold that room back. Either the rule returns and the
+ * room is released, or the node interrupts it and asks its successor to suspend the room.
  */
 import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
@@ -21,7 +21,7 @@ import { Retries } from "./Retries.ts"
 import { revisionOf } from "./Revision.ts"
 import { type CheckedRules, stateBytesMax } from "./StateCheck.ts"
 import { attemptOf, begun, isAttempt } from "./Suspended.ts"
-import { attempt, attemptEach, Failed, limitMs, RuleTimeout } from "./TimeLimit.ts"
+import { attempt, attemptEach, Failed, limitMs, observed, RuleTimeout } from "./TimeLimit.ts"
 import { callsRules, type Failure, haltOf, type Policy, type Proposal, Trial, Verdict } from "./Trial.ts"
 import { ViewCache } from "./ViewCache.ts"
 
@@ -42,6 +42,8 @@ export interface Dependencies {
   readonly failed: (failure: Failure, state: RoomState | null) => void
   readonly failedAlone: (room: RoomId, thrown: unknown) => void
   readonly requestHalt: (loop: Halt) => void
+  /** Tells the peers that a trial in this room is slow, or has now ended without a loop. It must not wait. */
+  readonly reportSlow: (room: RoomId, isRunning: boolean) => void
   readonly held?: (room: RoomId) => void
   readonly resumed: (room: RoomId) => void
 }
@@ -64,9 +66,8 @@ export class Supervisor {
   readonly recorder: Recorder
   private readonly trial: Trial
   private readonly loops = new Map<RoomId, Halt & { readonly isAtStart: boolean }>()
-  private readonly heldUntilMs = new Map<RoomId, number>()
+  private readonly holds = new Map<RoomId, { readonly by: PeerId; readonly untilMs: number; isLogged: boolean }>()
   private readonly viewReportedAtMs = new Map<RoomId, number>()
-  private waryUntilMs = -Infinity
   private surveyedAtMs = -Infinity
   private viewsCheckedAtMs = -Infinity
 
@@ -84,59 +85,68 @@ export class Supervisor {
   }
 
   policy(): Policy {
-    const { hasOperator, isStored, nowMs, wallMs } = this.deps
+    const { hasOperator, isStored, wallMs } = this.deps
     return {
       atMs: Math.max(0, Math.round(wallMs())),
-      patience: nowMs() < this.waryUntilMs ? "brief" : "usual",
       disposable: hasOperator && !isStored ? mainRoom : null
     }
   }
 
-  /** A peer has fallen silent. Held rooms get their turn first, or an unsteady peer could hold them back for ever. */
-  beWary(): void {
+  /** Takes a peer's `reportSlow`. If that peer is never heard again, the room gets its turn after all. */
+  onSlow(by: PeerId, room: RoomId, isRunning: boolean): void {
+    const known = this.holds.get(room)
     const nowMs = this.deps.nowMs()
-    if (nowMs > this.waryUntilMs + limitMs()) this.heldUntilMs.clear()
-    if (this.heldUntilMs.size === 0) this.waryUntilMs = nowMs + 3 * limitMs()
+    const isLogged = known !== undefined && known.isLogged && nowMs < known.untilMs
+    if (isRunning) setBounded(this.holds, room, { by, untilMs: nowMs + 3 * limitMs(), isLogged }, roomsMax)
+    else if (known?.by === by) this.holds.delete(room)
+  }
+
+  /** Whether a peer's rules may be looping in this room. */
+  awaitsPeer(room: RoomId): boolean {
+    const hold = this.holds.get(room)
+    if (hold === undefined || this.deps.nowMs() >= hold.untilMs) return false
+    if (!hold.isLogged) this.deps.held?.(room)
+    hold.isLogged = true
+    return true
+  }
+
+  /** Runs trials, and reports the slow ones to the peers. `run` calls `enter` before it turns to a room. */
+  reporting<A>(run: (enter: (room: RoomId) => void) => A): A {
+    const reported = new Set<RoomId>()
+    let current: RoomId
+    const result = observed({
+      slow: () => {
+        reported.add(current)
+        this.deps.reportSlow(current, true)
+      },
+      interrupted: () => reported.delete(current)
+    }, () => run((room) => void (current = room)))
+    for (const room of reported) this.deps.reportSlow(room, false)
+    return result
   }
 
   /** Whether the room must get no ticks or moves for now. */
   isHeld({ room, suspended }: RoomState): boolean {
     if (developmentOf(this.game)?.status() === "switching") return true
-    return this.heldUntilMs.size > 0 && suspended === undefined && this.deps.nowMs() < (this.heldUntilMs.get(room) ?? 0)
+    return suspended === undefined && this.awaitsPeer(room)
   }
 
   /** Tries the proposals, which must be for different rooms. */
   judge(proposals: ReadonlyArray<Proposal>): ReadonlyArray<Verdict> {
-    const { trial, views } = this
+    const { trial } = this
     if (!proposals.some(({ drafts }) => callsRules(drafts))) {
       return proposals.map((proposal) => this.logged(trial.decide(this.marked(proposal), this.policy())))
     }
     const verdicts = proposals.map((proposal) => new Verdict(this.marked(proposal)))
-    const policy = this.policy()
-    const watched = verdicts.filter(({ proposal }) => views.isWanted(proposal.room))
-    const results = attemptEach<unknown>([
-      ...verdicts.map((verdict) => () => this.isUnopenable(verdict) || trial.run(verdict)),
-      ...watched.map((verdict) => () => verdict.states.length > 0 && views.prepare(verdict.state!))
-    ], policy.patience)
-    let savedBytes = 0
-    results.forEach((result, at) => {
-      if (at < verdicts.length) savedBytes += this.complete(verdicts[at]!, result, policy, savedBytes < savedBytesMax)
-      else if (result instanceof Failed && policy.patience !== "brief") {
-        views.notPrepared(watched[at - verdicts.length]!.state!, result)
-      }
-    })
+    this.reporting((enter) => this.tryAll(verdicts, enter))
     for (const verdict of verdicts) this.record(this.logged(verdict))
-    if (this.game.Summary !== undefined && policy.patience !== "brief") this.checkSummaries(verdicts)
+    if (this.game.Summary !== undefined) this.checkSummaries(verdicts)
     return verdicts
   }
 
   /** Reports a verdict's failures, and remembers what must not be tried again. */
   record(verdict: Verdict): void {
-    const { failures, isUndecided, proposal: { drafts, room }, state } = verdict
-    if (isUndecided) {
-      if (!this.heldUntilMs.has(room)) this.deps.held?.(room)
-      return void this.heldUntilMs.set(room, this.waryUntilMs)
-    }
+    const { failures, proposal: { drafts, room }, state } = verdict
     if (drafts[0]?._tag === "resumed" && failures.length === 0) this.deps.resumed(room)
     for (const failure of failures) this.report(state, failure)
     if (failures.length > 0 && state !== null) this.retries.record(state)
@@ -157,8 +167,7 @@ export class Supervisor {
       return this.retries.whileBroken(state) ?? (state.room === mainRoom ? this.ifUnviewable(state) : [])
     }
     const draft = this.retries.due(state)
-    const mustWait = this.deps.nowMs() < (this.heldUntilMs.get(state.room) ?? 0)
-    return draft === null || (draft._tag === "resumed" && mustWait) ? [] : [draft]
+    return draft === null || (draft._tag === "resumed" && this.awaitsPeer(state.room)) ? [] : [draft]
   }
 
   /** Decides on a node's request to suspend a room. That node may have other rules, whose failure says nothing about these. */
@@ -214,6 +223,29 @@ export class Supervisor {
     })
   }
 
+  private tryAll(verdicts: ReadonlyArray<Verdict>, enter: (room: RoomId) => void): void {
+    const { trial, views } = this
+    const policy = this.policy()
+    const watched = verdicts.filter(({ proposal }) => views.isWanted(proposal.room))
+    const results = attemptEach<void>([
+      ...verdicts.map((verdict) => () => {
+        enter(verdict.proposal.room)
+        if (!this.isUnopenable(verdict)) trial.run(verdict)
+      }),
+      ...watched.map((verdict) => () => {
+        enter(verdict.proposal.room)
+        if (verdict.states.length > 0) views.prepare(verdict.state!)
+      })
+    ])
+    let savedBytes = 0
+    results.forEach((result, at) => {
+      const verdict = verdicts[at] ?? watched[at - verdicts.length]!
+      enter(verdict.proposal.room)
+      if (at < verdicts.length) savedBytes += this.complete(verdict, result, policy, savedBytes < savedBytesMax)
+      else if (result instanceof Failed) views.notPrepared(verdict.state!, result)
+    })
+  }
+
   /** Deals with the result of a verdict's first run, and returns the size of the recording that it adds to the log. */
   private complete(verdict: Verdict, result: unknown, policy: Policy, maySave: boolean): number {
     const isLoop = result instanceof Failed && result.thrown instanceof RuleTimeout
@@ -231,7 +263,6 @@ export class Supervisor {
   private marked(proposal: Proposal): Proposal {
     const first = proposal.drafts[0]
     if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
-    if (first._tag === "reigned" && first.cause === "silence") this.beWary()
     return { ...proposal, drafts: [{ ...first, isTried: true, rules: this.deps.rules }, ...proposal.drafts.slice(1)] }
   }
 
@@ -244,10 +275,13 @@ export class Supervisor {
     }
   }
 
-  /** There is no room that could record a loop in `initial`. */
+  /** There is no room that could record a loop in `initial`, or be held back for it. */
   private isUnopenable(verdict: Verdict): boolean {
     const { room, state } = verdict.proposal
-    return verdict.isSeatRefused = state === null && this.loopsAtStart(room)
+    if (state !== null) return false
+    verdict.isSeatRefused = this.loopsAtStart(room)
+    verdict.isUndecided = !verdict.isSeatRefused && this.awaitsPeer(room)
+    return verdict.isSeatRefused || verdict.isUndecided
   }
 
   private loopsAtStart(room: RoomId): boolean {

@@ -17,7 +17,7 @@ import { sharedView } from "../Secrets.ts"
 import { developmentOf } from "./Development.ts"
 import { isFatal, revisionOf } from "./Revision.ts"
 import { type CheckedRules, StateCheck } from "./StateCheck.ts"
-import { attempt, Failed, type Patience, RuleTimeout } from "./TimeLimit.ts"
+import { attempt, Failed, RuleTimeout } from "./TimeLimit.ts"
 
 /** Events that a room should get. */
 export interface Proposal {
@@ -32,7 +32,6 @@ export interface Proposal {
 export interface Policy {
   /** Milliseconds since 1970. */
   readonly atMs: number
-  readonly patience: Patience
   /** A room that ends instead of being suspended, because it reopens and no fix could find it. */
   readonly disposable: RoomId | null
 }
@@ -55,7 +54,7 @@ export class Verdict {
   readonly failures: Array<Failure> = []
   /** The rules have failed to open the room or to seat a player. */
   isSeatRefused = false
-  /** The rules needed more than a `brief` trial, so nothing is decided. */
+  /** The room is held back, so nothing has been tried. */
   isUndecided = false
   /** The rule that is running, or that has returned the latest state. */
   rule = "step"
@@ -158,7 +157,7 @@ export class Trial {
     const { drafts } = verdict.proposal
     const from = verdict.states.length = verdict.events.length
     for (const [at, draft] of drafts.slice(from).entries()) {
-      const failed = at === 0 ? first : this.add(verdict, draft, policy)
+      const failed = at === 0 ? first : this.add(verdict, draft)
       if (failed !== null && !this.contain(verdict, draft, failed, policy)) return
     }
   }
@@ -167,7 +166,7 @@ export class Trial {
   decide(proposal: Proposal, policy: Policy): Verdict {
     const verdict = new Verdict(proposal)
     const run = (): void => this.run(verdict)
-    const result = callsRules(proposal.drafts) ? attempt(run, policy.patience) : run()
+    const result = callsRules(proposal.drafts) ? attempt(run) : run()
     if (result instanceof Failed) this.salvage(verdict, result, policy)
     return verdict
   }
@@ -199,10 +198,10 @@ export class Trial {
     }
   }
 
-  private add(verdict: Verdict, draft: Room.Draft, policy: Policy): Failed | null {
+  private add(verdict: Verdict, draft: Room.Draft): Failed | null {
     if (draft._tag === "seated" && verdict.state?.suspended !== undefined) return null
     const event = verdict.numbered(draft)
-    const next = attempt(() => this.applied(verdict, event), policy.patience)
+    const next = attempt(() => this.applied(verdict, event))
     if (next instanceof Failed) return next
     if (typeof next === "string") return null
     verdict.states.push(next)
@@ -214,10 +213,6 @@ export class Trial {
   private contain(verdict: Verdict, draft: Room.Draft, { thrown }: Failed, policy: Policy): boolean {
     const { proposal: { room }, rule, state } = verdict
     const isLoop = thrown instanceof RuleTimeout
-    if (isLoop && policy.patience === "brief") {
-      verdict.isUndecided = true
-      return false
-    }
     const failure = { room, rule, thrown, event: verdict.numbered(draft) }
     // A loop stalls every room, so a player must not be able to repeat it.
     const isRefusable = !isLoop && !isFatal(thrown)
@@ -230,9 +225,9 @@ export class Trial {
     if (isRefusable && draft._tag === "actions") return this.sift(verdict, draft, policy)
     const halt = haltOf(this.game, failure, policy)
     const recording = this.fail(verdict, { ...failure, result: halt._tag })
-    this.add(verdict, halt._tag === "ended" ? halt : { ...halt, ...storedWith(recording, state) }, policy)
+    this.add(verdict, halt._tag === "ended" ? halt : { ...halt, ...storedWith(recording, state) })
     // The event no longer reaches the rules, but its inputs, actions and answers still have to be acknowledged.
-    if (state.suspended === undefined && !refusable.has(draft._tag)) this.add(verdict, draft, policy)
+    if (state.suspended === undefined && !refusable.has(draft._tag)) this.add(verdict, draft)
     return true
   }
 
@@ -242,7 +237,7 @@ export class Trial {
     const errors: Array<NonNullable<typeof draft.errors>[number]> = []
     for (const [index, action] of draft.actions.entries()) {
       const event = verdict.numbered({ ...sifted, actions: sifted.actions.slice(0, index + 1) })
-      const result = attempt(() => this.applied(verdict, event), policy.patience)
+      const result = attempt(() => this.applied(verdict, event))
       if (!(result instanceof Failed)) continue
       if (result.thrown instanceof RuleTimeout) return this.contain(verdict, draft, result, policy)
       const { proposal: { room }, rule } = verdict
@@ -256,7 +251,7 @@ export class Trial {
       sifted = withFailed(sifted, index)
     }
     // Only rules that are not pure can fail now. The sender then repeats the batch.
-    return this.add(verdict, { ...sifted, errors }, policy) === null
+    return this.add(verdict, { ...sifted, errors }) === null
   }
 
   /** `tried` is the whole event, of which the report may quote only a part. */

@@ -246,11 +246,13 @@ export class Vetting {
       return Object.assign(new Verdict(proposal), { isSeatRefused: true })
     }
     if (drafts[0]!._tag === "resumed" && state?.suspended?.loopsIn === revisionOf(game)) return null
-    if (state !== null && supervisor.isHeld(state)) return null
+    if (state === null ? supervisor.awaitsPeer(room) : supervisor.isHeld(state)) return null
     const named = drafts.map((draft) => draft._tag === "opened" ? { ...draft, rules: this.rooms.rules } : draft)
-    const verdict = this.trial.decide({ ...proposal, drafts: named }, supervisor.policy())
+    const verdict = supervisor.reporting((enter) => {
+      enter(room)
+      return this.trial.decide({ ...proposal, drafts: named }, supervisor.policy())
+    })
     supervisor.recorder.tapes.branch(state, verdict.events, verdict.state)
-    if (verdict.isUndecided) supervisor.record(verdict)
     return verdict
   }
 

@@ -108,7 +108,7 @@ export const make = Effect.fnUntraced(function*(run: (task: Effect.Effect<void>)
     held: (room) =>
       void run(
         Effect.annotateLogs(
-          Effect.logWarning("room held back: a peer has fallen silent, and its slow rules may be the cause"),
+          Effect.logWarning("room held back: its rules have not yet returned on another node"),
           { room }
         )
       ),

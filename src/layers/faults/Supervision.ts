@@ -5,17 +5,18 @@ import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
+import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { Deployment } from "../../services/RuleErrors.ts"
-import { inline } from "../queues/Subscribers.ts"
 import * as FailureReports from "./FailureReports.ts"
 
 export interface Supervision {
   readonly supervisor: Supervisor
   /** Sends a request to the room's host. The layer that knows how sets it. */
   submit: (say: (reign: ReignRef) => InputMessage, halt: Halt) => Effect.Effect<unknown>
+  /** The layer that orders events sets it. */
+  reportSlow: Links["reportSlow"]
 }
 
 /** After a loop this node has to find the new host first, so it repeats its report for a while. */
@@ -34,6 +35,7 @@ export const ofNode = Effect.gen(function*() {
     Effect.suspend(() => supervision.submit((reign) => ({ _tag: "halt", reign, ...halt }), halt))
   const supervision: Supervision = {
     submit: () => Effect.void,
+    reportSlow: undefined,
     supervisor: new Supervisor(yield* CurrentGame, {
       ...yield* Deployment,
       ...yield* FailureReports.make(run, nowMs),
@@ -41,6 +43,7 @@ export const ofNode = Effect.gen(function*() {
       rules: rulesOf(yield* CurrentGame),
       nowMs,
       wallMs: () => clock.unsafeCurrentTimeMillis(),
+      reportSlow: (room, isRunning) => supervision.reportSlow?.({ room, isRunning }),
       requestHalt: (halt) => void run(Effect.schedule(report(halt), reporting))
     })
   }
@@ -51,9 +54,10 @@ export const ofNode = Effect.gen(function*() {
 
 /** For the layer that orders events. */
 export const ofHost = Effect.gen(function*() {
-  const { supervisor } = yield* ofNode
-  yield* (yield* FailureDetector).watch(inline((change) => {
-    if (change._tag === "suspected") supervisor.beWary()
-  }))
+  const supervision = yield* ofNode
+  const { supervisor } = supervision
+  const links = yield* PeerLinks
+  supervision.reportSlow = links.reportSlow
+  links.onSlow?.((from, { isRunning, room }) => supervisor.onSlow(from, room, isRunning))
   return supervisor
 })

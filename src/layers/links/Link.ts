@@ -7,6 +7,7 @@ import { bodyBytesMax, FrameError, FrameSplitter, strangerBodyBytesMax } from ".
 import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { isOfCluster } from "../../protocol/Reign.ts"
+import type { SlowRules } from "../../protocol/SlowRules.ts"
 import type { Offered, Outbox } from "../../services/MessageQueues.ts"
 import type { DownReason, Peer } from "../../services/PeerLinks.ts"
 import { report } from "../sockets/HandlerErrors.ts"
@@ -40,6 +41,8 @@ export interface Wire {
   readonly refused?: (refusal: Refusal) => void
   /** Called when the outbox has frames. Send only what the transport accepts now, and leave the rest in the outbox. */
   readonly wake: () => void
+  /** Does at once what `wake` has put off until a later turn of the event loop. @internal */
+  readonly flush?: () => void
   /** Flushes pending frames, waiting only briefly, and then closes. */
   readonly end: () => void
   /** Closes immediately. */
@@ -82,6 +85,8 @@ export interface LinkOwner {
   readonly invalid: (link: Link, detail: string) => void
   /** The peer has answered a ping. */
   readonly answered: (link: Link, ping: number) => void
+  /** @internal */
+  readonly slow: (from: PeerId, notice: SlowRules) => void
   /** The byte stream is corrupt and cannot be parsed any further. */
   readonly broken: (link: Link, detail: string) => void
   readonly over: (link: Link, reason: DownReason, detail: string) => void
@@ -251,7 +256,9 @@ export class Link implements LinkEnd {
   }
 
   private shake(message: HandshakeMessage): void {
-    if (this.phase === "up" && message._tag === "here") return
+    if (this.phase === "up" && message._tag === "here") {
+      return message.slow && this.owner.slow(this.peer!.peerId, message.slow)
+    }
     if (this.phase === "up" && message._tag === "ping") return this.say({ _tag: "pong", number: message.number })
     if (this.phase === "up" && message._tag === "pong") return this.owner.answered(this, message.number)
     if (this.phase === "up" && message._tag !== "goodbye" && message._tag !== "refused") {

@@ -243,6 +243,9 @@ export class LinkMesh implements LinkOwner {
     link.newcomers.answered(ping, ++this.serial)
   }
 
+  /** Set by the node's supervision. @internal */
+  slow: LinkOwner["slow"] = () => {}
+
   encode(message: HandshakeMessage): Uint8Array {
     return encodeMessage("handshake", message, this.options.format)
   }
@@ -356,6 +359,12 @@ export class LinkMesh implements LinkOwner {
       }
     ),
     sendNow: (to, conversation, message) => this.sender.send(to, conversation, message),
+    reportSlow: (slow) => {
+      this.sender.broadcast(this.links.keys(), "handshake", { _tag: "here", slow })
+      // A relayed link has put its frame into the outbox of a direct one.
+      for (const { wire } of this.links.values()) wire.flush?.()
+    },
+    onSlow: (listener) => void (this.slow = listener),
     backlogBytes: (peerId) => this.links.get(peerId)?.outbox.bytes() ?? 0,
     broadcast: (to, conversation, message) => Effect.sync(() => this.sender.broadcast(to, conversation, message)),
     reach: (peerId, via) =>

@@ -67,6 +67,7 @@ export const make = (
       scheduled = true
       setImmediate(flush)
     },
+    flush,
     end: () => {
       if (socket.destroyed) return
       blocked = false

@@ -29,6 +29,7 @@ export const make = (connection: UdpConnection, end: LinkEnd): Wire => {
     remote: connection.remote,
     ends: connection.ends,
     wake: flush,
+    flush: () => connection.flush(),
     end: () => {
       for (const frame of end.outbox.takeAll()) connection.write(frame)
       connection.end()

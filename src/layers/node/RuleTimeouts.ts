@@ -1,15 +1,13 @@
-/** Interrupts rules that do not return, with the timeout of `node:vm`. That unwinds only their own call. */
+/** Interrupts rules that do not return. */
 import { Config, Effect, Layer } from "effect"
-import { getHeapStatistics } from "node:v8"
 import { Script } from "node:vm"
-import { install, type Interrupter, RuleTimeout } from "../../core/faults/TimeLimit.ts"
+import { install, type Interrupter, timedOut } from "../../core/faults/TimeLimit.ts"
+import { Watchdog } from "./Watchdog.ts"
 
 const usualMs = 2_000
-/** Two of these pass before any peer suspects this node. */
-const briefMs = 60
-const batchMs = 250
-/** A loop that fills an array would crash the process before its time is up, so its memory is checked earlier. */
-const [memoryCheckMs, bytesMax] = [400, 128 * 2 ** 20]
+/** A timeout starts a thread, so the tasks that begin within this time share one. */
+const sliceMs = 100
+const repeatsMax = 2
 
 const taskKey = Symbol.for("hostless/task")
 const script = new Script("globalThis[Symbol.for('hostless/task')]()", { filename: "hostless:time-limit" })
@@ -27,37 +25,34 @@ const completes = (task: () => void, withinMs: number): boolean => {
   }
 }
 
-/** The timeout also expires while the process is paused or starved, so a task that has hardly run gets more time. */
-const completesRunning = (task: () => void, withinMs: number): boolean => {
-  for (const factor of [1, 2, 4]) {
+/** The substitute for the watchdog. It sees neither memory nor slow tasks. */
+export const runInVm: Interrupter["run"] = (task, count, withinMs) => {
+  let at = 0
+  const slice = (): void => {
+    const endNanos = process.hrtime.bigint() + BigInt(sliceMs * 1e6)
+    do task(at)
+    while (++at < count && process.hrtime.bigint() < endNanos)
+  }
+  // oxlint-disable-next-line no-unmodified-loop-condition -- `slice` advances it
+  for (let repeats = 0; at < count;) {
     const before = process.cpuUsage()
-    if (completes(task, factor * withinMs)) return true
+    if (completes(slice, sliceMs + withinMs) || at === count) continue
+    // The timeout also expires while the process is paused, so a task that has hardly run begins again.
     const { system, user } = process.cpuUsage(before)
-    if ((system + user) / 1_000 >= withinMs / 3) break
+    if ((system + user) / 1_000 >= withinMs / 3 || ++repeats > repeatsMax) return { at, timeout: timedOut(withinMs) }
   }
-  return false
+  return null
 }
 
-const heapBytes = (): number => {
-  const { external_memory, used_heap_size } = getHeapStatistics()
-  return external_memory + used_heap_size
-}
+/** All nodes of a process share it. */
+let watchdog: Watchdog | null | undefined
 
-export const make = (limitMs: number): Interrupter => ({
-  limitMs,
-  batch: (tasks, patience) => void completes(tasks, patience === "brief" ? briefMs : batchMs),
-  single: (task, patience) => {
-    if (patience === "usual") {
-      const before = heapBytes()
-      if (completes(task, Math.min(memoryCheckMs, limitMs))) return null
-      if (heapBytes() - before > bytesMax * Math.max(1, limitMs / usualMs)) {
-        return new RuleTimeout("The rule was interrupted, because it kept allocating memory.")
-      }
-    }
-    const withinMs = { brief: briefMs, usual: limitMs, long: 2 * limitMs }[patience]
-    return completesRunning(task, withinMs) ? null : new RuleTimeout(`The rule did not return within ${withinMs} ms.`)
-  }
-})
+export const make = (limitMs: number): Interrupter => {
+  // A simulation must not start a thread.
+  if (Symbol.for("hostless/isSimulated") in globalThis) return { limitMs, run: runInVm }
+  if (watchdog === undefined) watchdog = Watchdog.start()
+  return { limitMs, run: (...given) => (watchdog?.isReady() ? watchdog.run : runInVm)(...given) }
+}
 
 /** A breakpoint in the rules would count as a loop. */
 const isDebugged = (): boolean =>

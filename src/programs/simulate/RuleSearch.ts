@@ -78,7 +78,7 @@ const contained = <A>(run: () => A): A => {
 const shrunk = (referee: Referee, first: Finding): Finding | null => {
   const run = () => shrink(referee, first, within(shrinkMsMax))
   if (!(first.thrown instanceof RuleTimeout)) return contained(run)
-  const uninstall = install({ ...RuleTimeouts.make(loopLimitMs), batch: () => {} })
+  const uninstall = install(RuleTimeouts.make(loopLimitMs))
   const { moves } = contained(run) ?? first
   uninstall()
   return contained(() => referee.replay(moves)) ?? first

@@ -77,10 +77,7 @@ export class Referee {
     return next
   }
 
-  /**
-   * Calls `step` with 0 to `count - 1`, each under the time limit, until a rule fails. A step may be interrupted and
-   * repeated.
-   */
+  /** Calls `step` with 0 to `count - 1`, each under the time limit, until a rule fails. */
   watch(count: number, step: (at: number) => void): Finding | null {
     let done = 0
     const failed = attemptEach(Array.from({ length: count }, (_, at) => () => {

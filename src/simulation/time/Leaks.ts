@@ -113,6 +113,8 @@ export const watched = <A>(world: VirtualGlobals.World, body: (check: () => void
     allowConsole(substitutes)
     allowComputations(substitutes)
     allowNever(substitutes)
+    // A node then limits the time of its rules without a thread.
+    substitutes.put(globalThis, Symbol.for("hostless/isSimulated"), true)
     syncBuiltinESMExports()
     active = state
     hook.enable()

@@ -11,6 +11,35 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
     "withoutUndefined(returned, before)",
     "returned"
   ],
+  [
+    "reporting a slow trial",
+    "the next host does not run a loop",
+    "faults/Supervisor",
+    "this.deps.reportSlow(current, true)",
+    ""
+  ],
+  [
+    "holding a room after a loop",
+    "the next host does not run a loop",
+    "faults/Supervisor",
+    "reported.delete(current)",
+    "{}"
+  ],
+  [
+    "holding back an opening",
+    "nor does it open the room",
+    "faults/Supervisor",
+    "!verdict.isSeatRefused && this.awaitsPeer(room)",
+    "false"
+  ],
+  [
+    "releasing a room",
+    "a slow rule that returns releases its room",
+    "faults/Supervisor",
+    "this.deps.reportSlow(room, false)",
+    "{}"
+  ],
+  ["ending a hold", "a room does not wait for ever", "faults/Supervisor", "this.deps.nowMs() >= hold.untilMs", "false"],
   ["waiting for a fix", "a room waits for broken code", "faults/Supervisor", "this.retries.whileBroken(state)", "null"],
   [
     "switching rules together",

@@ -2,13 +2,38 @@
 import { Schema } from "effect"
 import { Applier } from "../../../src/core/faults/Applier.ts"
 import { type Development, withDevelopment } from "../../../src/core/faults/Development.ts"
-import { RuleTimeout } from "../../../src/core/faults/TimeLimit.ts"
+import { install, RuleTimeout, timedOut } from "../../../src/core/faults/TimeLimit.ts"
 import { numbered } from "../../../src/core/Room.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { fail, gameWith, Host, note, seated } from "./supervised.ts"
 
 const loop = (): never => {
   throw new RuleTimeout()
+}
+
+/** Calls `then` with the next host of a room, after a slow move at the first one. */
+const afterSlowTrial = (ending: "returns" | "loops", then: (next: Host) => boolean): boolean => {
+  const before = seated()
+  const next = new Host(gameWith(), before)
+  const first = new Host(gameWith(), before, {
+    reportSlow: (...notice) => next.supervisor.onSlow("first" as never, ...notice)
+  })
+  let runs = 0
+  const uninstall = install({
+    limitMs: 2_000,
+    run: (task, count, withinMs, onSlow) => {
+      for (let at = 0; at < count; at++) task(at)
+      if (++runs > 1) return null
+      onSlow()
+      return ending === "loops" ? { at: 0, timeout: timedOut(withinMs) } : null
+    }
+  })
+  try {
+    first.act("draw")
+    return then(next)
+  } finally {
+    uninstall()
+  }
 }
 
 /** Whether a dev node's room stands still with this status, and continues afterwards. */
@@ -35,6 +60,16 @@ const scenarios = {
     host.order({ _tag: "away", seat: 1 })
     return new Host(gameWith(), host.tick(1_000)).tick(2).state.seats.length === 1
   },
+  "the next host does not run a loop": () => afterSlowTrial("loops", (next) => next.act("draw") === undefined),
+  "nor does it open the room": () =>
+    afterSlowTrial("loops", (next) => {
+      const { reign, room } = next.state
+      const drafts = [{ _tag: "opened", room, seed: 1 } as const]
+      return next.supervisor.judge([{ room, state: null, drafts, reign }])[0]!.isUndecided
+    }),
+  "a slow rule that returns releases its room": () =>
+    afterSlowTrial("returns", (next) => next.act("draw")?.length === 0),
+  "a room does not wait for ever": () => afterSlowTrial("loops", (next) => next.tick(61).act("draw")?.length === 0),
   "a process retries a room once": () => seated({ step: fail }).tick(9).failures.length === 1,
   "a loop is not retried under the same rules": () =>
     new Host(gameWith({ step: loop }), seated({ step: loop }).tick()).tick(9).failures.length === 0,

@@ -27,6 +27,7 @@ export const supervisorOf = (game: AnyGame, changes: Partial<Dependencies> = {})
     failed: ({ thrown }) => assert.fail(String(thrown)),
     failedAlone: () => {},
     requestHalt: () => {},
+    reportSlow: () => {},
     resumed: () => {},
     ...changes
   })

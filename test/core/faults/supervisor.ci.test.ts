@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { Applier } from "../../../src/core/faults/Applier.ts"
 import { attemptOf } from "../../../src/core/faults/Suspended.ts"
-import { attempt, attemptEach, Failed, install } from "../../../src/core/faults/TimeLimit.ts"
+import { Failed, install } from "../../../src/core/faults/TimeLimit.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { suspendedMax } from "../../../src/core/sequencer/Lifecycle.ts"
 import { emit, setDeadline } from "../../../src/games/index.ts"
@@ -162,24 +162,6 @@ it("an event that throws ends the room only in a reign whose host has not tried 
 describe("a rule that does not return", () => {
   const limited = () => onTestFinished(install(RuleTimeouts.make(150)))
 
-  it("is interrupted, and the tasks around it complete", () => {
-    limited()
-    const results = attemptEach<unknown>([() => 1, () => /^(a+)+$/.test(`${"a".repeat(64)}b`), fail, () => 4])
-    assert.deepEqual(results.map((one) => one instanceof Failed ? (one.thrown as Error).name : one), [
-      1,
-      "RuleTimeout",
-      "Error",
-      4
-    ])
-  })
-
-  it("is not confused with a process that was paused", () => {
-    limited()
-    let pauses = 2
-    const pause = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000)
-    assert.equal(attempt(() => pauses-- > 0 ? pause() : "done"), "done")
-  })
-
   it("suspends its room, which only other rules retry", () => {
     limited()
     const host = seated({ onAction: loop })
@@ -188,14 +170,15 @@ describe("a rule that does not return", () => {
     assert.isUndefined(new Host(gameWith(), host).tick().state.suspended)
   })
 
-  it("gets only a brief trial at the next host, which waits for the first one's report", () => {
+  it("is not run by the next host, which waits for the first one's report", () => {
     limited()
-    const host = seated({ onAction: loop })
-    const next = new Host(gameWith({ onAction: loop }), host)
-    next.order({ _tag: "reigned", reign: host.state.reign, cause: "silence" })
-    assert.isUndefined(next.act("draw"))
-    assert.isTrue(next.supervisor.isHeld(next.state))
+    const before = seated()
+    const next = new Host(gameWith({ onAction: loop }), before)
+    const host = new Host(gameWith({ onAction: loop }), before, {
+      reportSlow: (...notice) => next.supervisor.onSlow("first" as never, ...notice)
+    })
     host.act("draw")
+    assert.isUndefined(next.act("draw"))
     next.request({ _tag: "halt", ...host.loops[0] })
     assert.deepEqual(next.act("draw"), [0])
     assert.isEmpty(next.failures)

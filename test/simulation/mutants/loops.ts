@@ -11,7 +11,7 @@ export const loops: ReadonlyArray<Mutant<Rule>> = [
   },
   {
     lacks: "a timeout in a looping tab whose rules catch the interruption",
-    edits: [edit("core/tab/LoopTimer.ts", "run.leftMs > 0", "true")],
+    edits: [edit("core/tab/LoopTimer.ts", "own.ranMs >= withinMs", "false")],
     scenario: { rule: "caught" },
     caughtBy: /^loops: the result/
   }

@@ -149,15 +149,15 @@ export const rules: Record<Rule["rule"], () => string | null> = {
 
   frozen: () => {
     let nowMs = 0
-    const { onIteration, single } = LoopTimer.make(2_000, () => nowMs += 60_000)
-    return single(() => attempt(() => Array.from({ length: 5 }, onIteration)), "usual")
+    const { onIteration, run } = LoopTimer.make(2_000, () => nowMs += 60_000)
+    return run(() => attempt(() => Array.from({ length: 5 }, onIteration)), 1, 2_000, () => {})
       && "loops: a frozen tab suspends its room"
   },
 
   caught: () => {
     let nowMs = 0
-    const { onIteration, single } = LoopTimer.make(2_000, () => nowMs += 100)
-    return single(() => attempt(() => Array.from({ length: 99 }, onIteration)), "usual") === null
+    const { onIteration, run } = LoopTimer.make(2_000, () => nowMs += 100)
+    return run(() => attempt(() => Array.from({ length: 99 }, onIteration)), 1, 2_000, () => {}) === null
       ? "loops: the result of an interrupted rule counts"
       : null
   },

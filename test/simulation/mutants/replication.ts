@@ -33,7 +33,7 @@ const adoptsNoLog = edit(
 
 /** Each may cost some play, but none excuses what a later crash loses. */
 const earlierFaults: Readonly<Record<string, Fault>> = {
-  "a pause": pause(D, 600),
+  "a pause": pause(A, 600),
   "a split": partition([A], 600),
   "packet loss": loss(0.2, 200),
   "a new address": { kind: "readdress", slot: B },

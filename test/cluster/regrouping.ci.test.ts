@@ -1,6 +1,6 @@
 /**
  * Nodes restart with their identities and journals but without a Raft log, which is all that a `--quorum` node stored
- * before 0.4.0. `test/process/quorumUpgrade.long.test.ts` does the same with that release.
+ * before 0.4.0. `test/compat/groups.compat.ts` opens the real data of such nodes.
  */
 import { Context, Effect } from "effect"
 import { assert } from "vitest"

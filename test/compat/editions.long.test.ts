@@ -55,7 +55,7 @@ const projectOf = (root: string): string => {
   return project
 }
 
-const previousRoot = async (): Promise<string> => join((await previousCommand("0.4.0"))[1]!, "..", "..")
+const oldRoot = async (): Promise<string> => join((await previousCommand("0.4.0"))[1]!, "..", "..")
 
 beforeEach(({ skip }) => {
   const reason = whyNoPrevious("0.4.0")
@@ -65,7 +65,7 @@ beforeEach(({ skip }) => {
 test("the public codec writes the same bytes as that of 0.4.0", async () => {
   const cores = [
     await import("../../src/core/index.ts"),
-    await import(join(await previousRoot(), "dist", "core", "index.js"))
+    await import(join(await oldRoot(), "dist", "core", "index.js"))
   ]
   const codecs = cores.map(({ Codec }) => Codec.compile(world.Entry))
   assert.equal(codecs[0].hash, codecs[1].hash)
@@ -83,7 +83,7 @@ test("the public codec writes the same bytes as that of 0.4.0", async () => {
 })
 
 test("clients and servers of both releases use the latest edition that they share", async () => {
-  const [lan, previous] = [new Lan(), await previousRoot()]
+  const [lan, previous] = [new Lan(), await oldRoot()]
   for (const server of [head, previous]) {
     const address = lan.nextAddress()
     const args = ["serve", "--game", join(projectOf(server), "game.mjs"), "--http-port", "0", "--ip", address]

@@ -77,7 +77,6 @@ test.for(["Raft", "PostgreSQL"])(
     }
 
     await move()
-    // A seat is kept for only ten seconds, so the new gateway is ready before the old one stops.
     const [old, fresh] = [gateway, await startGateway(commandOf(head))]
     await ready([fresh])
     gateway = fresh

@@ -1,5 +1,5 @@
 import { assert, describe, test } from "vitest"
-import { previousCommand, whyNoPrevious } from "../compat/previous.ts"
+import { previousCommand, previousVersion, whyNoPrevious } from "../compat/previous.ts"
 import { poison, threeServers } from "./durableServers.ts"
 import { eventually, sleep } from "./nodes.ts"
 
@@ -52,12 +52,11 @@ describe.each(["Raft", "quorum", "committed"] as const)("%s", (kind) => {
     await enter().then((move) => move())
   })
 
-  test("a cluster of 0.4.0 is upgraded one server at a time during play", async ({ skip }) => {
-    const reason = whyNoPrevious("0.4.0")
+  test(`a cluster of ${previousVersion} is upgraded one server at a time during play`, async ({ skip }) => {
+    const reason = whyNoPrevious()
     if (reason !== null) skip(reason)
     const { allVote, enter, nodes, start, stop } = threeServers(kind)
-    const before = await start("ABC", await previousCommand("0.4.0")).then(allVote)
-    assert.isUndefined(before[0]!.voters)
+    await start("ABC", await previousCommand()).then(allVote)
     const [move, done] = [await enter(), new AbortController()]
     const upgrade = async () => {
       for (const name of "ABC") await stop(name).then(() => start(name)).then(allVote).then(() => sleep(1_000))

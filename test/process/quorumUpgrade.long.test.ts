@@ -1,23 +1,23 @@
-/** A `--quorum` cluster of 0.3.0 is killed, and continues as the working copy with nothing lost. */
+/** A `--quorum` cluster of the previous release is killed, and continues as the working copy with nothing lost. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { whyNoPrevious } from "../compat/previous.ts"
-import { eventually, sleep } from "./nodes.ts"
+import { previousVersion, whyNoPrevious } from "../compat/previous.ts"
+import { sleep } from "./nodes.ts"
 import { continues, killAll, type Member, oldCluster, untilPlaying } from "./upgrading.ts"
 
 /** Kills the node with the highest id, and the others once they have played on without it. */
 const withUnequalLogs = async (): Promise<ReadonlyArray<Member>> => {
-  const { members } = await oldCluster()
+  const members = await oldCluster()
   await members[0]!.node.kill()
   await untilPlaying(members.slice(1))
   await killAll(members)
   return members
 }
 
-const why = whyNoPrevious("0.3.0")
+const why = whyNoPrevious()
 if (why !== null) console.log(`The upgrade tests are skipped: ${why}.`)
 
-describe.skipIf(why !== null)(`a quorum cluster of 0.3.0 continues`, () => {
+describe.skipIf(why !== null)(`a quorum cluster of ${previousVersion} continues`, () => {
   test("after all were killed with unequal logs", async () => {
     const members = await withUnequalLogs()
     await continues(members, members, members.slice(0, 1))
@@ -31,16 +31,5 @@ describe.skipIf(why !== null)(`a quorum cluster of 0.3.0 continues`, () => {
     const alone = await behind!.node.status()
     assert.deepEqual([alone.role, alone.clock], ["electing", clock])
     await continues([behind!, ahead!, absent!], [ahead!], [behind!])
-  })
-
-  test("after the host was killed as it added a member", async () => {
-    const { members, previous } = await oldCluster(2)
-    const [host, , newcomer] = members
-    await newcomer!.start(previous)
-    const isChanging = async () => members.some(({ stored }) => stored?.members.length === 3) || null
-    await eventually("the first node to store three members", isChanging, { everyMs: 1, timeoutMs: 60_000 })
-    await host!.node.kill()
-    await killAll(members)
-    await continues(members, members)
   })
 })

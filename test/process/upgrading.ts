@@ -1,4 +1,4 @@
-/** A `--quorum` cluster of three that runs 0.3.0, and whose nodes restart as the working copy. */
+/** A `--quorum` cluster of three that runs the previous release, and whose nodes restart as the working copy. */
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -7,6 +7,7 @@ import type { Reign } from "../../src/protocol/Reign.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { previousCommand } from "../compat/previous.ts"
 import { acknowledgements, lastAcknowledged, losses } from "./botLog.ts"
+import { relaxed } from "./machine.ts"
 import { agreed, eventually, Lan, type Launcher, type RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
 
 /** One machine, with a data directory and a bot that outlive its processes. */
@@ -20,7 +21,7 @@ export class Member {
   /** Starts the working copy, or another program. */
   async start(launcher?: Launcher): Promise<void> {
     const args = ["--quorum", "--data-dir", this.directory, "--bot-log", this.botLog]
-    this.node = await this.lan.start({ name: this.name, args, ...(launcher && { launcher }) })
+    this.node = await this.lan.start({ name: this.name, args, env: relaxed(), ...(launcher && { launcher }) })
   }
 
   /** The newest reign on its disk. */
@@ -29,7 +30,7 @@ export class Member {
   }
 }
 
-export const nodesOf = (members: ReadonlyArray<Member>): ReadonlyArray<RealNode> => members.map(({ node }) => node)
+const nodesOf = (members: ReadonlyArray<Member>): ReadonlyArray<RealNode> => members.map(({ node }) => node)
 
 export const killAll = (members: ReadonlyArray<Member>): Promise<unknown> =>
   Promise.all(members.map(({ node }) => node.kill()))
@@ -42,11 +43,11 @@ export const untilPlaying = async (members: ReadonlyArray<Member>): Promise<Read
   return untilAll("one host", nodesOf(members), agreed)
 }
 
-/** Three machines, of which the first `running` play as members with 0.3.0. */
-export const oldCluster = async (running = 3) => {
-  const [lan, previous] = [new Lan(), await previousCommand("0.3.0")]
+/** Three machines that play as voters with the previous release, the one with the highest id first. */
+export const oldCluster = async (): Promise<ReadonlyArray<Member>> => {
+  const [lan, previous] = [new Lan(), await previousCommand()]
   const members = ["a", "b", "c"].map((name) => new Member(lan, name))
-  for (let count = 1; count <= running; count++) {
+  for (let count = 1; count <= members.length; count++) {
     await members[count - 1]!.start(previous)
     await untilAll(
       `${count} members`,
@@ -54,11 +55,10 @@ export const oldCluster = async (running = 3) => {
       (status, all) => agreed(status, all) && status.election.voters.length === count
     )
   }
-  const statuses = await untilPlaying(members.slice(0, running))
+  const statuses = await untilPlaying(members)
   // The node with the highest id hosts, or soon will.
-  const byId = statuses.map(({ peerId }, at) => ({ peerId, member: members[at]! }))
+  return statuses.map(({ peerId }, at) => ({ peerId, member: members[at]! }))
     .sort((a, b) => a.peerId < b.peerId ? 1 : -1).map(({ member }) => member)
-  return { previous, members: [...byId, ...members.slice(running)] }
 }
 
 /**

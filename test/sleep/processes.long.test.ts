@@ -1,5 +1,5 @@
 /** Sleeping rooms with a real server, a real disk and the public client. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert, test } from "vitest"
@@ -175,11 +175,11 @@ test("a server warns of matches that it cannot keep, and sets another cluster's 
   assert.lengthOf(files(), 1)
 })
 
-test.skipIf(whyNoPrevious("0.4.0") !== null)(
-  "rooms are copied to and from release 0.4.0, which ignores the index",
+test.skipIf(whyNoPrevious() !== null)(
+  "rooms are copied to and from the previous release",
   async () => {
     const { add, files, gameOf, join: enter, placeOf } = deploy()
-    const [old, all] = [await previousCommand("0.4.0"), [...sleepers(await gameOf(1), 80, Date.now())]]
+    const [old, all] = [await previousCommand(), [...sleepers(await gameOf(1), 80, Date.now())]]
     ;["a", "b", "c"].forEach((node, at) => {
       mkdirSync(placeOf(node), { recursive: true })
       for (const { bytes, name } of all.splice(0, at === 0 ? 70 : 5)) writeFileSync(join(placeOf(node), name), bytes)
@@ -196,8 +196,6 @@ test.skipIf(whyNoPrevious("0.4.0") !== null)(
     await copied(["a", "b"], 75)
     assert.isNotEmpty(files("a", ".index"))
     for (const node of first) await node.kill()
-    // Release 0.4.0 refuses a newer journal.
-    rmSync(join(placeOf("a"), "../../journal"), { recursive: true })
     const second = [await hosting(await add("a", old)), await add("c")]
     await copied(["a", "c"], 80)
     await hosting(second[1]!)

@@ -5,6 +5,7 @@ import { onTestFinished } from "vitest"
 import { WebSocket } from "ws"
 import type * as Client from "../../src/client/index.ts"
 import type { Status } from "../../src/protocol/Status.ts"
+import type * as Server from "../../src/server/index.ts"
 import { relaxed } from "../process/machine.ts"
 import { eventually, Lan, RealNode } from "../process/nodes.ts"
 import { linkPort, programsFor } from "./golden.ts"
@@ -33,9 +34,11 @@ export type Choice = Pick<
 >
 
 /** The processes believe these dates, so that no lifetime or deadline depends on the day on which the test runs. */
-const dates = { record: "2025-01-01", open: "2025-01-03" }
+const dates = { record: "2025-01-01", open: "2025-01-03", wrong: "2025-06-01" }
+const offsetOf = (date: string): string => `${Date.parse(date) - Date.now()}`
 const key = "0123456789abcdef0123456789abcdef"
 const operatorToken = "fedcba9876543210fedcba9876543210"
+const backendToken = "00112233445566778899aabbccddeeff"
 const timeoutMs = 90_000
 
 export const until = (what: string, holds: () => boolean | Promise<boolean>): Promise<unknown> =>
@@ -53,10 +56,11 @@ const statusOf = ({ url }: RealNode): Promise<Status> =>
     .then((response) => response.json() as Promise<Status>)
 
 /** `storage` is a directory or the URL of a database. The backend is down while data is being recorded. */
-export const deploy = async (root: string, shape: Shape, storage: string, phase: keyof typeof dates) => {
+export const deploy = async (root: string, shape: Shape, storage: string, phase: "record" | "open") => {
   const { args = [], isPostgres, names, ordering = "tick", runnerAt } = shape
   const [lan, project] = [new Lan(), join(programsFor(root), "letters")]
   const { connect, listOwnRooms }: typeof Client = await import(join(root, "dist", "client", "index.js"))
+  const { connectRooms }: typeof Server = await import(join(root, "dist", "server", "index.js"))
   const { letters } = await import(join(project, "rules.js"))
   const files = ["--game", join(project, "rules.js"), "--server", join(project, "server.js")]
   const env = {
@@ -65,10 +69,15 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     HOSTLESS_SEAT_KEPT_AFTER_RESTART_MS: "600000",
     GAME_KEY: key,
     GAME_OPERATOR_TOKEN: operatorToken,
+    GAME_BACKEND_TOKEN: backendToken,
+    GOLDEN_BUG: phase === "record" ? "answer" : "",
     GOLDEN_ORDERING: ordering,
     GOLDEN_OUTAGE: `${phase === "record"}`,
-    GOLDEN_CLOCK_OFFSET_MS: `${Date.parse(dates[phase]) - Date.now()}`,
-    NODE_OPTIONS: `--require ${JSON.stringify(join(project, "clock.cjs"))}`
+    GOLDEN_CLOCK_OFFSET_MS: offsetOf(dates[phase]),
+    // A failure is stored with its stack, whose paths would describe the machine that has recorded it.
+    NODE_OPTIONS: `--require ${JSON.stringify(join(project, "clock.cjs"))}${
+      phase === "record" ? " --stack-trace-limit=0" : ""
+    }`
   }
   writeFileSync(join(project, "deliveries"), "")
   const nodes = new Map<string, RealNode>()
@@ -90,6 +99,14 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
 
   return {
     shape,
+    /** The processes that start from now on have a clock that is months ahead, and a backend that is up. */
+    setWrongClock: (): void => {
+      env.GOLDEN_CLOCK_OFFSET_MS = offsetOf(dates.wrong)
+      env.GOLDEN_OUTAGE = "false"
+    },
+    /** The processes that start from now on have this bug in their rules. */
+    setBug: (bug: "answer" | "state"): void => void (env.GOLDEN_BUG = bug),
+    backend: () => connectRooms({ url: access("").url, token: backendToken, retryForMs: timeoutMs }),
     /** Starts these servers, or the runner and a gateway, with a version of the game. */
     start: (version: number, which = names, ...more: ReadonlyArray<string>) =>
       Promise.all(which.flatMap((name) => {

@@ -1,7 +1,7 @@
 /** The examples in the docs of each release compile and run against the built package. */
 import { strict as assert } from "node:assert"
-import { cpSync, readFileSync, writeFileSync } from "node:fs"
-import { join } from "node:path"
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs"
+import { dirname, join } from "node:path"
 import { describe, test } from "vitest"
 import { complete, sharedDirectory } from "../process/commands.ts"
 import { Lan, node, Run, temporaryDirectory } from "../process/nodes.ts"
@@ -70,10 +70,21 @@ const checks: Readonly<Record<string, (start: Start) => Promise<unknown>>> = {
 const scriptOf = (release: string, file: string): string => join(project, release, file.replace(/\.tsx?$/, ".js"))
 
 const examples = releases().flatMap((release) =>
-  filesIn(frozen(release, "docs")).map((file) => ({ release, file, script: scriptOf(release, file) }))
+  filesIn(frozen(release, "docs")).filter((file) => file in checks || file.endsWith(".test.ts")).map((file) => ({
+    release,
+    file,
+    script: scriptOf(release, file)
+  }))
 )
+/** The script and the modules beside it that it imports, without their comments. */
+const codeOf = (script: string): string => {
+  const code = readFileSync(script, "utf8")
+  const imported = [...code.matchAll(/from "(\.\/[\w-]+\.js)"/g)].map(([, path]) => join(dirname(script), path!))
+  return [code, ...imported.filter(existsSync).map((path) => readFileSync(path, "utf8"))].join()
+}
+
 /** An example that differs only by its comments in several releases runs once. */
-const distinct = [...new Map(examples.map((example) => [readFileSync(example.script, "utf8"), example])).values()]
+const distinct = [...new Map(examples.map((example) => [codeOf(example.script), example])).values()]
 
 for (const { release, script } of distinct.filter(({ file }) => file.endsWith(".test.ts"))) {
   // Importing a test file adds its tests to this suite.

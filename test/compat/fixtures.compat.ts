@@ -38,6 +38,7 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
   ],
   "0.4.0": [
     "tabs/pair.json",
+    "tabs/parties.json.gz",
     ...["duel", "party"].flatMap((template) =>
       ["game.ts", "game.test.ts"].map((file) => `templates/${template}/${file}`)
     ),
@@ -55,6 +56,19 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
       "stories/server-partly-migrated.zip",
       "stories/servers-undoing.zip",
       "stories/servers-updating.zip"
+    )
+  ],
+  "0.5.0": [
+    "data/asleep.room.json",
+    "data/jammed.hostless-recording",
+    "templates/blank/game.ts",
+    "templates/swarm/game.ts",
+    ...withExpectation(
+      "stories/runner-deleting.zip",
+      "stories/runner-expired.zip",
+      "stories/server-blocked.zip",
+      "stories/server-expired.zip",
+      "stories/server-indexed.zip"
     )
   ]
 }

@@ -102,7 +102,8 @@ for (const [title, scenario] of Object.entries(scenarios)) {
 
     // The expectation is what the release itself finds in the data.
     const expected = await open(root, scenario, await restore(file))
-    assert.equal(expected.peerId, played.peerId)
+    // A runner with PostgreSQL stores no id.
+    if (!scenario.isPostgres) assert.equal(expected.peerId, played.peerId)
     assert.deepEqual(expected.players.map(({ seat }) => seat), played.players.map(({ seat }) => seat))
     assert.ok(expected.players.some(({ gamesWon, score }) => score + gamesWon > 0))
     writeFileSync(join(data, `${title}.json`), json(expected))
@@ -139,6 +140,20 @@ test("replay of a migrated match", async () => {
   const [replay, games] = [join(data, "migrated.hostless-replay"), bothVersions(root)]
   hostless("replay", "export", "--data-dir", join(storage, "one"), "--out", replay, "--force", ...games)
   writeFileSync(join(data, "migrated.json"), json(JSON.parse(hostless("replay", "verify", replay, "--json", ...games))))
+})
+
+test("exported room and recording", async () => {
+  const storage = await restore(frozen(name, "stories", "server-crashed.zip"))
+  const game = await deploy(root, stories["server-crashed"]!, storage, "record")
+  await game.start(1)
+  writeFileSync(join(data, "asleep.room.json"), await game.backend().export("asleep"))
+  writeFileSync(join(data, "jammed.hostless-recording"), await game.backend().recording("jammed"))
+})
+
+test("tab: parties", async () => {
+  mkdirSync(frozen(name, "tabs"), { recursive: true })
+  const viteNode = join("node_modules", "vite-node", "vite-node.mjs")
+  await complete(root, executable, viteNode, "test/light/freeze.ts", frozen(name, "tabs", "parties.json.gz"))
 })
 
 test.each(orderings)("tab: %s", async (ordering) => {

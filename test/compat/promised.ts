@@ -17,8 +17,10 @@ type PromisedRoom = ReturnType<typeof seenIn> & { readonly listing: Awaited<Retu
 export interface Promised {
   /** The deadline of the room "due" passes between recording and opening. */
   readonly rooms: ReadonlyArray<PromisedRoom>
-  /** The rooms whose rules threw. */
+  /** The rooms that were deleted or, in 0.4.0, whose rules threw. */
   readonly ended: ReadonlyArray<string>
+  /** The room whose rules threw at the answer to the effect "jam". It gets that answer when it resumes. */
+  readonly suspended?: string
   /** The effects and results that the backend failed to handle. */
   readonly waiting: ReadonlyArray<Delivery>
 }
@@ -26,13 +28,15 @@ export interface Promised {
 /** The list of rooms and the details of a match can lag a moment behind the view. */
 const lagging = { timeout: 120_000, interval: 250 }
 
+const byId = (a: { readonly id: string }, b: { readonly id: string }): number => a.id < b.id ? -1 : 1
+
 const isReminder = ({ value }: Delivery): boolean => value === "reminder"
 
 /** Both players get their seats back, find every move and each answer once, and can play on. */
 const continues = async (
   game: Deployment,
   { listing, ...seen }: PromisedRoom,
-  { waiting }: Promised
+  { suspended, waiting }: Promised
 ): Promise<void> => {
   const { id, view } = seen
   // In a new room, this order would swap their seats.
@@ -41,6 +45,7 @@ const continues = async (
   const answers = waiting.flatMap(({ room, value }) =>
     room === id && typeof value === "string" ? `${value} delivered` : []
   )
+  if (id === suspended) answers.push("jam delivered")
   const added = id === "due" ? ["time is up", "reminder delivered"] : answers
   const shown = () => until(`${added} in ${id}`, () => added.every((line) => ada.view.lines.includes(line)))
   await shown()
@@ -68,8 +73,7 @@ export const expectKept = async (game: Deployment, version: number, promised: Pr
   await until("the deadline of a sleeping room", () => game.deliveries().filter(isReminder).length >= reminders)
 
   const listings = rooms.map(({ id, listing }) => id === "due" ? { ...listing, deadlineAtMs: null } : listing)
-  await expect.poll(() => game.roomsOf("Bo"), lagging)
-    .toMatchObject(listings.sort((a, b) => a.id < b.id ? -1 : 1))
+  await expect.poll(async () => (await game.roomsOf("Bo")).toSorted(byId), lagging).toMatchObject(listings.sort(byId))
 
   await Promise.all(rooms.map((room) => continues(game, room, promised)))
   for (const room of ended) {

@@ -1,5 +1,8 @@
 /** How a release produces the golden data of a published game: sleeping rooms, waiting effects, crashes and updates. */
+import { expect } from "vitest"
 import type { Room } from "../../src/client/index.ts"
+import { saveEveryMs } from "../../src/layers/sleeping/IndexFiles.ts"
+import { idOfRoom } from "../../src/protocol/Unlisted.ts"
 import { agreed, sleep } from "../process/nodes.ts"
 import { type Choice, type Deployment, type Shape, until } from "./deployment.ts"
 import { type Promised, seenIn } from "./promised.ts"
@@ -52,22 +55,34 @@ const fillLog = async ([ada]: Table, entries: number): Promise<void> => {
 }
 
 const promisesOf = async (game: Deployment, tables: ReadonlyArray<Table>, effects: number): Promise<Promised> => {
-  const waiting = () => game.deliveries().filter(({ value }) => value !== "stamp")
+  const waiting = () => game.deliveries().filter(({ value }) => value !== "stamp" && value !== "jam")
   await until("an attempt at each effect", () => waiting().length === effects)
   const own = await game.roomsOf("Bo")
-  const rooms = tables.map(([ada, bo]) => ({ ...seenIn(ada, bo), listing: own.find(({ id }) => id === ada.id)! }))
+  const rooms = tables.map(([ada, bo]) => ({
+    ...seenIn(ada, bo),
+    listing: own.find(({ id }) => id === idOfRoom(ada.id))!
+  }))
   return { rooms, ended: [], waiting: waiting() }
 }
 
-/** Rooms in every condition, and then a crash. */
+/** A room that the backend has created for both players. */
+const arranged = async (game: Deployment): Promise<Table> => {
+  const seats = ["Ada", "Bo"].map((name) => ({ account: name.toLowerCase(), name, data: "the club" }))
+  const { id } = await game.backend().create({ seats, start: true })
+  const table = [await game.enter("Ada", { room: id }), await game.enter("Bo", { room: id })] as const
+  await until("the match to begin", () => table.every(({ match }) => match?.stage === "playing"))
+  await move(table, "say welcome")
+  return table
+}
+
+/** Rooms in every condition, and then a crash. A committed game on servers has no backend calls. */
 const crash = (logEntries: number) => async (game: Deployment): Promise<Promised> => {
   const isTicking = game.shape.ordering === undefined
-  const [main, quick, coded, broken, closing, ...timed] = await Promise.all([
+  const [main, quick, coded, jammed, ...timed] = await Promise.all([
     play(game, { room: "main" }, "say one", "order stamp", "order parcel"),
     play(game, { quickMatch: true }, "say two", "order flowers"),
     play(game, { unlisted: true }, "say three"),
-    play(game, { room: "broken" }, "say four"),
-    play(game, { room: "closing" }, "order wreath"),
+    play(game, { room: "jammed" }, "say four"),
     ...isTicking
       ? [
         play(game, { room: "won" }, "win"),
@@ -76,22 +91,72 @@ const crash = (logEntries: number) => async (game: Deployment): Promise<Promised
       ]
       : []
   ])
-  if (isTicking) await putToSleep(game, [coded, broken, ...timed.slice(1)])
+  const deleted = isTicking ? [await play(game, { room: "deleted" }, "say six")] : []
+  if (isTicking) await putToSleep(game, [coded, ...deleted, ...timed.slice(1)])
   await fillLog(main, logEntries)
-  // One of them has slept, so its stored copy must not bring it back.
-  for (const table of [isTicking ? await play(game, { room: "broken" }) : broken, closing]) {
-    await new Promise((ended) => {
-      table[0].onError(ended)
-      table[1].send("throw").catch(() => {})
-    })
-    close([table])
+  if (isTicking) {
+    // The room has slept, so its stored copy must not bring it back.
+    close([await play(game, { room: "deleted" })])
+    await game.backend().delete("deleted")
+    timed.push(await arranged(game))
   }
-  await game.untilAll("the room to end", ({ rooms }) => rooms.every(({ room }) => room !== "broken"))
+  await move(jammed, "order jam")
+  await until("the room to be suspended", () => jammed[0].connection.status === "suspended")
   const late = await play(game, { room: "late" }, "order card")
+  await expect(late[1].send("throw")).rejects.toMatchObject({ reason: "refused" })
   await move(main, "say last")
-  const promised = await promisesOf(game, [main, quick, coded, late, ...timed], isTicking ? 5 : 4)
+  const promised = await promisesOf(game, [main, quick, coded, jammed, late, ...timed], isTicking ? 4 : 3)
   await game.stop("SIGKILL")
-  return { ...promised, ended: ["broken", "closing"] }
+  return { ...promised, ended: isTicking ? ["deleted"] : [], suspended: "jammed" }
+}
+
+/** A clock that is far ahead has expired a sleeping room, so only its copy is left. */
+const expire = async (game: Deployment): Promise<Promised> => {
+  const table = await play(game, { room: "asleep" }, "say one")
+  await putToSleep(game, [table])
+  const promised = await promisesOf(game, [table], 0)
+  await game.stop("SIGTERM")
+  game.setWrongClock()
+  await game.start(1)
+  const isGone = () => game.backend().read("asleep").then(() => false, ({ reason }) => reason === "not-found")
+  await until("the room to expire", isGone)
+  await game.stop("SIGTERM")
+  return promised
+}
+
+/** So many rooms sleep that the server has written its index of them. */
+const index = async (game: Deployment): Promise<Promised> => {
+  const table = await play(game, { room: "asleep" }, "say one", "wait 30")
+  await putToSleep(game, [table])
+  for (let count = 0; count < 64; count++) await game.backend().create({ seats: [{ account: "cy" }] })
+  await game.untilAll("the rooms to sleep", ({ rooms }) => rooms.every(({ room }) => room === "main"))
+  await sleep(2 * saveEveryMs)
+  const promised = await promisesOf(game, [table], 0)
+  await game.stop("SIGKILL")
+  return promised
+}
+
+/** A crash just after a deletion, before a snapshot has replaced its entry in the Raft log. */
+const deletion = async (game: Deployment): Promise<Promised> => {
+  const table = await play(game, { room: "main" }, "say one")
+  close([await play(game, { room: "deleted" }, "say two")])
+  const promised = await promisesOf(game, [table], 0)
+  await game.backend().delete("deleted")
+  await game.stop("SIGKILL")
+  return { ...promised, ended: ["deleted"] }
+}
+
+/** Rules whose `State` rejects a stored room have blocked it. */
+const block = async (game: Deployment): Promise<Promised> => {
+  const table = await play(game, { room: "spoilt" }, "say spoil")
+  const promised = await promisesOf(game, [table], 0)
+  await game.stop("SIGKILL")
+  close([table])
+  game.setBug("state")
+  await game.start(1)
+  await expect(game.enter("Ada", { room: "spoilt" })).rejects.toMatchObject({ reason: "migration" })
+  await game.stop("SIGKILL")
+  return promised
 }
 
 /** A room with a waiting effect, and two that sleep. */
@@ -170,6 +235,9 @@ const ordering = "committed"
 export const stories: Readonly<Record<string, Story>> = {
   "server-crashed": { ...one, version: 1, record: crash(0) },
   "server-partly-migrated": { ...one, version: 2, record: partlyMigrated },
+  "server-expired": { ...one, version: 1, record: expire },
+  "server-indexed": { ...one, version: 1, record: index },
+  "server-blocked": { ...one, version: 1, record: block },
   "servers-updating": { ...three, args: ["--quorum"], version: 2, record: rollingUpdate },
   "servers-undoing": { names: ["one", "two"], version: 1, record: undo },
   "committed-crashed": { ...one, ordering, version: 1, record: crash(1_100) },
@@ -178,6 +246,8 @@ export const stories: Readonly<Record<string, Story>> = {
   "runner-crashed": { ...one, runnerAt: "127.3.9.21", version: 1, record: crash(3_200) },
   "runner-partly-migrated": { ...one, runnerAt: "127.3.9.22", version: 2, record: partlyMigrated },
   "runner-undone": { ...one, runnerAt: "127.3.9.23", version: 1, record: undo },
+  "runner-deleting": { ...one, runnerAt: "127.3.9.27", version: 1, record: deletion },
+  "runner-expired": { ...one, runnerAt: "127.3.9.26", version: 1, record: expire },
   "postgres-crashed": { ...one, runnerAt: "127.3.9.24", isPostgres: true, version: 1, record: crash(0) },
   "postgres-partly-migrated": { ...one, runnerAt: "127.3.9.25", isPostgres: true, version: 2, record: partlyMigrated }
 }

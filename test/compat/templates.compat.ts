@@ -7,15 +7,31 @@ import { complete } from "../process/commands.ts"
 import { node } from "../process/nodes.ts"
 import { filesIn } from "./project.ts"
 import { head } from "./releases.ts"
-import { builtAlways, expectBuilds, installTemplates, isTypeScript, sourceOf, templates } from "./templates.ts"
+import {
+  builtAlways,
+  distinct,
+  expectBuilds,
+  installTemplates,
+  isSource,
+  isTypeScript,
+  sourceOf,
+  templates
+} from "./templates.ts"
 
-const typed = templates.filter(isTypeScript)
+const typed = distinct(templates.filter(isTypeScript), isSource)
+
+/** The tests cover the rules, which lie beside them. Only `replay.test.js` reads the replays. */
+const isReadBy = (test: string) => (path: string): boolean =>
+  /^[^/]+\.[jt]s$/.test(path) || (test === "replay.test.js" && path.endsWith(".hostless-replay"))
 
 /** Runs the test files through one module, which loads the library once for all of them. The runner prints TAP. */
 const expectPassing = async (suffix: string, ...runner: ReadonlyArray<string>): Promise<void> => {
   const directory = installTemplates(templates)
-  const files = templates.flatMap((template) => filesIn(sourceOf(template)).map((path) => `${template}/${path}`))
-    .filter((path) => path.endsWith(suffix))
+  const tests = new Set(templates.flatMap((one) => filesIn(sourceOf(one))).filter((path) => path.endsWith(suffix)))
+  const files = [...tests].flatMap((path) =>
+    distinct(templates.filter((one) => filesIn(sourceOf(one)).includes(path)), isReadBy(path))
+      .map((template) => `${template}/${path}`)
+  )
   writeFileSync(join(directory, `all${suffix}`), files.map((path) => `import "./${path}"\n`).join(""))
   // Vitest would otherwise transform the linked package.
   const config =

@@ -1,7 +1,4 @@
-/**
- * Writes a release's `tabs/parties.json.gz`. Run `npx vite-node test/light/freeze.ts FILE` in a checkout of the release.
- * Copy this folder there first if it lacks it.
- */
+/** Writes `tabs/parties.json.gz` to the path that it is given. `test/compat/freeze.ts` runs it in the checkout of a release. */
 import assert from "node:assert/strict"
 import { writeFileSync } from "node:fs"
 import { type Classroom, inClassroom } from "./Classroom.ts"

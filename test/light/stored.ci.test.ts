@@ -1,4 +1,4 @@
-/** Six tabs of 0.4.0, all of them replicas, have stored a match. */
+/** Six tabs of a release have stored a match. Under 0.4.0 all were replicas, and later three were light clients. */
 import assert from "node:assert/strict"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -7,13 +7,21 @@ import { slow } from "../setup/slow.ts"
 import { type Classroom, inClassroom } from "./Classroom.ts"
 import { decode, restore, type StoredParties } from "./StoredParty.ts"
 
-const file = join(import.meta.dirname, "../compat/releases/0.4.0/tabs/parties.json.gz")
+const releases = ["0.4.0", "0.5.0"]
+const fileOf = (release: string): string =>
+  join(import.meta.dirname, "../compat/releases", release, "tabs/parties.json.gz")
 /** The parties were recorded with seed 1. With that seed, a new page can draw the random id of a recorded one. */
 const seed = 2
 
 /** The tabs return the next day in this order, and continue with three replicas. */
-const resume = async (classroom: Classroom, how: keyof StoredParties, order: string, apartMs: number) => {
-  const { link, notes, pupils } = decode(readFileSync(file))[how]
+const resume = async (
+  classroom: Classroom,
+  release: string,
+  how: keyof StoredParties,
+  order: string,
+  apartMs: number
+) => {
+  const { link, notes, pupils } = decode(readFileSync(fileOf(release)))[how]
   Object.assign(classroom, { link, noteCount: notes.length })
   for (const stored of [...order].map((digit) => pupils[Number(digit) - 1]!)) {
     classroom.open({}, Object.assign(restore(stored), { aheadMs: 86_400_000 })).firstSeat = stored.seat
@@ -25,22 +33,25 @@ const resume = async (classroom: Classroom, how: keyof StoredParties, order: str
   await classroom.check()
 }
 
-it("a match that six tabs of 0.4.0 stored continues with three replicas", () =>
-  inClassroom({ seed }, (classroom: Classroom) => resume(classroom, "crashed together", "123456", 0)))
+it.each(releases)(
+  "a match that six tabs of %s stored continues with three replicas",
+  (release) =>
+    inClassroom({ seed }, (classroom: Classroom) => resume(classroom, release, "crashed together", "123456", 0))
+)
 
-for (
-  const [how, order] of [
-    ["crashed together", "415263"],
-    ["left in turn", "123456"],
-    ["left in turn", "654321"],
-    ["left in turn", "2461"]
-  ] as const
-) {
+const returns = [
+  ["crashed together", "415263"],
+  ["left in turn", "123456"],
+  ["left in turn", "654321"],
+  ["left in turn", "2461"]
+] as const
+
+for (const [release, how, order] of releases.flatMap((one) => returns.map((rest) => [one, ...rest] as const))) {
   slow(it)(
-    `tabs of 0.4.0 that ${how} return in the order ${order}, and outlive their replicas`,
+    `tabs of ${release} that ${how} return in the order ${order}, and outlive their replicas`,
     () =>
       inClassroom({ seed }, async (classroom: Classroom) => {
-        await resume(classroom, how, order, 3_000)
+        await resume(classroom, release, how, order, 3_000)
         const { lights, replicas, world } = classroom
         await world.sleep(5_000)
         for (const replica of replicas) replica.crash()

@@ -7,8 +7,14 @@ import { announce, define, emit, setDeadline } from "hostless/games"
 
 const dayMs = 86_400_000
 
-/** @param {number} version 1 or 2 @param {"tick" | "committed"} ordering @returns {import("hostless/games").AnyGame} */
-export const letters = (version, ordering) => {
+/**
+ * @param {number} version 1 or 2
+ * @param {"tick" | "committed"} ordering
+ * @param {string} [bug] With "answer", the answer to the effect "jam" throws. With "state", no room may hold "spoil".
+ * @returns {import("hostless/games").AnyGame}
+ */
+export const letters = (version, ordering, bug) => {
+  const Line = bug === "state" ? Schema.String.pipe(Schema.filter((line) => !line.endsWith("spoil"))) : Schema.String
   const field = version === 1 ? "moves" : "history"
   /** @param {any} state @param {string} line */
   const note = (state, line) => ({ ...state, [field]: [...state[field], line] })
@@ -31,7 +37,7 @@ export const letters = (version, ordering) => {
     ordering,
     seats: { min: 1, max: 4 },
     State: Schema.Struct({
-      [field]: Schema.Array(Schema.String),
+      [field]: Schema.Array(Line),
       count: Schema.Int,
       winner: Schema.NullOr(Schema.Int)
     }),
@@ -46,7 +52,10 @@ export const letters = (version, ordering) => {
     leave: (state, seat) => note(state, `${seat}: has left`),
     step: (state) => state,
     onAction,
-    onAnswer: (state, _effect, answer) => note(state, answer.ok ? answer.value : answer.reason),
+    onAnswer: (state, effect, answer) => {
+      if (bug === "answer" && effect === "jam") throw new Error("A mistake in the rules.")
+      return note(state, answer.ok ? answer.value : answer.reason)
+    },
     view: (state) => ({ lines: state[field], count: state.count }),
     outcome: ({ winner }) => ({ standings: [], winner, over: winner !== null }),
     ...(version > 1 && { migrations: { 1: (/** @type {any} */ { moves, ...rest }) => ({ ...rest, history: moves }) } }),
@@ -67,5 +76,6 @@ export const letters = (version, ordering) => {
 
 export default letters(
   Number(process.env["GOLDEN_VERSION"] ?? 1),
-  process.env["GOLDEN_ORDERING"] === "committed" ? "committed" : "tick"
+  process.env["GOLDEN_ORDERING"] === "committed" ? "committed" : "tick",
+  process.env["GOLDEN_BUG"]
 )

@@ -1,11 +1,13 @@
-/** Logs each attempt to deliver an effect or a result. With GOLDEN_OUTAGE, all but the effect "stamp" fail, and so wait. */
+/** Logs each attempt to deliver an effect or a result. With GOLDEN_OUTAGE, all but "stamp" and "jam" fail, and so wait. */
 import { defineServer } from "hostless/server"
 import { appendFileSync } from "node:fs"
 
 /** @param {unknown} value @param {{ key: string, room: string }} context */
 const deliver = (value, { key, room }) => {
   appendFileSync(new URL("deliveries", import.meta.url), `${JSON.stringify({ room, key, value })}\n`)
-  if (process.env["GOLDEN_OUTAGE"] === "true" && value !== "stamp") throw new Error("The backend is down.")
+  if (process.env["GOLDEN_OUTAGE"] === "true" && value !== "stamp" && value !== "jam") {
+    throw new Error("The backend is down.")
+  }
 }
 
 export default defineServer({

@@ -1,0 +1,15 @@
+import type { AnyGame } from "hostless/games"
+
+declare const game: AnyGame
+declare const draw: (view: unknown, points: unknown) => void
+declare const show: (message: string) => void
+
+import { connect } from "hostless/client"
+
+const room = await connect({ game, name: "Ada", track: (view) => ({ ball: [view.ball.x, view.ball.y] }) })
+
+room.onFrame(({ points, view }) => draw(view, points))
+addEventListener("pointermove", ({ clientX }) => room.setInput({ aim: clientX }))
+await room.send({ _tag: "serve" }).catch((error) => show(error.message))
+
+room.onRollback(({ cause, seconds }) => show(`The last ${Math.ceil(seconds)} s of play were undone (${cause}).`))

@@ -1,0 +1,3 @@
+import { hostless } from "hostless/vite"
+
+export default { plugins: [hostless({ game: "./game.ts" })] }

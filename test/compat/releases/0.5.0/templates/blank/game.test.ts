@@ -1,0 +1,11 @@
+import { testRoom } from "hostless/testkit"
+import { expect, test } from "vitest"
+import game from "./game.ts"
+
+test("players take turns", () => {
+  const room = testRoom(game, { players: ["Ada", "Bo"] })
+  room.send(1, { add: 3 })
+  expect(room.send(1, { add: 1 })).toContain("Wait")
+  room.send(2, { add: 2 })
+  expect(room.view.count).toBe(5)
+})

@@ -1,0 +1,19 @@
+import { connect } from "hostless/client"
+import game from "../game.ts"
+
+const [heading, status] = [document.querySelector("h1")!, document.querySelector("p")!]
+const showError = ({ message }: Error) => void (status.textContent = message)
+
+connect({ game, roomList: false }).then((room) => {
+  room.onError(showError)
+  room.subscribe(({ connection }) => document.querySelector("output")!.value = connection.fault?.message ?? "")
+  room.onView(({ count, lastSeat }) => {
+    heading.textContent = count >= 21 ? `Player ${lastSeat} wins!` : `${count} of 21`
+    status.textContent = `You are player ${room.seat}.`
+  })
+  for (const add of [1, 2, 3] as const) {
+    const button = document.body.appendChild(document.createElement("button"))
+    button.textContent = `Add ${add}`
+    button.onclick = () => room.send({ add }).catch(showError)
+  }
+}, showError)

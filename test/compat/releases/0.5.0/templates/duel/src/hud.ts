@@ -1,0 +1,73 @@
+/** The health bars, the banner and the menu. */
+import type { Frame, Room } from "hostless/client"
+import { rules } from "../fighter.ts"
+import type game from "../game.ts"
+import type { State } from "../schemas.ts"
+
+export type Duel = Room<typeof game>
+
+export const byId = (id: string) => document.getElementById(id)!
+
+/** Screen readers announce a status again whenever its text is set. */
+const write = (element: Element, text: string) => {
+  if (element.textContent !== text) element.textContent = text
+}
+
+const resultOf = ({ players, view }: Duel) => {
+  const winner = players.find(({ seat }) => seat === view.winner)
+  return winner === undefined ? null : winner.self ? "You win" : `${winner.name} wins`
+}
+
+/** A result comes from the confirmed `room.view`, so that a rollback never takes back a win. */
+const bannerOf = (room: Duel, { phase, round, ticksLeft }: State) => {
+  const { secondsLeft, stage } = room.match!
+  if (stage === "countdown" || stage === "resuming") return `${secondsLeft}`
+  if (stage === "frozen") return "Waiting for a player…"
+  if (stage !== "playing") return ""
+  if (phase === "intro") return `Round ${round}`
+  if (room.view.phase === "result") return resultOf(room)?.concat(" the round") ?? "Draw"
+  return phase === "fight" && ticksLeft > rules.roundTicks - 40 ? "Fight!" : ""
+}
+
+const showBars = ({ players, view }: Frame<State>) => {
+  const fighters = Object.entries(view.fighters)
+  byId("bars").hidden = fighters.length < 2
+  fighters.forEach(([seat, { guard, health, wins }], index) => {
+    const bar = document.querySelectorAll<HTMLElement>(".fighter")[index]
+    const player = players.find((one) => one.seat === Number(seat))
+    bar.style.setProperty("--color", player?.color ?? "gray")
+    bar.style.setProperty("--health", `${100 * health / rules.health}%`)
+    bar.style.setProperty("--guard", `${100 * guard / rules.guard}%`)
+    write(bar.querySelector("b")!, player?.name ?? "")
+    write(bar.querySelector("span")!, "●".repeat(wins).padEnd(view.roundsToWin, "○"))
+  })
+  if (view.phase === "result" || view.phase === "over") return
+  write(byId("clock"), `${Math.ceil((view.phase === "fight" ? view.ticksLeft : rules.roundTicks) / 60)}`)
+}
+
+const showMenu = (room: Duel) => {
+  const { ready, stage } = room.match!
+  const opponent = room.players.find(({ self }) => !self)
+  const isOpen = stage === "lobby" || stage === "over"
+  byId("menu").hidden = !isOpen || room.connection.fault?.canRestart === true || room.connection.isSuperseded === true
+  byId("pad").hidden = isOpen || room.seat === null
+  byId("watching").hidden = isOpen || room.seat !== null
+  byId("join").hidden = room.seat !== null
+  byId("lobby").hidden = room.seat === null
+  byId("bots").hidden = opponent !== undefined
+  byId("ready").hidden = opponent === undefined
+  write(document.querySelector("h1")!, stage === "over" && resultOf(room) || "Rooftop Duel")
+  write(byId("ready"), ready ? "Not ready" : stage === "over" ? "Rematch" : "Ready")
+  write(
+    byId("opponent"),
+    opponent === undefined
+      ? "Wait for a friend, or fight a bot."
+      : `${opponent.name} is ${opponent.ready ? "ready" : "not ready yet"}.`
+  )
+}
+
+export const showHud = (room: Duel, frame: Frame<State>) => {
+  showBars(frame)
+  showMenu(room)
+  write(byId("banner"), bannerOf(room, frame.view))
+}

@@ -1,0 +1,23 @@
+FROM node:22-slim AS build
+WORKDIR /app
+COPY package.json package-lock.json ./
+COPY vendor vendor
+RUN npm ci
+COPY . .
+RUN npm run build
+
+FROM node:22-slim
+WORKDIR /app
+COPY package.json package-lock.json ./
+COPY vendor vendor
+RUN npm ci --omit=dev
+# Without PostgreSQL, matches are saved here. Mount a volume at /app/data.
+RUN install -d -o 1000 -g 1000 data
+COPY --from=build /app/dist dist
+COPY --from=build /app/dist-node dist-node
+COPY start-server.js ./
+ENV NODE_ENV=production PORT=8080 XDG_STATE_HOME=/app/data
+USER 1000:1000
+EXPOSE 8080
+# Not npm: it would exit at SIGTERM, and end the container before the server has handed its rooms over.
+CMD ["node", "start-server.js"]

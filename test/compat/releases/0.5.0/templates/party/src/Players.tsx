@@ -1,0 +1,68 @@
+/** Avatars, the scoreboard and the podium. */
+import { useSeat, useView } from "hostless/react"
+import type { View } from "../schemas.ts"
+import { avatars } from "../settings.ts"
+import type { RoomProps } from "./props.ts"
+
+export const Avatar = ({ avatar }: { avatar: number }) => (
+  <span className="avatar" style={{ "--color": avatars[avatar].color }} role="img" aria-label={avatars[avatar].name}>
+    {avatars[avatar].emoji}
+  </span>
+)
+
+export const Remove = ({ name, room, seat }: RoomProps & { name: string; seat: number }) => {
+  // It fails only if that player has left meanwhile.
+  const remove = () => confirm(`Remove ${name}?`) && room.send({ _tag: "remove", seat }).catch(() => {})
+  return <button className="quiet" aria-label={`Remove ${name}`} onClick={remove}>✕</button>
+}
+
+/** Best first. Players with equal scores share a place. */
+const ranked = (players: View["players"]) =>
+  Object.entries(players).map(([seat, player]) => ({
+    ...player,
+    seat: Number(seat),
+    place: 1 + Object.values(players).filter(({ score }) => score > player.score).length
+  })).sort((a, b) => a.place - b.place)
+
+export const Scores = ({ room }: RoomProps) => {
+  const { drawer, players } = useView(room)
+  const own = useSeat(room)
+  const isFirst = own === Number(Object.keys(players)[0])
+  return (
+    <ol className="scores people">
+      {ranked(players).map(({ avatar, gained, isAway, name, score, seat, wins }) => (
+        <li key={seat} data-away={isAway} data-done={gained > 0 && seat !== drawer} data-self={seat === own}>
+          <Avatar avatar={avatar} />
+          <span className="name">
+            {name} {seat === drawer && "✏️"} {wins > 0 && <small title="Games won">🏆 {wins}</small>}
+          </span>
+          {gained > 0 && <small className="gained">+{gained}</small>}
+          <b>{score}</b>
+          {isFirst && seat !== own && <Remove room={room} name={name} seat={seat} />}
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+export const Podium = ({ room }: RoomProps) => {
+  const all = ranked(useView(room).players)
+  const ownSeat = useSeat(room)
+  const rest = all.filter(({ seat }, index) => index >= 3 && (index < 8 || seat === ownSeat))
+  const best = all.filter(({ place }) => place === 1).map(({ name }) => name)
+  return (
+    <section className="podium">
+      <h2>{all.length < 2 ? "Everyone else has left" : best.length > 1 ? "It's a tie!" : `${best[0]} wins!`}</h2>
+      <ol>
+        {all.slice(0, 3).map(({ avatar, name, place, score, seat }) => (
+          <li key={seat} data-place={place}>
+            <Avatar avatar={avatar} />
+            <span className="name">{name}</span>
+            <b>{score}</b>
+          </li>
+        ))}
+      </ol>
+      <p>{rest.map(({ name, place, score }) => `${place}. ${name} (${score})`).join(" · ")}</p>
+    </section>
+  )
+}

@@ -1,4 +1,4 @@
-/** Three of the matrix's servers, each with a player of its own, for tests of updates. */
+/** Three of the matrix's nodes for tests of updates. Each has its own player, and leaves the voters when it stops. */
 import { Effect, Exit, Scope, Stream } from "effect"
 import { assert, it } from "vitest"
 import * as Room from "../../src/core/Room.ts"
@@ -91,7 +91,7 @@ export const test = (
           const spare = (saves?: boolean) => all[all.push(machineOf(running, logs, all.length + 1, saves)) - 1]!
           yield* body([...all] as never, spare, running.servers.lan)
         }) as Effect.Effect<void>
-      ), { nodes: [] }))
+      ), { nodes: [], release: { settings: { membership: "automatic" } } }))
 
 /** Checks that all play on from this state, each on its own seat. */
 export const continues = Effect.fnUntraced(

@@ -2,7 +2,7 @@
 import { Clock, type Context, Effect } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
-import { mainRoom, type PeerId, RoomId } from "../../src/protocol/Ids.ts"
+import { type PeerId, RoomId } from "../../src/protocol/Ids.ts"
 import { Election } from "../../src/services/Election.ts"
 import { Replica } from "../../src/services/Replica.ts"
 import { promise, type World } from "../evenings/World.ts"
@@ -126,7 +126,7 @@ export class Servers {
   /** The players of one name share a storage, and so a seat. `through` is the server that the client tries first. */
   join(name: string, { through, ...options }: Omit<JoinOptions, "through"> & { through?: number }) {
     const first = through === undefined ? this.running[0] : this.at(through)
-    return this.matrix.visit(name, { room: mainRoom, ...first && { through: first.name }, ...options })
+    return this.matrix.visit(name, { room: undefined, ...first && { through: first.name }, ...options })
   }
 
   /** Joins, makes the move if there is one, and disconnects. Returns the room as the player saw it last. */

@@ -8,7 +8,7 @@ import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
-import type { Timeouts } from "../../../src/services/ClusterConfig.ts"
+import type { ClusterSettings } from "../../../src/services/ClusterConfig.ts"
 
 /** What an operator deploys. */
 export interface Release {
@@ -18,8 +18,8 @@ export interface Release {
   readonly peers?: ReadonlyArray<string>
   /** For nodes and runners: `--undo-version`. */
   readonly undoVersion?: number | undefined
-  /** For nodes and runners: other timeouts. */
-  readonly settings?: Partial<Timeouts>
+  /** For nodes and runners: other timeouts and settings. */
+  readonly settings?: Partial<ClusterSettings>
   /** For nodes and runners: `--max-rooms`. */
   readonly roomsMax?: number | undefined
   /** For nodes and runners: services that replace the defaults, as in an Effect app that embeds them. */

@@ -2,6 +2,7 @@
 import { Schema } from "effect"
 import { assert, it, vi } from "vitest"
 import { StateCheck } from "../../src/core/faults/StateCheck.ts"
+import { deploy, failures } from "./bugs.ts"
 import { type Action, rulesFor, type State } from "./ledger/game.ts"
 import { type Mode, modes } from "./modes.ts"
 import { audited, type Stage, story } from "./ways.ts"

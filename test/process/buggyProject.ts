@@ -58,7 +58,7 @@ export const until = (what: string, holds: () => unknown) =>
 
 export type Kind = "Raft" | "bully" | "UDP" | "committed" | "runners"
 
-export const buggyServers = async (kind: Kind, count: number) => {
+export const buggyServers = async (kind: Kind, count: number, moreArgs: ReadonlyArray<string> = []) => {
   const project = projectWith({ "game.mjs": rules(kind === "committed"), "deck.mjs": broken, "server.mjs": server })
   const [lan, file] = [new Lan(), join(project, "game.mjs")]
   const addresses = Array.from({ length: count }, () => lan.nextAddress())
@@ -73,7 +73,8 @@ export const buggyServers = async (kind: Kind, count: number) => {
         UDP: ["--transport", "udp"],
         committed: [],
         runners: ["--storage", `raft:${addresses}`]
-      }[kind]
+      }[kind],
+      ...moreArgs
     ]
     return new Machine(() => new RealNode(ip, ip, args, keptSeats))
   })
@@ -111,8 +112,12 @@ export const buggyServers = async (kind: Kind, count: number) => {
 }
 
 /** One player's move loops, while another plays in a second room. */
-export const survivesLoop = async (kind: Kind, move: "draw" | "hoard"): Promise<void> => {
-  const { deployFix, enter, lines, nodes, ready } = await buggyServers(kind, 3)
+export const survivesLoop = async (
+  kind: Kind,
+  move: "draw" | "hoard",
+  moreArgs: ReadonlyArray<string> = []
+): Promise<void> => {
+  const { deployFix, enter, lines, nodes, ready } = await buggyServers(kind, 3, moreArgs)
   const [ada, bo] = [await enter("a"), await enter("b")]
   await ada.send("first")
   // This rule is slow enough to cost its server the role of host, but no server may cut it short.

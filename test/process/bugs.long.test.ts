@@ -1,11 +1,19 @@
 /** Bugs in the rules of real servers. */
-import { assert, test } from "vitest"
+import { assert, describe, test } from "vitest"
+import { kinds, serverFor } from "../broker/servers.ts"
 import { buggyServers, survivesLoop, until } from "./buggyProject.ts"
 
 test.each([["bully", "draw"], ["UDP", "draw"], ["committed", "draw"], ["runners", "draw"], ["Raft", "hoard"]] as const)(
   "a looping move suspends only its room: %s, %s",
   (kind, move) => survivesLoop(kind, move)
 )
+
+const nats = kinds.find(({ name }) => name === "NATS")!
+
+describe.skipIf(nats.missing !== null)("through NATS", () => {
+  const server = serverFor(nats.make)
+  test("a looping move suspends only its room", () => survivesLoop("bully", "draw", ["--transport", server().url]))
+})
 
 test.each(["bully", "runners"] as const)(
   "a typo in onDeadline suspends three sleeping matches, whose deadlines fire once after the fix: %s",

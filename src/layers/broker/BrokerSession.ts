@@ -136,7 +136,7 @@ class Session {
  * datagram.
  */
 const guarded = (
-  { isTaken, publish, subscribe, unsubscribe }: DriverConnection,
+  { flush, isTaken, publish, subscribe, unsubscribe }: DriverConnection,
   { log, name }: Pick<Session, "log" | "name">
 ): DriverConnection => {
   const logged = new Set<string>()
@@ -159,6 +159,7 @@ const guarded = (
     Effect.catchAllDefect(Effect.suspend(run), (thrown) => Effect.suspend(() => lost(`${name}: ${report(thrown)}.`)))
   return {
     publish: (to, datagram, from) => attempt(() => publish(to, datagram, from)),
+    flush: () => attempt(() => flush?.()),
     unsubscribe: (subject) => attempt(() => unsubscribe(subject)),
     subscribe: (subject) => ask(() => subscribe(subject)),
     isTaken: (subject) => ask(() => isTaken(subject))
@@ -235,6 +236,7 @@ const serviceOf = (session: Session): BrokerService => {
   return {
     name: session.name,
     publish: (to, datagram, from) => session.publish(to, datagram, from),
+    flush: () => session.connection?.flush?.(),
     subscribe: (subject, taker) => {
       const subscription = { taker }
       const end = (): void => {

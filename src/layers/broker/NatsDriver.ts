@@ -62,6 +62,9 @@ class NatsDriverConnection implements DriverConnection {
     if (!this.nats.isClosed()) this.nats.publish(to, datagram, { reply: from })
   }
 
+  /** The library writes at once. Its promise is for the server's answer, and a lost connection is reported elsewhere. */
+  readonly flush = (): void => void this.nats.flush().catch(() => {})
+
   readonly subscribe = (subject: string): Effect.Effect<void, BrokerError> =>
     Effect.suspend(() => {
       // The subject may already have been subscribed to during a reconnect.

@@ -4,6 +4,7 @@
  * because its subject has no subscriber. During a broker outage, links pause without losing data.
  */
 import { Effect, Layer } from "effect"
+import type { SlowRules } from "../../protocol/SlowRules.ts"
 import { Broker } from "../../services/Broker.ts"
 import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { type LinkNeeds, type LinkOptions, nonce } from "../links/LinkPlace.ts"
@@ -24,9 +25,15 @@ export interface Options extends Pick<LinkOptions, "format"> {
 const probeMsLeast = 20
 
 const make = Effect.fnUntraced(function*({ address, format, port = 0 }: Options) {
-  const datagrams = yield* BrokerDatagrams.make(yield* Broker)
+  const broker = yield* Broker
+  const datagrams = yield* BrokerDatagrams.make(broker)
   const machine = { datagrams, nonce, probeMsLeast, protocol: "broker", seesAddresses: false }
-  return (yield* PeerLinksUdp.makeOn(machine, { address, port, format })).service
+  const { service } = yield* PeerLinksUdp.makeOn(machine, { address, port, format })
+  const reportSlow = (notice: SlowRules): void => {
+    service.reportSlow?.(notice)
+    broker.flush?.()
+  }
+  return { ...service, reportSlow }
 })
 
 /**

@@ -7,6 +7,7 @@ import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { usual } from "../../services/AddressLimits.ts"
 import * as Gate from "../sockets/Gate.ts"
 import * as Guarded from "../sockets/Guarded.ts"
+import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import * as ConnectionLimits from "./ConnectionLimits.ts"
 import * as Proxies from "./Proxies.ts"
@@ -20,7 +21,7 @@ export interface Options extends Proxies.Options {
   readonly requests?: AddressRates
   /** Maps sources that share their limits to one. */
   readonly widen?: (source: Source) => Source
-  /** Frees a request from the rate limit. */
+  /** Frees a request from the rate limit, and its body from time slicing. */
   readonly isTrusted?: (request: IncomingMessage) => boolean
   /** The connections belong to another server, which passes some of their requests on. They are never evicted. */
   readonly isMounted?: boolean
@@ -72,6 +73,7 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
   const server = Guarded.httpServer((request, response) => {
     // `ConnectionLimits` closed this connection for pipelining requests.
     if (request.socket.destroyed) return
+    if (options.isTrusted?.(request) === true) response.once("close", Turns.exempt(request.socket))
     if (isAllowed(request)) answer(request, response)
     else refuse(response, 429, tooManyRequests)
   })

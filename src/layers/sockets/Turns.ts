@@ -92,6 +92,14 @@ const next = (): void => {
   }
 }
 
+const exempted = new WeakSet<Socket>()
+
+/** Reads a socket at full speed until the returned function is called. Only for a sender that has proved its right to it. */
+export const exempt = (socket: Socket): () => void => {
+  exempted.add(socket)
+  return () => void exempted.delete(socket)
+}
+
 /** Puts a socket's input under time slicing. This also works for the sockets of an HTTP server. */
 export const keep = (socket: Socket): void => {
   const push = socket.push.bind(socket)
@@ -103,8 +111,8 @@ export const keep = (socket: Socket): void => {
   const reader: Reader = {
     resume: () => {
       if (rest === null || socket.destroyed) return
-      const portion = rest.subarray(0, portionBytes)
-      rest = rest.length > portionBytes ? rest.subarray(portionBytes) : null
+      const portion = exempted.has(socket) ? rest : rest.subarray(0, portionBytes)
+      rest = rest.length > portion.length ? rest.subarray(portion.length) : null
       // Send all replies to this chunk in one write.
       socket.cork()
       push(portion)
@@ -112,7 +120,8 @@ export const keep = (socket: Socket): void => {
     }
   }
   const wait = (bytes: number): void => {
-    const readers = allowance.take(Math.min(bytes, portionBytes), performance.now()) ? first : last
+    const isFirst = exempted.has(socket) || allowance.take(Math.min(bytes, portionBytes), performance.now())
+    const readers = isFirst ? first : last
     readers.add(reader)
     schedule()
   }

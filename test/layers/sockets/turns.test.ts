@@ -1,8 +1,11 @@
 /** A busy sender yields to other senders and other work, without losing data. */
 import { strict as assert } from "node:assert"
 import { once } from "node:events"
+import { Agent, request } from "node:http"
 import { type AddressInfo, connect } from "node:net"
+import { text } from "node:stream/consumers"
 import { afterEach, it } from "vitest"
+import * as LimitedServer from "../../../src/layers/http/LimitedServer.ts"
 import * as Guarded from "../../../src/layers/sockets/Guarded.ts"
 import * as Turns from "../../../src/layers/sockets/Turns.ts"
 
@@ -56,4 +59,22 @@ it("a flood is handled completely, in small batches with other work in between",
   assert.ok(Buffer.concat(got).equals(sent))
   assert.ok(most <= 4_096, `${most} bytes in a row`)
   assert.ok(before !== null && before < sent.length / 4, `a player is heard after ${before} bytes of another one`)
+})
+
+it("a trusted request's body is not throttled, but the next request on its connection is", async () => {
+  const limited = LimitedServer.make((request, response) => {
+    let largest = 0
+    request.on("data", ({ length }) => largest = Math.max(largest, length)).on("end", () => response.end(`${largest}`))
+  }, { name: "the test", isTrusted: ({ url }) => url === "/trusted", admitted: Turns.keep, warn: () => {} })
+  const gate = limited.makeGate()
+  await once(gate.listen(0, "127.0.0.1"), "listening")
+  const agent = new Agent({ keepAlive: true, maxSockets: 1 })
+  closing.push(() => agent.destroy(), () => gate.close())
+  const post = async (path: string, bytes: number) => {
+    const sent = request({ agent, host: "127.0.0.1", port: (gate.address() as AddressInfo).port, method: "POST", path })
+    const [response] = await once(sent.end(Buffer.alloc(bytes)), "response")
+    return { largest: Number(await text(response)), isReused: sent.reusedSocket }
+  }
+  assert.ok((await post("/trusted", 4_000_000)).largest > 16_000)
+  assert.deepEqual(await post("/stranger", 20_000), { largest: 512, isReused: true })
 })

@@ -12,6 +12,7 @@ import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import { afterMatch } from "../layers/clients/LateJoin.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../layers/node/ProcessMetrics.ts"
+import { retry } from "../layers/queues/Retry.ts"
 import { devVariable } from "../protocol/DevChannel.ts"
 import { mainRoom, type Profile, type SeatToken } from "../protocol/Ids.ts"
 import { GameClient } from "../services/GameClient.ts"
@@ -201,7 +202,7 @@ const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.
     ) as SeatToken
     // Any replica can work out that token from the log, so it only names the seat.
     const renewal = { next: yield* ModeratorKey.tokenFor(`bot ${owner ?? peerId} ${i}`), earlier: [] }
-    const bot = Effect.retry(
+    const bot = retry(
       afterMatch(
         mainRoom,
         BotsPlaying.play({ room: mainRoom, profile, token, renewal, ...(record === undefined ? {} : { record }) }),

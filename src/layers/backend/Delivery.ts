@@ -16,6 +16,7 @@ import { type Attempt, EffectError, EffectHandler, type EffectHandlerService } f
 import { accountsIn, LoggedAccounts } from "../../services/LoggedAccounts.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import { organ, runner } from "../../services/Organs.ts"
+import { retry } from "../queues/Retry.ts"
 import * as HookErrors from "./HookErrors.ts"
 import * as Slots from "./Slots.ts"
 
@@ -118,7 +119,7 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
         })
     return inTurn(room, once).pipe(
       Effect.tapError((error) => Effect.zipRight(noteAccounts([state]), log(error))),
-      Effect.retry({ schedule: backoff, while: ({ reason }) => reason === "failed" }),
+      retry({ schedule: backoff, while: ({ reason }) => reason === "failed" }),
       Effect.catchAll(({ detail }) =>
         Effect.succeed({ ok: false, reason: readable(detail.slice(0, failureLengthMax)) } as const)
       )

@@ -11,6 +11,7 @@ import { randomUUID } from "node:crypto"
 import { Broker, type BrokerError, type BrokerService, type SubjectTaker } from "../../services/Broker.ts"
 import { Medium, type MediumService } from "../../services/Medium.ts"
 import { organ, runner } from "../../services/Organs.ts"
+import { retry } from "../queues/Retry.ts"
 import { attempt } from "../sockets/HandlerErrors.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost } from "./BrokerDriver.ts"
 import { HeldTimers } from "./HeldTimers.ts"
@@ -231,7 +232,7 @@ const serviceOf = (session: Session): BrokerService => {
       )
     )
     // Retrying without a delay would starve the event loop, so the disconnect would never be processed.
-    return Effect.retry(attempt, { while: ({ reason }) => reason === "lost", schedule: Schedule.spaced(retryMs) })
+    return retry(attempt, { while: ({ reason }) => reason === "lost", schedule: Schedule.spaced(retryMs) })
   }
   return {
     name: session.name,

@@ -3,6 +3,7 @@ import { Effect, Stream } from "effect"
 import { isOpen } from "../../core/Match.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
+import { retry } from "../queues/Retry.ts"
 
 const isLate = (error: unknown): boolean => error instanceof SeatError && error.reason === "started"
 
@@ -16,7 +17,7 @@ export const afterMatch = <A, E, R>(
     const over = Stream.runHead(
       Stream.filter(client.watch(room), ({ view: { match } }) => match === null || isOpen(match))
     )
-    return Effect.retry(play, {
+    return retry(play, {
       while: (error) => isLate(error) ? Effect.as(Effect.zipRight(watching, over), true) : Effect.succeed(false)
     })
   })

@@ -6,6 +6,7 @@ import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCall
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import type { RoomPortService } from "../../services/RoomPort.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
+import { retry } from "../queues/Retry.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import type { Post } from "./Post.ts"
 import { membersOf, shardOf, versionOf } from "./Ring.ts"
@@ -78,12 +79,12 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, answe
     const names = new Set<RoomId>()
     let after: RoomId | null = null
     do {
-      const page: RoomAnswerOf<"mentions"> = yield* Effect.retry(ask({ _tag: "mentions", account, after }), stepRetries)
+      const page: RoomAnswerOf<"mentions"> = yield* retry(ask({ _tag: "mentions", account, after }), stepRetries)
       for (const room of page.rooms) names.add(room)
       after = page.next
     } while (after !== null)
     const purge = (room: RoomId): Effect.Effect<boolean, RoomsError> =>
-      Effect.map(Effect.retry(ask({ _tag: "purge", room, account, isDryRun }), stepRetries), ({ existed }) => existed)
+      Effect.map(retry(ask({ _tag: "purge", room, account, isDryRun }), stepRetries), ({ existed }) => existed)
     return yield* Effect.filter([...names].sort(), purge, { concurrency: purgesAtOnce })
   })
 

@@ -8,6 +8,7 @@ import { locksOf, memberOf } from "../../core/standby/Registry.ts"
 import type { RoomAnswer, RoomCallOf } from "../../protocol/RoomCalls.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
+import { retry } from "../queues/Retry.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import { shardOf } from "./Ring.ts"
 import * as RoomCalling from "./RoomCalling.ts"
@@ -36,7 +37,7 @@ export const sender = Effect.fnUntraced(function*(group: string, keepHere?: Keep
     void run(
       offer({ _tag: "undone", state }).pipe(
         Effect.filterOrFail(({ _tag }) => _tag !== "later"),
-        Effect.retry(retries),
+        retry(retries),
         Effect.filterOrFail(({ _tag }) => _tag !== "refused"),
         Effect.catchAll(() => Effect.annotateLogs(Effect.logWarning(unkeptMessage), { room: state.room }))
       )

@@ -9,6 +9,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { RaftStorage, RaftStorageError } from "../../services/RaftStorage.ts"
 import * as GroupFile from "../group/GroupFile.ts"
 import * as LogsAside from "../group/LogsAside.ts"
+import { retry } from "../queues/Retry.ts"
 import { defaults } from "../raft/RaftLogOptions.ts"
 import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
 import { type Contents, contentsOf } from "./StoredLog.ts"
@@ -43,7 +44,7 @@ export const read = Effect.fnUntraced(function*(
   if (place === undefined) return null
   const file = (yield* GroupFile.read(place))!
   // A node that writes meanwhile can make the copy inconsistent.
-  const stored = yield* Effect.retry(load(join(place, GroupFile.logName(file.group)), thread), { times: 2 })
+  const stored = yield* retry(load(join(place, GroupFile.logName(file.group)), thread), { times: 2 })
   const contents = stored && contentsOf(game, stored, GroupFile.keptOf(file).rules ?? rulesOf(game), defaults.sessions)
   return typeof contents === "string" ? yield* new RaftStorageError({ reason: "version", detail: contents }) : contents
 })

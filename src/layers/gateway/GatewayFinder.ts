@@ -4,9 +4,10 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { PlacementError, RoomPlacementService } from "../../services/RoomPlacement.ts"
 import * as RoomFinders from "../clients/RoomFinders.ts"
 import type { RequestTarget, Rooms } from "../clients/SeatsHeld.ts"
+import { retry } from "../queues/Retry.ts"
 
 const retryWhileAway = <A>(call: Effect.Effect<A, PlacementError>): Effect.Effect<A, PlacementError> =>
-  Effect.retry(call, { schedule: Schedule.spaced(100), while: ({ reason }) => reason === "away" })
+  retry(call, { schedule: Schedule.spaced(100), while: ({ reason }) => reason === "away" })
 
 export const make = (replica: Rooms, requests: RequestTarget, placement: RoomPlacementService) => {
   const exists = (room: RoomId): Effect.Effect<boolean, PlacementError> =>

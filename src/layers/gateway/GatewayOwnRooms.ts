@@ -8,6 +8,7 @@ import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
 import { membersOf } from "../cluster/Ring.ts"
 import * as RoomCalling from "../cluster/RoomCalling.ts"
+import { retry } from "../queues/Retry.ts"
 
 const unanswered = (detail = "The servers cannot list rooms right now. Try again.") =>
   new PlacementError({ reason: "away", detail })
@@ -37,6 +38,6 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, await
       )
       const byName = new Map(answers.flat().map((one) => [one.room, one]))
       return [...byName.values()].sort((a, b) => a.room < b.room ? -1 : 1).slice(0, ownRoomsMax)
-    }, (asking) => Effect.zipRight(handover, Effect.retry(asking, retries)))
+    }, (asking) => Effect.zipRight(handover, retry(asking, retries)))
   } satisfies OwnRoomsService
 })

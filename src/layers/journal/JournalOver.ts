@@ -15,6 +15,7 @@ import { Journal, type JournalError, type JournalService } from "../../services/
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { apart, errand, repeatedly } from "../../services/Organs.ts"
 import { inOrder } from "../queues/HandleEach.ts"
+import { retry } from "../queues/Retry.ts"
 import type { Keep } from "./Archive.ts"
 import * as BackgroundSync from "./BackgroundSync.ts"
 import * as BlockedFiles from "./BlockedFiles.ts"
@@ -211,7 +212,7 @@ export const make = Effect.fnUntraced(function*(
   const resume = Effect.gen(function*() {
     yield* tasks.clear
     yield* Effect.sleep(retryEveryMs)
-    yield* Effect.retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
+    yield* retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
     ;[stopped, checkpointAtMs] = [null, nowMs() + checkpointEveryMs]
     if (!log.hasWaiting) first.push(...next.splice(0))
     work.unsafeOpen()

@@ -17,6 +17,7 @@ import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from 
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { organ } from "../../services/Organs.ts"
 import { nonce } from "../links/LinkPlace.ts"
+import { retry } from "../queues/Retry.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
 import { lackOf, refused } from "./PostgresErrors.ts"
 import type { Rows } from "./PostgresPool.ts"
@@ -75,7 +76,7 @@ const cleanUp = Effect.fnUntraced(
   function*(registry: Effect.Effect<unknown, unknown>, batch: Effect.Effect<number, ClusterStorageError>) {
     for (let rooms = 0, hasFailed = false;;) {
       // Reading the registry first ensures that the rooms of a newer release are never deleted.
-      yield* Effect.retry(registry, Schedule.spaced(1_000))
+      yield* retry(registry, Schedule.spaced(1_000))
       const deleted = yield* Effect.either(batch)
       if (Either.isLeft(deleted)) {
         hasFailed = true

@@ -2,6 +2,7 @@
 import { Effect, Layer, Logger, LogLevel } from "effect"
 import type { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { keptDays, PageArchive, PageArchiveError } from "../../services/PageArchive.ts"
+import { retry } from "../queues/Retry.ts"
 import { answerWithinMs, connector } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, problemOf } from "./PostgresErrors.ts"
 import { grantDefaultReads, revokeDefaultGrants } from "./PostgresGrants.ts"
@@ -52,7 +53,7 @@ export const layer = (url: string, clusterName: string): Layer.Layer<PageArchive
         Effect.tryPromise({ try: () => pool.run("write", statements, withinMs), catch: (error) => error }).pipe(
           Effect.uninterruptible,
           // The connection is idle for long, and a firewall may have dropped it.
-          Effect.retry({ times: 1, until: isFromServer }),
+          retry({ times: 1, until: isFromServer }),
           inTurn.withPermits(1),
           Effect.disconnect
         )

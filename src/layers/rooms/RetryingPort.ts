@@ -2,6 +2,7 @@
 import { Effect, Schedule } from "effect"
 import type { RoomPortService } from "../../services/RoomPort.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
+import { retry } from "../queues/Retry.ts"
 
 const retryForMs = 15_000
 const attemptWithinMs = 8_000
@@ -26,7 +27,7 @@ export const make = (port: RoomPortService, stopped: Effect.Effect<void>): RoomP
           duration: withinMs,
           onTimeout: () => unavailable(`The host or the storage has not answered within ${withinMs / 1_000} s.`)
         }),
-        Effect.retry({ schedule: backoff, while: ({ reason }) => reason === "unavailable" && hasTime() })
+        retry({ schedule: backoff, while: ({ reason }) => reason === "unavailable" && hasTime() })
       )
       return Effect.raceFirst(whenStopped, attempts)
     })

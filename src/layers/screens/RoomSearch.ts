@@ -13,6 +13,7 @@ import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { OwnRooms } from "../../services/OwnRooms.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
 import type { PlacementError } from "../../services/RoomPlacement.ts"
+import { retry } from "../queues/Retry.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { encode, type Screen } from "./Screen.ts"
 
@@ -114,7 +115,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
       Effect.map(Effect.merge(roomFor(screen, wanted)), (result) => screen.send(encode({ _tag: "found", id, result }))),
     /** Null if a client may enter an unlisted room. It may be a player who reconnects, so it waits rather than fail. */
     refusalOf: (screen: Screen, room: RoomId): Effect.Effect<SeatError | null> =>
-      Effect.retry(existing(screen, room), {
+      retry(existing(screen, room), {
         while: ({ reason }) =>
           reason === "busy" ? Effect.as(Effect.sleep(Duration.millis(waitForGuessMs)), true) : Effect.succeed(false)
       }).pipe(Effect.match({ onFailure: seatErrorOf, onSuccess: () => null }))

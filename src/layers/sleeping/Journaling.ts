@@ -9,6 +9,7 @@ import type { Mark } from "../../protocol/Sleeper.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, type JournalService } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
+import { retry } from "../queues/Retry.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 import type { SleepStore } from "./SleepStore.ts"
 
@@ -27,7 +28,7 @@ export const make = Effect.fnUntraced(
     const end = (mark: Mark): void => {
       const file = stored.end(mark)
       if (file === null) return
-      run(Effect.retry(stored.keep(file), Schedule.spaced(retryEveryMs)))
+      run(retry(stored.keep(file), Schedule.spaced(retryEveryMs)))
       onEnd(mark.room)
     }
     /** For an end whose state this node does not have. */
@@ -51,7 +52,7 @@ export const make = Effect.fnUntraced(
         before,
         Expiry.latestMs(state, clock.unsafeCurrentTimeMillis())
       )
-      if (copy !== null) run(Effect.retry(stored.keepExpired(copy), Schedule.spaced(retryEveryMs)))
+      if (copy !== null) run(retry(stored.keepExpired(copy), Schedule.spaced(retryEveryMs)))
     }
 
     journal.found.ends.forEach(ended)

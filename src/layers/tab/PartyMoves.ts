@@ -18,6 +18,7 @@ import { runner } from "../../services/Organs.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import { WiderParty } from "../../services/WiderParty.ts"
 import { Calls } from "../links/Calls.ts"
+import { retry } from "../queues/Retry.ts"
 import { Directory } from "./Directory.ts"
 import { TabSetup } from "./TabSetup.ts"
 
@@ -94,7 +95,7 @@ const make = Effect.gen(function*() {
       Effect.suspend(() => askOnce(member, invitation)).pipe(
         Effect.filterOrFail((isConfirmed) => isConfirmed),
         Effect.tapError(() => Effect.sleep(askAgainMs)),
-        Effect.retry({ times: tries - 1 }),
+        retry({ times: tries - 1 }),
         Effect.isFailure
       ), { concurrency: "unbounded" })
 

@@ -8,6 +8,7 @@ import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
 import { runner } from "../../../services/Organs.ts"
 import { VoterChanges } from "../../../services/VoterChanges.ts"
 import { Calls } from "../../links/Calls.ts"
+import { retry } from "../../queues/Retry.ts"
 import { type Known, KnownVoters } from "./KnownVoters.ts"
 import type { VoterLog } from "./VoterLog.ts"
 
@@ -42,7 +43,7 @@ export const make = Effect.fnUntraced(function*(known: Known, own: () => VoterLo
   })
   return (change: VoterChange): Effect.Effect<void, ClusterStorageError> =>
     atLeader(change).pipe(
-      Effect.retry(Schedule.spaced(100)),
+      retry(Schedule.spaced(100)),
       Effect.timeout(answerWithinMs),
       Effect.orElseFail(() => noLeader),
       Effect.flatMap((detail) => detail === null ? Effect.void : new ClusterStorageError({ reason: "refused", detail }))

@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
-import { rarely, slow } from "../setup/slow.ts"
+import { slow } from "../setup/slow.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, Lan, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
@@ -143,8 +143,8 @@ describe("a host", () => {
     })
   }
 
-  describe("shutdown", () => {
-    slow(test)("a departing peer's players leave at once, and no others", async () => {
+  slow(describe)("shutdown", () => {
+    test("a departing peer's players leave at once, and no others", async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 2)
       const [peer] = others
@@ -160,23 +160,21 @@ describe("a host", () => {
       assert.equal(after!.players.length, 1)
     })
 
-    slow(test)("a lone node exits at once", async () => {
+    test("a lone node exits at once", async () => {
       const node = await new Lan().start()
       await untilAll("a host", [node], agreed)
       node.signal("SIGINT")
       assert.deepEqual(await node.end(5_000), { code: 0, signal: null })
     })
 
-    rarely(() => {
-      test("all nodes of a cluster can shut down at the same time", async () => {
-        const lan = new Lan()
-        const { nodes } = await play(lan, 3)
-        for (const node of nodes) node.signal("SIGTERM")
-        for (const node of nodes) assert.deepEqual(await node.end(10_000), { code: 0, signal: null })
-      })
+    test("all nodes of a cluster can shut down at the same time", async () => {
+      const lan = new Lan()
+      const { nodes } = await play(lan, 3)
+      for (const node of nodes) node.signal("SIGTERM")
+      for (const node of nodes) assert.deepEqual(await node.end(10_000), { code: 0, signal: null })
     })
 
-    slow(test)("a second SIGINT during a handover exits at once", async () => {
+    test("a second SIGINT during a handover exits at once", async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 2)
       // A successor that has just been paused is not suspected yet, but cannot take over.
@@ -195,16 +193,14 @@ describe("a host", () => {
       assertNothingLost(lan.nodes, [after])
     })
 
-    rarely(() => {
-      test("a handover to an unresponsive node ends the process, but not the game", async () => {
-        const lan = new Lan()
-        const { host, others } = await play(lan, 2, {})
-        others[0]!.signal("SIGSTOP")
-        host.signal("SIGTERM")
-        assert.deepEqual(await host.end(10_000), { code: 0, signal: null })
-        others[0]!.signal("SIGCONT")
-        await untilAll("the other to play on", others, (status) => status.role === "host" && status.players.length > 0)
-      })
+    test("a handover to an unresponsive node ends the process, but not the game", async () => {
+      const lan = new Lan()
+      const { host, others } = await play(lan, 2, {})
+      others[0]!.signal("SIGSTOP")
+      host.signal("SIGTERM")
+      assert.deepEqual(await host.end(10_000), { code: 0, signal: null })
+      others[0]!.signal("SIGCONT")
+      await untilAll("the other to play on", others, (status) => status.role === "host" && status.players.length > 0)
     })
   })
 })

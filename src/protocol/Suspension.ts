@@ -7,9 +7,9 @@ import { bytesUpTo } from "./PlainData.ts"
 
 /**
  * Format 2 has the events `suspended`, `resumed`, `restarted` and `adopted`, the fields `failed`, `isMove` and `countsPauses`,
- * and the changes that a backend makes.
+ * and the changes that a backend makes. Format 3 has the same events, but a rule may set a field to `undefined`.
  */
-export const eventFormat = 2
+export const eventFormat = 3
 
 export const recordingBytesMax = 256 * 1024
 

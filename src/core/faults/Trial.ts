@@ -121,7 +121,9 @@ export class Trial {
   constructor(
     private readonly game: CheckedRules,
     bytesMax: number,
-    private readonly recorder: Recorder | null = null
+    private readonly recorder: Recorder | null = null,
+    /** The nodes of 0.5.0 that will apply the events too. */
+    private readonly olderPeers: ReadonlySet<unknown> = new Set()
   ) {
     this.states = new StateCheck(game, bytesMax)
     const named = (name: string, rule: Rule): Rule => (...given) => {
@@ -180,9 +182,19 @@ export class Trial {
       ?? Room.apply(this.rules, state, event, proposal.reign)
     if (typeof next !== "string" && next.suspended === undefined) {
       this.check(verdict, next)
+      if (this.olderPeers.size > 0) this.refuseUndefinedFields(verdict)
       if (event._tag === "resumed" && state?.suspended?.rule === "view") sharedView(this.rules, next.game)
     }
     return next
+  }
+
+  /** A node of 0.5.0 would keep such a field, and store it as null, which no release could load again. */
+  private refuseUndefinedFields(verdict: Verdict): void {
+    for (const [rule, result] of this.results) {
+      if (reasonOf(result) !== null || Object.is(normalised(result, verdict.state?.game), result)) continue
+      verdict.rule = rule
+      throw new TypeError("A field of the state is undefined, which hostless 0.5.0 cannot store. Upgrade every node.")
+    }
   }
 
   /** An event may call several rules, and the first invalid result is to blame. */

@@ -86,7 +86,7 @@ export class Vetting {
     private readonly nowMs: () => number
   ) {
     this.started = { revision: revisionOf(game), atMs: supervisor.policy().atMs }
-    this.trial = new Trial(game, Infinity, supervisor.recorder)
+    this.trial = new Trial(game, Infinity, supervisor.recorder, supervisor.olderPeers)
     this.renewals = new Renewals(game, rooms.rules)
     this.isInput = guard(game.Input)
     rooms.watch({

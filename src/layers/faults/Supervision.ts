@@ -9,6 +9,7 @@ import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { Deployment } from "../../services/RuleErrors.ts"
+import { inline } from "../queues/Subscribers.ts"
 import * as FailureReports from "./FailureReports.ts"
 
 export interface Supervision {
@@ -57,6 +58,10 @@ export const ofHost = Effect.gen(function*() {
   const supervision = yield* ofNode
   const { supervisor } = supervision
   const links = yield* PeerLinks
+  yield* links.watch(inline((change) => {
+    if (change._tag === "down") supervisor.onUnlinked(change.peerId)
+    else if (change.peer.eventFormat !== undefined) supervisor.olderPeers.add(change.peer.peerId)
+  }))
   supervision.reportSlow = links.reportSlow
   links.onSlow?.((from, { isRunning, room }) => supervisor.onSlow(from, room, isRunning))
   return supervisor

@@ -12,6 +12,20 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
     "returned"
   ],
   [
+    "refusing undefined fields beside an older node",
+    "an undefined field is not sent to a node of 0.5.0",
+    "faults/Trial",
+    "this.refuseUndefinedFields(verdict)",
+    "void 0"
+  ],
+  [
+    "retrying rooms after an upgrade",
+    "a room resumes when the last node of 0.5.0 has gone",
+    "faults/Supervisor",
+    "this.retries.forget()",
+    "void 0"
+  ],
+  [
     "reporting a slow trial",
     "the next host does not run a loop",
     "faults/Supervisor",

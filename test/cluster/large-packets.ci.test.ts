@@ -68,8 +68,9 @@ describe("when large packets are dropped", () => {
       yield* unbroken([one, cluster.node(3)], true)
     }))
 
-  for (const election of often<ReadonlyArray<"bully" | "raft">>(["bully"], ["bully", "raft"])) {
-    inTime(`a host whose events reach nobody is replaced (${election})`, () =>
+  for (const election of ["bully", "raft"] as const) {
+    const define = election === "bully" ? inTime : slow(inTime)
+    define(`a host whose events reach nobody is replaced (${election})`, () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ game, election })
         yield* cluster.startAll([1, 2, 3], { bots: 1 })

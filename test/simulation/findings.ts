@@ -307,7 +307,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "a node that was shutting down when faults ended was not restarted, which blocked the quorum",
     tests: [
-      ["simulation/liveness.test.ts", "a node that is still shutting down when the faults end is restarted"]
+      ["simulation/liveness.ci.test.ts", "a node that is still shutting down when the faults end is restarted"]
     ],
     seed: 202686547170831n,
     seconds: 20,
@@ -534,7 +534,7 @@ export const findings: ReadonlyArray<Finding> = [
     what: "a majority of five out of six members, with too few intact logs, could not be recovered",
     tests: [
       [
-        "simulation/liveness.test.ts",
+        "simulation/liveness.ci.test.ts",
         "the simulated operator stops as many nodes as a recovery needs, and restarts them"
       ],
       [
@@ -605,7 +605,7 @@ export const findings: ReadonlyArray<Finding> = [
   {
     what: "the cluster counted as settled while Raft was still promoting learners",
     tests: [
-      ["simulation/liveness.test.ts", "a Raft cluster has not settled while a node is still a learner"]
+      ["simulation/liveness.ci.test.ts", "a Raft cluster has not settled while a node is still a learner"]
     ],
     seed: 60153n,
     seconds: 60,

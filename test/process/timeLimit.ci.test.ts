@@ -1,10 +1,10 @@
-/** Node's two ways to interrupt a rule, with real loops. */
+/** Node's two ways to interrupt a rule, with real loops. The garbage of in-memory tests would hide the growth of the process. */
 import { syncBuiltinESMExports } from "node:module"
 import v8 from "node:v8"
 import { assert, describe, it, onTestFinished, vi } from "vitest"
-import { attempt, attemptEach, Failed, install, observed } from "../../../src/core/faults/TimeLimit.ts"
-import * as RuleTimeouts from "../../../src/layers/node/RuleTimeouts.ts"
-import { fail } from "./supervised.ts"
+import { attempt, attemptEach, Failed, install, observed } from "../../src/core/faults/TimeLimit.ts"
+import * as RuleTimeouts from "../../src/layers/node/RuleTimeouts.ts"
+import { fail } from "../core/faults/supervised.ts"
 
 const spend = (ms: number): void => {
   for (const endMs = performance.now() + ms; performance.now() < endMs;);

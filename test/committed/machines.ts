@@ -85,6 +85,7 @@ export const nodeOf = (n: number, bug: Bug = ignore, changes: Partial<AnyGame> =
     queue,
     rooms,
     state,
+    supervisor,
     time,
     lead: (epoch: number) => {
       group.isLeader = true

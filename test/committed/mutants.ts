@@ -25,6 +25,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     /^diverged/,
     edit(backlog, "position > asOf && position < this.position", "false")
   ),
+  mutant(
+    "suspending a room that is held back",
+    "a leader that holds a room back for a follower's loop accepts its suspension",
+    /^stuck/,
+    edit(vetting, "isHeld && drafts[0]!._tag !== \"suspended\"", "isHeld")
+  ),
   mutant("hiding a room that other rules have run", change, /^shown/, edit(machine, "mayRun(this.own, state)", "true")),
   mutant(
     "ignoring the requests of other rules",

@@ -1,6 +1,6 @@
 /** A committed log means the same on every node, whatever its rules are and wherever they fail. */
 import { strict as assert } from "node:assert"
-import { RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
+import { install, RuleTimeout } from "../../src/core/faults/TimeLimit.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { logOf, type Node, nodeOf } from "./machines.ts"
 
@@ -161,6 +161,21 @@ export const scenarios = {
     agree(nodes, "x")
     assert.equal(loops, 1, "spread: another node has run the loop")
     assert.equal(nodes[0].state()!.suspended?.rule, "onSpectatorAction")
+  },
+
+  "a leader that holds a room back for a follower's loop accepts its suspension": () => {
+    const bug = (_: unknown, word: string): void => {
+      if (word === "loop") throw new RuleTimeout()
+    }
+    const [leader, follower] = [nodeOf(1), nodeOf(2, bug)]
+    const log = logOf([leader, follower])
+    // The hold lasts for a multiple of the time limit.
+    const uninstall = install({ limitMs: 2_000, run: () => null })
+    leader.supervisor.onSlow("follower" as never, "a" as never, true)
+    uninstall()
+    log.commit(follower.say("loop"))
+    log.settle()
+    assert.equal(leader.state()!.suspended?.rule, "onSpectatorAction", "stuck: the room is not suspended")
   },
 
   "a stored room that cannot be read is kept, while the others play": () => {

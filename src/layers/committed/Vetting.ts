@@ -246,7 +246,9 @@ export class Vetting {
       return Object.assign(new Verdict(proposal), { isSeatRefused: true })
     }
     if (drafts[0]!._tag === "resumed" && state?.suspended?.loopsIn === revisionOf(game)) return null
-    if (state === null ? supervisor.awaitsPeer(room) : supervisor.isHeld(state)) return null
+    const isHeld = state === null ? supervisor.awaitsPeer(room) : supervisor.isHeld(state)
+    // A room that is held for another node's loop is waiting for that node's suspension, which runs no rule.
+    if (isHeld && drafts[0]!._tag !== "suspended") return null
     const named = drafts.map((draft) => draft._tag === "opened" ? { ...draft, rules: this.rooms.rules } : draft)
     const verdict = supervisor.reporting((enter) => {
       enter(room)

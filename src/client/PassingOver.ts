@@ -1,4 +1,4 @@
-/** Leaves a node that lacks the rules in force, once it has named the other nodes. */
+/** Leaves a node that lacks the rules in force, or alone cannot store moves, once it has named the other nodes. */
 import type { Client } from "./Client.ts"
 import type { Nodes } from "./Nodes.ts"
 
@@ -23,8 +23,11 @@ export class PassingOver {
   look(): void {
     const { clock, cluster, connection, session } = this.client
     const { endpoint, hangUp } = connection
-    if (!session.node?.deploy?.lacksRules || (this.relocates && cluster!.elsewhere.length === 0)) return
-    this.cancel ??= clock.after(this.hasMoved ? stayMs : 0, () => {
+    const lacksRules = session.node?.deploy?.lacksRules === true
+    const isStuck = cluster?.isRelieved === true && cluster.servers === "unavailable"
+    if (!lacksRules && !isStuck) return this.reset()
+    if (this.relocates && cluster!.elsewhere.length === 0) return
+    this.cancel ??= clock.after(this.hasMoved || isStuck ? stayMs : 0, () => {
       this.hasMoved = true
       this.nodes.demote(endpoint!)
       if (connection.hangUp === hangUp) connection.moveOn(this.relocates)

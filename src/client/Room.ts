@@ -94,7 +94,7 @@ export interface Moderation {
 export interface ConnectionState {
   /**
    * `waiting`: the node has no host at the moment. `reconnecting` includes a tab that has just woken up.
-   * `unavailable`: the gateway cannot reach the room's servers. `outdated`: the game has been updated, and a reloaded
+   * `unavailable`: the room's servers cannot be reached, or cannot save it. `outdated`: the game has been updated, and a reloaded
    * page gets the same seat. `suspended`: see `fault`. Only `outdated` and `closed` are final.
    */
   readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "suspended" | "outdated" | "closed"

@@ -101,7 +101,8 @@ const connectionOf = (client: Client, epoch: number, around: Around): Connection
     epoch,
     pingMs: pingMs === null ? null : Math.round(pingMs + (host?.rttMs ?? 0)),
     majority: missing === undefined ? null : { missing, needed: majority(voters), of: voters },
-    isSaved: around.tab?.status.isSaved ?? (servers !== undefined || (node?.saves === true && trouble !== "stopped")),
+    isSaved: around.tab?.status.isSaved ??
+      (!isStorageFailing && trouble !== "stopped" && (servers !== undefined || node?.saves === true)),
     error: around.error
   }
 }

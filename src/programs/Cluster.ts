@@ -78,7 +78,7 @@ const runnerOptions = {
       (text) => text === "ack" || text === "actions" ? text : /^[1-9]\d{1,3}ms$/.test(text) ? parseInt(text) : null
     ),
     "TIME|actions|ack",
-    "how much play can be lost if a room's owner and standby fail together; with actions no action, and with ack nothing, but clients then wait for the storage; actions always wait for Raft storage (default: 100ms, or actions for a game with a lifetime)"
+    "what waits for the storage; actions: everything but plain ticks; ack: everything; a time: nothing, and that much play is lost if a room's owner and standby fail together; actions always wait for Raft storage (default: actions)"
   ),
   undoVersion: OptionChecks.optional(
     OptionChecks.integer("undo-version", 2, Number.MAX_SAFE_INTEGER),

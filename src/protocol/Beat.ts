@@ -50,6 +50,8 @@ export const Beat = Schema.Struct({
   flows: optional(Schema.Literal(true)),
   /** Set if the sender is a runner, gateway or tab without work. `patient`: its peers may slow down. */
   idle: optional(Schema.Literal("idle", "patient")),
+  /** Set by a node that never plays unsaved: whether it can store moves now. */
+  stores: optional(Schema.Boolean),
   /** Set if the sender runs in a browser tab. */
   tab: optional(TabState),
   /** The absent nodes that a returning tab is waiting for, because they may have played on without it. */

@@ -13,7 +13,7 @@ export const NodeState = Schema.Literal("up", "suspect", "stalled", "waiting", "
 export type NodeState = typeof NodeState.Type
 
 /**
- * A problem that does not stop play: the journal's disk is `slow`, the journal has `stopped`, or the node's state
+ * A node's own problem: the journal's disk is `slow`, the journal has `stopped`, or the node's state
  * `differed` from the host's.
  */
 export const Trouble = Schema.Struct({

@@ -150,10 +150,12 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   foundedMs: optional(Count),
   /** Set only by a durable server: the id from its cluster's founding. No play passes from one such cluster to another. */
   clusterId: optional(GroupId),
-  /** Set only by a gateway: its clients' rooms that cannot open or advance, because their runner or its storage is failing. */
+  /** The rooms that cannot open or advance, because their runner or the storage is failing. */
   unavailableRooms: optional(Schema.Array(RoomId).pipe(Schema.maxItems(1_024))),
-  /** Set only by a gateway, while a runner cannot use the cluster storage. */
+  /** Set while moves cannot be stored, by this node or by a runner. */
   isStorageFailing: optional(Schema.Literal(true)),
+  /** Set if other servers can store them, so that a client whose room is unavailable here should move. */
+  isRelieved: optional(Schema.Literal(true)),
   /** The names of the missing members, when their absence leaves no majority and so no host. */
   missing: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),
   /** The nodes that have to restart or return before an update of the game lets this one serve its players. */
@@ -165,7 +167,7 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   unanswered: optional(Schema.Array(Unanswered).pipe(Schema.minItems(1))),
   /** Why this node cannot connect over the internet. */
   diagnoses: optional(Schema.Array(Diagnosis)),
-  /** A problem at this node that does not stop play. */
+  /** A problem with this node's journal or state. */
   trouble: optional(Trouble.fields.what),
   /** The names of overloaded nodes. */
   tooSlow: optional(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax))),

@@ -179,7 +179,12 @@ export const Status = Schema.Struct({
   rules: optional(Schema.Struct({ own: RulesId, inForce: Schema.NullOr(RulesId) })),
   /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */
   tooSlow: Schema.Array(Name),
-  /** A problem at this node that does not stop play. */
+  /**
+   * Set while this server cannot store moves. They are `waiting`, or the server is `relieved` by others that can store
+   * them.
+   */
+  storage: optional(Schema.Literal("waiting", "relieved")),
+  /** A problem with this node's journal or state. */
   trouble: optional(Trouble),
   /** `seq` and `clock` describe the room `main`, or the first room if there is no `main`. */
   seq: Seq,

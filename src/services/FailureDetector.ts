@@ -75,6 +75,8 @@ export interface Detector {
   readonly watch: Watch<HealthChange>
   /** How many events this node is behind its host if it is stalled, otherwise null. */
   readonly behind: Effect.Effect<number | null>
+  /** The live peers, and whether each can store moves, if it reports that. @internal */
+  readonly storers?: () => ReadonlyMap<PeerId, boolean | undefined>
   /** Sets the reign that this node's heartbeats report. */
   readonly tellReign: (reign: ReignRef | null) => Effect.Effect<void>
   /** Makes this node's heartbeats report that it is shutting down. */

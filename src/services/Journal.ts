@@ -6,7 +6,7 @@ import { Context, Effect, Schema } from "effect"
 import type { Segment } from "../core/journal/Segment.ts"
 import type { Held } from "../core/journal/WriteAhead.ts"
 import type { RoomState } from "../core/Room.ts"
-import type { Event, Head } from "../protocol/Event.ts"
+import type { Cut, Event, Head } from "../protocol/Event.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Recording, Trouble } from "../protocol/Journal.ts"
 import { Told } from "./Told.ts"
@@ -59,10 +59,17 @@ export interface JournalService {
   readonly keptUpTo: (room: RoomId) => number
   /**
    * Schedules an effect to run once everything appended so far is stored, and returns immediately. If more than 1,024
-   * effects are pending, the oldest is dropped. With a quorum, actions and effects count as stored once they are synced,
-   * and a journal that has stopped runs nothing until it resumes.
+   * effects are pending, the oldest is dropped. Actions and effects count as stored once they are synced. A journal that has
+   * stopped runs nothing until it resumes, unless play continues unsaved.
    */
   readonly onceKept: (effect: Effect.Effect<unknown>) => Effect.Effect<unknown>
+  /** Like `onceKept`, but the logs that need no sync are sent first. @internal */
+  readonly acknowledge?: (
+    cuts: ReadonlyArray<Cut>,
+    send: (cuts: ReadonlyArray<Cut>) => Effect.Effect<unknown>
+  ) => Effect.Effect<unknown>
+  /** False while the journal has stopped, or clients see moves that it has not written. @internal */
+  readonly isSaving?: () => boolean
   /**
    * Runs the effect whenever more events have been stored, for the lifetime of the journal. The effect must be fast.
    */

@@ -10,7 +10,7 @@ export interface Mode {
   readonly transport?: "broker"
   /** The ordering of the ledger's game. A story with a game of its own chooses for itself. */
   readonly ordering?: "committed"
-  /** Whether the ledger's game has a `lifetime`, which makes runners store each action before they acknowledge it. */
+  /** Whether the ledger's game has a `lifetime`. */
   readonly hasLifetime?: boolean
 }
 

@@ -5,6 +5,8 @@ import type { Scenario } from "./syncStories.ts"
 const [policy, journal] = ["core/journal/Durability.ts", "layers/journal/JournalOver.ts"]
 const engine = "layers/runner/RunnerEngine.ts"
 
+const unheld = edit(journal, "background.written(writing)", "background.written([])")
+
 const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
   lacks: `syncing ${what}`,
   edits: [change],
@@ -15,19 +17,19 @@ const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing an action before it is acknowledged",
-    edits: [edit(journal, "isStrict && limits.length > 0", "false")],
+    edits: [unheld],
     scenario: { way: "Raft", title: "one server is down, one loses power, and the third is cut off" },
     caughtBy: /^lost:/
   },
   {
     lacks: "syncing actions without a majority",
-    edits: [edit(journal, "background.written(limits)", "background.written([])")],
+    edits: [unheld],
     scenario: { way: "servers", title: "all lose power right after a move" },
     caughtBy: /^lost:/
   },
   {
     lacks: "syncing effects without a majority",
-    edits: [edit(journal, "background.written(limits)", "background.written([])")],
+    edits: [unheld],
     scenario: { way: "servers", title: "all lose power right after a tick's effect" },
     caughtBy: /^effect repeated:/
   },
@@ -50,7 +52,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "discounting a follower whose journal has stopped",
-    edits: [edit(journal, ": !quorum) return effect", ": true) return effect")],
+    edits: [edit(journal, ": ifStopped === \"unsaved\") return effect", ": true) return effect"), unheld],
     scenario: { way: "Raft", title: "the disks of both followers fill up" },
     caughtBy: /^early:/
   },
@@ -61,15 +63,39 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^early:/
   },
   {
-    lacks: "actions that wait for the Raft storage",
-    edits: [edit(engine, ".outageMs === 0", ".outageMs < 0")],
-    scenario: { way: "Raft runners", title: "all lose power right after a move" },
-    caughtBy: /^lost:/
+    lacks: "waiting for a full disk",
+    edits: [edit(journal, "mayPlayUnsaved ? \"unsaved\" : \"waits\"", "\"unsaved\"")],
+    scenario: { way: "servers", title: "a server with a full disk is stopped while a move waits" },
+    caughtBy: /^early:/
   },
   {
-    lacks: "actions that wait for the database in a game with a lifetime",
+    lacks: "holding a move while the journal tries to resume",
+    edits: [
+      edit(
+        journal,
+        "const restart = Effect.suspend(() => {\n    background.written([...writing, ...waitingMoves()])",
+        "const restart = Effect.suspend(() => {"
+      )
+    ],
+    scenario: { way: "servers", title: "a server with a full disk is stopped while a move waits" },
+    caughtBy: /^early:/
+  },
+  {
+    lacks: "waiting for a hung disk",
+    edits: [edit(journal, "isBehind && sync === \"off\" &&", "isBehind &&")],
+    scenario: { way: "servers", title: "the disk of the only server hangs" },
+    caughtBy: /^early:/
+  },
+  {
+    lacks: "a new seat that waits for the database",
+    edits: [edit(policy, "event._tag !== \"reigned\" && needsSync", "event._tag === \"actions\" && needsSync")],
+    scenario: { way: "runners", title: "a new seat waits for the database" },
+    caughtBy: /^early:/
+  },
+  {
+    lacks: "actions that wait for the database",
     edits: [edit(engine, "journalSync === \"actions\"", "false")],
-    scenario: { way: "runners", title: "all lose power right after a move in a long match" },
+    scenario: { way: "runners", title: "all lose power right after a move" },
     caughtBy: /^lost:/
   },
   {
@@ -78,7 +104,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
       edit(
         "layers/runner/HostedRoom.ts",
         "this.usedAtMs = this.hostedAtMs",
-        "this.storedUpTo = state.seq\nthis.usedAtMs = this.hostedAtMs"
+        "this.moves = []\nthis.usedAtMs = this.hostedAtMs"
       )
     ],
     scenario: { way: "runners", title: "a standby takes over a move that is not stored" },

@@ -1,10 +1,17 @@
 /** Stories about power cuts, full disks and database outages, which must not cost an acknowledged action. */
+import { Effect, Layer } from "effect"
 import assert from "node:assert/strict"
+import type { Room } from "../../src/client/index.ts"
 import { Store } from "../../src/core/standby/Store.ts"
 import { emit } from "../../src/games/index.ts"
+import { groupOf, shardOf } from "../../src/layers/cluster/Ring.ts"
+import { PageStore } from "../../src/layers/screens/PageStore.ts"
+import type { RoomId } from "../../src/protocol/Ids.ts"
+import { JournalError } from "../../src/services/Journal.ts"
 import { SimulatedDisk } from "../../src/simulation/SimulatedDisk.ts"
 import { Substitutes } from "../../src/simulation/Substitutes.ts"
 import type { Play } from "../mutation/Mutant.ts"
+import { roomName } from "./harness/Running.ts"
 import type { State } from "./ledger/game.ts"
 import { entriesOf } from "./ledger/History.ts"
 import type { Way } from "./modes.ts"
@@ -16,8 +23,10 @@ interface Listed extends Options {
   readonly tell: (stage: Stage, diskOf: (node: string) => SimulatedDisk, substitutes: Substitutes) => Promise<void>
 }
 
-const lifetime = { roomMs: 86_400_000 }
 const servers = ["A", "B", "C"]
+
+/** Makes a node tell its clients that it saves. */
+const dataDirectory = Layer.succeed(PageStore, { found: { access: null, bots: [] }, save: () => Effect.void })
 
 /** The host comes first. */
 const rolesIn = async ({ running }: Stage): Promise<ReadonlyArray<string>> => {
@@ -56,6 +65,44 @@ const fullDisks = (first: number): Listed => ({
   }
 })
 
+const waitsAndSaysSo = async (stage: Stage, fail: () => void, mend: () => void): Promise<void> => {
+  const room = await stage.running.roomOf("Ada")
+  const shown = () => [room.connection.status, room.connection.waitsFor, room.connection.isSaved]
+  fail()
+  await waitsUntil(stage, 7_000, () => {
+    assert.deepEqual(shown(), ["unavailable", "storage", false])
+    mend()
+  })
+  await stage.world.sleep(3_500)
+  assert.deepEqual(shown(), ["connected", undefined, true])
+}
+
+const troubledDisks = (fault: "fill" | "hang"): Listed => ({
+  ways: ["servers"],
+  nodes: ["A"],
+  tell: async (stage, diskOf) => {
+    const { nodes } = stage.running
+    await waitsAndSaysSo(stage, () => nodes.forEach((node) => diskOf(node)[fault]()), () => {
+      for (const node of nodes) diskOf(node).mend()
+    })
+    stage.running.cutPower(...nodes)
+    await stage.running.start(...nodes)
+  }
+})
+
+const countingTicks = { step: (state: State) => ({ ...state, version: state.version + 1 }) }
+
+/** While Ada's move waits for a second, the other room gets most of its ticks. */
+const playsOnBeside = async (stage: Stage, other: Room, mend: () => void): Promise<void> => {
+  const clock = () => (other.view as State).version
+  const from = clock()
+  await waitsUntil(stage, 1_000, () => {
+    const ticks = clock() - from
+    assert.ok(ticks >= 0.8 * stage.running.release.game.tickRate, `stalled: the other room got ${ticks} ticks`)
+    mend()
+  })
+}
+
 const table = {
   "one server is down, one loses power, and the third is cut off": {
     ways: ["quorum", "Raft"],
@@ -86,7 +133,7 @@ const table = {
   },
 
   "all lose power right after a move": {
-    ways: ["servers", "broker", "quorum", "Raft", "Raft runners"],
+    ways: ["servers", "broker", "quorum", "Raft", "runners", "Raft runners"],
     tell: async (stage) => {
       await burst(stage)
       await blackout(stage)
@@ -94,7 +141,7 @@ const table = {
   },
 
   "all lose power right after a tick's effect": {
-    ways: ["servers", "Raft"],
+    ways: ["servers", "Raft", "runners"],
     rules: {
       tickRate: 60,
       step: (state: State) => {
@@ -114,18 +161,83 @@ const table = {
   "the disks of both followers fill up": fullDisks(1),
   "the disks of the host and a follower fill up": fullDisks(0),
 
-  "all lose power right after a move in a long match": {
-    ways: ["runners"],
-    rules: { lifetime },
-    tell: async (stage) => {
+  "the disk of the only server fills up": troubledDisks("fill"),
+  "the disk of the only server hangs": troubledDisks("hang"),
+  "the disks of all servers fill up": { ...troubledDisks("fill"), ways: ["servers", "Raft"], nodes: servers },
+
+  "a server with a full disk is stopped while a move waits": {
+    ways: ["servers"],
+    nodes: ["A"],
+    tell: async (stage, diskOf) => {
       await burst(stage)
-      await blackout(stage)
+      diskOf("A").fill()
+      await waitsUntil(stage, 5_000, async () => {
+        await stage.running.stop("A")
+        diskOf("A").empty()
+        await stage.running.start("A")
+      })
+    }
+  },
+
+  "a host whose journal fails hands over, and its players move": {
+    ways: ["servers", "quorum", "Raft"],
+    tell: async (stage, diskOf, substitutes) => {
+      const { ledger, running, world } = stage
+      const host = await running.host()
+      await running.join("Ada", { through: host })
+      const files = diskOf(host)["files"]
+      const failure = new JournalError({ reason: "disk", detail: "input/output error" })
+      substitutes.put(files["delays"], "write", Effect.fail(failure))
+      await burst(stage)
+      await world.sleep(5_000)
+      assert.notEqual(await running.host(), host, "stuck: the host has not handed over")
+      assert.equal((await running.status(host)).storage, "relieved")
+      await ledger.play()
+      substitutes.put(files["delays"], "write", Effect.void)
+    }
+  },
+
+  "a slow sync delays only the room that has a move in it": {
+    ways: ["servers", "Raft"],
+    rules: countingTicks,
+    tell: async (stage, diskOf, substitutes) => {
+      const { running, world } = stage
+      const other = await running.visit("Bo", { room: "other" })
+      for (const node of servers) substitutes.put(diskOf(node)["files"]["delays"], "sync", Effect.sleep(1_200))
+      await world.sleep(1_500)
+      await playsOnBeside(stage, other, () => {})
+      other.close()
+    }
+  },
+
+  "a waiting move delays no other room of its shard": {
+    ways: ["runners"],
+    rules: countingTicks,
+    tell: async (stage) => {
+      const { running } = stage
+      const group = groupOf(running.release.game)
+      const room = Array.from({ length: 999 }, (_, at) => `room-${at}` as RoomId)
+        .find((name) => shardOf(group, name) === shardOf(group, roomName as RoomId))!
+      const other = await running.visit("Bo", { room })
+      running.cut("database")
+      await playsOnBeside(stage, other, () => running.heal())
+      other.close()
+    }
+  },
+
+  "a new seat waits for the database": {
+    ways: ["runners"],
+    tell: async ({ running, world }) => {
+      running.cut("database")
+      const joined = running.join("Bo")
+      assert.equal(await Promise.race([joined, world.sleep(2_000).then(() => "waiting")]), "waiting", "early: seated")
+      running.heal()
+      await joined
     }
   },
 
   "a standby takes over a move that is not stored": {
     ways: ["runners"],
-    rules: { lifetime },
     tell: async (stage, _, substitutes) => {
       const { running, world } = stage
       const { append } = Store.prototype
@@ -136,28 +248,9 @@ const table = {
     }
   },
 
-  "a long match waits for the database, and says so": {
+  "a match waits for the database, and says so": {
     ways: ["runners"],
-    rules: { lifetime },
-    tell: async (stage) => {
-      const { running, world } = stage
-      const room = await running.roomOf("Ada")
-      running.cut("database")
-      await waitsUntil(stage, 7_000, () => {
-        assert.deepEqual([room.connection.status, room.connection.waitsFor], ["unavailable", "storage"])
-        running.heal()
-      })
-      await world.sleep(2_500)
-      assert.deepEqual([room.connection.status, room.connection.waitsFor], ["connected", undefined])
-    }
-  },
-
-  "a short match continues without the database": {
-    ways: ["runners"],
-    tell: async (stage) => {
-      stage.running.cut("database")
-      await burst(stage)
-    }
+    tell: (stage) => waitsAndSaysSo(stage, () => stage.running.cut("database"), () => stage.running.heal())
   }
 } satisfies Record<string, Listed>
 
@@ -180,7 +273,7 @@ export const run = async (scenario: Scenario, options?: Options): Promise<void> 
     disks.set(node, this)
     return identity.call(this, node)
   })
-  const all = { players: ["Ada"], limitMs: 40_000, ...story, ...options }
+  const all = { players: ["Ada"], limitMs: 40_000, release: { services: dataDirectory }, ...story, ...options }
   return audited(way, (stage) => story.tell(stage, (node) => disks.get(node)!, substitutes), all).finally(() =>
     substitutes.restore()
   )

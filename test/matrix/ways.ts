@@ -25,6 +25,7 @@ export interface Options {
   readonly players?: ReadonlyArray<string>
   /** Changes to the ledger's game. */
   readonly rules?: Rules
+  readonly release?: Partial<Release>
   /** The virtual time after which the story fails. The default is ten minutes. */
   readonly limitMs?: number
   /** Receives every log line. */
@@ -91,7 +92,7 @@ export const story = (
   game: AnyGame,
   hooks: ServerHooks | null,
   tell: (running: Running, world: World, logs: ReadonlyArray<string>) => Promise<void>,
-  options: Pick<Options, "limitMs" | "nodes" | "seed" | "trace"> & { readonly release?: Partial<Release> } = {}
+  options: Pick<Options, "limitMs" | "nodes" | "release" | "seed" | "trace"> = {}
 ): Promise<void> =>
   inWorld(options, async (world, logs) => {
     const first = { nodes: undefined, runners: ["A", "B", "gateway 1"], tabs: ["Founder"] }[modes[way].engine]
@@ -104,7 +105,7 @@ export const audited = (way: Way, tell: Story, options: Options = {}): Promise<v
   inWorld(options, async (world, logs) => {
     const mode = { ...modes[way], hasLifetime: options.rules?.lifetime !== undefined }
     const recorder = new Recorder(world)
-    const release = { game: rulesFor(mode, options.rules), hooks: recorder.hooks }
+    const release = { game: rulesFor(mode, options.rules), hooks: recorder.hooks, ...options.release }
     const running = await launch(world, mode, release, options.nodes, recorder)
     const ledger = new Ledger(world, mode, running, recorder)
     for (const player of options.players ?? ["Ada", "Bo", "Cy"]) await running.join(player)

@@ -8,16 +8,15 @@ const [self, other] = [1, 2].map((number) =>
   ({ number, peerId: peerIdOf(number), process: `${number}`, isDraining: false, challenged: 0 }) as Member
 ) as [Member, Member]
 
-it("the journal stands in for a standby, until the runner has been alone for a minute", () => {
+it("with --journal-sync 100ms, the journal stands in for a missing standby unless the runner is alone", () => {
   const membership = new Membership(self, 60_000, new Map())
   const needsJournal = (nowMs: number, members: ReadonlyArray<Member>, standby = 0) => {
     membership.learn({ ...empty, members }, nowMs)
     return membership.needsJournal({ owner: 1, standby } as Lock, nowMs)
   }
-  assert.isFalse(needsJournal(0, [other]), "a predecessor is no company")
   assert.isFalse(needsJournal(1, [self]))
   assert.isTrue(needsJournal(2, [self, other]))
   assert.isFalse(needsJournal(3, [self, other], 2))
   assert.isTrue(needsJournal(4, [self, { ...other, isDraining: true }], 2))
-  assert.deepEqual([100_000, 159_999, 160_000].map((nowMs) => needsJournal(nowMs, [self])), [true, true, false])
+  assert.isFalse(needsJournal(5, [self]))
 })

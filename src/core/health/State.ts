@@ -90,6 +90,8 @@ export interface Watched<P extends Linked> {
   eventsBehind: number | null
   /** Whether the peer is shutting down. */
   leaving: boolean
+  /** Whether the peer can store moves, if it reports that. @internal */
+  stores?: boolean | undefined
   /** The state of the peer's browser tab, if it runs in one. */
   tab?: TabState | undefined
   /** The absent nodes that the peer is waiting for. */
@@ -178,6 +180,7 @@ export type BeatContent = Pick<
   | "leaving"
   | "rests"
   | "flows"
+  | "stores"
   | "tab"
   | "reach"
   | "awaits"

@@ -162,6 +162,7 @@ const onHeard = <P extends Linked>(
   entry.heardNumberAt = now
   entry.rests = beat.rests === true
   entry.flows = beat.flows === true
+  entry.stores = beat.stores
   entry.tab = beat.tab
   entry.awaits = beat.awaits
   entry.reach = beat.reach

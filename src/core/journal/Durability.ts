@@ -37,3 +37,7 @@ export const needsSync = (before: RoomState, event: Event, after: RoomState): bo
       return true
   }
 }
+
+/** Whether a runner has to store these events before it shows them. Its epochs are in the registry. */
+export const hasMove = (before: RoomState, events: ReadonlyArray<Event>, after: RoomState): boolean =>
+  events.some((event) => event._tag !== "reigned" && needsSync(before, event, after))

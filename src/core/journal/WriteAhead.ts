@@ -62,6 +62,11 @@ export class WriteAhead {
     return (this.unrecorded.values().next().value?.sinceMs ?? Infinity) + recordAfterMs
   }
 
+  /** @internal */
+  get waitingRooms(): Iterable<RoomId> {
+    return this.waiting.keys()
+  }
+
   get hasWaiting(): boolean {
     return this.waiting.size > 0
   }

@@ -8,6 +8,7 @@ import type { LogEvents } from "../../protocol/Replication.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { matchesDigest } from "../checks/Digests.ts"
 import { Applier } from "../faults/Applier.ts"
+import { hasMove } from "../journal/Durability.ts"
 import type * as Room from "../Room.ts"
 import { wear, wornMax } from "../Wear.ts"
 import { RecordStream } from "./RecordStream.ts"
@@ -25,6 +26,8 @@ export interface Copy {
   readonly omitted?: ReadonlySet<RoomId>
   /** The events that led to each room's state. After a takeover, a gateway that lacks them needs no snapshot. */
   recent?: Map<RoomId, Array<Event>>
+  /** Each room's last event that the journal may have to store before it is shown. Without an entry, any may. */
+  lastMoves?: Map<RoomId, number>
   records?: RecordStream<RoomId>
 }
 
@@ -66,6 +69,10 @@ export class Copies {
       state = typeof next === "string" ? { ...state, seq: event.seq } : next
     }
     if (digest !== null && !matchesDigest(state, digest.hash)) return "differs"
+    const before = copy!.rooms.get(room)!
+    const lastMoves = copy!.lastMoves ??= new Map()
+    if (hasMove(before, events, state)) lastMoves.set(room, state.seq)
+    else if (!lastMoves.has(room)) lastMoves.set(room, before.seq)
     copy!.rooms.set(room, state)
     copy!.step = step
     remember(copy!, room, events)
@@ -81,6 +88,7 @@ export class Copies {
       if (state?.room !== room || !copy.rooms.has(room) || wear(state) > wornMax) return
       copy.rooms.set(room, state)
       copy.recent?.delete(room)
+      copy.lastMoves?.delete(room)
     }
     copy.step = step
   }

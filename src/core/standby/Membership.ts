@@ -36,8 +36,6 @@ const rejoinAfterMs = 3_000
 const awaitedForMs = 10_000
 /** A successor waits longer than a lease, because the players are still connected to a member that is merely slow. */
 const successorPatienceMs = 4_000
-/** A cluster's last member counts as a single server after this long. Until then, the others may be restarting. */
-const singleAfterMs = 60_000
 
 export type Health = ReadonlyMap<PeerId, "up" | "suspect">
 
@@ -48,10 +46,11 @@ export class Membership {
   isUsed = false
   /** When a read of the storage last failed. */
   readFailedAtMs = -Infinity
+  /** When this runner last found that it cannot write to the storage. */
+  writeFailedAtMs = -Infinity
   readonly predecessor: Predecessor
   private readonly handover = new Handover()
   private awaitedAtMs = -Infinity
-  private singleFromMs = -Infinity
   private hasRead = false
   private registry = empty
   private others: ReadonlyArray<Member> = []
@@ -94,8 +93,6 @@ export class Membership {
     this.predecessor.learn(registry, this.hasRead)
     this.me = me
     this.others = members.filter(({ peerId }) => peerId !== this.self.peerId)
-    const hasCompany = me !== undefined && members.length > 1
-    this.singleFromMs = hasCompany ? Infinity : Math.min(this.singleFromMs, nowMs + singleAfterMs)
     this.challenges = new Map(members.map(({ challenged }) => [challenged, this.challenges.get(challenged) ?? nowMs]))
     for (const by of this.pulses.keys()) if (!members.some(({ number }) => number === by)) this.pulses.delete(by)
   }
@@ -135,11 +132,11 @@ export class Membership {
   }
 
   /**
-   * Whether the journal has to stand in for a shard's second copy, because runners often fail in quick succession. A single
-   * server does without one, unless a successor is waiting, which gets only what is stored.
+   * Whether the journal has to stand in for a shard's second copy, although the operator has let moves run ahead of it. A
+   * single server does without one, unless a successor is waiting, which gets only what is stored.
    */
   needsJournal(lock: Lock, nowMs: number): boolean {
-    return this.isAwaited(nowMs) || (nowMs < this.singleFromMs && !keepsTwoCopies(this.registry, lock))
+    return this.isAwaited(nowMs) || (this.others.length > 0 && !keepsTwoCopies(this.registry, lock))
   }
 
   hasLease(nowMs: number): boolean {
@@ -172,9 +169,8 @@ export class Membership {
   pulsesAt(atMs: number, gateways: number): ReadonlyArray<readonly [PeerId, Pulse]> {
     const { me } = this
     const suspects = this.missing().map(({ number }) => number)
-    if (me !== undefined && atMs - Math.max(this.readAtMs, this.joinedAtMs) > storageLostAfterMs) {
-      suspects.push(me.number)
-    }
+    const cannotRead = atMs - Math.max(this.readAtMs, this.joinedAtMs) > storageLostAfterMs
+    if (me !== undefined && (cannotRead || atMs - this.writeFailedAtMs < storageLostAfterMs)) suspects.push(me.number)
     return me === undefined ? [] : this.others.map(({ challenged, number, peerId }) => {
       const last = challenged === 0 ? this.pulses.get(number) : undefined
       return [peerId, {
@@ -225,10 +221,13 @@ export class Membership {
     return member === undefined ? unheard : [...unheard, member]
   }
 
-  /** The members that cannot read the storage although this runner can. */
+  /** The members that cannot use the storage although this runner can. */
   private withoutStorage(nowMs: number): ReadonlyArray<Member> {
     const isReading = nowMs - this.readAtMs < leaseMs && nowMs - this.readingSinceMs >= reconnectWithinMs
-    return isReading ? this.others.filter(({ number }) => this.pulses.get(number)?.suspects.includes(number)) : []
+    const isWriting = nowMs - this.writeFailedAtMs >= reconnectWithinMs
+    return isReading && isWriting
+      ? this.others.filter(({ number }) => this.pulses.get(number)?.suspects.includes(number))
+      : []
   }
 
   private noteAnswers(members: ReadonlyArray<Member>, nowMs: number): void {

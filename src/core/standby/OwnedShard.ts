@@ -91,17 +91,22 @@ export class OwnedShard {
     one.sinceMs = nowMs
   }
 
-  /** Removes and returns the oldest step if clients may see it. */
+  /** Removes and returns the oldest step that clients may see. One that waits for the journal holds up only its own room. */
   release(isKept: (state: RoomState) => boolean): Step | undefined {
-    const [first] = this.pending
-    const isHeld = first !== undefined && this.followers.every(({ held }) => held >= first.step)
-    return isHeld && isKept(first.state) ? this.pending.shift() : undefined
+    const waiting: Array<RoomId> = []
+    for (const [at, step] of this.pending.entries()) {
+      if (!this.isHeld(step)) break
+      if (waiting.includes(step.state.room)) continue
+      if (isKept(step.state)) return this.pending.splice(at, 1)[0]
+      waiting.push(step.state.room)
+    }
+    return undefined
   }
 
   /** Whether all followers hold the room's latest state. */
   isReplicated(room: RoomId): boolean {
     const last = this.pending.findLast(({ state }) => state.room === room)
-    return last === undefined || this.followers.every(({ held }) => held >= last.step)
+    return last === undefined || this.isHeld(last)
   }
 
   /** Whether a follower that could take over may still have a room that is not among `rooms`. */
@@ -119,13 +124,18 @@ export class OwnedShard {
     return this.pending.length > 0 || this.followers.some(({ held, sent }) => sent < 0 || held < this.step)
   }
 
-  /** How long the oldest step has been waiting. */
+  /** How long the oldest step has been waiting for the followers. */
   lagMs(nowMs: number): number {
-    return nowMs - (this.pending[0]?.atMs ?? nowMs)
+    return nowMs - (this.pending.find((step) => !this.isHeld(step))?.atMs ?? nowMs)
   }
 
-  isHeldUp(nowMs: number): boolean {
-    return this.lagMs(nowMs) > patienceMs
+  /** Whether the followers lag, or the room's own steps have waited too long for the journal. */
+  isHeldUp(nowMs: number, room?: RoomId): boolean {
+    for (const step of this.pending) {
+      if (nowMs - step.atMs <= patienceMs) break
+      if (step.state.room === room || !this.isHeld(step)) return true
+    }
+    return false
   }
 
   /**
@@ -146,5 +156,9 @@ export class OwnedShard {
     if (wanted === standby) return isHeir ? { shard, turn, standby: null } : null
     this.followers = [...this.followers, follower(wanted)]
     return "copy"
+  }
+
+  private isHeld({ step }: Step): boolean {
+    return this.followers.every(({ held }) => held >= step)
   }
 }

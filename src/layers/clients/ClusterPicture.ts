@@ -14,6 +14,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
+import { Journal } from "../../services/Journal.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
@@ -21,6 +22,7 @@ import { Replica } from "../../services/Replica.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
+import * as StorageWait from "../engine/StorageWait.ts"
 import * as Networks from "../sockets/Networks.ts"
 
 /** Rules that throw end their room, but must not stop the list. */
@@ -77,6 +79,8 @@ export const make = Effect.gen(function*() {
   const clientPort = yield* ClientPort
   const moderator = yield* Moderator
   const readDeploy = yield* deployReader
+  const journal = yield* Journal
+  const storageWait = yield* StorageWait.make
 
   const collect = Effect.gen(function*() {
     const { reign, role } = yield* election.standing
@@ -128,6 +132,8 @@ export const make = Effect.gen(function*() {
     nodes.sort((a, b) => a.peerId < b.peerId ? 1 : -1)
     const trouble = replica.trouble?.()
     const clusterId = election.servers?.voters()?.cluster
+    const wait = storageWait()
+    const unavailableRooms = wait === null ? [] : rooms.map(({ room }) => room).filter(wait.holds)
     const view: ClusterView = {
       ...(clusterId !== undefined && { clusterId }),
       epoch: reign?.epoch ?? null,
@@ -146,6 +152,9 @@ export const make = Effect.gen(function*() {
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),
       ...behindOf(states.behind),
       ...(trouble && { trouble: trouble.what }),
+      ...((wait !== null || journal.isSaving?.() === false) && { isStorageFailing: true }),
+      ...(wait !== null && wait.relief.length > 0 && { isRelieved: true }),
+      ...(unavailableRooms.length > 0 && { unavailableRooms }),
       nodes,
       rooms: rooms.map((state) => ({
         ...summaryOf(game, state),

@@ -1,5 +1,6 @@
 /** Metrics specific to runners and gateways. */
 import { Effect, Metric, MetricBoundaries, MetricLabel } from "effect"
+import { storageUp } from "../../services/DiskHealth.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 
 const seconds = MetricBoundaries.fromIterable([0.005, 0.01, 0.02, 0.04, 0.08, 0.15, 0.3, 0.5, 1, 2, 3, 10])
@@ -14,7 +15,7 @@ const metrics = {
     "Rooms hosted by this runner that have no standby."
   ),
   lag: gauge("standby_lag_seconds", "Age of the oldest event that a standby has not acknowledged."),
-  storage: gauge("storage_up", "Whether this runner can both read and write the cluster storage."),
+  storage: storageUp,
   readable: gauge("storage_readable", "Whether this runner can read the cluster storage."),
   writable: gauge("storage_writable", "Whether this runner can write to the cluster storage."),
   takeovers: counter("takeovers", "Rooms that this runner took over as their standby, by cause."),

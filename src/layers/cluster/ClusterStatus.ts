@@ -19,7 +19,9 @@ import { KnownRegistry } from "./KnownRegistry.ts"
 import * as RoomList from "./RoomList.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
-export interface Own extends Pick<Status, "role" | "waitsFor">, Pick<ShardingStatus, "isDrained" | "isServing"> {
+export interface Own
+  extends Pick<Status, "role" | "storage" | "waitsFor">, Pick<ShardingStatus, "isDrained" | "isServing">
+{
   /** Why the process is not ready for players, or null if it is. Anyone can read this at `/ready`. */
   readonly notReady: string | null
   readonly rooms: ReadonlyArray<RoomState>
@@ -85,6 +87,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
       role,
       election: electionOf(voters),
       waitsFor: waitsFor ?? promotion,
+      ...(now.storage && { storage: now.storage }),
       otherProtocols: otherProtocols.list(),
       game: game.name,
       tickRate: game.tickRate,

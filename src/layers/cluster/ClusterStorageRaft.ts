@@ -18,6 +18,7 @@ import {
   type StorageRequest
 } from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
+import { DiskHealth } from "../../services/DiskHealth.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { RaftStorage } from "../../services/RaftStorage.ts"
 import { Calls } from "../links/Calls.ts"
@@ -152,7 +153,15 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
         Effect.map(Effect.flatMap(Effect.fromNullable(readRequest(body)), answer), (found) =>
           encodeBody(found, "msgpack")))
 
+      const health = yield* DiskHealth
+      const diskProblem = (): string | null =>
+        health?.problem() ?? null
+      const readOnly: Ask = (request, read) =>
+        readingOf(request) === null ? Effect.fail(diskProblem()) : (answer as Ask)(request, read)
       const route = (): Ask | null => {
+        if (diskProblem() !== null) {
+          return bestOthers(known).fitness > 0 ? askOthers : readOnly
+        }
         const own = known.own!
         const leader = own.log?.leader ?? null
         // If A leads and B can only reach C, B must go through C. Otherwise it could not renew its lease.
@@ -172,7 +181,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Opt
           route()?.(request, read) ?? Effect.flatMap(whenStarted, () => (route() ?? askOthers)(request, read))
         )
       known.change = yield* VoterRequests.make(known, life.log)
-      return storageOf(ask, () => known.cluster === null ? life.obstacle() : noMajority(known))
+      return storageOf(ask, () => diskProblem() ?? (known.cluster === null ? life.obstacle() : noMajority(known)))
     })
   )
 

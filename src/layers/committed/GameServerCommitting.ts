@@ -230,7 +230,10 @@ export const layer = Layer.scoped(
       })
     }
 
-    const heirs = Effect.map(followers, (peers) => peers.filter((peer) => group.now()?.voters.includes(peer)))
+    const heirs = Effect.map(
+      followers,
+      (peers) => peers.filter((peer) => group.now()?.voters.includes(peer) && detector.storers?.().get(peer) !== false)
+    )
     yield* startHousekeeping(housekeeping, vetting, heirs, queue, work, nowMs)
     /** A node with other rules would only hand the role on, unless no other is left. */
     const alike = (peers: ReadonlyArray<PeerId>): ReadonlyArray<PeerId> =>

@@ -19,12 +19,14 @@ import { backend } from "./EngineBackend.ts"
 import { aroundPlaced, health } from "./EngineParts.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 import { hidePrivate } from "./PrivateServices.ts"
+import * as StorageWait from "./StorageWait.ts"
 import * as StoredPlay from "./StoredPlay.ts"
 
 export { around, health } from "./EngineParts.ts"
 
 /** `EngineBully.game`, with a backend and sleeping rooms. */
 const game = backend.pipe(
+  Layer.provide(StorageWait.layer),
   Layer.provide(StoredPlay.ticking),
   Layer.provideMerge(NodeStatusLive.layer),
   Layer.provideMerge(Layer.provide(GameClientLocal.layer, Layer.provide(Blocking.replica, SleepingRooms.replica))),

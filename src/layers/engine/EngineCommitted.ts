@@ -9,6 +9,7 @@ import { backend } from "./EngineBackend.ts"
 import { aroundPlaced } from "./EngineParts.ts"
 import * as EngineRaftLog from "./EngineRaftLog.ts"
 import { hidePrivate } from "./PrivateServices.ts"
+import * as StorageWait from "./StorageWait.ts"
 
 export { forPlayers, type Options } from "./EngineRaftLog.ts"
 
@@ -19,6 +20,7 @@ export const layer = (options: EngineRaftLog.Options = {}) =>
 /** The same engine without the handover on release, so that it stops like a crashed process. */
 export const abrupt = (options: EngineRaftLog.Options = {}) =>
   backend.pipe(
+    Layer.provide(StorageWait.layer),
     Layer.provideMerge(hidePrivate(RoomPortCommitted.layer)),
     Layer.provideMerge(EngineRaftLog.abrupt(options))
   )

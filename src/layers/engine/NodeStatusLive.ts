@@ -32,6 +32,7 @@ import * as Supervision from "../faults/Supervision.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { playersIn, playersWith } from "./PlayerStatuses.ts"
+import * as StorageWait from "./StorageWait.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
 const downShownMs = 10_000
@@ -144,6 +145,7 @@ export const layer = Layer.scoped(
     const clientPort = yield* ClientPort
     const sleeping = yield* Sleeping
     const noHost = yield* NoHostReason.make
+    const storageWait = yield* StorageWait.make
     const nodeStates = yield* NodeStates.make
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -176,6 +178,8 @@ export const layer = Layer.scoped(
       const isUnanswered = config.guest === true && rooms.length === 0
       const diagnoses = relevant(linked?.diagnoses ?? [], reign !== null)
       const [trouble, update] = [replica.trouble?.(), replica.update?.()]
+      const wait = storageWait()
+      const storage = wait && (wait.isOwn ? "this server's disk" : "the disks of a majority of the servers")
       const result: Status = {
         peerId: identity.peerId,
         name: identity.name,
@@ -189,7 +193,9 @@ export const layer = Layer.scoped(
         epoch: reign?.epoch ?? null,
         host: states.role === "electing" ? null : reign?.host ?? null,
         ...membershipOf(yield* election.status, election.servers),
-        waitsFor: describe(reason, isUnanswered, update) ?? election.servers?.waitsFor() ?? null,
+        waitsFor: describe(reason, isUnanswered, update) ?? election.servers?.waitsFor() ??
+          (storage && `${storage} to accept writes`),
+        ...(wait && { storage: wait.relief.length > 0 ? "relieved" : "waiting" }),
         missing: reason.missing,
         unanswered: yield* unanswered,
         ...(diagnoses.length > 0 && { diagnoses }),

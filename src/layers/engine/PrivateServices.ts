@@ -3,6 +3,7 @@
  * and would no longer compile. The layer still provides them, and their users look them up as optional services.
  */
 import type { Layer } from "effect"
+import type { DiskHealth } from "../../services/DiskHealth.ts"
 import type { OwnRooms } from "../../services/OwnRooms.ts"
 import type { RoomFinder } from "../../services/RoomFinder.ts"
 import type { RoomPort } from "../../services/RoomPort.ts"
@@ -17,6 +18,7 @@ type Private =
   | BackendHooks
   | Decorated
   | Deployment
+  | DiskHealth
   | OwnRooms
   | RoomFinder
   | RoomPort

@@ -33,6 +33,17 @@ const whileDraining = (gateway: Status, { rooms, sharding, waitsFor }: Status): 
   }
 }
 
+/** The gateway is ready if it reaches a runner that can store, which is then another server's. */
+const withoutStorage = (gateway: Status, { sharding, waitsFor }: Status): Status => {
+  const { isReady, isServing = true, notReady = sharding!.notReady! } = gateway.sharding!
+  return {
+    ...gateway,
+    waitsFor,
+    storage: isReady ? "relieved" : "waiting",
+    sharding: { ...gateway.sharding!, isReady: false, isServing: isServing && !isReady, notReady }
+  }
+}
+
 /** The gateway's status, with its runner's id and progress in draining if it has one. */
 export const including = (gateway: Required<StatusService>): Effect.Effect<StatusService> =>
   Effect.map(
@@ -45,7 +56,11 @@ export const including = (gateway: Required<StatusService>): Effect.Effect<Statu
         status: Effect.zipWith(gateway.status, status, (own, runner) => {
           // If the gateway waits for a runner, its own runner knows why there is none.
           const waitsFor = own.waitsFor && (runner.waitsFor ?? own.waitsFor)
-          const now = isDraining() ? whileDraining(own, runner) : { ...own, waitsFor }
+          const now = isDraining()
+            ? whileDraining(own, runner)
+            : runner.storage === undefined
+            ? { ...own, waitsFor }
+            : withoutStorage(own, runner)
           const unwatched = runner.rooms.filter(({ room, suspended }) =>
             suspended && !now.rooms.some((one) => one.room === room)
           )

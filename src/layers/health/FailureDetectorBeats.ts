@@ -13,6 +13,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { Activity } from "../../services/Activity.ts"
 import { BeatChannel, type Beats } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { DiskHealth } from "../../services/DiskHealth.ts"
 import { FailureDetector, type HealthChange, type PeerHealth } from "../../services/FailureDetector.ts"
 import { Invariants } from "../../services/Invariants.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
@@ -116,6 +117,7 @@ export const layer = Layer.scoped(
     const { ranMs } = yield* Stalls
     const [presence, awaited, activity] = [yield* TabPresence, yield* Awaited, yield* Activity]
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
+    const disk = yield* DiskHealth
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
     state.countsTraffic = activity?.isTab === true
@@ -135,6 +137,7 @@ export const layer = Layer.scoped(
         to: to.peerId,
         ...beat,
         ...(idle && { idle }),
+        ...(disk && { stores: disk.problem() === null }),
         ...(tab && { tab }),
         ...(awaits.length > 0 && { awaits: awaits.slice(0, 4) }),
         mac: null
@@ -222,6 +225,7 @@ export const layer = Layer.scoped(
       changes: changes.stream(present),
       watch: (observer) => changes.watch(present, observer),
       behind: Effect.sync(() => state.eventsBehind),
+      storers: () => new Map(Array.from(state.peers).flatMap(([id, one]) => one.suspect ? [] : [[id, one.stores]])),
       tellHeld: (next) => Effect.sync(() => void (held = next)),
       excuseStall: (isExpected) => Effect.sync(() => void (isStallExpected = isExpected)),
       tellReign: (reign) => Effect.sync(() => void (state.reign = reign)),

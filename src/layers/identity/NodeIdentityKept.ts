@@ -7,6 +7,7 @@ import { keyBytes, keyPairOf } from "../../core/noise/KeyPair.ts"
 import { Count, PeerId } from "../../protocol/Ids.ts"
 import { compare, equals, Reign, storedPartOf } from "../../protocol/Reign.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
+import { DiskHealth } from "../../services/DiskHealth.ts"
 import { type Identity, IdentityError, NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as DirectoryLock from "./DirectoryLock.ts"
 import { defaultName } from "./NodeIdentityFresh.ts"
@@ -96,7 +97,7 @@ const make = Effect.fnUntraced(function*(
     attempt(
       "unwritable",
       `${join(directory, fileName)} cannot be written`,
-      () => WholeFile.replace(directory, fileName, `${JSON.stringify(kept)}\n`)
+      () => WholeFile.replaceEvenIfFull(directory, fileName, `${JSON.stringify(kept)}\n`)
     )
 
   const before = yield* read(directory)
@@ -107,6 +108,8 @@ const make = Effect.fnUntraced(function*(
     : { ...before, incarnation: before.incarnation + 1, secretKey }
   yield* attempt("unwritable", `${directory} cannot be cleaned up`, () => WholeFile.sweep(directory, fileName))
   yield* save(kept)
+  // A server with a full disk must still be able to accept the host that relieves it.
+  if ((yield* DiskHealth) !== null) yield* Effect.promise(() => WholeFile.keepSpare(directory, fileName))
 
   const oneAtATime = yield* Effect.makeSemaphore(1)
   const accept = Effect.fnUntraced(function*(reign: Reign) {

@@ -25,6 +25,35 @@ export const replace = async (directory: string, name: string, contents: string 
   await syncDirectory(directory)
 }
 
+const spareOf = (directory: string, name: string): string => join(directory, `${name}.spare`)
+
+/** Reserves a block of the disk for `replaceEvenIfFull`. */
+export const keepSpare = (directory: string, name: string): Promise<void> =>
+  Fs.writeFile(spareOf(directory, name), " ".repeat(4_096), { flag: "wx", mode: 0o600 }).catch(() => {})
+
+/**
+ * Like `replace`, for JSON. On a full disk it overwrites the spare file, which needs no new space, and swaps the two files.
+ * The spare is then the previous version.
+ */
+export const replaceEvenIfFull = (directory: string, name: string, json: string): Promise<void> =>
+  replace(directory, name, json).catch(async (error: NodeJS.ErrnoException) => {
+    if (error.code !== "ENOSPC" && error.code !== "EDQUOT") throw error
+    const path = join(directory, name)
+    const spare = spareOf(directory, name)
+    const previous = `${path}.${randomBytes(4).toString("hex")}.tmp`
+    const file = await Fs.open(spare, "r+").catch(() => Promise.reject(error))
+    try {
+      await file.writeFile(json.padEnd((await file.stat()).size))
+      await file.sync()
+    } finally {
+      await file.close()
+    }
+    await Fs.link(path, previous)
+    await Fs.rename(spare, path)
+    await Fs.rename(previous, spare)
+    await syncDirectory(directory)
+  })
+
 /** Makes the directory's entries survive a power cut. */
 export const syncDirectory = async (directory: string): Promise<void> => {
   // Windows cannot sync a directory.

@@ -1,13 +1,15 @@
-/** `Journal` stored in a directory. Writes and syncs run in Node's thread pool and never block the tick. */
+/** `Journal` stored in a directory. Writes and syncs run on other threads, and never block the tick. */
 import { Effect, Layer } from "effect"
-import { write } from "node:fs"
+import { close as closeFile } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
+import { promisify } from "node:util"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, JournalError } from "../../services/Journal.ts"
 import { expandHome } from "../identity/UserPath.ts"
 import { replace, sweep, syncDirectory } from "../identity/WholeFile.ts"
 import type { Disk } from "./Disk.ts"
+import { type FileCalls, FileThread, inPool } from "./FileThread.ts"
 import * as JournalOver from "./JournalOver.ts"
 
 export interface Options extends JournalOver.Options {
@@ -59,36 +61,81 @@ export const gamesIn = (directory: string): Effect.Effect<ReadonlyArray<string>,
     catch: failureIn(directory)
   })
 
-/** A `Disk` in the directory `place`, which is created on the first append. Open files are closed with the scope. */
+/** Where a file is written and synced. */
+type Threads = Readonly<Record<"writing" | "syncing", FileCalls>>
+
+const pool: Threads = { writing: inPool, syncing: inPool }
+
+interface OpenFile {
+  readonly fd: number
+  readonly threads: Threads
+  /** Settles after the calls so far. A descriptor that is closed earlier might be reused for another file. */
+  idle: Promise<unknown>
+  /** Whether its directory entry has been synced. */
+  isNamed: boolean
+}
+
+const call = (calls: FileCalls, operation: Parameters<FileCalls>[0], ...args: ReadonlyArray<unknown>) =>
+  new Promise<number>((resolve, reject) =>
+    calls(operation, args, (error, result) => error === null ? resolve(result) : reject(error))
+  )
+
+const writeAll = async ({ fd, threads }: OpenFile, bytes: Uint8Array): Promise<void> => {
+  for (let at = 0; at < bytes.length;) at += await call(threads.writing, "write", fd, bytes.subarray(at))
+}
+
+const syncFile = async (file: OpenFile, place: string): Promise<void> => {
+  const { syncing } = file.threads
+  await call(syncing, "fdatasync", file.fd)
+  // Windows cannot sync a directory.
+  if (file.isNamed || process.platform === "win32") return
+  const directory = await call(syncing, "open", place, "r")
+  await call(syncing, "fsync", directory).finally(() => closeFile(directory, () => {}))
+  file.isNamed = true
+}
+
+/**
+ * A `Disk` in the directory `place`, which is created on the first append. Open files are closed with the scope.
+ * Moves wait for the write-ahead log, so it has two threads of its own: a write must not wait for a sync.
+ */
 export const diskAt = Effect.fnUntraced(function*(place: string) {
-  const open = new Map<string, Fs.FileHandle>()
-  /** Files whose directory entry has been synced. */
-  const named = new Set<string>()
+  const open = new Map<string, OpenFile>()
+  const writer = new FileThread()
+  const syncer = new FileThread()
   const failure = failureIn(place)
   const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: failure })
-  const close = async (name: string) => {
+  const close = async (name: string): Promise<void> => {
     const file = open.get(name)
     open.delete(name)
-    await file?.close()
+    await file?.idle.then(() => promisify(closeFile)(file.fd))
   }
-  yield* Effect.addFinalizer(() => Effect.sync(() => void Promise.allSettled([...open.keys()].map(close))))
+  const closeAll = async (): Promise<void> => {
+    await Promise.allSettled([...open.keys()].map(close))
+    writer.stop()
+    syncer.stop()
+  }
+  yield* Effect.addFinalizer(() => Effect.sync(() => void closeAll()))
 
-  const begin = async (name: string) => {
+  const begin = async (name: string): Promise<OpenFile> => {
     if (open.size === 0 && await Fs.mkdir(place, { recursive: true, mode: 0o700 }) !== undefined) {
       for (const above of ["..", "../.."]) await syncDirectory(join(place, above))
     }
-    open.set(name, await Fs.open(join(place, name), "a", 0o600))
+    const threads = name.endsWith(".log") ? { writing: writer.call, syncing: syncer.call } : pool
+    const fd = await call(threads.writing, "open", join(place, name), "a", 0o600)
+    const file = { fd, threads, idle: Promise.resolve(), isNamed: false }
+    open.set(name, file)
+    return file
   }
 
-  // Runs on every tick, so it avoids promises.
+  const using = (file: OpenFile, work: Promise<void>): Promise<void> => {
+    file.idle = Promise.allSettled([file.idle, work]).then(() => {})
+    return work
+  }
+
   const append: Disk["append"] = (name, bytes) =>
-    Effect.async((resume) => {
-      const file = open.get(name)
-      if (file === undefined) return resume(Effect.zipRight(attempt(() => begin(name)), append(name, bytes)))
-      write(file.fd, bytes, (error, written) => {
-        if (error !== null) resume(Effect.fail(failure(error)))
-        else resume(written < bytes.length ? append(name, bytes.subarray(written)) : Effect.void)
-      })
+    attempt(async () => {
+      const file = open.get(name) ?? await begin(name)
+      return using(file, writeAll(file, bytes))
     })
 
   // Folders and broken links are never the journal's, whatever their names.
@@ -111,15 +158,11 @@ export const diskAt = Effect.fnUntraced(function*(place: string) {
     sync: (name) =>
       attempt(async () => {
         const file = open.get(name)
-        await file?.datasync()
-        if (file === undefined || named.has(name)) return
-        await syncDirectory(place)
-        named.add(name)
+        if (file !== undefined) await using(file, syncFile(file, place))
       }),
     close: (name) => attempt(() => close(name)),
     remove: (name) =>
       attempt(async () => {
-        named.delete(name)
         await close(name)
         await Fs.unlink(join(place, name)).then(() => syncDirectory(place), unlessMissing(undefined))
       })

@@ -4,20 +4,20 @@
  */
 import { Cause, Deferred, Effect, Layer, Mailbox, Option, Schedule } from "effect"
 import { headerOf } from "../../core/journal/Records.ts"
-import { patienceMs } from "../../core/journal/UnsyncedMoves.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
 import { logFormatVersion, type Trouble } from "../../protocol/Journal.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { DiskHealth, type DiskReports } from "../../services/DiskHealth.ts"
 import { Journal, type JournalError, type JournalService } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { apart, errand, repeatedly } from "../../services/Organs.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import { retry } from "../queues/Retry.ts"
 import type { Keep } from "./Archive.ts"
-import * as BackgroundSync from "./BackgroundSync.ts"
+import { BackgroundSync, deferredMax, type Limits } from "./BackgroundSync.ts"
 import * as BlockedFiles from "./BlockedFiles.ts"
 import { type Disk, idOf, undoneIdOf, wholeName } from "./Disk.ts"
 import * as LogFiles from "./LogFiles.ts"
@@ -30,9 +30,9 @@ import * as TickDeferral from "./TickDeferral.ts"
 export interface Options {
   /**
    * What clients wait for before they see a tick. Ticks themselves never wait.
-   * - `100ms`: the write, or the sync for actions and effects. A power cut loses at most 100 ms of other ticks.
-   *   Clients do not wait for a slow disk.
-   * - `actions`: the same, but clients also wait for a slow disk.
+   * - `100ms`: the write, or the sync for actions and effects. A power cut loses at most 100 ms of other ticks. If the disk is
+   *   full or failing, a server's rooms wait for it, and a player's node continues unsaved.
+   * - `actions`: the same, but a player's node waits too.
    * - `ack`: the sync. A power cut loses nothing that was acknowledged.
    * - `off`: the write. A power cut loses up to 10 s.
    *
@@ -53,7 +53,11 @@ const recordSlackMs = 50
 const checkpointEveryMs = 10_000
 /** How long a stopping node waits for its last write. */
 const lastWriteMs = 2_000
-const deferredMax = 1_024
+/** A write or sync that takes longer marks the disk as slow, and plain ticks stop waiting for it. */
+const slowAfterMs = 250
+/** One that is still running after this many checks is reported as a problem. Checks do not count a stall of the process. */
+const overdueChecks = 4
+const checkEveryMs = 500
 
 /** A node that shuts down waits only briefly for its disk. */
 const lastWrite = <E>(write: Effect.Effect<unknown, E>, place: string): Effect.Effect<unknown> =>
@@ -79,12 +83,6 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
   const higher = highestVersion > game.version && { highestVersion }
   const header = { ...headerOf(game), format: logFormatVersion, rules, ...higher }
   const files = LogFiles.make(disk, game, keep, recovered.files, plan, header)
-  /** Writes snapshots of all rooms as they are now. */
-  const restart = Effect.suspend(() => {
-    log.take()
-    log.kept()
-    return files.restart(log)
-  })
   const stored: Pick<JournalService, "found" | "keepBlocked" | "read" | "recordings"> = {
     recordings: Reading.recordings(disk),
     read: (id) => Reading.read(disk, game, id),
@@ -96,7 +94,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
       ...(blocked.length > 0 && { blocked: blocked.map(({ head }) => head) })
     }
   }
-  return { log, files, restart, stored }
+  return { log, files, stored }
 })
 
 /** Repeats each task in a fiber of its own. When one fails, the others are interrupted. */
@@ -116,12 +114,27 @@ const recordWhenDue = (log: WriteAhead, nowMs: () => number, unrecorded: Effect.
     return Effect.void
   })
 
-const stoppedBy = (cause: Cause.Cause<JournalError>, quorum: boolean): Trouble => ({
+/** Reports the write or sync that began at `sinceMs` if it is overdue. It sleeps until `busy` opens. */
+const reportOverdue = (health: DiskReports, place: string, busy: Effect.Latch, sinceMs: () => number | null): Task =>
+  busy.whenOpen(Effect.gen(function*() {
+    const watched = sinceMs()
+    if (watched === null) return yield* busy.close
+    for (let checks = 0; sinceMs() === watched; checks++) {
+      if (checks === overdueChecks) yield* health.report("journal", `the disk of ${place} is not responding`)
+      yield* Effect.sleep(checkEveryMs)
+    }
+    yield* health.report("journal", null)
+  }))
+
+const whileStopped = {
+  majority: "Play continues only while a majority of the members can save it.",
+  waits: "Moves wait until they can be saved.",
+  unsaved: "Play continues but is not saved."
+}
+
+const stoppedBy = (reason: string, play: keyof typeof whileStopped): Trouble => ({
   what: "stopped",
-  detail: `The journal has stopped: ${Cause.prettyErrors(cause)[0]?.message}. `
-    + (quorum
-      ? "Play continues only while a majority of the members can save it. "
-      : "Play continues but is not saved. ")
+  detail: `The journal has stopped: ${reason}. ${whileStopped[play]} `
     + "The journal resumes by itself once the disk can be written to."
 })
 
@@ -144,69 +157,116 @@ export const make = Effect.fnUntraced(function*(
   { keep = usualKeep, sync = "100ms" }: Options,
   _states?: unknown
 ) {
-  const { files, log, restart, stored } = yield* open(disk, keep)
-  const [{ quorum }, clock] = [yield* ClusterConfig, yield* Effect.clock]
-  const isStrict = sync === "ack" || sync === "actions" || quorum
+  const { files, log, stored } = yield* open(disk, keep)
+  const { quorum } = yield* ClusterConfig
+  const clock = yield* Effect.clock
+  const health = yield* DiskHealth
+  const mayPlayUnsaved = sync === "off" || (sync === "100ms" && health === null)
+  const ifStopped = quorum ? "majority" : mayPlayUnsaved ? "unsaved" : "waits"
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-  const [work, unrecorded] = Array.from({ length: 2 }, () => Effect.unsafeMakeLatch(false))
-  const [tasks, pacing] = [yield* Mailbox.make<Task>(1), yield* TickDeferral.pacing(log, work)]
+  const [work, unrecorded, busy] = Array.from({ length: 3 }, () => Effect.unsafeMakeLatch(false))
+  const tasks = yield* Mailbox.make<Task>(1)
+  const pacing = yield* TickDeferral.pacing(log, work)
   const watchers: Array<Effect.Effect<unknown>> = []
-  const background = sync === "100ms" && !quorum
-    ? BackgroundSync.forMoves(files.sync, nowMs, Effect.suspend(() => inOrder(watchers, (effect) => effect)))
-    : BackgroundSync.periodic(files.sync, nowMs)
+  const background = new BackgroundSync(sync !== "off", nowMs, Effect.suspend(() => inOrder(watchers, (one) => one)))
   /** Effects waiting for the write in flight, and for the next write. */
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
+  /** The moves in the write that is in flight, or that has failed. */
+  let writing: Limits = []
   let [isWhole, checkpointAtMs] = [stored.found.isWhole, nowMs() + checkpointEveryMs]
   let [hasApplied, isUrgent, wasSlow] = [false, false, false]
   let [writingSinceMs, stopped]: [number | null, Trouble | null] = [null, null]
 
-  const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
+  const isLate = (sinceMs: number | null): boolean => sinceMs !== null && nowMs() - sinceMs > slowAfterMs
+  const writesSlowly = (): boolean => wasSlow || isLate(writingSinceMs)
+  const isSlow = (): boolean => writesSlowly() || background.lastMs > slowAfterMs || isLate(background.awaitedSinceMs)
+  /** The rooms whose waiting changes have to be synced before clients see them. */
+  const waitingMoves = (): Limits =>
+    sync === "off" && !quorum
+      ? []
+      : Array.from(sync === "ack" ? log.waitingRooms : log.roomsToSync, (room) => [room, log.keptUpTo(room)])
   const notifyKept = () =>
     inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
   const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
     if (Cause.isInterruptedOnly(cause)) return
     yield* Effect.ignore(disk.remove(wholeName))
-    ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause, quorum), false, false, null]
-    if (quorum) next.unshift(...first.splice(0))
-    else first.push(...next.splice(0))
+    const reason = Cause.prettyErrors(cause)[0]!.message
+    ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(reason, ifStopped), false, false, null]
+    if (ifStopped === "unsaved") first.push(...next.splice(0))
+    else next.unshift(...first.splice(0))
     yield* Effect.logWarning(stopped.detail)
+    if (health !== null && ifStopped !== "unsaved") yield* health.report("journal", reason)
     yield* notifyKept()
   }))
+
+  /** Writes and syncs snapshots of all rooms as they are now. */
+  const restart = Effect.suspend(() => {
+    background.written([...writing, ...waitingMoves()])
+    writing = []
+    log.take()
+    log.kept()
+    return background.cover(files.restart(log))
+  })
 
   const write = Effect.fnUntraced(function*() {
     work.unsafeClose()
     if (!log.hasWaiting && !isUrgent && nowMs() < log.recordDueAtMs) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
-    const limits = Array.from(log.roomsToSync, (room) => [room, log.keptUpTo(room)] as const)
-    const [hasEvent, isSyncDue] = [hasApplied, isStrict && limits.length > 0]
+    writing = waitingMoves()
+    const hasEvent = hasApplied
     const isLast = checkpointAtMs !== Infinity && (writingSinceMs >= checkpointAtMs || isUrgent)
     const written = files.write(isLast || pacing.isDeferring() ? log.take() : log.take(writingSinceMs))
     const checkpoint = isLast ? files.checkpoint(log) : null
     isUrgent &&= !isLast
     unrecorded.unsafeOpen()
+    busy.unsafeOpen()
     yield* written
-    if (sync === "ack" || !isWhole || isSyncDue) yield* files.sync
-    else background.written(limits)
+    if (isWhole) background.written(writing)
+    // The marker may only follow a synced log.
+    else yield* files.sync
     // A node that applies events has caught up with a host, or is the host.
     if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
     const atMs = nowMs()
-    ;[isWhole, wasSlow, writingSinceMs] = [isWhole || hasEvent, atMs - writingSinceMs > patienceMs, null]
+    ;[isWhole, wasSlow, writingSinceMs] = [isWhole || hasEvent, isLate(writingSinceMs), null]
+    writing = []
     log.kept()
     yield* notifyKept()
     if (checkpoint === null) return
     ;[checkpointAtMs, writingSinceMs] = [Infinity, atMs]
+    busy.unsafeOpen()
     const rest = yield* checkpoint
     writingSinceMs = null
     tasks.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
     yield* notifyKept()
   })
 
+  /** A slow or stopped disk holds back plain ticks only if a majority or `ack` relies on them. */
+  const writtenUpTo = (room: RoomId): number => {
+    const isBehind = sync !== "ack" && !quorum && (stopped !== null || writesSlowly())
+    if (isBehind && sync === "off" && !pacing.hasSwitch) return Infinity
+    return isBehind || pacing.isDeferring() ? log.movesKeptUpTo(room) : log.keptUpTo(room)
+  }
+  const keptUpTo = (room: RoomId): number =>
+    stopped !== null && ifStopped !== "waits" ? Infinity : Math.min(writtenUpTo(room), background.keptUpTo(room))
+  const onceWritten = (effect: Effect.Effect<unknown>): Effect.Effect<unknown> =>
+    Effect.suspend(() => {
+      if (stopped === null ? !log.hasWaiting && writingSinceMs === null : ifStopped === "unsaved") return effect
+      const waiting = log.hasWaiting || stopped !== null ? next : first
+      if (waiting.push(effect) > deferredMax) waiting.shift()
+      return Effect.void
+    })
+  const onceSynced = (effect: Effect.Effect<unknown>): Effect.Effect<unknown> =>
+    stopped !== null && ifStopped === "unsaved" ? effect : background.onceSynced(effect)
+
   const running = untilOneFails([
     Effect.flatMap(work.await, write),
     unrecorded.whenOpen(recordWhenDue(log, nowMs, unrecorded, work)),
     Effect.flatten(Effect.orDie(tasks.take)),
     ...pacing.tasks,
-    ...sync === "100ms" || sync === "actions" ? background.tasks : []
+    background.task(Effect.zipRight(busy.open, files.sync)),
+    ...health === null || ifStopped === "unsaved"
+      ? []
+      : [reportOverdue(health, disk.place, busy, () => background.awaitedSinceMs ?? writingSinceMs)]
   ])
 
   const resume = Effect.gen(function*() {
@@ -218,12 +278,15 @@ export const make = Effect.fnUntraced(function*(
     work.unsafeOpen()
     yield* notifyKept()
     yield* Effect.logWarning(`The journal in ${disk.place} has resumed.`)
+    if (health !== null) yield* health.report("journal", null)
   })
 
   yield* orStop(restart)
   yield* Effect.addFinalizer(() => {
+    if (stopped !== null) return lastWrite(restart, disk.place)
+    background.written([...writing, ...waitingMoves()])
     log.take()
-    return lastWrite(stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart, disk.place)
+    return lastWrite(orStop(Effect.flatten(files.checkpoint(log))), disk.place)
   })
   yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
 
@@ -246,17 +309,18 @@ export const make = Effect.fnUntraced(function*(
       isUrgent ||= log.newestOf(room) !== undefined
       return markUndone(log, room, seed)
     },
-    keptUpTo: (room) =>
-      stopped !== null ? Infinity : Math.min(pacing.keptUpTo(room, !isStrict && isSlow()), background.keptUpTo(room)),
-    onceKept: (effect) =>
-      Effect.suspend(() => {
-        if (stopped === null ? !log.hasWaiting && writingSinceMs === null : !quorum) return effect
-        const waiting = log.hasWaiting || stopped !== null ? next : first
-        if (waiting.push(effect) > deferredMax) waiting.shift()
-        return Effect.void
-      }),
+    keptUpTo,
+    onceKept: (effect) => onceWritten(Effect.suspend(() => onceSynced(effect))),
+    acknowledge: (cuts, send) =>
+      onceWritten(Effect.suspend(() => {
+        const kept = cuts.filter(({ room, seq }) => background.keptUpTo(room) >= seq)
+        if (kept.length === cuts.length) return send(cuts)
+        const later = onceSynced(Effect.suspend(() => send(cuts.filter((cut) => !kept.includes(cut)))))
+        return kept.length === 0 ? later : Effect.zipRight(send(kept), later)
+      })),
+    isSaving: () => stopped === null && !(sync === "off" && !quorum && writesSlowly()),
     watch: (effect) => void watchers.push(effect),
-    trouble: () => stopped ?? (isSlow() || background.isSlow() ? slowDisk(disk.place, log.shed) : null)
+    trouble: () => stopped ?? (isSlow() ? slowDisk(disk.place, log.shed) : null)
   } satisfies WithStorage as JournalService
 })
 

@@ -2,7 +2,6 @@
 import { Context, Effect } from "effect"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import { recordLagMaxMs } from "../../core/updates/StateRecords.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
 
 export interface DeferralSwitch {
   /** Whether plain ticks may be shown before they are written. */
@@ -20,7 +19,7 @@ export interface Pacing {
   readonly isDeferring: () => boolean
   /** Wakes the writer, now or within a second. */
   readonly appended: () => void
-  readonly keptUpTo: (room: RoomId, isSlow: boolean) => number
+  readonly hasSwitch: boolean
   /** To be repeated while the journal runs. */
   readonly tasks: ReadonlyArray<Effect.Effect<unknown>>
 }
@@ -32,7 +31,7 @@ export const pacing = (log: WriteAhead, work: Effect.Latch): Effect.Effect<Pacin
       return {
         isDeferring: () => false,
         appended: () => work.unsafeOpen(),
-        keptUpTo: (room, isSlow) => isSlow ? Infinity : log.keptUpTo(room),
+        hasSwitch: false,
         tasks: []
       }
     }
@@ -41,7 +40,7 @@ export const pacing = (log: WriteAhead, work: Effect.Latch): Effect.Effect<Pacin
     return {
       isDeferring: deferral.isOn,
       appended: () => (deferral.isOn() && !log.isWriteDue ? deferred : work).unsafeOpen(),
-      keptUpTo: (room, isSlow) => isSlow || deferral.isOn() ? log.movesKeptUpTo(room) : log.keptUpTo(room),
+      hasSwitch: true,
       tasks: [deferred.whenOpen(Effect.all([due, deferred.close, work.open]))]
     }
   })

@@ -13,6 +13,7 @@ import { ofServer } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Discovery, type Place } from "../../services/Discovery.ts"
+import * as DiskHealth from "../../services/DiskHealth.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { labelled } from "../../services/NodeLabels.ts"
 import { errand } from "../../services/Organs.ts"
@@ -134,6 +135,7 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
     LanNode.limitsOf(options, ofServer),
     RuleTimeouts.layer,
     hidePrivate(Layer.succeed(Deployment, { hasOperator: true, isStored: true })),
+    hidePrivate(DiskHealth.layer),
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 

@@ -6,6 +6,7 @@ import { AddressLimits, type PerAddress, usual } from "../../services/AddressLim
 import { Capacity, type NodeCapacity, ofPlayer, ofServer } from "../../services/Capacity.ts"
 import { ClusterConfig, type ClusterSettings, type Timeouts } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import * as DiskHealth from "../../services/DiskHealth.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
 import { layerConfig } from "../../services/LayerConfig.ts"
 import { labelled } from "../../services/NodeLabels.ts"
@@ -233,6 +234,12 @@ export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "scr
 
 const membersOf = ({ dataDir }: Options) => dataDir === undefined ? Layer.empty : MembersFile.layer(dataDir)
 
+/** A server never plays unsaved, and a player's node only if it has not asked otherwise. */
+const diskHealthOf = ({ dataDir, journal }: Options, isServer: boolean): Layer.Layer<never> =>
+  dataDir !== undefined && (isServer || journal?.sync === "actions" || journal?.sync === "ack")
+    ? DiskHealth.layer
+    : Layer.empty
+
 /** The node's identity, configuration, game and journal. */
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
@@ -268,7 +275,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
       options.dataDir === undefined
         ? NodeIdentityFresh.layer({ name: options.name })
         : NodeIdentityKept.layer({ directory: options.dataDir, name: options.name })
-    )
+    ).pipe(Layer.provideMerge(diskHealthOf(options, capacity === ofServer)))
   )
 
 const pageOf = (options: Options) => PageServerHttp.layer({ ...options, port: options.httpPort })

@@ -89,13 +89,18 @@ export const decidedHere =
  * they reveal only whether the node is healthy, and why not.
  */
 const health =
-  (check: "ready" | "serving") => ({ copying, role, sharding }: Status): HttpServerResponse.HttpServerResponse => {
-    const isReady = sharding?.isReady ?? (role === "host" || role === "peer")
+  (check: "ready" | "serving") =>
+  ({ copying, role, sharding, storage }: Status): HttpServerResponse.HttpServerResponse => {
+    const hasHost = role === "host" || role === "peer"
+    const isReady = storage === undefined && (sharding?.isReady ?? hasHost)
+    const isServing = storage !== "relieved" &&
+      (sharding === undefined ? hasHost || storage === "waiting" : sharding.isServing ?? sharding.isReady)
     if (check === "ready" && isReady) return HttpServerResponse.empty({ ...fresh, status: 204 })
     // Several platforms accept no status but 200.
-    if (check === "serving" && (sharding?.isServing ?? isReady)) return HttpServerResponse.text("Serving.\n", fresh)
+    if (check === "serving" && isServing) return HttpServerResponse.text("Serving.\n", fresh)
     const ofHost = role === "stalled" ? "the host's events do not arrive" : "there is no host"
-    const reason = sharding?.notReady ?? (copying === undefined ? ofHost : "this server is copying sleeping rooms")
+    const ofNode = copying === undefined ? ofHost : "this server is copying sleeping rooms"
+    const reason = sharding?.notReady ?? (storage === undefined ? ofNode : "this server cannot store moves")
     return HttpServerResponse.text(`Not ${check}: ${reason}.\n`, { ...fresh, status: 503 })
   }
 
@@ -109,7 +114,7 @@ type Answer<E, R> = Effect.Effect<HttpServerResponse.HttpServerResponse, E, R>
 
 const plainTroubles: Readonly<Record<Trouble["what"], string>> = {
   slow: "The journal's disk is slow.",
-  stopped: "The journal has stopped. Play continues but is not saved.",
+  stopped: "The journal has stopped, because its disk is full or failing.",
   differed: "A room differed from its host's."
 }
 

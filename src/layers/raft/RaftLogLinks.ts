@@ -9,6 +9,7 @@ import * as CoreRandom from "../../core/Random.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { commandBytesMax, type RaftMessage } from "../../protocol/Raft.ts"
 import { Activity, paced } from "../../services/Activity.ts"
+import { DiskHealth } from "../../services/DiskHealth.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
@@ -199,7 +200,13 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, dependen
   const activity = yield* Activity
   activity?.busyWhile(() => stopped === null && node.raft.leader === null)
   const isExcused = (): boolean => activity?.isPatient() === true && node.raft.role === "follower"
-  const tick = Effect.suspend(() => isExcused() ? Effect.void : turnAfter(() => node.tick()))
+  const health = yield* DiskHealth
+  const advance = (): void => {
+    node.tick()
+    // The followers can commit without their leader's disk, whose writes would then pile up.
+    if (node.raft.role === "leader" && node.writes.length > 0 && health?.problem() != null) node.resign()
+  }
+  const tick = Effect.suspend(() => isExcused() ? Effect.void : turnAfter(advance))
   yield* orStop(paced(options.tickMs, idleTickMs, tick))
   // Links are watched because messages in flight are lost with them, not to detect failures: a log also runs without a
   // failure detector.

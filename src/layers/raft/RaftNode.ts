@@ -205,6 +205,14 @@ export class RaftNode {
     this.owner.wake()
   }
 
+  /** Leader only: transfers the leadership to the voter that has stored the most, if one has caught up. @internal */
+  resign(): void {
+    const { configuration: { voters }, followers, self } = this.raft
+    const [best] = voters.filter((voter) => voter !== self && this.hasCaughtUp(voter))
+      .sort((a, b) => followers.get(b)!.match - followers.get(a)!.match)
+    if (best !== undefined) this.transfer(best)
+  }
+
   /** Starts an election immediately. */
   campaign(): void {
     this.raft.campaign()

@@ -2,8 +2,9 @@
 import { Deferred, Effect, Layer, type Scope } from "effect"
 import { fileURLToPath } from "node:url"
 import { Worker } from "node:worker_threads"
+import { DiskHealth } from "../../services/DiskHealth.ts"
 import { apart, organ } from "../../services/Organs.ts"
-import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
+import { RaftStorage, RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/RaftStorage.ts"
 import * as DirectoryLock from "../identity/DirectoryLock.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
 import { expandHome } from "../identity/UserPath.ts"
@@ -22,6 +23,8 @@ const built = fileURLToPath(new URL("./storageThreadMain.js", import.meta.url))
 const sqlite = "node-sqlite3-wasm"
 /** How long shutdown waits for a thread whose disk hangs. */
 const closeMs = 5_000
+/** How often a server repeats a write that its disk has refused. */
+const retryEveryMs = 500
 
 const io = (detail: string): RaftStorageError => new RaftStorageError({ reason: "io", detail })
 
@@ -104,12 +107,19 @@ const make = Effect.fnUntraced(function*(
 ): Effect.fn.Return<RaftStorageService, RaftStorageError, Scope.Scope> {
   yield* claim(directory)
   const ask = yield* start(directory, thread)
+  const health = yield* DiskHealth
+  const write = Effect.fnUntraced(function*(writes: ReadonlyArray<StoredWrite>) {
+    while (true) {
+      const answer = yield* ask({ _tag: "write", writes: packed(writes) })
+      if (answer._tag !== "unwritten") return yield* health?.report("Raft log", null) ?? Effect.void
+      if (health === null) return yield* io(answer.detail)
+      yield* health.report("Raft log", answer.problem)
+      yield* Effect.sleep(retryEveryMs)
+    }
+  })
   return {
     load: Effect.map(ask({ _tag: "load" }), (answer) => answer._tag === "loaded" ? answer.stored : null),
-    write: (writes) =>
-      writes.length === 0
-        ? Effect.void
-        : Effect.asVoid(Effect.suspend(() => ask({ _tag: "write", writes: packed(writes) })))
+    write: (writes) => writes.length === 0 ? Effect.void : write(writes)
   }
 })
 

@@ -10,7 +10,7 @@ import type { StoredWrite } from "../../services/RaftStorage.ts"
 import { create, type Files, filesIn, openToWrite } from "./StorageFiles.ts"
 import * as StorageMark from "./StorageMark.ts"
 import * as StorageReading from "./StorageReading.ts"
-import { Refusal, refused } from "./StorageRefusal.ts"
+import { messageOf, Refusal, refused, Unwritten } from "./StorageRefusal.ts"
 import { columnsOf, type Row, sumOf, sumOfSnapshot, textOf } from "./StorageRows.ts"
 import { columns, empty, type State, sumOfState, valuesOf } from "./StorageState.ts"
 
@@ -33,10 +33,11 @@ export class StorageDatabase {
   private readonly files: Files
   private readonly db: Database
   private readonly mark: StorageMark.Marker
-  private readonly insertEntry: Statement
-  private readonly updateState: Statement
+  private insertEntry: Statement
+  private updateState: Statement
   private state: State
   private hasTipTable = false
+  private owesScrub = false
 
   /** Throws a `Refusal`. Damaged files are left untouched. */
   constructor(directory: string) {
@@ -70,23 +71,37 @@ export class StorageDatabase {
     return stored
   }
 
-  /** Stores the writes in one synced commit. If it throws, only `close` may be called afterwards. */
+  /**
+   * Stores the writes in one synced commit. After an `Unwritten`, nothing has changed and the call may be repeated. After any
+   * other error, only `close` may be called.
+   */
   write(writes: ReadonlyArray<StoredWrite>): void {
+    const { hasTipTable, state: before } = this
+    let isCommitted = false
     try {
       this.db.exec("begin immediate")
-      const before = this.state
       for (const write of writes) this.apply(write)
       if (this.state === before) return this.db.exec("rollback")
       this.addTipTable()
       this.state = { ...this.state, writes: this.state.writes + 1 }
       this.updateState.run(valuesOf(this.state))
-      const scrubs = writes.some((write) => write.scrubs)
-      if (scrubs) this.db.exec(requestScrub)
+      this.owesScrub ||= writes.some((write) => write.scrubs)
+      if (this.owesScrub) this.db.exec(requestScrub)
       this.db.exec("commit")
+      isCommitted = true
       this.setMark()
-      if (scrubs) this.scrub()
+      if (this.owesScrub) this.scrub()
     } catch (cause) {
-      throw cause instanceof Misuse || cause instanceof Refusal ? cause : refused(this.files.database, cause)
+      if (cause instanceof Misuse || cause instanceof Refusal) throw cause
+      const refusal = refused(this.files.database, cause)
+      if (!/disk I\/O error|disk is full/.test(messageOf(cause))) throw refusal
+      // A scrub that has failed is repeated after the next commit.
+      if (isCommitted) return
+      if (this.db.inTransaction) this.db.exec("rollback")
+      this.state = before
+      this.hasTipTable = hasTipTable
+      this.prepareAgain()
+      throw new Unwritten(refusal, `${this.files.database} cannot be written, because its disk is full or failing`)
     }
   }
 
@@ -101,6 +116,20 @@ export class StorageDatabase {
   private scrub(): void {
     this.db.exec("pragma temp_store = memory; vacuum; drop table scrub")
     this.db.all("pragma wal_checkpoint(truncate)")
+    this.owesScrub = false
+  }
+
+  /** A statement that has failed keeps reporting its error. */
+  private prepareAgain(): void {
+    for (const statement of [this.insertEntry, this.updateState]) {
+      try {
+        statement.finalize()
+      } catch {
+        // It is finalized nonetheless.
+      }
+    }
+    this.insertEntry = this.db.prepare(insertEntry)
+    this.updateState = this.db.prepare(updateState)
   }
 
   private setMark(): void {

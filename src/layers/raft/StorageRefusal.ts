@@ -7,6 +7,13 @@ export class Refusal extends Error {
   }
 }
 
+/** A write has failed and changed nothing. A server repeats it, and any other node stops with the `refusal`. */
+export class Unwritten extends Error {
+  constructor(readonly refusal: Refusal, problem: string) {
+    super(problem)
+  }
+}
+
 export const messageOf = (cause: unknown): string => cause instanceof Error ? cause.message : String(cause)
 
 export const damaged = (path: string, what: string): Refusal =>

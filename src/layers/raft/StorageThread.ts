@@ -12,6 +12,8 @@ export type Request =
 export type Answer =
   | { readonly _tag: "loaded"; readonly stored: Stored | null }
   | { readonly _tag: "written" }
+  /** See `Unwritten`. */
+  | { readonly _tag: "unwritten"; readonly problem: string; readonly detail: string }
   | { readonly _tag: "closed" }
   | { readonly _tag: "refused"; readonly reason: RaftStorageError["reason"]; readonly detail: string }
   /** A bug in the caller or in the storage. */

@@ -1,7 +1,7 @@
 /** The worker thread that does the disk I/O. `RaftStorageSqlite.ts` starts it with the directory as `workerData`. */
 import { parentPort, workerData } from "node:worker_threads"
 import { StorageDatabase } from "./StorageDatabase.ts"
-import { Refusal } from "./StorageRefusal.ts"
+import { Refusal, Unwritten } from "./StorageRefusal.ts"
 import { type Answer, type Request, unpacked } from "./StorageThread.ts"
 
 const port = parentPort!
@@ -28,7 +28,9 @@ port.on("message", (request: Request) => {
   try {
     reply = answer(request)
   } catch (error) {
-    reply = error instanceof Refusal
+    reply = error instanceof Unwritten
+      ? { _tag: "unwritten", problem: error.message, detail: error.refusal.message }
+      : error instanceof Refusal
       ? { _tag: "refused", reason: error.reason, detail: error.message }
       : { _tag: "broken", detail: error instanceof Error ? error.stack ?? error.message : String(error) }
   }

@@ -38,7 +38,7 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, {
 
   const mayOrder = (room: HostedRoom): boolean =>
     shards.rooms.get(room.state.room) === room && !room.state.ended && !room.isPaused &&
-    shards.mayOrder(room.shard, nowMs())
+    shards.mayOrder(room.shard, nowMs(), room.state.room)
 
   const apply = Effect.fnUntraced(function*(room: HostedRoom, change: RoomChange): Answered {
     const before = room.state

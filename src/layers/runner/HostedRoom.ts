@@ -2,6 +2,7 @@
 import type { Plan } from "../../core/backend/Plan.ts"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
+import { hasMove } from "../../core/journal/Durability.ts"
 import { pendingIn } from "../../core/Outbox.ts"
 import * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
@@ -62,8 +63,10 @@ export class HostedRoom {
   isCopied = false
   /** Set once a copy of the shard has left the room out. Its events then wait for the journal. */
   isOmitted = false
-  /** The actions up to this event were stored before this runner began to host the room. */
-  storedUpTo = 0
+  /** The moves up to this event were stored before this runner began to host the room. */
+  private storedUpTo = 0
+  /** The steps with a move that may not be stored yet, oldest first, each by its last event. */
+  private readonly moves: Array<number>
   /** The last event that a backend has waited for. */
   private urgentUpTo = 0
   /** Since when every write of this room has failed. */
@@ -77,8 +80,10 @@ export class HostedRoom {
     private readonly context: RoomContext,
     readonly shard: OwnedShard,
     readonly reign: ReignRef,
-    public state: Room.RoomState
+    public state: Room.RoomState,
+    lastMove: number = state.seq
   ) {
+    this.moves = [lastMove]
     const { config, counters, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
     this.sequencer = new Sequencer(game, config, context.wallMs, context.supervisor, counters)
@@ -95,10 +100,11 @@ export class HostedRoom {
     return journal.lacks(state) && ((state.sealed === undefined && !state.ended) || shard.isReplicated(state.room))
   }
 
-  /** Whether clients must not see this state of the room yet, because it acknowledges an action that is not stored. */
-  awaitsJournal({ receipts }: Room.RoomState): boolean {
-    const lastAction = receipts?.kept.at(-1)?.seq ?? 0
-    return lastAction > Math.max(this.journal.kept, this.storedUpTo) &&
+  /** Whether clients must not see this state of the room yet, because it follows a move that is not stored. */
+  awaitsJournal({ seq }: Room.RoomState): boolean {
+    const { moves } = this
+    while (moves.length > 0 && moves[0]! <= Math.max(this.journal.kept, this.storedUpTo)) moves.shift()
+    return moves.length > 0 && moves[0]! <= seq &&
       (this.isRejected || this.context.actionWrites?.isNeeded(this.shard) === true)
   }
 
@@ -123,7 +129,7 @@ export class HostedRoom {
     this.failingSinceMs = isKept ? Infinity : Math.min(this.failingSinceMs, this.context.nowMs())
   }
 
-  /** A gateway's log ends at `head`. Its actions were stored before it got them, which spares most takeovers a write. */
+  /** A gateway's log ends at `head`. Its moves were stored before it got them, which spares most takeovers a write. */
   wasShown(head: Pick<Head, "reign" | "seed" | "seq">): void {
     if (head.seed !== this.state.seed || !Room.contains(this.state, head)) return
     this.storedUpTo = Math.max(this.storedUpTo, head.seq)
@@ -171,6 +177,9 @@ export class HostedRoom {
       this.journal.push(before, event, this.state)
     }
     if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
+    // Moves that nobody waits for need no entries of their own.
+    if (!this.awaitsJournal(before)) this.moves.splice(0, this.moves.length - 1)
+    if (hasMove(before, events, this.state)) this.moves.push(this.state.seq)
     this.shard.push(events, this.state, nowMs)
     if (this.awaitsJournal(this.state)) this.context.actionWrites?.add(this)
   }

@@ -49,11 +49,12 @@ import * as Storing from "./Storing.ts"
 
 export interface Options {
   /**
-   * Milliseconds between journal writes, which is how much play is lost if a room's owner and standby die together.
-   * With `ack`, clients only see events that are in the journal. Committed games always use `ack`.
-   * `actions` is like 100, but an action is acknowledged only once it is in the journal. Actions always wait for a storage
-   * whose `outageMs` is 0, such as the Raft storage.
-   * @default "actions" for a game with a lifetime, and otherwise 100
+   * What waits for the storage before clients see it.
+   * - `actions`: everything but plain ticks, which are written every 100 ms.
+   * - `ack`: everything. Committed games always use it.
+   * - A number: nothing. It is the milliseconds between writes, and so the play that is lost if a room's owner and standby
+   *   die together. Moves still wait for a storage whose `outageMs` is 0, such as the Raft storage.
+   * @default "actions"
    */
   readonly journalSync?: number | "actions" | "ack" | undefined
   /**
@@ -252,7 +253,7 @@ const retire = Effect.fnUntraced(
 /** When its scope closes, the runner first drains for up to 20 s. */
 export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
-    const { journalSync = (yield* CurrentGame).lifetime === undefined ? usualWriteMs : "actions" } = options
+    const { journalSync = "actions" } = options
     const storesActions = journalSync === "actions" || (yield* ClusterStorage).outageMs === 0
     const actionWrites = new ActionWrites(({ lock }): boolean =>
       storesActions || membership.needsJournal(lock, nowMs())
@@ -301,6 +302,7 @@ export const layer = (options: Options = {}) =>
             : awaitsHandover
             ? ClusterStatus.handover
             : "links to all other runners, or the expiry of their leases"),
+          ...(trouble !== null && { storage: "waiting" as const }),
           // The cause can name the database's address or user, so it is only in the status and the log.
           notReady: trouble !== null
             ? `the storage is failing to ${storing.problems().read === null ? "write" : "read"}`

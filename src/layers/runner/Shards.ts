@@ -67,14 +67,14 @@ export class Shards {
     this.replication.retryEarlyWatches()
   }
 
-  /** Whether the shard may order events now. */
-  mayOrder(shard: OwnedShard, nowMs: number): boolean {
-    return !this.isStopped && !shard.isHeldUp(nowMs) && this.context.membership.hasLease(nowMs)
+  /** Whether the shard may order events now, for this room if one is given. */
+  mayOrder(shard: OwnedShard, nowMs: number, room?: RoomId): boolean {
+    return !this.isStopped && !shard.isHeldUp(nowMs, room) && this.context.membership.hasLease(nowMs)
   }
 
-  /** Starts hosting a room from `state`. */
-  host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>): HostedRoom {
-    const room = new HostedRoom(this.context, shard, this.reignOf(shard), state)
+  /** Starts hosting a room from `state`. Only plain ticks follow the event `lastMove`. */
+  host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>, lastMove: number = state.seq): HostedRoom {
+    const room = new HostedRoom(this.context, shard, this.reignOf(shard), state, lastMove)
     this.rooms.set(state.room, room)
     this.context.post.activity.stir()
     this.context.membership.isUsed = true
@@ -86,8 +86,7 @@ export class Shards {
   resume(shard: OwnedShard, state: RoomState, cause: "woken" | "migrated" = "woken"): HostedRoom {
     const reign = this.reignOf(shard)
     const first = state.reign.epoch === reign.epoch ? [] : [this.context.reigned(state, reign, "start")]
-    const room = this.host(shard, state, first)
-    room.storedUpTo = state.seq
+    const room = this.host(shard, state, first, 0)
     if (state.seats.length > 0) room.restoredAtSeq = state.seq
     const timed = room.catchUp()
     if (timed.length > 0) this.order(room, timed)
@@ -118,7 +117,7 @@ export class Shards {
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
       if (!room.rests(nowMs)) {
-        const proposal = this.mayOrder(shard, nowMs) ? room.tick(nowMs) : null
+        const proposal = this.mayOrder(shard, nowMs, state.room) ? room.tick(nowMs) : null
         if (proposal !== null) proposals.push(proposal)
       } else if (journal.close(state) && audience.shown === state) {
         this.rooms.delete(state.room)
@@ -144,7 +143,7 @@ export class Shards {
     const hosted = this.rooms.get(room)
     if (hosted?.reign.epoch !== reign.epoch || hosted.state.ended) return
     if (message._tag === "inputs") return void hosted.handleRequest(from, message)
-    if (!this.mayOrder(hosted.shard, this.context.nowMs())) return
+    if (!this.mayOrder(hosted.shard, this.context.nowMs(), room)) return
     const refusal = hosted.handleRequest(from, message)
     this.touch(hosted.shard)
     if (refusal && "tokenHash" in message) {
@@ -193,8 +192,9 @@ export class Shards {
     const [{ context }, { cause }, reign] = [this, shard.lock, this.reignOf(shard)]
     const change = RulesChange.decide(context, state)
     if (change === null) {
-      const room = this.host(shard, state, [context.reigned(state, reign, cause)])
-      room.audience.recall(this.standby.copies.byShard.get(shard.shard)!.recent?.get(state.room) ?? [])
+      const { lastMoves, recent } = this.standby.copies.byShard.get(shard.shard)!
+      const room = this.host(shard, state, [context.reigned(state, reign, cause)], lastMoves?.get(state.room))
+      room.audience.recall(recent?.get(state.room) ?? [])
       return room
     }
     const entry = state.sealed === undefined ? RulesChange.entryOf(context, change, reign, cause) : state

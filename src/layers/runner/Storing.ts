@@ -89,6 +89,7 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
             if (error.reason === "refused") return Effect.die(error)
             activity.stir()
             health.failed(operation, askedMs, nowMs(), error.detail)
+            membership.writeFailedAtMs = health.failingAtMs("probe") ?? membership.writeFailedAtMs
             return Effect.as(report(accessOf[operation]), null)
           }
         })

@@ -121,7 +121,7 @@ export const make = Effect.fnUntraced(
           if (winner.state.seed !== state.seed || winner.state.seq !== state.seq) return yield* resume(winner.state)
           yield* admitted
           measure("placements", 1, "opened")
-          return shards.host(shard, state, [])
+          return shards.host(shard, state, [], 0)
         }, Effect.ensuring(Effect.sync(() => claiming.delete(room))))
 
         yield* admitted

@@ -83,7 +83,7 @@ const recording = (deps: Dependencies) => {
 
 /** Returns the handler for the host's messages. */
 export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
-  const { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch }, links, restored } = deps
+  const { desyncs, election, fenced, folding, game, stored: { adopt, show, vouch, vouchFor }, links, restored } = deps
   const { rooms } = folding
   const codec = logsCodec(game.Input)
   const [{ decline, reportMissing }, onRecords] = [lacking(deps), recording(deps)]
@@ -113,7 +113,9 @@ export const make = (deps: Dependencies): (from: PeerId, message: ReplicationMes
         held.push({ room, seq, shown })
       }
       if (held.length === 0) return
-      if (answer !== null) yield* vouch(links.send(from, "progress", acknowledgement(answer, reign, held)))
+      if (answer !== null) {
+        yield* vouchFor(held, (kept) => links.send(from, "progress", acknowledgement(answer, reign, kept)))
+      }
       for (const { room, shown } of held) show(room, shown, reign.epoch)
     }
   )

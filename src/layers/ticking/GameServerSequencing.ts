@@ -16,6 +16,7 @@ import { MessageQueues } from "../../services/MessageQueues.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { errand, organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import * as StorageWait from "../engine/StorageWait.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import { withShortcut } from "../queues/Shortcuts.ts"
 import { BackendHooks } from "./BackendHooks.ts"
@@ -123,6 +124,7 @@ export const layer = Layer.scoped(
   GameServer,
   Effect.gen(function*() {
     const context = yield* HostContext.make
+    context.storageWait = yield* StorageWait.make
     const election = yield* Election
     const [stalls, medium] = yield* Effect.all([Stalls, Medium])
     const { config, detector, links, self, store } = context

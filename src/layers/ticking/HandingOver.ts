@@ -12,8 +12,12 @@ import type { Syncing } from "./Syncing.ts"
 
 /** The peers that could take over now. */
 export const eligibleSuccessors = (context: HostContext): ReadonlyArray<PeerId> => {
-  const [{ deploying: { deploy }, hosting, store }, wanted] = [context, successors(context)]
-  return hosting?.followers.inStep(store).filter((peer) => !deploy.hasOtherRules(peer) || wanted.includes(peer)) ?? []
+  const { deploying: { deploy }, detector, hosting, store } = context
+  const wanted = successors(context)
+  const storers = detector.storers?.()
+  const isFit = (peer: PeerId): boolean =>
+    storers?.get(peer) !== false && (!deploy.hasOtherRules(peer) || wanted.includes(peer))
+  return hosting?.followers.inStep(store).filter(isFit) ?? []
 }
 
 /** A successor that sees other peers may hand the role back, and play must continue meanwhile. */

@@ -28,6 +28,7 @@ import { MovingSeats } from "../../services/MovingSeats.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
+import type { StorageWait } from "../engine/StorageWait.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import * as Deploying from "./Deploying.ts"
 import type { Hosting } from "./Hosting.ts"
@@ -78,6 +79,7 @@ export class HostContext {
   sleep: Hooks | null = null
   /** Null in a tab. */
   port: PortHooks | null = null
+  storageWait: () => StorageWait | null = () => null
   readonly sequencer: Sequencer
 
   constructor(

@@ -172,7 +172,10 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       longestOf(health)
     )
     supervisor.survey(() => states.filter((state) => mayRun(rules, state)))
-    const due = states.filter((state) => !sequencer.skips(state)).map(({ room }) => room)
+    const wait = context.storageWait()
+    // A room that nobody can see must not play on.
+    const isHeld = (room: RoomId): boolean => wait?.relief.length === 0 && wait.holds(room)
+    const due = states.filter((state) => !sequencer.skips(state) && !isHeld(state.room)).map(({ room }) => room)
     const proposals = turns.tick(due, (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
     const logs = supervisor.judge(proposals).map((verdict) => append(mine, verdict)).filter((log) => log !== null)
     yield* replicate(mine, logs, true)

@@ -10,7 +10,7 @@ import type { RoomState } from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import * as ColdStart from "../../core/sync/ColdStart.ts"
 import type { Deploy } from "../../core/updates/Deploy.ts"
-import type { Event, Head } from "../../protocol/Event.ts"
+import type { Cut, Event, Head } from "../../protocol/Event.ts"
 import type { Epoch, RoomId, Seq } from "../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -125,6 +125,9 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
      * A majority relies on a node's acknowledgement even across a restart, so acknowledgements wait for the journal.
      */
     vouch: quorum ? journal.onceKept : (effect: Effect.Effect<unknown>) => effect,
+    /** The same for the acknowledgement of several logs. One room's sync does not delay the others. */
+    vouchFor: (cuts: ReadonlyArray<Cut>, send: (cuts: ReadonlyArray<Cut>) => Effect.Effect<unknown>) =>
+      quorum ? journal.acknowledge?.(cuts, send) ?? journal.onceKept(send(cuts)) : send(cuts),
     folded: (state: RoomState, event: Event): void => {
       followed()
       journal.append(state, event._tag === "opened" ? null : event)

@@ -87,7 +87,7 @@ describe("a journal", () => {
   it.each(
     [
       [undefined, 100, 100],
-      [undefined, 2_000, 250],
+      [undefined, 2_000, 2_000],
       ["actions", 2_000, 2_000],
       ["off", 2_000, 0]
     ] as const
@@ -104,7 +104,7 @@ describe("a journal", () => {
   )
 
   it.each([5, 100, 600, 5_000])(
-    "keeps what it has acknowledged in a crash during syncs of %i ms",
+    "keeps what it has acknowledged in a power cut during syncs of %i ms",
     (syncMs) =>
       VirtualTime.runSync(Effect.gen(function*() {
         const { disk, journal } = yield* withSyncsOf(syncMs)
@@ -113,7 +113,7 @@ describe("a journal", () => {
           journal.append(stateAt(seq), null)
           while (journal.keptUpTo(mainRoom) < seq) yield* Effect.sleep(5)
           const left = copyOf(disk)
-          if (syncMs < 250) left.cutPower(() => 0)
+          left.cutPower(() => 0)
           assert.equal((yield* foundOn(left)).rooms[0]!.seq, seq)
           yield* play(journal, seq - 1, seq)
           yield* Effect.sleep(50)
@@ -122,7 +122,7 @@ describe("a journal", () => {
       }))
   )
 
-  it("shows the ticks of other rooms during a sync, and tells a waiting room when the sync turns out slow", () =>
+  it("shows the ticks of other rooms during a sync, and tells a waiting room when the sync has ended", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const { journal } = yield* withSyncsOf(5_000)
       const room = "other" as typeof mainRoom
@@ -131,7 +131,9 @@ describe("a journal", () => {
       journal.watch(Effect.sync(() => isShown = journal.keptUpTo(room) >= 20))
       yield* play(journal, 10, 15)
       assert.deepEqual([journal.keptUpTo(mainRoom), isShown], [Infinity, false])
-      yield* Effect.sleep(220)
+      yield* Effect.sleep(4_800)
+      assert.isFalse(isShown)
+      yield* Effect.sleep(200)
       assert.isTrue(isShown)
     })))
 
@@ -149,14 +151,14 @@ describe("a journal", () => {
       assert.deepInclude(yield* foundOn(copyOf(after)), { isWhole: true, rooms: [stateAt(13)] })
     })))
 
-  it("stops and reports a full disk, lets clients continue, and remembers it at the next start", () =>
+  it("stops and reports a full disk, lets a player's clients continue, and remembers it at the next start", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       let isFull = false
       const write = Effect.suspend(() =>
         isFull ? new JournalError({ reason: "disk", detail: "no space" }) : Effect.void
       )
       const disk = new MemoryDisk({ write, sync: Effect.void })
-      const journal = yield* open(disk, { sync: "ack" })
+      const journal = yield* open(disk)
       yield* play(journal, 0, 20, (seq) => isFull = seq > 10)
       assert.match(journal.trouble()!.detail, /has stopped: no space. Play continues/)
       assert.equal(journal.keptUpTo(mainRoom), Infinity)
@@ -196,7 +198,7 @@ describe("a journal", () => {
       assert.equal((yield* journal.read("main-00000007")).at(-1)!.last, 321)
     })))
 
-  it("on a hanging disk briefly delays clients, then drops its backlog and records a gap", () =>
+  it("on a hanging disk briefly delays plain ticks, then drops its backlog and records a gap", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const running = yield* Effect.makeLatch(true)
       const journal = yield* open(new MemoryDisk({ write: running.await, sync: Effect.void }))
@@ -204,8 +206,9 @@ describe("a journal", () => {
       yield* running.close
       yield* play(journal, 10, 15)
       assert.equal(journal.keptUpTo(mainRoom), 11)
-      yield* play(journal, 15, 5_000)
+      yield* play(journal, 15, 50)
       assert.equal(journal.keptUpTo(mainRoom), Infinity)
+      yield* play(journal, 50, 5_000)
       assert.match(journal.trouble()!.detail, /slow; 4801 events/)
       yield* running.open
       yield* play(journal, 5_000, 5_010)

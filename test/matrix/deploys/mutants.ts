@@ -57,8 +57,6 @@ const rules: ReadonlyArray<Mutant<Scenario>> = [
   }
 ]
 
-const membership = "core/standby/Membership.ts"
-
 const regressions: ReadonlyArray<Mutant<Title>> = [
   {
     lacks: "resending a suspended room",
@@ -95,18 +93,6 @@ const regressions: ReadonlyArray<Mutant<Title>> = [
     edits: [edit("layers/ticking/Syncing.ts", "wins || isSuccessor ||", "wins ||")],
     scenario: "a room continues although both sides of a cut have ended its predecessor",
     caughtBy: /^(lost|stuck): Di/
-  },
-  {
-    lacks: "storing the actions of a cluster's last runner",
-    edits: [edit(membership, "nowMs + singleAfterMs", "nowMs")],
-    scenario: "the last runner is killed after the others have drained",
-    caughtBy: /^lost:/
-  },
-  {
-    lacks: "storing the actions of a room without a standby",
-    edits: [edit(membership, "!keepsTwoCopies(this.registry, lock)", "false")],
-    scenario: "the last runner is killed after the others have crashed",
-    caughtBy: /^lost:/
   }
 ]
 

@@ -26,6 +26,8 @@ export interface Release {
   readonly services?: Layer.Layer<never> | undefined
   /** For nodes: whether they run without a data directory, whatever the mode. */
   readonly hasNoJournal?: boolean | undefined
+  /** For nodes: whether they run `play`, which continues unsaved on a full disk. */
+  readonly isPlayer?: boolean | undefined
   /** For nodes: whether they also serve thin clients over UDP. */
   readonly hasClientPort?: boolean | undefined
   /** For nodes and runners: whether they run inside a span, where Effect wraps each error in a proxy. */

@@ -9,6 +9,7 @@ import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
+import * as DiskHealth from "../../../src/services/DiskHealth.ts"
 import { JournalError } from "../../../src/services/Journal.ts"
 import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import { SimulatedDisk } from "../../../src/simulation/SimulatedDisk.ts"
@@ -79,7 +80,8 @@ export const nodes = (processes: Processes, mode: Mode): Driver => {
         election: mode.election,
         settings: { ...settings, quorum: mode.hasMajority }
       })
-    return Layer.provideMerge(Layer.merge(Shutdown.layer, GameClientReplay.layer), engine)
+    const whole = Layer.provideMerge(Layer.merge(Shutdown.layer, GameClientReplay.layer), engine)
+    return hasDisk && !release.isPlayer ? Layer.provideMerge(whole, DiskHealth.layer) : whole
   }
 
   return {

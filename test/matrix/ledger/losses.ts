@@ -5,7 +5,7 @@
 import type { Mode } from "../modes.ts"
 import type { Entry, History } from "./History.ts"
 
-/** Play this recent may be on only two nodes, and not in the database: 100 ms and one write. */
+/** Play this recent may be on only two nodes. */
 const recentMs = 120
 /** Enough for a round trip, but too short for restarted nodes to have answered. */
 const promptMs = 20
@@ -76,14 +76,10 @@ const hasLostMajority = (moments: ReadonlyArray<Moment>): boolean => {
 
 /** Whether faults right after a move have reached all of its copies. */
 const wasTooRecent = (mode: Mode, recent: ReadonlyArray<Moment>): boolean => {
-  if (mode.ordering === "committed") return false
   const { up } = recent[0]!
   const hasDied = (node: string): boolean =>
     recent.some(({ entry }) => (entry.type === "kill" || entry.type === "power cut") && entry.node === node)
   const dead = up.filter(hasDied).length
-  if (mode.engine === "runners") {
-    return mode.storage === "database" && mode.hasLifetime !== true && dead >= Math.min(2, up.length)
-  }
   return !mode.hasMajority && dead >= 2 && dead < up.length
 }
 
@@ -104,9 +100,7 @@ export const mayLose = (mode: Mode, history: History, confirmed: Entry, missed: 
   const recent = all.slice(history.indexOf(startOf(history, confirmed))).filter(({ entry }) =>
     entry.atMs <= confirmed.atMs + recentMs
   )
-  // Runners deliver an effect only once their storage has it.
-  const isStored = mode.engine === "runners" && confirmed.type === "effect"
-  if (!isStored && wasTooRecent(mode, recent)) return true
+  if (wasTooRecent(mode, recent)) return true
   return mode.hasMajority
     ? mode.storage === "disks" && hasLostMajority(moments)
     : moments[0]!.isSplit || hasLostHolders(mode, moments)

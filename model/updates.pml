@@ -8,7 +8,7 @@
 #define RECORD_WITH_MOVE 1 /* A move is stored together with the resulting state. */
 #define OWN_RULES_ONLY   2 /* A node with other rules gets states instead of events. */
 #define RULES_IN_FORCE   3 /* The rules stay while a reachable voter has them and no majority has others. */
-#define UNDO_BY_ALL      4 /* An undo needs the old version on all voters. */
+#define UNDO_ON_REQUEST  4 /* Only the operator can ask for an undo. Otherwise the room stays closed. */
 
 typedef Log {
   byte epoch;
@@ -23,6 +23,7 @@ Log logs[NODES];
 byte accepted[NODES];
 byte updated; /* The nodes that run the new version. */
 byte hosts;
+bit wantsUndo; /* The operator has given --undo-version. */
 byte begun, made, acknowledged;
 
 hidden int foreignEvent, canaryDecides;
@@ -64,10 +65,10 @@ inline elect(other, reachable) {
     assert(!canaryDecides);
     own.undoPoint = own.moves;
     hosts = hosts | only(n)
-  :: own.version > runs(n) && (reachable & updated) == 0 && (reachable == all || !rule(UNDO_BY_ALL)) ->
+  :: own.version > runs(n) && (reachable & updated) == 0 && (wantsUndo || !rule(UNDO_ON_REQUEST)) ->
     say("undoes the update");
     own.moves = own.undoPoint; own.undoPoint = 0;
-    if :: updated == 0 -> acknowledged = acknowledged & own.moves :: else fi;
+    if :: wantsUndo -> acknowledged = acknowledged & own.moves :: else fi;
     hosts = hosts | only(n)
   :: else
   fi;
@@ -111,5 +112,5 @@ proctype node() {
 }
 
 init {
-  atomic { startNodes() }
+  atomic { if :: wantsUndo = 1 :: skip fi; startNodes() }
 }

@@ -6,6 +6,9 @@
 import { type EventOf, lineageMax, type RoomSnapshot } from "../protocol/Event.ts"
 import type { Clock } from "../protocol/Ids.ts"
 import { equals, type ReignRef } from "../protocol/Reign.ts"
+import type { ReignMarks } from "../protocol/ReignMarks.ts"
+import { lineageShownMax } from "../protocol/View.ts"
+import { hash } from "./StateHash.ts"
 
 /** The state with the event's nonce, if it has one. */
 export const recorded = (state: RoomSnapshot, { nonce, seq }: EventOf<"reigned">): RoomSnapshot =>
@@ -23,3 +26,9 @@ export const differs = (state: RoomSnapshot, reign: ReignRef, nonce: number | un
 /** The clock at the start of the first reign that the two logs have with different nonces, or null. */
 export const forkedAt = (a: RoomSnapshot, b: RoomSnapshot): Clock | null =>
   a.nonces === b.nonces ? null : a.lineage.find(({ reign }) => differs(b, reign, of(a, reign)))?.clock ?? null
+
+export const marksOf = (state: RoomSnapshot): ReignMarks => ({
+  seed: state.seed,
+  marks: state.lineage.slice(-lineageShownMax)
+    .map(({ clock, reign, seq }) => [hash([reign.epoch, reign.host]), seq, clock, of(state, reign) ?? 0])
+})

@@ -5,12 +5,14 @@
 import { noReceipts } from "../core/Actions.ts"
 import { accountsIn, idsOf, withFormer } from "../core/backend/Record.ts"
 import { shifted } from "../core/faults/Suspended.ts"
+import { isUnused } from "../core/Namesakes.ts"
 import { reigned, type RoomState } from "../core/Room.ts"
 import * as RoomTime from "../core/RoomTime.ts"
 import { mayRun, originOf } from "../core/updates/RulesId.ts"
 import * as UndoPoints from "../core/updates/UndoPoints.ts"
 import type { EventOf } from "../protocol/Event.ts"
 import type { Seq } from "../protocol/Ids.ts"
+import { equals } from "../protocol/Reign.ts"
 import type { RulesId } from "../protocol/RulesId.ts"
 import type { AnyGame } from "./Game.ts"
 import { load } from "./Load.ts"
@@ -31,7 +33,7 @@ export interface Options {
   readonly rules: RulesId
   /** Milliseconds since 1970. */
   readonly atMs: number
-  /** Whether the operator has asked to undo this version. */
+  /** Whether the operator has asked to undo this version. Otherwise its rooms stay closed, unless they are unused. */
   readonly mayUndo: (version: number) => boolean
 }
 
@@ -87,9 +89,6 @@ const released = ({ sealed: _, stranded, ...state }: RoomState, atMs: number): R
     ...(state.time && !state.suspended && { time: shifted(state.time, Math.max(0, atMs - stranded.atMs)) })
   }
 
-const isUnused = ({ backend, nextSeat, outbox, receipts }: RoomState): boolean =>
-  backend === undefined && nextSeat === 1 && (receipts?.kept.length ?? 0) + (outbox?.count ?? 0) === 0
-
 export const strand = (old: RoomState, problem: string, { atMs, rules }: Omit<Options, "mayUndo">): Change => {
   const from = originOf(old)!
   const state = { ...old, rules, stranded: old.stranded ?? { rules: from, atMs: Math.max(0, Math.round(atMs)) } }
@@ -103,21 +102,24 @@ export const decide = (game: AnyGame, old: RoomState, { atMs, mayUndo, rules }: 
   const aside: Change = { _tag: "aside", from, old, state: { ...old, ended: true, why: "undone" } }
   const stranded = (problem: string): Change => strand(old, problem, { atMs, rules })
   const isUndo = from.version > game.version
-  if (isUndo && !mayUndo(from.version)) {
+  if (isUndo && !mayUndo(from.version) && !isUnused(old)) {
     return stranded(`${savedBy(game, old, from.version)}, but this server runs version ${game.version}.`)
   }
   if (isUndo && UndoPoints.undoOf(old, from.version).bornIn > game.version) return aside
   const state = (isUndo ? backward : forward)(game, rules, released(old, atMs))
   if (typeof state === "string") return isUnused(old) ? aside : stranded(state)
   if (!isUndo) return { _tag: "updated", from, old, state: { ...state, rules } }
-  return { _tag: "undone", from, old, state: { ...state, rules, undo: { ...state.undo!, undone: from.version } } }
+  const undo = { ...state.undo!, ...(mayUndo(from.version) && { undone: from.version }) }
+  return { _tag: "undone", from, old, state: { ...state, rules, undo } }
 }
 
 /**
- * The state that the change's entry carries. The entry follows the room's last event, and also does the work of `first`,
- * so its epoch must be new to the room. After an undo, that epoch's lineage begins where the restored state ends.
+ * The state that the change's entry carries. The entry follows the room's last event, and also does the work of `first`.
+ * After an undo, that epoch's lineage begins where the restored state ends. A room can return within the epoch in which it
+ * left, and a lineage names each epoch once, so it then forgets that stay.
  */
 export const entryOf = ({ old, state }: Change, first: Omit<EventOf<"reigned">, "_tag" | "seq">): RoomState => {
+  const lineage = state.lineage.slice(state.lineage.findLastIndex(({ reign }) => equals(reign, first.reign)) + 1)
   const event = { ...first, _tag: "reigned", seq: state.seq + 1 as Seq, isTried: true, rules: state.rules! } as const
-  return { ...reigned(state, event), seq: old.seq + 1 as Seq }
+  return { ...reigned({ ...state, lineage }, event), seq: old.seq + 1 as Seq }
 }

@@ -134,6 +134,13 @@ export interface Game<
    */
   readonly migrations?: { readonly [from: number]: Migration }
   /**
+   * Gives up the matches of all versions before this one. Without it, in a game with a `lifetime`, an unfinished match that has
+   * no migration keeps its room closed.
+   */
+  readonly startsAfreshAt?: number
+  /** Between tabs: discards all play since the update to this later version. Servers need `--undo-version` instead. */
+  readonly undoVersion?: number
+  /**
    * With `tick`, the host advances the game at `tickRate`. With `committed`, inputs go through a Raft log and there is
    * no clock.
    */

@@ -139,7 +139,13 @@ const checkPrediction = (game: AnyGame): string | null => {
     : "with prediction, clients run step itself, so remove predict and ahead"
 }
 
-const checkMigrations = ({ migrations = {}, version }: AnyGame): string | null => {
+const checkMigrations = ({ migrations = {}, startsAfreshAt, undoVersion, version }: AnyGame): string | null => {
+  if (startsAfreshAt !== undefined && !isCountUpTo(startsAfreshAt, version)) {
+    return `startsAfreshAt is ${startsAfreshAt}, but must be this version or an earlier one`
+  }
+  if (undoVersion !== undefined && !(Number.isSafeInteger(undoVersion) && undoVersion > version)) {
+    return `undoVersion is ${undoVersion}, but must be a later version than this one. Remove it after the undo`
+  }
   const keys = Object.keys(migrations)
   for (const key of keys) {
     const step = migrations[Number(key)]

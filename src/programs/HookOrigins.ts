@@ -57,7 +57,7 @@ export const track = async (load: () => Promise<ServerHooks>): Promise<ServerHoo
     return { hook, tokens: () => [token ?? "", ...recent.keys()] }
   }
   markMicrotasks()
-  const { onAuth, onEffect, onError, onMatchEnd } = await origins.run(originOf("file"), load)
+  const { onAuth, onEffect, onError, onMatchEnd, onUndo } = await origins.run(originOf("file"), load)
   return {
     ...(onAuth && {
       onAuth: (request) => call(originOf("onAuth", request.token), request, onAuth)
@@ -67,6 +67,9 @@ export const track = async (load: () => Promise<ServerHooks>): Promise<ServerHoo
     }),
     ...(onError && {
       onError: (failure, context) => call(originOf("onError"), context, (own) => onError(failure, own))
+    }),
+    ...(onUndo && {
+      onUndo: (withdrawal, context) => call(originOf("onUndo"), context, (own) => onUndo(withdrawal, own))
     }),
     ...(onMatchEnd && {
       onMatchEnd: (result, context) => call(originOf("onMatchEnd"), context, (own) => onMatchEnd(result, own))

@@ -2,7 +2,7 @@
 import { distance } from "fastest-levenshtein"
 import type { ServerHooks } from "../server/ServerHooks.ts"
 
-const names = ["onAuth", "onEffect", "onMatchEnd", "onError"] as const
+const names = ["onAuth", "onEffect", "onMatchEnd", "onUndo", "onError"] as const
 
 const letters = (name: string): string => Array.from(name).sort().join("")
 

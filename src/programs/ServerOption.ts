@@ -14,7 +14,7 @@ import * as Uncaught from "./Uncaught.ts"
 export const server = OptionChecks.optional(
   Options.text("server"),
   "FILE",
-  "your own server code, with the hooks onAuth, onEffect, onMatchEnd and onError; must be the same on all nodes"
+  "your own server code, with the hooks onAuth, onEffect, onMatchEnd, onUndo and onError; must be the same on all nodes"
 )
 
 const read = async (file: string): Promise<ServerHooks> => {

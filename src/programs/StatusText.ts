@@ -245,6 +245,7 @@ const sharded = (
   ink.quiet(`rooms here: ${status.rooms.length}, with ${seat(status.players.length)}; up for ${span(status.uptimeMs)}`),
   ...suspendedRooms(status),
   ...(status.waitsFor === null ? [] : [ink.odd(`waiting: ${readable(status.waitsFor)}`)]),
+  ...(status.closedRooms === undefined ? [] : [ink.odd(readable(status.closedRooms))]),
   ...otherProtocols(status, ink),
   "",
   ...Table.format<typeof runners[number]>(
@@ -287,6 +288,7 @@ export const format = (status: Status, ink: Ink): string => {
     ),
     ...otherRules(status, ink),
     ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),
+    ...(status.closedRooms === undefined ? [] : [ink.odd(readable(status.closedRooms))]),
     ...(status.missing.length === 0 ? [] : [ink.quiet("if they are permanently gone, run \"hostless recover\"")]),
     ...(status.voters?.conflict === undefined ? [] : [ink.bad(`conflict: ${readable(status.voters.conflict)}`)]),
     ...(status.diagnoses ?? []).map((one) => ink.odd(`${paragraphOf(one, english)} (${readable(one.code)})`)),

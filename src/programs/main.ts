@@ -2,6 +2,7 @@
 import * as CommandLine from "./CommandLine.ts"
 
 CommandLine.runHostless({
+  backup: async () => (await import("./Backup.ts")).command,
   bench: async () => (await import("./Bench.ts")).load(process.argv.slice(2)),
   build: async () => (await import("./Build.ts")).command,
   demo: async () => (await import("./Demo.ts")).command,
@@ -23,6 +24,7 @@ CommandLine.runHostless({
   rehearse: async () => (await import("./Rehearse.ts")).command,
   relay: async () => (await import("./Relay.ts")).command,
   replay: async () => (await import("./Replay.ts")).command,
+  restore: async () => (await import("./Restore.ts")).command,
   rooms: async () => (await import("./Rooms.ts")).command,
   runner: async () => (await import("./Cluster.ts")).runner,
   serve: async () => (await import("./Serve.ts")).command,
@@ -33,7 +35,7 @@ CommandLine.runHostless({
 }, {
   Play: ["play", "join", "list", "rooms"],
   Make: ["new", "build"],
-  Host: ["serve", "rehearse", "members", "meet", "relay", "lobby", "recover"],
+  Host: ["serve", "rehearse", "backup", "restore", "members", "meet", "relay", "lobby", "recover"],
   Cluster: ["runner", "gateway", "drain", "voters"],
   Look: ["status", "inspect", "doctor", "replay", "trace", "lab", "demo"],
   Measure: ["bench", "load", "simulate", "maelstrom"]

@@ -21,7 +21,9 @@ export const Header = Schema.TaggedStruct("header", {
   codec: Count,
   /** In a write-ahead log: the rules of the node that wrote it, and any higher version that has run on this storage. */
   rules: optional(RulesId),
-  highestVersion: optional(Count)
+  highestVersion: optional(Count),
+  /** When a newer version last came back after this older one. */
+  returned: optional(Schema.Struct({ atMs: Count, above: Count }))
 })
 export type Header = typeof Header.Type
 

@@ -6,6 +6,7 @@ import { bucketCount, Deletion, MatchRef, perBucketMax } from "./Deletion.ts"
 import { RoomSnapshot } from "./Event.ts"
 import { Count, RoomId } from "./Ids.ts"
 import { Listing, RoomStatus } from "./Listing.ts"
+import { Operation, Outcome, Stop } from "./Operation.ts"
 import { optional } from "./Optional.ts"
 import { ChangeAnswer, RoomChange } from "./RoomChange.ts"
 import { FailureQuery, SavedFailure } from "./SavedFailure.ts"
@@ -25,8 +26,10 @@ const Request = Schema.Union(
   Schema.TaggedStruct("purge-history", { account: Account.fields.id, dryRun: Schema.Boolean }),
   Schema.TaggedStruct("recent", { room: RoomId }),
   Schema.TaggedStruct("failures", { query: FailureQuery }),
+  Schema.TaggedStruct("operate", { operation: Operation }),
   // From the host. A peer answers only while it accepts the host's reign.
   Schema.TaggedStruct("confirm", {}),
+  Schema.TaggedStruct("own-stop", { stop: Stop }),
   Schema.TaggedStruct("search", { search: Search }),
   Schema.TaggedStruct("own-failures", { query: FailureQuery }),
   /** The peer stores these, and returns its own of `bucket`. */
@@ -55,6 +58,8 @@ const Reply = Schema.Union(
   Schema.TaggedStruct("recent", { result: Schema.NullOr(Schema.Uint8ArrayFromSelf) }),
   Schema.TaggedStruct("failures", { result: Schema.Array(SavedFailure) }),
   Schema.TaggedStruct("own-failures", { result: Schema.Array(SavedFailure) }),
+  Schema.TaggedStruct("operate", { result: Outcome }),
+  Schema.TaggedStruct("own-stop", { result: Schema.Boolean }),
   Schema.TaggedStruct("confirm", { result: Schema.Null }),
   Schema.TaggedStruct("search", { result: Schema.Array(MatchRef) }),
   Schema.TaggedStruct("deletions", {

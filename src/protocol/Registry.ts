@@ -82,7 +82,12 @@ export const Registry = Schema.Struct({
   locks: Schema.Record({
     key: Schema.String,
     value: Schema.Array(Schema.NullOr(Lock)).pipe(Schema.itemsCount(shardCount))
-  })
+  }),
+  /** The highest version above 1 that has joined, and the lower one that has joined since, if any. */
+  highest: optional(Count),
+  rolledBackTo: optional(Count),
+  /** When a newer version last came back after an older one had served alone. */
+  returned: optional(Schema.Struct({ atMs: Count, above: Count }))
 })
 export type Registry = typeof Registry.Type
 

@@ -8,6 +8,7 @@ import { ArchiveQuery } from "./ArchiveQuery.ts"
 import { roomsMax, RoomSnapshot } from "./Event.ts"
 import { Count, RoomId } from "./Ids.ts"
 import { OwnRoom, ownRoomsMax, RoomStatus } from "./Listing.ts"
+import { Operation, Outcome } from "./Operation.ts"
 import { optional } from "./Optional.ts"
 import { ListedRoom, ShardGroup } from "./Registry.ts"
 import { ChangeAnswer, RoomChange } from "./RoomChange.ts"
@@ -25,6 +26,8 @@ export const PortCall = Schema.Union(
   Schema.TaggedStruct("recent", { room: RoomId }),
   /** Every runner is asked for its own. */
   Schema.TaggedStruct("failures", { query: FailureQuery }),
+  /** Since 0.6.0. A `stop` goes to every runner, and a `restore` to the room's owner. */
+  Schema.TaggedStruct("operate", { operation: Operation }),
   /** Which rooms do you host? With `stores`, bring their listings up to date first. */
   Schema.TaggedStruct("awake", { stores: Schema.Boolean })
 )
@@ -67,6 +70,7 @@ export const RoomAnswer = Schema.Union(
   Schema.TaggedStruct("awake", { rooms: Schema.Array(RoomId).pipe(Schema.maxItems(roomsMax)) }),
   Schema.TaggedStruct("recent", { recording: Schema.NullOr(Schema.Uint8ArrayFromSelf) }),
   Schema.TaggedStruct("failures", { found: Schema.Array(SavedFailure) }),
+  Schema.TaggedStruct("operate", { outcome: Outcome }),
   /** Ask the room's owner in this group. */
   Schema.TaggedStruct("elsewhere", { group: ShardGroup }),
   Schema.TaggedStruct("failed", {

@@ -18,6 +18,7 @@ import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./Ids.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
+import { ReignMarks } from "./ReignMarks.ts"
 import { Grant } from "./SeatTokens.ts"
 import { SeatRefusal, Subscription } from "./Subscription.ts"
 import { OwnView, RoomView } from "./View.ts"
@@ -116,6 +117,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   lateLeaves: optional(Schema.Literal(true)),
   /** The node understands `list-rooms`. */
   listsChanges: optional(Schema.Literal(true)),
+  /** The node sends `reigns` to the clients that ask for it. */
+  marksReigns: optional(Schema.Literal(true)),
   /** The game has no `step`, so a room sends no views while it is idle. */
   idles: optional(Schema.Literal(true)),
   /** The periodic ping is enough to show that a player in a match is present. */
@@ -282,6 +285,9 @@ const RoomFault = Schema.TaggedStruct("room-fault", {
   )
 })
 
+/** It precedes the first view, and each view with a new lineage. */
+const Reigns = Schema.TaggedStruct("reigns", { subscription: Subscription, reigns: ReignMarks })
+
 export const Snapshot = Schema.TaggedStruct("snapshot", {
   subscription: Subscription,
   epoch: Epoch,
@@ -380,6 +386,7 @@ export const NodeMessage = Schema.Union(
   Found,
   RoomFault,
   Prompt,
-  RoomPlaced
+  RoomPlaced,
+  Reigns
 )
 export type NodeMessage = typeof NodeMessage.Type

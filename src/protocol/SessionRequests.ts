@@ -52,7 +52,9 @@ export const Join = Schema.TaggedStruct("join", {
    */
   foresees: optional(Schema.Literal(true)),
   /** The client understands `room-fault`. To others, a suspended room has `ended`. */
-  faults: optional(Schema.Literal(true))
+  faults: optional(Schema.Literal(true)),
+  /** See `Welcome.marksReigns`. */
+  reigns: optional(Schema.Literal(true))
 })
 
 /** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */

@@ -184,6 +184,8 @@ export const Status = Schema.Struct({
    * them.
    */
   storage: optional(Schema.Literal("waiting", "relieved")),
+  /** Set while this version keeps the rooms of a newer one closed. It names the remedies. */
+  closedRooms: optional(Schema.String),
   /** A problem with this node's journal or state. */
   trouble: optional(Trouble),
   /** `seq` and `clock` describe the room `main`, or the first room if there is no `main`. */

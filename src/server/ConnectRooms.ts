@@ -69,6 +69,34 @@ const post = async (url: URL, request: RequestInit): Promise<Request | RoomsFail
   }
 }
 
+export type Caller = (name: string, body: string, withinMs: number) => Promise<Request>
+
+/** Makes a call, and repeats it while the servers are unavailable. */
+export const callerOf = ({ retryForMs = 30_000, token, url }: ConnectRoomsOptions): Caller => {
+  const bases = [url].flat().map(baseOf)
+  if (bases.length === 0) throw new TypeError("url must have at least one address.")
+  if (typeof token !== "string" || !/^[!-~]+$/.test(token.trim())) {
+    throw new TypeError("token must be the servers' backend token, which is ASCII without spaces.")
+  }
+  const headers = { "authorization": `Bearer ${token.trim()}`, "content-type": "application/json" }
+  let preferred = 0
+  return async (name, body, withinMs) => {
+    const [first, untilMs] = [preferred, performance.now() + retryForMs]
+    for (let attempt = 0;; attempt++) {
+      const at = (first + attempt) % bases.length
+      const answer = await post(new URL(name, bases[at]), { body, headers, signal: AbortSignal.timeout(withinMs) })
+      if (!(answer instanceof RoomsFailure)) {
+        preferred = at
+        return answer
+      }
+      if (answer.reason !== "unavailable") throw answer
+      if (attempt + 1 < bases.length) continue
+      if (!(performance.now() < untilMs)) throw answer
+      await new Promise((resolve) => setTimeout(resolve, Math.min(1_000, 50 * 2 ** attempt) * (0.5 + Math.random())))
+    }
+  }
+}
+
 /**
  * A client for the rooms of servers that have a backend token. Name the game's type to have commands and states checked.
  * @example
@@ -78,30 +106,10 @@ const post = async (url: URL, request: RequestInit): Promise<Request | RoomsFail
  * ```
  * @throws TypeError if `url` or `token` is missing or malformed.
  */
-export const connectRooms = <G extends AnyGame = AnyGame>(
-  { retryForMs = 30_000, token, url }: ConnectRoomsOptions
-): RoomsClient<G> => {
-  const bases = [url].flat().map(baseOf)
-  if (bases.length === 0) throw new TypeError("url must have at least one address.")
-  if (typeof token !== "string" || !/^[!-~]+$/.test(token.trim())) {
-    throw new TypeError("token must be the servers' backend token, which is ASCII without spaces.")
-  }
-  const headers = { "authorization": `Bearer ${token.trim()}`, "content-type": "application/json" }
-  let preferred = 0
+export const connectRooms = <G extends AnyGame = AnyGame>(options: ConnectRoomsOptions): RoomsClient<G> => {
+  const call = callerOf(options)
   return methodsOver(async (name, args) => {
-    const [body, first, untilMs] = [bodyOf(name, requestOf(name, args)), preferred, performance.now() + retryForMs]
-    for (let attempt = 0;; attempt++) {
-      const at = (first + attempt) % bases.length
-      const signal = AbortSignal.timeout(answerWithinMs(name))
-      const answer = await post(new URL(name, bases[at]), { body, headers, signal })
-      if (!(answer instanceof RoomsFailure)) {
-        preferred = at
-        return returnsFile(name) ? answer["file"] : answer
-      }
-      if (answer.reason !== "unavailable") throw answer
-      if (attempt + 1 < bases.length) continue
-      if (!(performance.now() < untilMs)) throw answer
-      await new Promise((resolve) => setTimeout(resolve, Math.min(1_000, 50 * 2 ** attempt) * (0.5 + Math.random())))
-    }
+    const answer = await call(name, bodyOf(name, requestOf(name, args)), answerWithinMs(name))
+    return returnsFile(name) ? answer["file"] : answer
   })
 }

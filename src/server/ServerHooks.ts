@@ -4,6 +4,7 @@ import type { AnyGame } from "../games/Game.ts"
 import type { AuthRequest, SignedIn } from "../services/Accounts.ts"
 import type { Attempt, MatchResult } from "../services/EffectHandler.ts"
 import type { RuleFailure } from "../services/RuleErrors.ts"
+import type { Withdrawal } from "../services/UndoHandler.ts"
 import type { RoomsClient } from "./RoomsClient.ts"
 
 type Awaitable<A> = A | PromiseLike<A>
@@ -34,6 +35,8 @@ export interface HooksWith<G extends AnyGame, Context> {
   ) => Awaitable<([TypeOf<G, "Answer">] extends [null] ? unknown : TypeOf<G, "Answer">) | Refusal>
   /** Handles the result of each match, at least once. It has 30 s. */
   readonly onMatchEnd?: (result: MatchResult, context: EffectContext & Context) => Awaitable<unknown>
+  /** Hears what `--undo-version` withdraws from a room, at least once. The room waits for it. It has 30 s. */
+  readonly onUndo?: (withdrawal: Withdrawal, context: Context & { readonly signal: AbortSignal }) => Awaitable<unknown>
   /** Hears of a failure of the game's rules, on the node that has met it. It has 10 s, and is not tried again. */
   readonly onError?: (failure: RuleFailure, context: Context & { readonly signal: AbortSignal }) => Awaitable<unknown>
 }
@@ -41,7 +44,7 @@ export interface HooksWith<G extends AnyGame, Context> {
 /** A node always passes `rooms`. This type lets a test that calls a hook leave it out. */
 export interface ServerHooks<G extends AnyGame = AnyGame> extends HooksWith<G, Partial<RoomsContext<G>>> {}
 
-const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", "onError"])
+const names: ReadonlySet<string> = new Set(["onAuth", "onEffect", "onMatchEnd", "onUndo", "onError"])
 
 /**
  * Defines the hooks of a server file. Name the game's type to have its effects and answers checked.
@@ -54,5 +57,7 @@ export const defineServer = <G extends AnyGame = AnyGame>(hooks: HooksWith<G, Ro
   const problem = wrong === undefined
     ? "it has no hooks"
     : `${wrong} is not a ${names.has(wrong) ? "function" : "hook"}`
-  throw new TypeError(`Invalid server file: ${problem}. The hooks are onAuth, onEffect, onMatchEnd and onError.`)
+  throw new TypeError(
+    `Invalid server file: ${problem}. The hooks are onAuth, onEffect, onMatchEnd, onUndo and onError.`
+  )
 }

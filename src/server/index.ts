@@ -33,6 +33,7 @@ export type {
 } from "../services/BackendCalls.ts"
 export type { MatchResult } from "../services/EffectHandler.ts"
 export type { RuleFailure } from "../services/RuleErrors.ts"
+export type { Withdrawal } from "../services/UndoHandler.ts"
 export { connectRooms, type ConnectRoomsOptions } from "./ConnectRooms.ts"
 export { jwtAuth } from "./JwtAuth.ts"
 export type { JwtClaims, JwtOptions } from "./JwtOptions.ts"

@@ -45,6 +45,10 @@ export interface StoredRooms {
   readonly search?: ((search: Search) => Effect.Effect<SearchPage, ClusterStorageError>) | undefined
   /** Does all of it or nothing, and returns which. A backend needs it to delete rooms. */
   readonly purge?: ((purge: Purge) => Effect.Effect<boolean, ClusterStorageError>) | undefined
+  /** When a dump of the storage was last restored, or 0. It is known after the first `commit`. @internal */
+  readonly restoredAtMs?: () => number
+  /** How much it can hold of unfinished rooms, if that is limited. @internal */
+  readonly bytesMax?: number
 }
 
 /** All operations are linearizable. */

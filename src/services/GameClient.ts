@@ -12,6 +12,7 @@ import type { RoomId, SeatId, SeatToken } from "../protocol/Ids.ts"
 import { type NumberedInput, SeatRefusal } from "../protocol/Input.ts"
 import type { Act, RoomOptions } from "../protocol/Match.ts"
 import type { Measure } from "../protocol/Moderation.ts"
+import type { ReignMarks } from "../protocol/ReignMarks.ts"
 import type { Grant, Renewal } from "../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Lost } from "../protocol/Session.ts"
 import type { OwnView } from "../protocol/View.ts"
@@ -229,6 +230,8 @@ export interface Client {
   readonly keepTicking?: (room: RoomId) => Effect.Effect<void>
   /** For gateways: whether this is the room's last view, because it has moved to a newer version of the game. */
   readonly isSealed?: (shown: ShownView) => boolean
+  /** @internal */
+  readonly reigns?: (shown: ShownView) => ReignMarks | undefined
   /** Whether the inspector has moved or paused the room. @internal */
   readonly placement?: (
     shown: ShownView

@@ -5,6 +5,8 @@
 import { Context, Effect, Schema } from "effect"
 import type { Segment } from "../core/journal/Segment.ts"
 import type { Held } from "../core/journal/WriteAhead.ts"
+import type { Reservation } from "../core/Namesakes.ts"
+import type { Return } from "../core/Renewal.ts"
 import type { RoomState } from "../core/Room.ts"
 import type { Cut, Event, Head } from "../protocol/Event.ts"
 import type { RoomId } from "../protocol/Ids.ts"
@@ -21,8 +23,10 @@ export interface JournalService {
    */
   readonly found: Held & {
     readonly isWhole: boolean
-    /** The highest related version that has run on this storage, while its rooms still have to be undone. @internal */
-    readonly highestVersion?: number
+    /** Set if an older build has run on this storage in between. @internal */
+    readonly returned?: Return | undefined
+    /** The matches that keep their names closed until they get a migration. @internal */
+    readonly reserved?: ReadonlyArray<Reservation>
     /** Set if this tab has followed the match until now, as a light client, so that this is no restart. @internal */
     readonly isCurrent?: boolean
     /** How much play light clients may have given up when they continued without their replicas. @internal */

@@ -41,8 +41,6 @@ export interface RaftGroupStorageService {
     {
       readonly kept: KeptGroup
       readonly storage: RaftStorageService
-      /** The highest version of a committed game that has opened this log. @internal */
-      readonly highestVersion?: number | undefined
     } | null,
     RaftStorageError
   >

@@ -18,6 +18,12 @@ import type { RulesId } from "../protocol/RulesId.ts"
 /** The rooms that this node cannot open. @internal */
 type Blocking = {
   readonly rooms: Pick<BlockedRooms, "heads" | "isClosed" | "outranks" | "takeTurn">
+  /** The names that stay closed until their matches get a migration. */
+  readonly reservations: {
+    readonly rooms: ReadonlyArray<RoomId>
+    /** Null if the name is not reserved. */
+    readonly whyClosed: (room: RoomId) => string | null
+  }
   /** Takes an outdated copy of the room out of memory. With a quorum, it completes once the head is stored. */
   readonly block: (head: Head, reason: string) => Effect.Effect<void>
   /** This node has the room again, or its end. */

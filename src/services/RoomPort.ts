@@ -8,6 +8,7 @@ import type { RoomState } from "../core/Room.ts"
 import type { ArchiveQuery } from "../protocol/ArchiveQuery.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Listing, RoomStatus } from "../protocol/Listing.ts"
+import type { Operation, OutcomeOf } from "../protocol/Operation.ts"
 import type { ChangeAnswer, RoomChange } from "../protocol/RoomChange.ts"
 import type { FailureQuery, SavedFailure } from "../protocol/SavedFailure.ts"
 import type { RoomsError } from "./RoomsError.ts"
@@ -61,6 +62,8 @@ export interface RoomPortService {
   readonly recent: (room: RoomId) => Effect.Effect<Uint8Array | null, RoomsError>
   /** The failures that the running nodes keep in memory. Several nodes may report the same one. */
   readonly failures: (query: FailureQuery) => Effect.Effect<ReadonlyArray<SavedFailure>, RoomsError>
+  /** Carries out a step of an operator's command. A node finds only the discarded histories on its own disk. */
+  readonly operate: <O extends Operation>(operation: O) => Effect.Effect<OutcomeOf<O["_tag"]>, RoomsError>
   /** What `purge` achieves in this storage. */
   readonly erasure: {
     /** The longest time from the end of `purge` until the bytes have left every running node. */

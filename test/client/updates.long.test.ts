@@ -76,7 +76,7 @@ describe.each(["bully", "quorum", "raft"] as const)("an undo with %s", (mode) =>
           await update(servers, game, 2)
           await world.sleep(5_000)
           for (const rank of ranks) await servers.stop(rank).then(() => world.sleep(3_000))
-          servers.game = post
+          servers.game = { ...post, undoVersion: 2 }
           for (const rank of [1, 2]) await servers.start(rank).then(() => world.sleep(10_000))
           assert.deepEqual((await servers.visit("ann", "main")).moves, [1, 2])
         })

@@ -45,7 +45,7 @@ const machineOf = (running: Running, logs: ReadonlyArray<string>, n: number, sav
     return last
   })
   const start = Effect.fnUntraced(function*(game: AnyGame, plays: boolean = true) {
-    running.release = { ...running.release, game, hasNoJournal: !saves }
+    running.release = { ...running.release, game, undoVersion: game.undoVersion, hasNoJournal: !saves }
     yield* Effect.promise(() => running.start(name))
     scope = yield* Scope.make()
     if (plays) yield* play(mainRoom)

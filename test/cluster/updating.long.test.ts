@@ -78,7 +78,7 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     yield* continues([...all, newcomer], newest)
   })
 
-  test("is undone by starting the old version everywhere", mode, function*(all) {
+  test("is undone on request", mode, function*(all) {
     const restart = Effect.fnUntraced(function*(game: AnyGame) {
       const states = yield* Effect.forEach(all, ({ stop }) => stop)
       for (const { start } of all) yield* start(game)
@@ -87,7 +87,7 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     })
     const before = yield* restart(v2)
     yield* continues(all, before)
-    yield* restart(v1)
+    yield* restart({ ...v1, undoVersion: 2 })
     yield* continues(all, before, 0, true)
     yield* continues(all, yield* restart(v3), 2, true)
   })

@@ -25,13 +25,19 @@ import { countIn, counting } from "./upgrading.ts"
 
 const thread = children()("storageThread")
 const [v1, v2, v3] = [counting(1), counting(2), counting(3)]
+const undoing = { ...v1, undoVersion: 3 }
 const failing = counting(2, { migrations: { 1: () => ({ v2: { taps: "many" } }) } })
 
 /** Runs a node until its player has tapped. Returns the taps, the migrations and the seats, or the room's problem. */
 const tapOnce = <E>(game: AnyGame, groups: Layer.Layer<RaftGroupStorage, E>) =>
   Effect.gen(function*() {
     const identity = NodeIdentityFixed.layer({ peerId: idOf(1) })
-    const options = { game, settings: { listenMs: 1 }, identity, groups: Layer.orDie(groups) }
+    const options = {
+      game,
+      settings: { listenMs: 1, undoVersion: game.undoVersion },
+      identity,
+      groups: Layer.orDie(groups)
+    }
     const context = yield* Layer.build(VirtualNode.committedLayerOf(yield* VirtualLan.make(), options))
     const room = () => Context.get(context, Replica).now(mainRoom)
     const play = Effect.gen(function*() {
@@ -77,7 +83,7 @@ describe("in a tab", () => {
 
   it.each(["tip", "failed migration"] as const)("a new version continues a log of 0.4.0 with a %s", (kind) => {
     const store = storeOf040(kind)
-    assert.deepStrictEqual([v2, v3, v1].map((game) => inTab(store, game)), [after(2, 2), after(3, 2, 3), after(2)])
+    assert.deepStrictEqual([v2, v3, undoing].map((game) => inTab(store, game)), [after(2, 2), after(3, 2, 3), after(2)])
   })
 
   it("a log without a tip waits until its own version has opened it", () => {
@@ -100,7 +106,7 @@ describe("in a tab", () => {
         Effect.runSync(store.write([...first, ...writes.slice(0, count).flat()], true))
         return store
       }
-      assert.deepStrictEqual(inTab(crashed(), v1), after(2))
+      assert.deepStrictEqual(inTab(crashed(), undoing), after(2))
       assert.deepOwnInclude(inTab(crashed(), v3), { steps: [2, 3], seats: 1 })
       const { taps } = inTab(crashed(), v2) as ReturnType<typeof after>
       assert.oneOf(taps, count === writes.length ? [3] : count === 0 ? [2] : [2, 3])
@@ -126,7 +132,7 @@ slow(describe)("in a data directory", () => {
       assert.match(String(await onDisk(directory, failing)), /Room "main" .* v2\.taps: /)
       assert.deepStrictEqual(await onDisk(directory, v3), after(2, 2, 3))
       assert.deepStrictEqual(await onDisk(directory, v3), after(3, 2, 3))
-      assert.deepStrictEqual(await onDisk(directory, v1), after(2))
+      assert.deepStrictEqual(await onDisk(directory, undoing), after(2))
       const [copy] = Fs.readdirSync(join(directory, "aside"))
       assert.deepStrictEqual(await tapsIn(join(directory, "aside", copy!), v3), [[3, 3]])
       assert.deepStrictEqual(await onDisk(directory, v3), after(3, 2, 3))

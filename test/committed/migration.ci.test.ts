@@ -30,7 +30,7 @@ const playing = Effect.fnUntraced(function*(ns: ReadonlyArray<number>, first = v
   const held = new Map<number, Deferred.Deferred<Effect.Effect.Success<ReturnType<GameClient["Type"]["take"]>>>>()
   const start = Effect.fnUntraced(function*(n: number, rules: AnyGame) {
     if (!disks.has(n)) disks.set(n, new GroupDisk())
-    const node = yield* cluster.start(n, { rules, disk: disks.get(n)! })
+    const node = yield* cluster.start(n, { rules, disk: disks.get(n)!, settings: { undoVersion: rules.undoVersion } })
     yield* cluster.lan.attach(node.peerId)
     held.set(n, yield* Deferred.make())
     const player = { token: String(n).repeat(32) as SeatToken, profile: { name: `player ${n}`, color: "#123456" } }
@@ -140,7 +140,7 @@ for (const corrected of [v2, v3]) {
 }
 
 inLongTime(
-  "an update is undone by starting the old version, and a later one migrates what was played since",
+  "an update is undone on request, and a later one migrates what was played since",
   () =>
     Effect.gen(function*() {
       const { expect, kill, start, tap } = yield* playing([1, 2, 3])
@@ -148,7 +148,7 @@ inLongTime(
         Effect.zipRight(kill(1, 2, 3), Effect.forEach([1, 2, 3], (n) => start(n, rules)))
       yield* restart(v2)
       for (let i = 0; i < 5; i++) yield* tap(1)
-      yield* restart(v1)
+      yield* restart({ ...v1, undoVersion: 2 })
       yield* expect([1, 2, 3], 3, [])
       yield* tap(1)
       yield* restart(v3)

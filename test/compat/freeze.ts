@@ -131,7 +131,7 @@ for (const [title, story] of Object.entries(stories)) {
     const promised = await record(await deploy(root, story, storage, "record"), story)
     const file = archive(storage, frozen(name, "stories", title))
     writeFileSync(frozen(name, "stories", `${title}.json`), json(promised))
-    await expectKept(await deploy(root, story, await restore(file), "open"), story.version, promised)
+    await expectKept(await deploy(root, story, await restore(file), "open"), story, promised)
   })
 }
 

@@ -60,10 +60,17 @@ const continues = async (
   })
 }
 
+export interface Opening {
+  /** The version of the game that opens the data. */
+  readonly version: number
+  /** The version that the release was undoing by itself, which now has to be asked for. */
+  readonly undoes?: number
+}
+
 /** Starts the deployment on stored data, and checks it through the client and the server file alone. */
-export const expectKept = async (game: Deployment, version: number, promised: Promised): Promise<void> => {
+export const expectKept = async (game: Deployment, { undoes, version }: Opening, promised: Promised): Promise<void> => {
   const { ended, rooms, waiting } = promised
-  await game.start(version)
+  await game.start(version, game.shape.names, ...undoes === undefined ? [] : ["--undo-version", `${undoes}`])
   if (game.shape.names.length > 1) await game.untilAll("one host", agreed)
 
   // No client has connected yet, so the storage alone must lead to these rooms.

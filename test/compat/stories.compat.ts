@@ -13,7 +13,7 @@ for (const release of releases()) {
       const story = stories[title]!
       if (story.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
       const game = await deploy(head, story, await restore(file), "open")
-      await expectKept(game, story.version, frozenJson(release, "stories", `${title}.json`))
+      await expectKept(game, story, frozenJson(release, "stories", `${title}.json`))
     })
   }
 }

@@ -5,11 +5,9 @@ import { saveEveryMs } from "../../src/layers/sleeping/IndexFiles.ts"
 import { idOfRoom } from "../../src/protocol/Unlisted.ts"
 import { agreed, sleep } from "../process/nodes.ts"
 import { type Choice, type Deployment, type Shape, until } from "./deployment.ts"
-import { type Promised, seenIn } from "./promised.ts"
+import { type Opening, type Promised, seenIn } from "./promised.ts"
 
-export interface Story extends Shape {
-  /** The version of the game with which the data is opened. */
-  readonly version: number
+export interface Story extends Shape, Opening {
   /** Begins with version 1 running, and ends with every process stopped. */
   readonly record: (game: Deployment) => Promise<Promised>
 }
@@ -206,9 +204,8 @@ const undo = async (game: Deployment): Promise<Promised> => {
   let promised = await promisesOf(game, [table], 1)
   close([await update(game, [table], "main")])
   await game.stop("SIGTERM")
-  if (game.shape.runnerAt === undefined) await game.start(1, ["one"])
-  else {
-    await game.start(1, ["one"], "--undo-version", "2")
+  await game.start(1, ["one"], "--undo-version", "2")
+  if (game.shape.runnerAt !== undefined) {
     promised = await promisesOf(game, [await play(game, { room: "main" }, "say again")], 1)
   }
   await game.stop("SIGKILL")
@@ -239,7 +236,7 @@ export const stories: Readonly<Record<string, Story>> = {
   "server-indexed": { ...one, version: 1, record: index },
   "server-blocked": { ...one, version: 1, record: block },
   "servers-updating": { ...three, args: ["--quorum"], version: 2, record: rollingUpdate },
-  "servers-undoing": { names: ["one", "two"], version: 1, record: undo },
+  "servers-undoing": { names: ["one", "two"], version: 1, undoes: 2, record: undo },
   "committed-crashed": { ...one, ordering, version: 1, record: crash(1_100) },
   "committed-minority-updated": { ...three, ordering, version: 2, record: committedUpdate(["three"]) },
   "committed-majority-updated": { ...three, ordering, version: 2, record: committedUpdate(["two", "three"]) },

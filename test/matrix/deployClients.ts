@@ -128,13 +128,13 @@ const stories = {
     assert.deepEqual([ada.connection.status, ada.seat], ["connected", seat])
   },
 
-  "a page of an undone version reloads, and learns of the rollback": async ({ running, two, way, world }) => {
+  "a page of an undone version reloads, and learns of the rollback": async ({ running, two, world }) => {
     const { nodes, release } = running
     await (await running.join("Ada")).send({ move: "old" })
     await running.update(two)
     const ada = await running.join("Ada")
     await ada.send({ move: "new" })
-    running.release = { ...release, ...way === "runners" && { undoVersion: 2 } }
+    running.release = { ...release, undoVersion: 2 }
     await running.restart(...nodes)
     await untilOutdated(world, ada, 15_000)
     const [back, rollbacks] = [await running.join("Ada"), [] as Array<unknown>]

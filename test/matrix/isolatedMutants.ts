@@ -19,8 +19,8 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     /^lost/,
     edit(
       "core/standby/Membership.ts",
-      "this.isAwaited(nowMs) || (nowMs < this.singleFromMs",
-      "(nowMs < this.singleFromMs"
+      "this.isAwaited(nowMs) || (this.others.length",
+      "(this.others.length"
     )
   ),
   mutant(

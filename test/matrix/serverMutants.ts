@@ -39,7 +39,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "syncing a move before it is acknowledged",
-    edits: [edit("layers/journal/JournalOver.ts", "isStrict && limits.length > 0", "false")],
+    edits: [edit("layers/journal/JournalWriter.ts", "background.written(this.writing)", "background.written([])")],
     scenario: { kind: "damage" },
     caughtBy: /^lost:/
   },

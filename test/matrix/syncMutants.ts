@@ -2,10 +2,10 @@
 import { type Edit, edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./syncStories.ts"
 
-const [policy, journal] = ["core/journal/Durability.ts", "layers/journal/JournalOver.ts"]
+const [policy, journal] = ["core/journal/Durability.ts", "layers/journal/JournalWriter.ts"]
 const engine = "layers/runner/RunnerEngine.ts"
 
-const unheld = edit(journal, "background.written(writing)", "background.written([])")
+const unheld = edit(journal, "background.written(this.writing)", "background.written([])")
 
 const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
   lacks: `syncing ${what}`,
@@ -52,7 +52,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "discounting a follower whose journal has stopped",
-    edits: [edit(journal, ": ifStopped === \"unsaved\") return effect", ": true) return effect"), unheld],
+    edits: [edit(journal, "=== null : this.ifStopped === \"unsaved\"", "=== null : true"), unheld],
     scenario: { way: "Raft", title: "the disks of both followers fill up" },
     caughtBy: /^early:/
   },
@@ -73,8 +73,8 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         journal,
-        "const restart = Effect.suspend(() => {\n    background.written([...writing, ...waitingMoves()])",
-        "const restart = Effect.suspend(() => {"
+        "Effect.suspend(() => {\n      background.written([...this.writing, ...this.waitingMoves()])",
+        "Effect.suspend(() => {"
       )
     ],
     scenario: { way: "servers", title: "a server with a full disk is stopped while a move waits" },

@@ -52,5 +52,5 @@ export const rules: Readonly<Record<string, Rule>> = {
   RECORD_WITH_MOVE: rule("lostEvent", "a state record with every move", updates),
   OWN_RULES_ONLY: rule("foreignEvent", "applying events only with their own rules", updates),
   RULES_IN_FORCE: rule("canaryDecides", "keeping the rules in force", updates),
-  UNDO_BY_ALL: rule("lostEvent", "the operator's request for an undo", updates)
+  UNDO_ON_REQUEST: rule("lostEvent", "the operator's request for an undo", updates)
 }

@@ -66,7 +66,7 @@ export class Servers {
   }
 
   set game(game: AnyGame) {
-    this.matrix.release = { ...this.matrix.release, game }
+    this.matrix.release = { ...this.matrix.release, game, undoVersion: game.undoVersion }
   }
 
   get running(): ReadonlyArray<Machine> {

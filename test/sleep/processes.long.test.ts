@@ -86,9 +86,10 @@ const deploy = () => {
         launcher
       ).up()
     },
-    start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "") =>
+    start: (version: number, more = ["--data-dir", join(data, "server")], suffix = "", ...flags: Array<string>) =>
       new RealNode("server", address, [
         "serve",
+        ...flags,
         "--game",
         join(project, `${version}.mjs`),
         "--server",
@@ -149,7 +150,7 @@ test("a match outlives kill -9 and an update, and its deadline fires once", asyn
   woken.close()
   await third.kill()
 
-  const undone = await start(1)
+  const undone = await start(1, undefined, "", "--undo-version", "2")
   for (const name of ["späť", "other"]) {
     const room = await join(undone, 1, "ann", name)
     assert.include(room.view, { version: 1, moves: 1 })

@@ -204,7 +204,7 @@ export const alone = {
     const { seat, stamps } = await servers.visit("ann", "a", { move: 2 })
     check("migration", [seat, stamps], [1, 7])
     await servers.asleep("a")
-    await restart(servers, post)
+    await restart(servers, { ...post, undoVersion: 2 })
     await hasMoves(servers, "a", [1])
   }),
 
@@ -215,7 +215,7 @@ export const alone = {
       await moved(servers, "a", 1)
       await restart(servers, stamped)
       for (const room of ["a", "b"]) await moved(servers, room, 2)
-      await restart(servers, post)
+      await restart(servers, { ...post, undoVersion: 2 })
       await world.sleep(3_000)
       await restart(servers, stamped)
       await hasMoves(servers, "a", [1])

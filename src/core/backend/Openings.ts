@@ -4,10 +4,10 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import type { ChangeAnswer, ChangeOf } from "../../protocol/RoomChange.ts"
 import { check } from "../ClientValues.ts"
 import { stateBytesMax, StateCheck } from "../faults/StateCheck.ts"
-import { shifted } from "../faults/Suspended.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
 import { effectOf, pendingIn } from "../Outbox.ts"
 import { playerColors } from "../PlayerColors.ts"
+import { withNewLifetime } from "../Renewal.ts"
 import { faultOf, type RoomState } from "../Room.ts"
 import * as Seats from "../Seats.ts"
 import { digest, hashToken, tokenOfAccount } from "../SeatTokens.ts"
@@ -116,18 +116,6 @@ const roomProblem = (rules: BackendRules, state: RoomState): string | null => {
   return typeof chosen === "string" ? chosen : stateProblem(rules, state)
 }
 
-/** The lifetimes of the room and its seats begin again, or an old copy would expire at once. A deadline keeps its date. */
-const renewed = (state: RoomState, atMs: number): RoomState => {
-  const { seats, suspended } = state
-  const time = state.time && shifted(state.time, Math.max(0, atMs - (suspended?.atMs ?? atMs)))
-  const usedMs = Math.max(time?.elapsedMs ?? 0, atMs - (time?.originMs ?? atMs))
-  return {
-    ...state,
-    ...(suspended && { suspended: { ...suspended, atMs } }),
-    ...(time && { time: { ...time, usedMs, away: seats.map(({ seat }) => [seat, usedMs] as const) } })
-  }
-}
-
 /** Opens a stored room again. `field` is the part of the request that it has come from. */
 export const reopen = (
   rules: BackendRules,
@@ -141,7 +129,7 @@ export const reopen = (
   // The original may have used the next keys of its salt.
   const salt = seeds.salt ?? (stored.outbox && digest(`${stored.outbox.salt} ${seeds.seed} ${atMs}`).slice(0, 32))
   const opened = opening(room, { ...seeds, ...(salt && { salt }) }, stored.options ?? undefined, null, before)
-  return [{ ...opened, snapshot: encodeState(withRecord(renewed(stored, atMs), {})) }]
+  return [{ ...opened, snapshot: encodeState(withRecord(withNewLifetime(stored, atMs), {})) }]
 }
 
 export const importRoom = (

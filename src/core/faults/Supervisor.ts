@@ -10,6 +10,7 @@ import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import type { PackedRecording } from "../../protocol/Recording.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import type { Attempt, Cause } from "../../protocol/Suspension.ts"
+import { PlayStop } from "../backend/PlayStop.ts"
 import { summariesOf } from "../backend/Summaries.ts"
 import { setBounded } from "../BoundedMap.ts"
 import { type Named, Recorder, storedWith } from "../recording/Recorder.ts"
@@ -64,6 +65,7 @@ export class Supervisor {
   readonly views: ViewCache
   readonly applier: Applier
   readonly recorder: Recorder
+  readonly stop: PlayStop
   /** The linked nodes of 0.5.0. */
   readonly olderPeers = new Set<PeerId>()
   private readonly trial: Trial
@@ -74,6 +76,7 @@ export class Supervisor {
   private viewsCheckedAtMs = -Infinity
 
   constructor(private readonly game: CheckedRules & Named, private readonly deps: Dependencies) {
+    this.stop = new PlayStop(deps.nowMs)
     this.recorder = new Recorder(game, deps.wallMs)
     this.trial = new Trial(game, stateBytesMax, this.recorder, this.olderPeers)
     this.retries = new Retries(game, deps.wallMs, deps.nowMs)
@@ -134,7 +137,7 @@ export class Supervisor {
 
   /** Whether the room must get no ticks or moves for now. */
   isHeld({ room, suspended }: RoomState): boolean {
-    if (developmentOf(this.game)?.status() === "switching") return true
+    if (this.stop.isOn || developmentOf(this.game)?.status() === "switching") return true
     return suspended === undefined && this.awaitsPeer(room)
   }
 

@@ -123,6 +123,16 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: 
 
 // -------------------------------------------------------------------- incoming heartbeats
 
+/** Stores what the peer says about itself. */
+const noteReports = <P extends Linked>(entry: Watched<P>, beat: BeatContent): void => {
+  entry.rests = beat.rests === true
+  entry.flows = beat.flows === true
+  entry.stores = beat.stores
+  entry.tab = beat.tab
+  entry.awaits = beat.awaits
+  entry.reach = beat.reach
+}
+
 const onHeard = <P extends Linked>(
   state: State<P>,
   entry: Watched<P>,
@@ -160,12 +170,7 @@ const onHeard = <P extends Linked>(
   if (endsCut(entry, beat) && !entry.rests && !entry.flows) (outputs ??= []).push({ _tag: "renew", peerId: from })
   entry.heardNumber = beat.number
   entry.heardNumberAt = now
-  entry.rests = beat.rests === true
-  entry.flows = beat.flows === true
-  entry.stores = beat.stores
-  entry.tab = beat.tab
-  entry.awaits = beat.awaits
-  entry.reach = beat.reach
+  noteReports(entry, beat)
   entry.echoed = Math.max(entry.echoed, beat.echo)
   measure(state, entry, beat, hears, now)
   entry.held = beat.held ?? 0

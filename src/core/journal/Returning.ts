@@ -1,5 +1,6 @@
 /** Decides whether a room returns from a log that was set aside, for example until a migration was added. */
 import type { Head } from "../../protocol/Event.ts"
+import { laterContinues } from "../Namesakes.ts"
 import { compareHeads, type RoomState } from "../Room.ts"
 
 /**
@@ -8,21 +9,14 @@ import { compareHeads, type RoomState } from "../Room.ts"
  */
 export type Verdict = "returns" | "superseded" | "outranked"
 
-/**
- * `rival` and `end` are what the journal has under the room's name. Of two matches, the one with players continues, or else
- * the longer one. With `yields`, a rival with players always does.
- */
+/** `rival` and `end` are what the journal has under the room's name. For `isSettled`, see `laterContinues`. */
 export const verdictOf = (
   old: RoomState,
   rival: RoomState | undefined,
   end: Head | undefined,
-  yields: boolean
+  isSettled: boolean
 ): Verdict => {
   if (rival?.seed === old.seed) return compareHeads(old, rival) > 0 ? "returns" : "superseded"
   if (end?.seed === old.seed) return "superseded"
-  if (rival === undefined) return "returns"
-  if (yields && rival.seats.length > 0) return "outranked"
-  return (Math.sign(old.seats.length) - Math.sign(rival.seats.length) || old.seq - rival.seq) > 0
-    ? "returns"
-    : "outranked"
+  return rival !== undefined && laterContinues(old, rival, isSettled) ? "outranked" : "returns"
 }

@@ -13,7 +13,7 @@ export interface Situation extends Pick<UpdateStatus, "hasRules" | "inForce"> {
 
 export class Deploys {
   private hasKnown = false
-  /** The highest version that has been in force, or that the operator has taken back. */
+  /** The highest version that has been undone. Pages of one that is merely closed wait for its return. */
   private highest: number
 
   constructor(private readonly own: RulesId, undoVersion: number = 0) {
@@ -27,7 +27,7 @@ export class Deploys {
     // The stored rooms may be stale, or about to be converted, unless the host has their version.
     const isKnown = host?.version === stored && (inForce !== null || peers.every((peer) => peer.version === version))
     this.hasKnown ||= isKnown
-    this.highest = rooms.reduce((most, { undo }) => Math.max(most, undo?.undone ?? 0), Math.max(this.highest, stored))
+    this.highest = rooms.reduce((most, { undo }) => Math.max(most, undo?.undone ?? 0), this.highest)
     if (!hasRules) return { version, lacksRules: true, ...isKnown && { inForce: stored } }
     if (!this.hasKnown) return oldest < version ? { version } : undefined
     // A newer peer may be the start of the next deploy.

@@ -61,19 +61,19 @@ export class PositionWriter {
 
   write(): void {
     const [session, store] = [this.deps.session(), this.deps.store()]
-    const { losses, played, seat, views: { shown } } = session
+    const { losses, played, reigns, seat, views: { shown } } = session
     if (store === null || shown === null) return
     // The old position stays until its loss has been reported or ruled out.
     const unreportedTicks = losses.owed?.ticks ?? this.deps.unreportedTicks?.()
     if (unreportedTicks !== undefined) return markUnreported(store, unreportedTicks)
-    if (played !== undefined) return
+    if (played !== undefined || session.forkedTicks !== undefined) return
     const earlierMs = seat === null ? store.read()?.untilMs ?? 0 : 0
     const untilMs = Math.max(earlierMs, this.deps.dateMs() + lastsMs(session))
     const { foundedMs } = session.cluster ?? {}
     const { viewedIn: clusterId } = session
     const origin = { ...(foundedMs !== undefined && { foundedMs }), ...(clusterId !== undefined && { clusterId }) }
     const view = shown === this.latest ? this.lastChange ?? shown.view : shown.view
-    store.write(this.written = { ...positionOf(view), untilMs, ...origin })
+    store.write(this.written = { ...positionOf(view), untilMs, ...origin, ...(reigns && { reigns }) })
   }
 
   private viewed(shown: ReceivedView): void {

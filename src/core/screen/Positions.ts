@@ -3,6 +3,7 @@
  * stores how far it has seen a room's log, and compares that with the first view of its next session.
  */
 import { equals } from "../../protocol/Reign.ts"
+import type { ReignMarks } from "../../protocol/ReignMarks.ts"
 import type { StoredPosition } from "../../protocol/StoredPosition.ts"
 import { continues, divergedTicks, type Position } from "./Views.ts"
 
@@ -41,4 +42,15 @@ export const lostTicks = (played: Played, view: Position, foundedMs?: number): n
     view.lineage.some((entry) => entry.seq === seq && equals(entry.reign, reign))
   )
   return isRelated || !played.mayBeGone ? divergedTicks(played, view) ?? played.unreportedTicks ?? null : null
+}
+
+/** How many of the ticks that a client has `seen` are lost, if the room's log has other events in one of their reigns. */
+export const forkedTicks = (seen: Played, known: ReignMarks, now: ReignMarks): number | null => {
+  if (known.seed !== now.seed && seen.mayBeGone) return null
+  const forked = known.marks.find(([reign, , , nonce]) =>
+    now.marks.some(([other, seq, , its]) =>
+      other === reign && seq <= seen.seq && (known.seed !== now.seed || (its !== nonce && its * nonce > 0))
+    )
+  )
+  return forked === undefined ? null : Math.max(0, seen.clock - forked[2])
 }

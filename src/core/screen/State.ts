@@ -6,6 +6,7 @@ import type { Schema } from "effect"
 import type { Account } from "../../protocol/Account.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
+import type { ReignMarks } from "../../protocol/ReignMarks.ts"
 import type { Renewal, Retry } from "../../protocol/SeatTokens.ts"
 import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { RoomView, SharedView } from "../../protocol/View.ts"
@@ -128,6 +129,12 @@ export interface State {
   readonly losses: Losses.Losses
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
   readonly played?: Played | undefined
+  /** The marks of the shown view's log, and the latest that a node has sent. @internal */
+  readonly reigns?: ReignMarks | undefined
+  /** @internal */
+  readonly nextReigns?: ReignMarks | undefined
+  /** Set once new marks have contradicted what the player has seen, until the next view replaces that. @internal */
+  readonly forkedTicks?: number | undefined
   /** The id of the cluster that sent the shown view. */
   readonly viewedIn?: string | undefined
   /** Earlier play to which the views' lineage does not reach back. It is lost if they come from another cluster. */
@@ -184,6 +191,7 @@ export type Passed = Exclude<
       | "round-trips"
       | "changes"
       | "action-result"
+      | "reigns"
   }
 >
 

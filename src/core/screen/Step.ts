@@ -5,6 +5,7 @@
 import { latestEdition } from "../../protocol/Edition.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
+import type { ReignMarks } from "../../protocol/ReignMarks.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
 import type { Resync } from "../../protocol/SessionRequests.ts"
 import type { FromNode, ViewBits } from "../../protocol/ViewBits.ts"
@@ -59,7 +60,8 @@ class Draft {
       ...(seat?.keepsSeat && { keepsSeat: true as const }),
       ...(seat && sender && { sender }),
       ...(foresees === true && { foresees }),
-      ...(faults === true && { faults })
+      ...(faults === true && { faults }),
+      ...(this.state.node?.marksReigns && { reigns: true as const })
     }
     this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...reads } })
   }
@@ -144,6 +146,7 @@ const enter = (draft: Draft, room: RoomId, player: Player | null): void => {
   if (room !== before) {
     draft.abandon("all", "the client left the room")
     draft.set({ room, since: subscription + 1, views: Views.none, losses: Losses.none, seat: null })
+    if (draft.state.nextReigns) draft.set({ reigns: undefined, nextReigns: undefined, forkedTicks: undefined })
   }
   draft.set({ seat: player === null ? null : seat?.token === player.token && room === before ? seat : taking(player) })
   draft.join()
@@ -180,6 +183,9 @@ const receive = (draft: Draft, message: FromNode): void => {
         fault: message.fault === null ? undefined : { ...message.fault, subscription: message.subscription }
       })
       return draft.out({ _tag: "passed", message })
+    case "reigns":
+      if (message.subscription >= since) marked(draft, message.reigns)
+      return
     case "lost":
       if (message.subscription < since) return
       draft.set({ losses: Losses.reported(draft.state.losses, draft.nowMs) })
@@ -205,6 +211,14 @@ const receive = (draft: Draft, message: FromNode): void => {
     default:
       draft.out({ _tag: "passed", message })
   }
+}
+
+const marked = (draft: Draft, reigns: ReignMarks): void => {
+  const { played, views: { shown } } = draft.state
+  const seen = played ?? shown?.view
+  const known = played === undefined ? draft.state.reigns : played.reigns
+  const forkedTicks = seen && known ? Positions.forkedTicks(seen, known, reigns) : null
+  draft.set({ nextReigns: reigns, ...(forkedTicks !== null && { forkedTicks }) })
 }
 
 const changed = (draft: Draft, message: Message<"changes">): void => {
@@ -248,11 +262,16 @@ const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
   draft.join()
 }
 
+/** Another storage has none of the earlier play, unless it has the same room, from a backup. */
+const foundedMsOf = ({ cluster, nextReigns, played }: State): number | undefined =>
+  nextReigns !== undefined && nextReigns.seed === played?.reigns?.seed ? undefined : cluster?.foundedMs
+
 const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits): void => {
   const { codec, options: { isView }, played, room, views: before } = draft.state
   const isBehind = played &&
-    ((view: Views.Position) => Positions.isBehind(played, view, draft.state.cluster?.foundedMs))
-  const [views, reception, unreadable] = Views.receive(before, message, draft.nowMs, { codec, isView, isBehind })
+    ((view: Views.Position) => Positions.isBehind(played, view, foundedMsOf(draft.state)))
+  const reader = { codec, isView, isBehind, isForked: draft.state.forkedTicks !== undefined }
+  const [views, reception, unreadable] = Views.receive(before, message, draft.nowMs, reader)
   // A view of a room that was not requested means that the node is misbehaving.
   if (views.base !== null && views.base.view.room !== room) return draft.count("dropped")
   draft.set({ views })
@@ -281,8 +300,9 @@ const fallsBack = (draft: Draft, isWhole: boolean, reason: string): boolean => {
 const showing = (draft: Draft, before: Views.Views, shown: Views.ReceivedView): void => {
   draft.count("views")
   if (shown.epoch !== before.shown?.epoch) draft.resendActions()
-  const { cluster, played, viewedIn } = draft.state
-  const ticks = (played && Positions.lostTicks(played, shown.view, cluster?.foundedMs)) ??
+  const { cluster, forkedTicks, nextReigns, played, reigns, viewedIn } = draft.state
+  if (nextReigns !== reigns) draft.set({ reigns: nextReigns, forkedTicks: undefined })
+  const ticks = forkedTicks ?? (played && Positions.lostTicks(played, shown.view, foundedMsOf(draft.state))) ??
     undoneTicks(before.shown, shown)
   if (ticks !== null) draft.set({ losses: Losses.setBack(draft.state.losses, ticks, draft.nowMs) })
   const [earlier, clusterId] = played === undefined ? [before.shown?.view, viewedIn] : [played, played.clusterId]

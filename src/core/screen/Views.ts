@@ -44,6 +44,8 @@ export interface Reader {
   readonly codec: ViewReader | null
   /** Whether a first view is older than one from an earlier session. */
   readonly isBehind?: ((view: Position) => boolean) | undefined
+  /** Set if the shown view belongs to another history, so that their numbers cannot be compared. @internal */
+  readonly isForked?: boolean
 }
 
 /**
@@ -247,12 +249,14 @@ const resync = (views: Views, nowMs: number): readonly [Views, Reception] =>
     ? [views, "dropped"]
     : [{ ...views, resyncAskedAtMs: nowMs }, "resync"]
 
-const take = (before: Views, { epoch }: ViewMessage, base: Base, nowMs: number, { isBehind }: Reader): Received => {
+const take = (before: Views, { epoch }: ViewMessage, base: Base, nowMs: number, reader: Reader): Received => {
+  const { isBehind, isForked } = reader
   const views = { ...before, base, withheld: null }
   const { over, shown } = before
   const { own } = base
   const view = own === undefined ? base.view : { ...base.view, acks: { [own.seat]: own.ack } }
   const received: ReceivedView = { epoch: epoch as Epoch, view, ...(own !== undefined && { own }) }
+  if (isForked) return [show(views, received), "shown"]
   if (over !== null && epoch === over.epoch && continues(over.view, view)) return [views, "kept"]
   const withhold = (forMs: number): Received => {
     const untilMs = before.withheld?.untilMs ?? nowMs + forMs

@@ -45,6 +45,8 @@ const stranded = rejected("suspended", "The room's state does not fit these rule
 
 const paused = rejected("conflict", "The room is paused in the inspector.")
 
+const stopped = rejected("busy", "Play has been stopped by \"hostless backup --stop\".")
+
 const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
 
 export class Sequencer {
@@ -130,7 +132,7 @@ export class Sequencer {
   }
 
   private decided(state: Room.RoomState, from: PeerId, request: Request | FaultRequest): Decision {
-    if (state.sealed !== undefined) return []
+    if (state.sealed !== undefined || this.supervisor.stop.isOn) return []
     if (request._tag === "halt") return this.supervisor.onHalt(state, request)
     if (request._tag === "restart") return this.supervisor.onRestart(state, request)
     if (this.supervisor.isHeld(state) && request._tag !== "quit-seat") return []
@@ -157,6 +159,7 @@ export class Sequencer {
   change(target: Room.RoomState | Vacancy, change: RoomChange): Plan {
     const { game, supervisor } = this
     const state = "seeds" in target ? null : target
+    if (supervisor.stop.isOn) return answering(stopped)
     if (state?.paused !== undefined) return answering(paused)
     if (state?.stranded !== undefined) return answering(stranded)
     if (state !== null && (state.sealed !== undefined || supervisor.isHeld(state))) return answering(busy)

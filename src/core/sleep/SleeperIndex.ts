@@ -33,9 +33,16 @@ export class SleeperIndex {
   private readonly buckets = Array.from({ length: bucketCount }, () => new SortedList<Named, IndexEntry>(byName))
   private readonly byTerm = new Map<number, Array<IndexEntry>>()
   private readonly ends = new Set<IndexEntry>()
+  /** The number of live entries of each version. */
+  private readonly versions = new Map<number, number>()
 
   /** `version` is that of the running game. */
   constructor(private readonly version: number) {}
+
+  /** The highest version among the rooms that have not ended, or 0. */
+  get highestVersion(): number {
+    return Math.max(0, ...Array.from(this.versions, ([version, count]) => count > 0 ? version : 0))
+  }
 
   entry(room: RoomId): IndexEntry | undefined {
     return this.buckets[bucketOf(room)]!.get({ room })
@@ -66,6 +73,7 @@ export class SleeperIndex {
     this.hashes[bucket]! += entry.hash
     if (endedAtMs !== null) return void this.ends.add(entry)
     this.live++
+    this.versions.set(version, (this.versions.get(version) ?? 0) + 1)
     this.due.add(entry)
     if (version > this.version) this.newer.set(version, (this.newer.get(version) ?? new Set<RoomId>()).add(room))
     for (const term of terms) {
@@ -82,6 +90,7 @@ export class SleeperIndex {
     this.hashes[bucket]! -= entry.hash + Number(this.damaged.delete(room))
     if (this.ends.delete(entry)) return
     this.live--
+    this.versions.set(entry.version, this.versions.get(entry.version)! - 1)
     this.due.delete(entry)
     this.newer.get(entry.version)?.delete(room)
     for (const term of entry.terms) {

@@ -74,6 +74,17 @@ const without = (registry: Registry, { group, number }: Member, cause: ReignCaus
   }
 }
 
+const versionOf = ({ group }: Pick<Member, "group">): number => parseInt(group.slice(1))
+
+/** Notes when a rolled-back version returns, because the time for which its rooms were closed must not count against them. */
+const withVersion = (registry: Registry, version: number, atMs: number): Registry => {
+  const { rolledBackTo: above, ...rest } = registry
+  const { highest = 1, members } = registry
+  if (version < highest) return { ...rest, rolledBackTo: version }
+  const hasReturned = above !== undefined && members.every((one) => versionOf(one) <= above)
+  return { ...rest, ...(version > 1 && { highest: version }), ...(hasReturned && { returned: { atMs, above } }) }
+}
+
 /** Admits a runner. Earlier releases do not expel their predecessor first, so a member with the same peer id is removed. */
 const join = (registry: Registry, { applicant, atMs, isUnused, joined }: CommandOf<"join">): Registry => {
   const before = registry.members.find(({ peerId }) => peerId === applicant.peerId)
@@ -87,7 +98,12 @@ const join = (registry: Registry, { applicant, atMs, isUnused, joined }: Command
     ...(isUnused && { isUnused }),
     challenged: 0
   }
-  return { ...rest, foundedMs: rest.foundedMs || atMs, joined: member.number, members: [...rest.members, member] }
+  return {
+    ...withVersion(rest, versionOf(applicant), atMs),
+    foundedMs: rest.foundedMs || atMs,
+    joined: member.number,
+    members: [...rest.members, member]
+  }
 }
 
 const change = (registry: Registry, by: Member, { changes }: CommandOf<"change">): Registry =>

@@ -1,6 +1,8 @@
 /** The in-memory registry and journals that form the state of the Raft-backed storage. */
+import type { RoomSnapshot } from "../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import { type Listing, ownRoomsMax } from "../../protocol/Listing.ts"
+import { fieldsOf } from "../../protocol/MsgpackField.ts"
 import {
   type Command,
   duePerPage,
@@ -19,13 +21,14 @@ import {
 import { byName, byTime, ListingIndex } from "../sleep/Listings.ts"
 import { apply, empty, locksOf } from "./Registry.ts"
 
-/**
- * Beyond this size, the least recently written rooms are evicted, unless they are listed. It is half the maximum size of
- * a Raft snapshot.
- */
+/** Beyond this size, rooms that are not listed are evicted. It is half the maximum size of a Raft snapshot. */
 const bytesMax = 32 * 1024 * 1024
-/** Beyond this size of the listed rooms, runners open no more. */
-const listedBytesMax = 24 * 1024 * 1024
+/** Each eviction frees this much more, because it has to look at every room. */
+const slackBytes = 1024 * 1024
+/** Beyond this size of the listed rooms, runners open no more. Beyond this size of all unfinished ones, they warn. */
+export const listedBytesMax = 24 * 1024 * 1024
+/** The latest ends stay, because the next rooms of those names continue their numbers. */
+const latestKept = 64
 const rowOverheadBytes = 128
 
 const bytesOf = (rows: ReadonlyArray<JournalRow>): number =>
@@ -41,6 +44,20 @@ export const containsBytes = (bytes: Uint8Array, part: Uint8Array): boolean => {
   return false
 }
 
+const finished = new WeakMap<JournalRow, boolean>()
+
+/** Whether the rows hold no match that anybody could continue. A match begins and ends with a snapshot. */
+const isFinished = (rows: ReadonlyArray<JournalRow>): boolean => {
+  const [first] = rows
+  if (rows.at(-1)!.epoch === movedEpoch) return true
+  if (!finished.has(first!)) {
+    const fields = fieldsOf(first!.bytes, [], ["backend", "ended", "match", "nextSeat"]) ?? {}
+    const { backend, ended, match, nextSeat } = fields as Partial<RoomSnapshot>
+    finished.set(first!, ended === true || match?.stage === "over" || (nextSeat === 1 && backend === undefined))
+  }
+  return finished.get(first!)!
+}
+
 const markOf = (room: RoomId, shard: number): JournalRow => (
   { room, shard, epoch: movedEpoch, seq: 0 as Seq, isSnapshot: false, bytes: new Uint8Array() }
 )
@@ -52,6 +69,8 @@ export class Store {
   /** Keyed by group and room, least recently written first. */
   readonly journals = new Map<string, Array<JournalRow>>()
   readonly listings = new ListingIndex()
+  /** How many unfinished rooms this copy has evicted. @internal */
+  evicted = 0
   private bytes = 0
 
   constructor(public registry = empty, rooms: ReadonlyArray<StoredRoom> = []) {
@@ -71,10 +90,7 @@ export class Store {
     const locks = locksOf(this.registry, group)
     const current = rows.filter(({ epoch, shard }) => locks[shard]?.epoch === epoch)
     for (const row of current) this.keep(`${group}/${row.room}`, row)
-    for (const key of this.journals.keys()) {
-      if (this.bytes <= bytesMax) break
-      if (!this.listings.has(key)) this.remove(key)
-    }
+    if (this.bytes > bytesMax) this.evict()
     return current.length === rows.length
   }
 
@@ -151,6 +167,28 @@ export class Store {
   isFull(): boolean {
     return this.bytes > listedBytesMax &&
       [...this.listings.keys()].reduce((sum, key) => sum + bytesOf(this.journals.get(key)!), 0) > listedBytesMax
+  }
+
+  /** Whether unfinished rooms will soon be evicted. It may look at every room. @internal */
+  isNearlyFull(): boolean {
+    return this.bytes > listedBytesMax &&
+      [...this.journals.values()].reduce((sum, rows) => sum + (isFinished(rows) ? 0 : bytesOf(rows)), 0) >
+        listedBytesMax
+  }
+
+  /** Finished rooms go first, and in each kind those that were written least recently. */
+  private evict(): void {
+    const keys = [...this.journals.keys()].filter((key) => !this.listings.has(key))
+    for (const key of keys.slice(0, -Math.min(latestKept, keys.length >> 1))) {
+      if (this.bytes > bytesMax - slackBytes && isFinished(this.journals.get(key)!)) this.remove(key)
+    }
+    if (this.bytes <= bytesMax) return
+    for (const key of keys) {
+      const rows = this.journals.get(key)
+      if (this.bytes <= bytesMax - slackBytes) return
+      if (rows !== undefined && !isFinished(rows)) this.evicted++
+      this.remove(key)
+    }
   }
 
   private keysOf(accountId: string): ReadonlyArray<string> {

@@ -73,14 +73,9 @@ export class Deploy {
 
   /** `voters` is null without a majority. */
   situation(inForce: RulesId | null, voters: ReadonlyArray<PeerId> | null): Situation {
-    const peers = [...this.peers.values()]
-    const reachable = [this.self, ...peers.filter(({ gone }) => gone === null)]
+    const reachable = [this.self, ...[...this.peers.values()].filter(({ gone }) => gone === null)]
       .filter(({ peerId }) => voters?.includes(peerId) ?? true)
-    // A node with a disk cannot know who has stored its rooms before it started.
-    const isComplete = voters === null
-      ? !this.self.isStored && peers.every(({ gone, isStored }) => gone === null || !isStored)
-      : reachable.length === voters.length
-    return { inForce, reachable, voters: voters?.length ?? null, isComplete }
+    return { inForce, reachable, voters: voters?.length ?? null, mayClose: true }
   }
 
   /** Without a majority, the missing nodes that may still run the rules in force, or have a newer log. */

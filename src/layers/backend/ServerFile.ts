@@ -13,6 +13,7 @@ import { Accounts, AuthError, type SignedIn } from "../../services/Accounts.ts"
 import { type Attempt, EffectError, EffectHandler } from "../../services/EffectHandler.ts"
 import { LoggedAccounts } from "../../services/LoggedAccounts.ts"
 import { ErrorHandler } from "../../services/RuleErrors.ts"
+import { UndoHandler } from "../../services/UndoHandler.ts"
 import type { Failure } from "./HookErrors.ts"
 import { HookRooms } from "./HookRooms.ts"
 
@@ -71,7 +72,7 @@ export const layer = <G extends AnyGame>(
   hooks: HooksWith<G, RoomsContext<G>>
 ): Layer.Layer<Accounts | EffectHandler> =>
   Layer.effectContext(Effect.map(Deferred.make<RoomsClient>(), (client) => {
-    const { onAuth, onEffect, onError, onMatchEnd } = defineServer(hooks)
+    const { onAuth, onEffect, onError, onMatchEnd, onUndo } = defineServer(hooks)
     const rooms = roomsOf<G>(client)
     const handlerOf = <A>(hook: ((given: A, context: EffectContext & RoomsContext<G>) => unknown) | undefined) =>
       hook &&
@@ -83,6 +84,14 @@ export const layer = <G extends AnyGame>(
     const handler = { onEffect: handlerOf(onEffect), onMatchEnd: handlerOf(onMatchEnd) }
     return Context.make(EffectHandler, onEffect === undefined && onMatchEnd === undefined ? null : handler).pipe(
       Context.add(HookRooms, client),
+      Context.add(
+        UndoHandler,
+        onUndo === undefined ? null : (withdrawal) =>
+          call(
+            (signal) => onUndo({ ...withdrawal, room: idOfRoom(withdrawal.room) }, { rooms, signal }),
+            (failure) => new EffectError(failure)
+          )
+      ),
       Context.add(
         ErrorHandler,
         onError === undefined ?

@@ -5,6 +5,7 @@ import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import { attemptOf } from "../../core/faults/Suspended.ts"
 import { Failed } from "../../core/faults/TimeLimit.ts"
 import { refusalOf } from "../../core/Moderation.ts"
+import { marksOf } from "../../core/Nonces.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
 import { isMissed } from "../../core/replica/Missed.ts"
 import type * as Room from "../../core/Room.ts"
@@ -35,6 +36,11 @@ class LocalView implements ShownView {
   }
 
   static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
+}
+
+const reigns: NonNullable<Client["reigns"]> = (shown) => {
+  const state = LocalView.stateOf(shown)
+  return state && marksOf(state)
 }
 
 const seatFinder: NonNullable<Client["seatFinder"]> = (token) => {
@@ -169,6 +175,7 @@ export const make = Effect.fnUntraced(
       ...(replica.barred && { barred: replica.barred }),
       seatFinder,
       placement: LocalView.stateOf,
+      reigns,
       admitted: (shown) => LocalView.stateOf(shown)?.backend?.admitted,
       isSealed: (shown) => LocalView.stateOf(shown)?.sealed !== undefined,
       ...(Secrets.hasSecrets(game) && { viewer }),

@@ -20,7 +20,7 @@ import * as RoomList from "./RoomList.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
 export interface Own
-  extends Pick<Status, "role" | "storage" | "waitsFor">, Pick<ShardingStatus, "isDrained" | "isServing">
+  extends Pick<Status, "closedRooms" | "role" | "storage" | "waitsFor">, Pick<ShardingStatus, "isDrained" | "isServing">
 {
   /** Why the process is not ready for players, or null if it is. Anyone can read this at `/ready`. */
   readonly notReady: string | null
@@ -88,6 +88,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
       election: electionOf(voters),
       waitsFor: waitsFor ?? promotion,
       ...(now.storage && { storage: now.storage }),
+      ...(now.closedRooms && { closedRooms: now.closedRooms }),
       otherProtocols: otherProtocols.list(),
       game: game.name,
       tickRate: game.tickRate,

@@ -3,7 +3,7 @@
  * voter.
  */
 import { Effect, Layer, Random, Schema } from "effect"
-import type { Store } from "../../core/standby/Store.ts"
+import { listedBytesMax, type Store } from "../../core/standby/Store.ts"
 import { fitnessOf } from "../../core/voters/Overview.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { type PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -69,6 +69,7 @@ const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService =>
       listed: (accountId) => ask({ _tag: "listed", accountId }, readListed),
       search: (search) => ask({ _tag: "search", search }, readPage),
       purge: (purge) => ask({ _tag: "purge", purge }, readBoolean),
+      bytesMax: listedBytesMax,
       isFull: ask({ _tag: "full" }, readBoolean)
     }
   }

@@ -2,6 +2,7 @@
 import { Effect, Random, Schedule } from "effect"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { Outcome, Stop } from "../../protocol/Operation.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCalls.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import type { RoomPortService } from "../../services/RoomPort.ts"
@@ -44,14 +45,22 @@ const errorOf = (answer: RoomAnswer): RoomsError =>
       answer._tag === "elsewhere" ? "The room is moving to another version." : "The runner has not answered."
     )
 
+const roomOf = (call: PortCall): RoomId | null =>
+  "room" in call
+    ? call.room
+    : call._tag === "operate" && call.operation._tag === "restore"
+    ? call.operation.state.room
+    : null
+
 /** A runner passes `answerHere`, because it has no link to itself. */
 export const make = Effect.fnUntraced(function*(group: string, post: Post, answerHere?: Answering) {
   const [known, callOther, { peerId: self }] = yield* Effect.all([KnownRegistry, RoomCalling.make, NodeIdentity])
   const inTurn = Effect.unsafeMakeSemaphore(callsAtOnce).withPermits(1)
 
   const runnerFor = (call: PortCall, to: string): Effect.Effect<PeerId | undefined> => {
-    if ("room" in call) {
-      return Effect.succeed(memberOf(known.now, locksOf(known.now, to)[shardOf(to, call.room)]?.owner ?? 0)?.peerId)
+    const room = roomOf(call)
+    if (room !== null) {
+      return Effect.succeed(memberOf(known.now, locksOf(known.now, to)[shardOf(to, room)]?.owner ?? 0)?.peerId)
     }
     const reached = membersOf(known.now, to).filter(({ peerId }) => peerId === self || post.health.get(peerId) === "up")
     return Effect.map(Random.shuffle(reached), ([first]) => first?.peerId)
@@ -102,6 +111,19 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, answe
     return found.flat()
   })
 
+  /** Every runner has to answer, because one that is not reached may be playing on. */
+  const stopAll = Effect.fnUntraced(function*(operation: Stop) {
+    const { members } = known.now
+    if (members.length === 0) return yield* unavailable("No runner is ready.")
+    let isStopped = true
+    for (const { peerId } of members) {
+      const answer = yield* send(peerId, { _tag: "operate", operation })
+      if (answer._tag !== "operate" || answer.outcome._tag !== "stop") return yield* errorOf(answer)
+      isStopped &&= answer.outcome.isStopped
+    }
+    return { _tag: "stop", isStopped } as Outcome
+  })
+
   const port: RoomPortService = {
     change: (room, change) => Effect.map(ask({ _tag: "change", room, change }), ({ answer }) => answer),
     read: (room) => Effect.map(ask({ _tag: "read", room }), ({ found }) => found),
@@ -110,6 +132,10 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, answe
     purgeHistory,
     recent: (room) => Effect.map(ask({ _tag: "recent", room }), ({ recording }) => recording),
     failures,
+    operate: (operation) =>
+      (operation._tag === "stop"
+        ? stopAll(operation)
+        : Effect.map(ask({ _tag: "operate", operation }), ({ outcome }) => outcome)) as never,
     erasure
   }
   return port

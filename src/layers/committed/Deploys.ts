@@ -1,10 +1,12 @@
 /** A committed node's part in a deploy: which rules should run (see `core/updates/Rollout`), and who should lead. */
 import { Context, Effect, Layer } from "effect"
+import { isUnused } from "../../core/Namesakes.ts"
+import type { RoomState } from "../../core/Room.ts"
 import * as Rollout from "../../core/updates/Rollout.ts"
-import { isSame } from "../../core/updates/RulesId.ts"
+import { isSame, originOf } from "../../core/updates/RulesId.ts"
+import * as Change from "../../games/Change.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { compare } from "../../protocol/Reign.ts"
-import type { RulesId } from "../../protocol/RulesId.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
@@ -12,6 +14,7 @@ import { FailureDetector, type PeerHealth } from "../../services/FailureDetector
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import type { Peer } from "../../services/PeerLinks.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
+import * as UndoNotices from "../backend/UndoNotices.ts"
 import { inline } from "../queues/Subscribers.ts"
 import { Rooms } from "./Rooms.ts"
 import { unknownMatch } from "./StoredLog.ts"
@@ -26,6 +29,8 @@ interface Plan {
   readonly mayHost: boolean
   /** The voters that should lead instead, in order of preference. */
   readonly successors: ReadonlyArray<PeerId>
+  /** Whether the game belongs to a newer version than any voter's. */
+  readonly isClosed: boolean
 }
 
 export interface DeploysService {
@@ -47,9 +52,17 @@ const makePlanner = Effect.fnUntraced(function*(peers: ReadonlyMap<PeerId, Peer>
     ...peers.get(peerId)!,
     rules: peers.get(peerId)!.rules ?? own
   })
-  /** Where voters come and go, an outdated node may be left as the only one. */
-  const wasTakenBack = ({ version }: RulesId): boolean =>
-    config.membership === "deliberate" || rooms.highestVersion >= version
+  const notices = yield* UndoNotices.make
+  const game = yield* CurrentGame
+  const undos = new WeakMap<RoomState, Change.Change | null>()
+  const isTold = (state: RoomState): boolean => {
+    if (!undos.has(state)) undos.set(state, Change.decide(game, state, { rules: own, atMs: 0, mayUndo: () => true }))
+    const change = undos.get(state)!
+    return change === null || notices.isTold(change)
+  }
+
+  const isOwnOrUnused = (state: RoomState): boolean =>
+    state.ended || isUnused(state) || (originOf(state)?.version ?? Infinity) <= own.version
 
   return (health: ReadonlyMap<PeerId, PeerHealth>): Plan => {
     const [{ voters = [] } = {}, log] = [group.now() ?? undefined, rooms.log()]
@@ -63,17 +76,24 @@ const makePlanner = Effect.fnUntraced(function*(peers: ReadonlyMap<PeerId, Peer>
       inForce,
       reachable: [{ peerId: self, rules: own, undoes: config.undoVersion }, ...others.map(candidateOf)],
       voters: voters.length,
-      isComplete: areAllHere && inForce !== null && wasTakenBack(inForce)
+      // One log cannot have two sets of rules, so that works only if the newer version has no play in it.
+      mayClose: inForce !== null && inForce.version > own.version && [...log!.all.rooms.values()].every(isOwnOrUnused)
     })
     const isChange = target !== null && inForce !== null && !isSame(target, inForce)
     const [isWanted, isKnown] = [target !== null && isSame(own, target), rooms.awaiting() === null]
-    // Only a node itself knows whether it can read an earlier release's match, or has been taken back. So they take turns.
-    const takesTurns = target === null ? areAllHere : !isKnown && (isChange || isWanted)
+    // Only a node itself knows whether it can read an earlier release's match, so they take turns.
+    const takesTurns = !isKnown && (target === null ? areAllHere : isChange || isWanted)
     const mustConvert = isChange && log?.records === null
     const successors = takesTurns
       ? [...others.filter((one) => one > self), ...others.filter((one) => one < self)]
       : others.filter((one) => target !== null && !isWanted && !mustConvert && isSame(candidateOf(one).rules, target))
-    return { mayHost: isKnown && (log?.hasRules === true || (isWanted && !mustConvert)), successors }
+    const isUndo = isWanted && inForce !== null && inForce.version > own.version
+    const mustTell = isUndo && Array.from(log!.all.rooms.values(), isTold).includes(false)
+    return {
+      mayHost: isKnown && (log?.hasRules === true || (isWanted && !mustConvert && !mustTell)),
+      successors,
+      isClosed: target === null && inForce !== null && inForce.version > own.version
+    }
   }
 })
 
@@ -89,6 +109,7 @@ const make = Effect.gen(function*() {
   const hasOtherRules = (peer: PeerId): boolean => !isSame(rooms.rules, peers.get(peer)?.rules ?? rooms.rules)
   let [offeredAtMs, unknownSinceMs] = [-Infinity, Infinity]
   let failure: string | null = null
+  let wasClosed = false
 
   const lead: DeploysService["lead"] = Effect.fnUntraced(function*(health, heirs) {
     const [plan, nowMs] = [planOf(health), Number(clock.unsafeCurrentTimeNanos()) / 1e6]
@@ -96,6 +117,8 @@ const make = Effect.gen(function*() {
     if (failure === null && nowMs - unknownSinceMs >= reportAfterMs) {
       yield* Effect.logError(failure = unknownMatch(game, rooms.origin.rules))
     }
+    if (plan.isClosed && !wasClosed) yield* Effect.logWarning(Rollout.closedRooms(rooms.log()!.inForce!.version))
+    wasClosed = plan.isClosed
     if (plan.successors.length === 0 || nowMs - offeredAtMs < offerAgainMs) return plan.mayHost
     const ready = yield* heirs
     const successor = plan.successors.find((one) => ready.includes(one))
@@ -116,9 +139,12 @@ const make = Effect.gen(function*() {
     const { all, blocked, hasRules = true, inForce = null } = rooms.log() ?? {}
     const voters = hasRules ? [] : group.now()?.voters ?? []
     const awaited = voters.filter((one) => one !== self && (!peers.has(one) || hasOtherRules(one)))
+    const versions = [rooms.rules, ...Array.from(peers.values(), ({ rules = rooms.rules }) => rules)]
+    const isClosed = inForce !== null && versions.every(({ version }) => version < inForce.version)
     return {
       inForce,
       hasRules,
+      ...(isClosed && { closedVersion: inForce.version }),
       waitsFor: awaited.map((one) => group.servers?.nameOf(one) ?? one),
       problemOf,
       opaque: () => [...blocked?.keys() ?? []].flatMap((room) => all!.rooms.get(room) ?? [])

@@ -92,8 +92,7 @@ const make = Effect.fnUntraced(function*(sessions: Bounds) {
     const own = yield* groups.last
     const stored = own && (yield* own.storage.load)
     if (own === null || stored === null) return null
-    const { highestVersion = game.version, kept, storage } = own
-    rooms.highestVersion = highestVersion
+    const { kept, storage } = own
     const original = StoredLog.isAwaiting(stored) && groups.earlier && originalOf(stored, yield* groups.earlier)
     return original
       ? { kept: original.kept, storage: yield* create(original.kept, original.stored) }

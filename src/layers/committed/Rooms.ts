@@ -18,8 +18,6 @@ export interface RoomsService {
   readonly rules: RulesId
   /** The storage sets it before the node enters a log. @internal */
   origin: Origin
-  /** The highest version that has run on this node's storage. @internal */
-  highestVersion: number
   /** Creates the state machine for a log that this node is joining. Its rooms become the current ones. */
   readonly machine: () => StateMachineService
   /** Set while the log holds a match of an earlier release whose rooms this node does not know. @internal */
@@ -47,7 +45,6 @@ export const layer = Layer.effect(
     const service: RoomsService = {
       rules,
       origin: { rules },
-      highestVersion: game.version,
       machine: () => {
         const machine: RoomsMachine = current = new RoomsMachine(game, rules, service.origin, (what) => {
           if (current === machine) watchers.forEach(what)

@@ -3,7 +3,7 @@ import { Clock, Effect, Layer, Stream, Struct } from "effect"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import { isFull } from "../../core/Outbox.ts"
 import { type RoomState, standingsOf } from "../../core/Room.ts"
-import type { UpdateStatus } from "../../core/updates/Rollout.ts"
+import { closedRooms, type UpdateStatus } from "../../core/updates/Rollout.ts"
 import { rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
@@ -178,6 +178,7 @@ export const layer = Layer.scoped(
       const isUnanswered = config.guest === true && rooms.length === 0
       const diagnoses = relevant(linked?.diagnoses ?? [], reign !== null)
       const [trouble, update] = [replica.trouble?.(), replica.update?.()]
+      const closedVersion = update?.closedVersion ?? (update?.hasRules ? sleeping?.highestVersion?.() : 0) ?? 0
       const wait = storageWait()
       const storage = wait && (wait.isOwn ? "this server's disk" : "the disks of a majority of the servers")
       const result: Status = {
@@ -196,6 +197,7 @@ export const layer = Layer.scoped(
         waitsFor: describe(reason, isUnanswered, update) ?? election.servers?.waitsFor() ??
           (storage && `${storage} to accept writes`),
         ...(wait && { storage: wait.relief.length > 0 ? "relieved" : "waiting" }),
+        ...(closedVersion > game.version && { closedRooms: closedRooms(closedVersion) }),
         missing: reason.missing,
         unanswered: yield* unanswered,
         ...(diagnoses.length > 0 && { diagnoses }),

@@ -64,7 +64,12 @@ export const including = (gateway: Required<StatusService>): Effect.Effect<Statu
           const unwatched = runner.rooms.filter(({ room, suspended }) =>
             suspended && !now.rooms.some((one) => one.room === room)
           )
-          return { ...now, rooms: [...now.rooms, ...unwatched], sharding: { ...now.sharding!, runner: runner.peerId } }
+          return {
+            ...now,
+            ...(runner.closedRooms && { closedRooms: runner.closedRooms }),
+            rooms: [...now.rooms, ...unwatched],
+            sharding: { ...now.sharding!, runner: runner.peerId }
+          }
         })
       })
     })

@@ -120,7 +120,7 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
       yield* GroupFile.write(directory, { game: rules, ...file, use })
     }
     const storage: RaftStorageService = { ...opened, load: Effect.succeed(stored) }
-    return { rules, use, last: { kept, storage, highestVersion: use?.highest } }
+    return { rules, use, last: { kept, storage } }
   })
 
   // Load now, so that corruption is reported at start-up.

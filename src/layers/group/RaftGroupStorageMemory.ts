@@ -64,7 +64,7 @@ export class GroupDisk {
         const { kept } = this
         if (kept?.disk.stored == null) return null
         keep(kept)
-        return { kept: kept.group, storage: kept.disk.open(), highestVersion: kept.use.highest }
+        return { kept: kept.group, storage: kept.disk.open() }
       }),
       begin: Effect.fnUntraced(function*(group, first) {
         const disk = new RaftStorageMemory.Disk(options)

@@ -109,15 +109,29 @@ const usableChannel: Effect.Effect<Beats, never, BeatChannel | ClusterConfig | P
   return channel.protect === undefined ? { ...channel, send: () => Effect.succeed(false), take: Effect.never } : channel
 })
 
+/** Returns a function for the parts of a heartbeat that other layers know. */
+const reporter = Effect.map(
+  Effect.all([TabPresence, Awaited, DiskHealth]),
+  ([presence, awaited, disk]) => (): Pick<Beat, "awaits" | "stores" | "tab"> => {
+    const tab = presence()
+    const awaits = awaited()
+    return {
+      ...(disk && { stores: disk.problem() === null }),
+      ...(tab && { tab }),
+      ...(awaits.length > 0 && { awaits: awaits.slice(0, 4) })
+    }
+  }
+)
+
 export const layer = Layer.scoped(
   FailureDetector,
   Effect.gen(function*() {
     const [config, identity] = [yield* ClusterConfig, yield* NodeIdentity]
     const [links, queues, channel] = [yield* PeerLinks, yield* MessageQueues, yield* usableChannel]
     const { ranMs } = yield* Stalls
-    const [presence, awaited, activity] = [yield* TabPresence, yield* Awaited, yield* Activity]
+    const activity = yield* Activity
+    const ownReports = yield* reporter
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
-    const disk = yield* DiskHealth
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
     state.countsTraffic = activity?.isTab === true
@@ -129,7 +143,6 @@ export const layer = Layer.scoped(
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
     const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
-      const [tab, awaits] = [presence(), awaited()]
       const whole: Beat = {
         hostless: protocolVersion,
         cluster: config.cluster,
@@ -137,9 +150,7 @@ export const layer = Layer.scoped(
         to: to.peerId,
         ...beat,
         ...(idle && { idle }),
-        ...(disk && { stores: disk.problem() === null }),
-        ...(tab && { tab }),
-        ...(awaits.length > 0 && { awaits: awaits.slice(0, 4) }),
+        ...ownReports(),
         mac: null
       }
       tap?.(true, to.peerId, beat.number, "beat", whole)

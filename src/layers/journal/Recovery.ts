@@ -2,16 +2,18 @@
  * Decides at start-up which stored matches a node continues, and writes nothing. A log of related rules is continued with
  * its rooms as they are. Any other is moved aside with a warning, until its game, cluster and node return.
  */
-import { Effect } from "effect"
+import { Array as Arr, Clock, Effect } from "effect"
 import { matchesIn } from "../../core/journal/LogReader.ts"
 import { formatProblem, misfitOf, rulesIn } from "../../core/journal/Records.ts"
 import { Restoring } from "../../core/journal/Restoring.ts"
+import { awaitsMigration, type Reservation, reservationOf } from "../../core/Namesakes.ts"
+import type { Return } from "../../core/Renewal.ts"
 import { isRelated, originOf, rulesOf } from "../../core/updates/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import * as AsideLogs from "./AsideLogs.ts"
 import * as BlockedFiles from "./BlockedFiles.ts"
 import { Copies, type Unusable, type Write } from "./Copies.ts"
-import { type Disk, type Numbered, numbered, wholeName } from "./Disk.ts"
+import { type Disk, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
 import * as Legacy from "./Legacy.ts"
 import * as Loading from "./Loading.ts"
 import * as Owner from "./Owner.ts"
@@ -62,6 +64,19 @@ const unrelatedTo = (game: AnyGame, file: StoredLog): Unusable | null => {
 
 const highestIn = ({ header }: StoredLog): number => header?.highestVersion ?? header?.version ?? 0
 
+/** The older build has kept the newer rooms closed, which must not count against their lifetimes. */
+const returnIn = (game: AnyGame, last: StoredLog | undefined, nowMs: number): Return | undefined => {
+  const { highestVersion = 0, returned, version = Infinity } = last?.header ?? {}
+  return version < Math.min(game.version, highestVersion) ? { atMs: Math.round(nowMs), above: version } : returned
+}
+
+const reservedIn = (game: AnyGame, file: StoredLog, nowMs: number): ReadonlyArray<Reservation> =>
+  file.header?.game !== game.name || formatProblem(file.header) !== null || !awaitsMigration(game, file.header.version)
+    ? []
+    : new Restoring(game, [file]).log.held.rooms
+      .flatMap((state) => reservationOf(game, originOf(state)!.version, state) ?? [])
+      .filter(({ untilMs }) => untilMs > nowMs)
+
 export const recover = Effect.fnUntraced(
   function*(disk: Disk, game: AnyGame, owner: Owner.Owner, isGuest: boolean = false, hasQuorum: boolean = false) {
     const all = yield* disk.list
@@ -95,8 +110,10 @@ export const recover = Effect.fnUntraced(
     for (const file of current) yield* copies.continued(file, restored, !newest && (isMarked || file.bytes > 0))
     const removed = Loading.removeBlocked(game, restored).map((one) => ({ ...one, log: copies.keep(one.file) }))
 
-    const aside = (yield* read(({ id, kind }) => kind === "aside" && id === ownTag))
-      .filter((file) => unrelatedTo(game, file) === null)
+    const [aside, setAside] = Arr.partition(
+      yield* read(({ id, kind }) => kind === "aside" && id === ownTag),
+      (file) => unrelatedTo(game, file) !== null
+    )
     const back = yield* AsideLogs.bringBack(disk, game, restored, aside, copies)
     if (isMarked && lastRun.length + aside.length === 0) {
       yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
@@ -108,10 +125,10 @@ export const recover = Effect.fnUntraced(
     const unloadable = [...removed, ...back.unloadable]
     const blocked = yield* Loading.settle(disk, game, log, { earlier, unloadable, ownTag, hasQuorum })
     yield* Legacy.addUndoPoints(disk, log, ownTag)
-    // A withdrawn canary, or an undo that is complete, must not count as a request to undo a later deploy.
-    const isUndoing = undone.length + blocked.entries.length > 0 ||
-      log.held.rooms.some((state) => (state.rules?.version ?? 0) > game.version)
-    const highestVersion = isUndoing ? highest : game.version
+    const nowMs = yield* Clock.currentTimeMillis
+    const reserving = [...setAside, ...unused.filter(() => foreignTo(owner, previous, isGuest) === null)]
+      .map((file) => ({ name: movedName(file.number, "aside", ownTag), rooms: reservedIn(game, file, nowMs) }))
+      .filter(({ rooms }) => rooms.length > 0)
 
     const writes = [...copies.writes, ...blocked.writes]
     if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
@@ -121,8 +138,14 @@ export const recover = Effect.fnUntraced(
       ...lastRun.filter((file) => !unused.includes(file)),
       ...blocked.lifted
     ]
-    const plan: Plan = { writes, logs: logs.map(({ name }) => name), spared: blocked.spared, number: copies.number }
+    const spared = [...blocked.spared, ...reserving.map(({ name }) => name)]
+    const plan: Plan = { writes, logs: logs.map(({ name }) => name), spared, number: copies.number }
     const isWhole = isMarked && newest !== undefined && !copies.hasLoss && removed.length === 0 && !back.hasReturned
-    return { log, rules, highestVersion, isMarked, isWhole, plan, files, blocked, unused, damaged: copies.damaged }
+    const versions = {
+      highestVersion: highest,
+      returned: returnIn(game, newest, nowMs),
+      reserved: reserving.flatMap(({ rooms }) => rooms)
+    }
+    return { log, rules, ...versions, isMarked, isWhole, plan, files, blocked, unused, damaged: copies.damaged }
   }
 )

@@ -11,21 +11,10 @@ import { BeatChannel } from "../../services/BeatChannel.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 
 export type OwnIntroduction = Omit<Introduction, "nonce" | "address">
-
-/**
- * The highest version that this node's operator has taken back. With a majority, one node's history does not show that.
- * @internal
- */
-export const undoneVersion: Effect.Effect<number | undefined, never, ClusterConfig> = Effect.zipWith(
-  ClusterConfig,
-  Journal,
-  ({ quorum, undoVersion }, { found }) => undoVersion ?? (quorum ? undefined : found.highestVersion)
-)
 
 /** `nonce` returns a unique 128-bit value in hex. */
 export const make = Effect.fnUntraced(function*(nonce: () => string) {
@@ -35,7 +24,7 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
   const clock = yield* Effect.clock
   const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
   // Runners and gateways of all versions link as version 0.
-  const [rules, undoes] = [game?.version === application.version ? rulesOf(game) : null, yield* undoneVersion]
+  const rules = game?.version === application.version ? rulesOf(game) : null
   const me: OwnIntroduction = {
     version: protocolVersion,
     cluster: config.cluster,
@@ -43,7 +32,7 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     gameVersion: application.version,
     ...(rules && rules.oldest < rules.version && { migratesFrom: rules.oldest }),
     ...(rules && { rules }),
-    ...(undoes !== undefined && { undoes }),
+    ...(config.undoVersion !== undefined && { undoes: config.undoVersion }),
     gameShape: application.shape ?? 0,
     eventFormat,
     // A quorum runs on Raft.

@@ -26,6 +26,7 @@ import { Traces } from "../../services/Tracing.ts"
 import { VoterChanges } from "../../services/VoterChanges.ts"
 import * as InspectorCalls from "../inspection/InspectorCalls.ts"
 import * as BackendRoutes from "../rooms/BackendRoutes.ts"
+import * as BackupRoutes from "../rooms/BackupRoutes.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as Prometheus from "./Prometheus.ts"
 
@@ -227,7 +228,8 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     )
   const decided = decidedHere(socket)
   const backend = Option.getOrNull(yield* Effect.serviceOption(Rooms))
-  return BackendRoutes.make(socket, backend, yield* InspectorCalls.make(backend)).pipe(
+  const others = { ...yield* InspectorCalls.make(backend), ...yield* BackupRoutes.make }
+  return BackendRoutes.make(socket, backend, others).pipe(
     HttpRouter.get("/alive", Effect.succeed(alive)),
     HttpRouter.get("/api/status", statusFor),
     HttpRouter.get(

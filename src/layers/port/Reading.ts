@@ -78,6 +78,7 @@ export const make = (parts: Parts, spreading: Spreading, purging: Purging) => {
         }),
         ...closedEntries(parts),
         ...(rooms.blocking?.rooms.heads ?? []).map(({ room }) => blockedEntry(room)),
+        ...(rooms.blocking?.reservations.rooms ?? []).filter((room) => context.isClosed(room)).map(blockedEntry),
         ...awakeEntries(game, store.ids().map((room) => store.get(room)!.state))
       ]
       const listed = archive === null || status === "playing" ?

@@ -51,6 +51,12 @@ export const layer = Layer.scoped(
         change: refuse,
         purge: refuse,
         purgeHistory: refuse,
+        operate: () =>
+          new RoomsError({
+            reason: "unsupported",
+            detail: "Without --storage, the servers of a committed game can only be backed up, and not with --stop. " +
+              "Restore the backup into servers that have --storage."
+          }),
         erasure: { goneWithinMs: 0, outOfReach: [] }
       }
     }

@@ -20,6 +20,8 @@ import { Journal } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
 import { RoomPort, type RoomPortService } from "../../services/RoomPort.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
+import * as UndoNotices from "../backend/UndoNotices.ts"
+import { stopHere } from "../faults/Stopping.ts"
 import { storageOf } from "../journal/Storage.ts"
 import { SleepDisk } from "../sleeping/SleepDisk.ts"
 import { type Backend, BackendHooks } from "../ticking/BackendHooks.ts"
@@ -29,6 +31,7 @@ import { Calls } from "./Calls.ts"
 import * as Changing from "./Changing.ts"
 import * as Deleting from "./Deleting.ts"
 import * as DeletionFile from "./DeletionFile.ts"
+import * as Operating from "./Operating.ts"
 import { hostChanged, isReady, type Parts, until } from "./Parts.ts"
 import * as Purging from "./Purging.ts"
 import * as Reading from "./Reading.ts"
@@ -97,6 +100,8 @@ const handlersOf = (
     "purge-history": asHost((mine, { account, dryRun }) => purging.purgeHistory(mine, account, dryRun)),
     "recent": asHost((_, { room }) => recent(room)),
     "failures": asHost((mine, { query }) => failures(mine, query)),
+    "operate": asHost((mine, { operation }) => Operating.asHost(parts, spreading, mine, operation)),
+    "own-stop": ({ stop }, reign, from) => Effect.zipRight(fence(reign, from), stopHere(context.supervisor, stop)),
     "own-failures": ({ query }, reign, from) =>
       Effect.map(fence(reign, from), () => context.supervisor.recorder.failures.find(query)),
     "confirm": (_, reign, from) => fence(reign, from),
@@ -128,9 +133,12 @@ const connect = (parts: Parts, election: ElectionService, places: ReadonlyArray<
 
   const call: Call = (request) => {
     const { reign, role } = election.now()
+    if (request._tag === "operate" && Operating.isLocal(request.operation)) {
+      return Operating.locally(parts, request.operation) as never
+    }
     if (reign === null || role === "electing") return Effect.fail(noHost)
     if (role === "host") return handle(request, reign, self)
-    const isLarge = ["read", "list", "recent", "failures"].includes(request._tag) ||
+    const isLarge = ["read", "list", "recent", "failures", "operate"].includes(request._tag) ||
       (request._tag === "change" && ["import", "resume"].includes(request.change._tag))
     return (isLarge ? large : small).withPermits(1)(
       Effect.suspend(() =>
@@ -174,6 +182,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   let call: Call = () => Effect.fail(noHost)
 
   const start: Backend["start"] = Effect.fnUntraced(function*(host) {
+    host.context.undoNotices = yield* UndoNotices.make
     const fork = yield* runner("calls of a backend")
     const calls = new Calls(host.context.links, (host.context.wallMs() >>> 0) * 1_024)
     const run: Parts["run"] = (task) => void fork(task, { immediate: false })
@@ -201,6 +210,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     purgeHistory: (account, dryRun) => ask({ _tag: "purge-history", account, dryRun }),
     recent: (room) => ask({ _tag: "recent", room }),
     failures: (query) => ask({ _tag: "failures", query }),
+    operate: (operation) => ask({ _tag: "operate", operation }) as never,
     erasure
   }).pipe(Context.add(BackendHooks, { deleted: deletions.set, start }))
 }))

@@ -3,7 +3,7 @@
  * message and nothing is tied to a connection, so a paused runner blocks nobody, a database restart loses nothing, and
  * a pooler may sit in between.
  */
-import { Effect, Either, Layer, Schedule, Schema } from "effect"
+import { Clock, Effect, Either, Layer, Schedule, Schema } from "effect"
 import { keepsTime } from "../../core/RoomTime.ts"
 import { apply, empty } from "../../core/standby/Registry.ts"
 import { RoomId } from "../../protocol/Ids.ts"
@@ -131,10 +131,17 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         cleanUp(registry, Effect.map(run.cleanUp(sql.cleanUp(versions)), ([row]) => Number(row!["count"])))
       )
 
+      let restoredAtMs: number | null = null
+      const noteRestore = Effect.gen(function*() {
+        const [row] = yield* run.commit(sql.noteRestore(Math.round(yield* Clock.currentTimeMillis)))
+        restoredAtMs = Number(row!["restoredAtMs"])
+      })
+
       return {
         outageMs,
         registry,
         commit: Effect.fnUntraced(function*(command) {
+          if (restoredAtMs === null) yield* noteRestore
           // The cached registry is almost always current. Trying it first saves a round trip during a takeover.
           for (let before = last, isFresh = false;; isFresh = true) {
             const next = apply(before, command)
@@ -164,6 +171,7 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
             ),
           search: (search) => Effect.flatMap(run.listings(sql.search(search)), (rows) => pageOf(rows, search.limit)),
           purge: (purge) => Effect.map(run.append(sql.purge(purge)), ([row]) => row!["isDone"] === true),
+          restoredAtMs: () => restoredAtMs ?? 0,
           isFull: Effect.succeed(false)
         }
       } satisfies ClusterStorageService

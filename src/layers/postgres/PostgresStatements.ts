@@ -101,10 +101,11 @@ const appendingOf = (
 }
 
 /** `isSpared` is a condition on the room `own`, or null if the game has no listings. */
-const cleaningUp = (cluster: string, isSpared: string | null): string => `
+const cleaningUp = (cluster: string, version: number, isSpared: string | null): string => `
   WITH expired AS MATERIALIZED (
     SELECT shard_group, room FROM hostless_journal AS own
     WHERE cluster = ${cluster} AND (SELECT pg_try_advisory_xact_lock(hashtext(${cluster}), -1))
+      AND coalesce(substring(shard_group FROM '^v([0-9]+)-')::numeric, 0) <= ${version}
     GROUP BY 1, 2 HAVING max(written) < now() - interval '${keptDays} days'
       ${isSpared !== null ? `AND NOT ${isSpared}` : ""}
     LIMIT ${roomsPerCleanup}
@@ -118,6 +119,20 @@ const cleaningUp = (cluster: string, isSpared: string | null): string => `
   SELECT count(*)::integer FROM expired`
 
 /**
+ * Returns `restoredAtMs`. A marker row holds the id of the transaction that wrote it, so a restored copy shows by its `xmin`.
+ * A dump without a marker shows by the cluster's row, which has come in the same transaction as its table.
+ */
+const notingRestore = (cluster: string, marker: string, nowMs: number): string => `
+  INSERT INTO hostless_registry AS kept
+  SELECT ${marker}, txid_current() % 4294967296, to_jsonb(CASE WHEN EXISTS (
+    SELECT FROM hostless_registry AS own, pg_class AS class
+    WHERE own.cluster = ${cluster} AND class.oid = own.tableoid AND class.xmin = own.xmin
+  ) THEN ${nowMs} ELSE 0 END)
+  ON CONFLICT (cluster) DO UPDATE SET version = excluded.version, registry = to_jsonb(${nowMs})
+  WHERE kept.xmin::text::bigint <> kept.version;
+  SELECT registry AS "restoredAtMs" FROM hostless_registry WHERE cluster = ${marker}`
+
+/**
  * The statements of one runner. `quote` makes a string literal, and `runner` is unique to this process. `lifetimeMs` is
  * null if the game keeps no time, and so has no listings.
  */
@@ -129,6 +144,8 @@ export const statementsOf = (
 ) => {
   const hasListings = lifetimeMs !== null
   const cluster = quote(clusterName)
+  // A game's name has no spaces, so no cluster has this one.
+  const marker = quote(`restore of ${clusterName}`)
   const durably =
     "SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off';"
   // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
@@ -147,6 +164,8 @@ export const statementsOf = (
     /** The registry, or null in its place if it still has this version. */
     registry: (version: number): string => `
       SELECT CASE WHEN version <> ${version} THEN registry END AS registry FROM hostless_registry WHERE cluster = ${cluster}`,
+
+    noteRestore: (nowMs: number): string => `${durably}${notingRestore(cluster, marker, nowMs)}`,
 
     /** Returns a row if the registry still had the version before `next`. */
     commit: (next: Registry): string => `
@@ -220,8 +239,9 @@ export const statementsOf = (
     /**
      * Deletes some expired rooms and returns their `count`. Does nothing while another runner is doing so. The database's
      * clock may be wrong, so it spares the listed rooms of `versions`, which runners end in a way that can be undone.
+     * It also spares the rooms of newer versions, which are closed.
      */
     cleanUp: (versions: ReadonlyArray<number>): string =>
-      cleaningUp(cluster, hasListings ? listings.isListed(versions) : null)
+      cleaningUp(cluster, Math.max(...versions), hasListings ? listings.isListed(versions) : null)
   }
 }

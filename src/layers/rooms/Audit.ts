@@ -24,7 +24,7 @@ const line = Effect.locallyWith(
 )
 
 export const audited =
-  (call: CallName, room: RoomId | null, notes: Notes = {}) =>
+  (call: CallName | "backup" | "restore", room: RoomId | null, notes: Notes = {}) =>
   <A>(work: Effect.Effect<A, RoomsError>): Effect.Effect<A, RoomsError> =>
     Effect.onExit(work, (exit) =>
       Effect.annotateLogs(line, {

@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import { check } from "../../core/ClientValues.ts"
 import { findNotPlain } from "../../core/Plain.ts"
 import { withoutUndefined } from "../../core/UndefinedFields.ts"
+import { originOf } from "../../core/updates/RulesId.ts"
 import { againstLimit, sizeOf, snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomChange } from "../../protocol/RoomChange.ts"
@@ -106,6 +107,20 @@ export const importRoom = (backend: Backend, { file, id }: RequestOf<"import">):
   Effect.gen(function*() {
     const snapshot = yield* RoomFile.read(backend.game, file)
     const room = id === undefined || id === snapshot.room ? yield* roomOf(snapshot.room, "file") : yield* newRoomOf(id)
+    return yield* submit(backend, room, { _tag: "import", snapshot })
+  })
+
+/** Opens a discarded history as a new room. */
+export const recover = (backend: Backend, key: string, id: string): Call<RoomChanged> =>
+  Effect.gen(function*() {
+    const { game, port } = backend
+    const room = yield* newRoomOf(id)
+    const { state } = yield* port.operate({ _tag: "history", key })
+    if (state === null) {
+      return yield* new RoomsError({ reason: "not-found", field: "key", detail: "No discarded history has that key." })
+    }
+    const snapshot = RoomFile.inVersionOf(game, originOf(state)!.version, state)
+    if (typeof snapshot === "string") return yield* new RoomsError({ reason: "unreadable", detail: snapshot })
     return yield* submit(backend, room, { _tag: "import", snapshot })
   })
 

@@ -1,6 +1,7 @@
 /** Erases an account: finds the rooms in which it has had a seat, and deletes them. */
 import { Clock, Effect, identity } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
+import { listingOf } from "../../core/sequencer/Sleep.ts"
 import { accountsMax } from "../../protocol/BackendRecord.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { accountsOf, statusOf } from "../../protocol/Listing.ts"
@@ -10,8 +11,9 @@ import type { PortEntry } from "../../services/RoomPort.ts"
 import { RoomsError } from "../../services/RoomsError.ts"
 import { audited } from "./Audit.ts"
 import { purge } from "./Changes.ts"
-import { type Backend, type Call, collect, current } from "./Queries.ts"
+import { type Backend, type Call, collect, stored } from "./Queries.ts"
 import type { RequestOf } from "./Requests.ts"
+import { inVersionOf } from "./RoomFile.ts"
 
 type Candidate = Omit<Erasure["rooms"][number], "id"> & { readonly room: RoomId }
 
@@ -26,10 +28,19 @@ const alwaysOutOfReach: ReadonlyArray<string> = [
   `Rooms that the account left under hostless 0.4.0 or earlier, or that over ${accountsMax} accounts have left.`
 ]
 
+const unreadable = ({ isAwake, listing, room }: PortEntry): Candidate => (
+  { room, status: statusOf(listing, isAwake), needsForce: ["unreadable"] }
+)
+
 /** A listing may lag, so the room's present state decides. Null if the name belongs to another match by now. */
 const examine = (backend: Backend, account: string, { room, ...listed }: PortEntry): Call<Candidate | null> =>
-  Effect.matchEffect(current(backend, room), {
-    onSuccess: ({ isAwake, listing, state }) => {
+  Effect.matchEffect(stored(backend.port, room), {
+    onSuccess: ({ isAwake, state: saved, version }): Call<Candidate | null> => {
+      const { game } = backend
+      // A room that this version keeps closed is judged as it is.
+      const state = version > game.version ? saved : inVersionOf(game, version, saved)
+      if (typeof state === "string") return Effect.succeed(unreadable({ room, ...listed }))
+      const listing = listingOf(game, state)
       if (!accountsOf(listing).includes(account)) return Effect.succeed(null)
       const status = statusOf(listing, isAwake)
       const hasOthers = state.seats.some((one) => one.account?.id !== account && (one.account ?? !one.profile.bot))
@@ -43,7 +54,7 @@ const examine = (backend: Backend, account: string, { room, ...listed }: PortEnt
       error.reason === "not-found"
         ? Effect.succeed({ room, status: "ended", needsForce: [] })
         : error.reason === "unreadable"
-        ? Effect.succeed({ room, status: statusOf(listed.listing, listed.isAwake), needsForce: ["unreadable"] })
+        ? Effect.succeed(unreadable({ room, ...listed }))
         : error
   })
 

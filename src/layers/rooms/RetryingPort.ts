@@ -45,6 +45,7 @@ export const make = (port: RoomPortService, stopped: Effect.Effect<void>): RoomP
     purgeHistory: (account, isDryRun) => retried(() => port.purgeHistory(account, isDryRun), purgeWithinMs),
     recent: (room) => retried(() => port.recent(room)),
     failures: (query) => retried(() => port.failures(query)),
+    operate: (operation) => retried(() => port.operate(operation)),
     get erasure() {
       return port.erasure
     }

@@ -31,9 +31,9 @@ const parse = Schema.decodeOption(Schema.parseJson(RoomFile))
 const readSnapshot = bodyReader(RoomSnapshot)
 const checksumOf = (bytes: Uint8Array): string => Encoding.encodeHex(sha256(bytes))
 
-export const write = (game: AnyGame, { state, version }: FoundRoom): string => {
+const fileOf = (game: AnyGame, { state, version }: FoundRoom): typeof RoomFile.Type => {
   const bytes = encodeBody(state, "msgpack")
-  const file: typeof RoomFile.Type = {
+  return {
     hostlessRoom: format,
     game: game.name,
     version,
@@ -41,8 +41,12 @@ export const write = (game: AnyGame, { state, version }: FoundRoom): string => {
     sha256: checksumOf(bytes),
     snapshot: Encoding.encodeBase64(bytes)
   }
-  return `${JSON.stringify(file, null, 2)}\n`
 }
+
+export const write = (game: AnyGame, found: FoundRoom): string => `${JSON.stringify(fileOf(game, found), null, 2)}\n`
+
+/** The same in one line, as a backup holds it. */
+export const lineOf = (game: AnyGame, found: FoundRoom): string => JSON.stringify(fileOf(game, found))
 
 /** The state in the game's own version, or a sentence that says why there is none. */
 export const inVersionOf = (game: AnyGame, version: number, state: RoomState): RoomState | string => {
@@ -52,7 +56,8 @@ export const inVersionOf = (game: AnyGame, version: number, state: RoomState): R
     + (version < game.version ? " and has no migration for it." : ".")
 }
 
-const stateIn = (game: AnyGame, text: string): RoomState | string => {
+/** The room in the version that saved it, or a sentence that says why there is none. */
+export const savedIn = (game: AnyGame, text: string): Omit<FoundRoom, "isAwake"> | string => {
   const file = Option.getOrNull(parse(text))
   if (file === null) {
     return tooNew("It", formatOfJson(text, "hostlessRoom"), format) ?? "It is not an exported room, or is incomplete."
@@ -64,10 +69,11 @@ const stateIn = (game: AnyGame, text: string): RoomState | string => {
   const state = readSnapshot(bytes)
   if (state === null) return "Its snapshot is not that of a room."
   if (idOfRoom(state.room) !== file.id) return "Its id was edited. Give the new id to the import instead."
-  return inVersionOf(game, file.version, state)
+  return { state, version: file.version }
 }
 
 export const read = (game: AnyGame, text: string): Effect.Effect<RoomState, RoomsError> => {
-  const state = stateIn(game, text.trim())
+  const saved = savedIn(game, text.trim())
+  const state = typeof saved === "string" ? saved : inVersionOf(game, saved.version, saved.state)
   return typeof state === "string" ? invalid("file", state) : Effect.succeed(state)
 }

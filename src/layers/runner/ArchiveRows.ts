@@ -99,7 +99,9 @@ export const make = Effect.fnUntraced(function*(
 
   const list = Effect.fnUntraced(function*(query: ArchiveQuery, skips?: (room: RoomId) => boolean) {
     const { account, after, limit, pastAccount, status } = query
-    const [groups, named] = [[group, ...yield* answered(versions.others)], account ?? pastAccount]
+    const related = [group, ...yield* answered(versions.others)]
+    const groups = [...related, ...yield* answered(versions.unmigrated)]
+    const named = account ?? pastAccount
     const filter = account !== undefined && game.lifetime !== undefined
       ? { account }
       : named !== undefined && { containing: Mentions.bytesOf(named) }
@@ -108,7 +110,8 @@ export const make = Effect.fnUntraced(function*(
       if (isReserved(room) || skips?.(room)) return []
       const [first, second] = rows.filter(({ listing }) => listing !== undefined)
       // A newer version may be unrelated, and a voter of 0.4.0 has dropped the past accounts from its listings.
-      const isKnown = first !== undefined && second === undefined && versionOf(first.group) <= game.version &&
+      const isKnown = first !== undefined && second === undefined && related.includes(first.group) &&
+        versionOf(first.group) <= game.version &&
         (pastAccount === undefined || matches(first.listing!, query))
       const listing = isKnown ? first.listing! : yield* describe(room, pastAccount)
       return listing !== null && matches(listing, query) ? [{ room, listing } satisfies ListedRoom] : []

@@ -1,16 +1,19 @@
 /** Finds the one history of a name among all groups, and stores it in this group, under this runner's rules. */
 import { Effect } from "effect"
 import { setBounded } from "../../core/BoundedMap.ts"
+import { isUnused } from "../../core/Namesakes.ts"
+import { renewed } from "../../core/Renewal.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { originOf } from "../../core/updates/RulesId.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../protocol/Ids.ts"
 import { PlacementError } from "../../services/RoomPlacement.ts"
+import * as UndoNotices from "../backend/UndoNotices.ts"
 import { versionOf } from "../cluster/Ring.ts"
 import * as RoomCalling from "../cluster/RoomCalling.ts"
 import { away, unloadable } from "../cluster/RoomEntity.ts"
-import { isClaim, isLive, isReleased, isUnused, latestOf, type Namesake, ranked } from "./Namesakes.ts"
+import { isClaim, isLive, isReleased, latestOf, type Namesake, ranked } from "./Namesakes.ts"
 import * as RulesChange from "./RulesChange.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
@@ -20,6 +23,7 @@ import type { Versions } from "./Versions.ts"
 /** Gateways ask twice a second, and each attempt pauses the old room. */
 const retryAfterMs = 5_000
 const searchesMax = 6
+const noticeWithinMs = 1_000
 const lostName = "another room has the same name"
 
 export const outdated = new PlacementError({
@@ -79,6 +83,7 @@ export const make = Effect.fnUntraced(
   function*(context: RunnerContext, shards: Shards, versions: Versions, transfers: Transfers) {
     const { game, group } = context
     const [call, failures] = [yield* RoomCalling.make, failuresOf(context)]
+    const notices = yield* UndoNotices.make
     const { holderOf } = versions
 
     /** Whether the room stays with newer rules. */
@@ -109,9 +114,12 @@ export const make = Effect.fnUntraced(
 
     /** Logs the change of rules that the room needs, if any. That replaces `own`. */
     const convert = Effect.fnUntraced(function*(shard: OwnedShard, one: Namesake, own: Namesake | undefined): Step {
-      const state = one.group === group && one.state!.sealed !== undefined ? unsealed(one.state!) : one.state!
-      const change = RulesChange.decide(context, state, (version) => versions.mayUndo(version) || isUnused(state))
-      if (change === null && state === one.state && one.group === group) return { _tag: "ready", state, cause: "woken" }
+      const stored = one.group === group && one.state!.sealed !== undefined ? unsealed(one.state!) : one.state!
+      const state = renewed(stored, versions.availableSinceMs(originOf(stored)!.version), context.wallMs())
+      const change = RulesChange.decide(context, state, versions.mayUndo)
+      if (change === null && stored === one.state && one.group === group) {
+        return { _tag: "ready", state, cause: "woken" }
+      }
       const mayPlayOn = one.group !== group && versions.isRunning(one.group)
       if (change?._tag === "stranded" && (state.stranded !== undefined || mayPlayOn)) {
         return yield* blocked(one, change.problem, change.from.version !== game.version)
@@ -119,6 +127,7 @@ export const make = Effect.fnUntraced(
       const rival = own !== one && own !== undefined && isLive(own) ? own : undefined
       if (rival?.problem != null) return yield* blocked(rival, rival.problem, false)
       if (change?._tag === "undone" || change?._tag === "aside") {
+        yield* Effect.timeoutFail(notices.untilTold(change), { duration: noticeWithinMs, onTimeout: () => away })
         yield* transfers.setAside(shard, one, "its version was undone")
       }
       if (change?._tag === "aside" && rival !== undefined && !isReleased(rival)) {
@@ -135,6 +144,7 @@ export const make = Effect.fnUntraced(
       const [live, own] = [ranked(all, group), all.find((one) => one.group === group)]
       if (live.length === 0) return { _tag: "free", end: latestOf(all.filter(({ isMoved }) => !isMoved)), own }
       const [first, here] = [live[0]!, live.find((one) => one === own)]
+      if (first.lacksMigration) return yield* blocked(first, first.problem!, true)
       const best = isAhead(first) || wouldDisplace(context, first, here) ? here : first
       if (best === undefined) return yield* outdated
       if (best !== first && isClaim(best)) {

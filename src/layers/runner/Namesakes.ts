@@ -1,4 +1,5 @@
 /** Reads what the groups of a storage hold under one name, and decides which of it is the room. Pure. */
+import { hasMoves, isUnused, laterContinues } from "../../core/Namesakes.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { isRelated, mayRun, originOf, withRules } from "../../core/updates/RulesId.ts"
 import { withUndoPoint } from "../../core/updates/UndoPoints.ts"
@@ -20,6 +21,8 @@ export interface Namesake {
   readonly state: RoomState | null
   /** Why the room cannot continue from `state`. */
   readonly problem: string | null
+  /** Set if the room only keeps its name closed, because no migration leads from its version. */
+  readonly lacksMigration?: true
 }
 
 /** Only the rules that ordered them apply the ticks after the last record. Undefined if there are no rows. */
@@ -57,9 +60,6 @@ export const isLive = ({ isMoved, state }: Namesake): boolean => !isMoved && sta
 /** Whether its group continues it only after a `transfer`, so that any group may compete for it. */
 export const isReleased = ({ state }: Namesake): boolean => (state?.sealed ?? state?.stranded) !== undefined
 
-export const isUnused = ({ backend, nextSeat, receipts }: RoomState): boolean =>
-  nextSeat === 1 && !receipts?.kept.length && backend === undefined
-
 const isJustCreated = ({ backend, lineage, seq }: RoomState): boolean =>
   backend !== undefined && seq === lineage[0]!.seq
 
@@ -67,18 +67,20 @@ const isJustCreated = ({ backend, lineage, seq }: RoomState): boolean =>
 export const isClaim = ({ problem, state }: Namesake): boolean =>
   problem === null && ((state!.clock === 0 && isUnused(state!)) || isJustCreated(state!))
 
-const hasMoves = ({ backend, nextSeat, receipts, seats }: RoomState): boolean =>
-  backend !== undefined || nextSeat > seats.length + 1 || seats.some(({ lastInput }) => lastInput > 0) ||
-  (receipts?.kept.length ?? 0) > 0
+/** Of two real rooms. One that cannot be loaded counts as played. */
+const laterWins = (earlier: Namesake, later: Namesake): boolean =>
+  later.problem !== null ||
+  (earlier.problem !== null
+    ? hasMoves(later.state!)
+    : laterContinues(earlier.state!, later.state!, later.isLegacy || earlier.isLegacy))
 
-/**
- * The rooms that have not ended, with the one that keeps the name first. The claim of the group `own` yields to all others.
- * Only earlier releases have left several real rooms: of those with moves, the one that ran last wins.
- */
+/** The rooms that have not ended, with the one that keeps the name first. The claim of the group `own` yields to all others. */
 export const ranked = (all: ReadonlyArray<Namesake>, own: string): ReadonlyArray<Namesake> => {
-  const rank = (one: Namesake): number =>
-    isClaim(one) ? Number(one.group !== own) : one.problem !== null || hasMoves(one.state!) ? 3 : 2
-  return all.filter(isLive).sort((a, b) => rank(b) - rank(a) || b.last.epoch - a.last.epoch)
+  const rank = (one: Namesake): number => isClaim(one) ? Number(one.group !== own) : 2
+  const byPlay = (a: Namesake, b: Namesake): number =>
+    a.last.epoch > b.last.epoch ? (laterWins(b, a) ? -1 : 1) : laterWins(a, b) ? 1 : -1
+  return all.filter(isLive)
+    .sort((a, b) => rank(b) - rank(a) || (isClaim(a) ? b.last.epoch - a.last.epoch : byPlay(a, b)))
 }
 
 /** The state that is furthest in the name's log. */

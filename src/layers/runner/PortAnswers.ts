@@ -9,6 +9,7 @@ import { groupOfRules, shardOf } from "../cluster/Ring.ts"
 import { away } from "../cluster/RoomEntity.ts"
 import * as Changing from "./Changing.ts"
 import * as Confirming from "./Confirming.ts"
+import * as Operating from "./Operating.ts"
 import * as Purging from "./Purging.ts"
 import * as RoomPages from "./RoomPages.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -30,6 +31,7 @@ export const make = Effect.fnUntraced(
     const [{ game, group, post, supervisor }, { archive, versions }] = [context, parts]
     const change = Changing.make(context, shards, storing, parts)
     const purge = yield* Purging.make(context, shards, storing, parts)
+    const operate = yield* Operating.make(context, shards, storing, parts)
     const pages = yield* RoomPages.make(context, shards, archive)
 
     const read = Effect.fnUntraced(function*(room: RoomId): Answered {
@@ -53,6 +55,7 @@ export const make = Effect.fnUntraced(
     const redirect = Effect.fnUntraced(function*(room: RoomId, error: PlacementError): Answered {
       if (error.reason === "away" || error.reason === "too-many-rooms") return yield* error
       const one = yield* archive.find(room)
+      if (one?.lacksMigration) return failed("unreadable", one.problem!)
       const to = one !== undefined && versions.holderOf(one) !== undefined ? one.group : versions.successor()
       if (to !== undefined) return { _tag: "elsewhere", group: to }
       if (one === undefined || one.state?.sealed !== undefined) return yield* error
@@ -75,6 +78,7 @@ export const make = Effect.fnUntraced(
       }
       if (!archive.isSupported) return failed("unsupported", noSearch)
       post.activity.stir()
+      if (call._tag === "operate") return { _tag: "operate", outcome: yield* operate(call.operation) }
       if (call._tag === "list") return { _tag: "list", ...yield* pages.list(call.query) }
       if (call._tag === "mentions") return { _tag: "mentions", ...yield* archive.mentions(call.account, call.after) }
       return yield* purge(call)

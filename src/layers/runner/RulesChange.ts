@@ -4,7 +4,7 @@ import type { RoomState } from "../../core/Room.ts"
 import { describe } from "../../core/updates/RulesId.ts"
 import * as Change from "../../games/Change.ts"
 import type { EventOf } from "../../protocol/Event.ts"
-import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
+import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 import type { RoomContext } from "./HostedRoom.ts"
 
@@ -21,17 +21,8 @@ export const decide = (
   mayUndo: (version: number) => boolean = () => false
 ): Change.Change | null => Change.decide(game, state, { rules, atMs: wallMs(), mayUndo })
 
-/** A room can return to a shard within the epoch in which it left. A lineage names each epoch once, so it forgets that stay. */
-export const entryOf = (
-  context: RulesContext,
-  change: Change.Change,
-  reign: ReignRef,
-  cause: ReignCause
-): RoomState => {
-  const { state } = change
-  const lineage = state.lineage.slice(state.lineage.findLastIndex((entry) => equals(entry.reign, reign)) + 1)
-  return Change.entryOf({ ...change, state: { ...state, lineage } }, context.reigned(state, reign, cause))
-}
+export const entryOf = (context: RulesContext, change: Change.Change, reign: ReignRef, cause: ReignCause): RoomState =>
+  Change.entryOf(change, context.reigned(change.state, reign, cause))
 
 export const log = ({ rules }: RulesContext, { _tag, from, old: { room, seq } }: Change.Change): Effect.Effect<void> =>
   _tag !== "updated"

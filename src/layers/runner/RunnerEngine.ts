@@ -32,7 +32,7 @@ import { hidePrivate } from "../engine/PrivateServices.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { nonce } from "../links/LinkPlace.ts"
 import { handleInline } from "../queues/Inline.ts"
-import { saltOf } from "../ticking/Seeds.ts"
+import { freshNonce, saltOf } from "../ticking/Seeds.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { ActionWrites } from "./ActionWrites.ts"
 import * as Enrolment from "./Enrolment.ts"
@@ -105,7 +105,13 @@ const makeContext = Effect.fnUntraced(
       ),
       gateways: new Set<PeerId>(),
       outage: { atMs: -Infinity },
-      reigned: (state, reign, cause) => ({ _tag: "reigned", reign, cause, ...saltOf(game, handler, state) }),
+      reigned: (state, reign, cause) => ({
+        _tag: "reigned",
+        reign,
+        cause,
+        nonce: freshNonce(),
+        ...saltOf(game, handler, state)
+      }),
       waitsForJournal: journalSync === "ack" || game.ordering === "committed",
       counters: { inputsApplied: 0, inputsDuplicate: 0, inputsInvalid: 0 },
       nowMs: post.nowMs,
@@ -303,6 +309,7 @@ export const layer = (options: Options = {}) =>
             ? ClusterStatus.handover
             : "links to all other runners, or the expiry of their leases"),
           ...(trouble !== null && { storage: "waiting" as const }),
+          ...(stored.closedRooms() !== null && { closedRooms: stored.closedRooms()! }),
           // The cause can name the database's address or user, so it is only in the status and the log.
           notReady: trouble !== null
             ? `the storage is failing to ${storing.problems().read === null ? "write" : "read"}`

@@ -149,6 +149,7 @@ export const start = Effect.fnUntraced(
       wake,
       isDone: (): boolean => departures.isDone() && sweeping.isDone() && shards.unstored.size === 0,
       isUndoing: sweeping.isUndoing,
+      closedRooms: sweeping.closedRooms,
       answer: answering(context, shards, storing, wake, departures, keepUndone, port)
     }
   }

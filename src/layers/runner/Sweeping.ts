@@ -5,14 +5,16 @@
  * - Those that an earlier release has stored without a state record.
  */
 import { Effect } from "effect"
+import { isUnused } from "../../core/Namesakes.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { closedRooms } from "../../core/updates/Rollout.ts"
 import { originOf } from "../../core/updates/RulesId.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { duePerPage } from "../../protocol/Registry.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { shardOf, versionOf } from "../cluster/Ring.ts"
 import type { Fetch } from "./Arrivals.ts"
-import { isLive, isUnused, type Namesake } from "./Namesakes.ts"
+import { isLive, type Namesake } from "./Namesakes.ts"
 import { isReserved } from "./RoomJournal.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
@@ -22,7 +24,6 @@ import type { Versions } from "./Versions.ts"
 
 export const everyMs = 1_000
 const roomsAtOnce = 2
-const keptMessage = "Rooms have moved to a newer version of the game. Start it, or take them back with --undo-version."
 
 /** Succeeds with whether the room counts for the log, and fails if it has to be tried again. */
 type Visit = (shard: OwnedShard, one: Namesake) => Effect.Effect<boolean, unknown>
@@ -34,15 +35,15 @@ export const make = Effect.fnUntraced(function*(
   { fetch, transfers, versions }: { readonly fetch: Fetch; readonly transfers: Transfers; readonly versions: Versions }
 ) {
   /** Each epoch of a shard is another object. All are swept again when the newer groups that have runners change, and for an undo. */
-  let turn = { running: "", swept: new WeakSet<OwnedShard>() }
+  let turn = { running: "", swept: new WeakSet<OwnedShard>(), closedVersion: 0 }
   ;(yield* KnownRegistry).watch(({ members }) => {
     const newer = members.flatMap((one) => versionOf(one.group) > game.version ? one.group : [])
     const running = [...new Set(newer)].sort().join()
-    if (running !== turn.running) turn = { running, swept: new WeakSet() }
+    if (running !== turn.running) turn = { running, swept: new WeakSet(), closedVersion: 0 }
   })
   let undo = versions.undo()
   const waiting = (): ReadonlyArray<OwnedShard> => {
-    if (undo !== versions.undo()) [undo, turn] = [versions.undo(), { ...turn, swept: new WeakSet() }]
+    if (undo !== versions.undo()) [undo, turn] = [versions.undo(), { ...turn, swept: new WeakSet(), closedVersion: 0 }]
     return storing.hasRooms ? [...shards.owned.values()].filter((shard) => !turn.swept.has(shard)) : []
   }
 
@@ -98,7 +99,10 @@ export const make = Effect.fnUntraced(function*(
       const isUndo = versions.mayUndo(version)
       const details = { version, shards: fresh.length, rooms: yield* sweep(fresh, from, isUndo ? takeBack : keep) }
       if (isUndo) yield* Effect.annotateLogs(Effect.logInfo("update undone"), details)
-      else if (details.rooms > 0) yield* Effect.annotateLogs(Effect.logWarning(keptMessage), details)
+      else if (details.rooms > 0) {
+        turn.closedVersion = Math.max(turn.closedVersion, version)
+        yield* Effect.annotateLogs(Effect.logWarning(closedRooms(version)), details)
+      }
     }
     const rooms = yield* sweep(fresh, group, convert)
     if (rooms > 0) yield* Effect.annotateLogs(Effect.logInfo("rooms of an earlier release converted"), { rooms })
@@ -107,6 +111,7 @@ export const make = Effect.fnUntraced(function*(
 
   return {
     isDone: (): boolean => waiting().length === 0,
+    closedRooms: (): string | null => turn.closedVersion > 0 ? closedRooms(turn.closedVersion) : null,
     isUndoing: (): boolean => versions.undo() === "begun" && waiting().length > 0,
     look: Effect.ignore(look)
   }

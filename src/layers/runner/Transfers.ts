@@ -4,6 +4,7 @@
  * Hold the room's lock. Everything fails with `away` if it has to be tried again.
  */
 import { Effect } from "effect"
+import { isUnused, reservationOf, whyReserved } from "../../core/Namesakes.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -54,6 +55,17 @@ export const make = (
     return found.filter((one) => one !== undefined)
   })
 
+  const unmigrated = Effect.fnUntraced(function*(room: RoomId) {
+    const found: Array<Namesake> = []
+    for (const from of yield* answered(versions.unmigrated)) {
+      const one = Namesakes.read(context, from, yield* answered(storing.journal(from, room)))
+      const reservation = one?.state && !one.isMoved ? reservationOf(game, versionOf(from), one.state) : null
+      if (reservation === null || reservation.untilMs <= context.wallMs()) continue
+      found.push({ ...one!, problem: whyReserved(game, reservation), lacksMigration: true })
+    }
+    return found
+  })
+
   /** A standby that still had an earlier state of the room would continue from it after a takeover. */
   const awaitStandby = Effect.fnUntraced(function*(shard: OwnedShard) {
     for (const sinceMs = nowMs(); shard.hasStaleCopies;) {
@@ -71,6 +83,7 @@ export const make = (
     /** This group is read last, because a transfer that has timed out may still bring the room here. */
     search: Effect.fnUntraced(function*(room: RoomId) {
       const all = [...yield* elsewhere(room), yield* read(group, room)].filter((one) => one !== undefined)
+      if (!all.some(Namesakes.isLive)) all.push(...yield* unmigrated(room))
       return all.map((one) => versions.mayUndo(versionOf(one.group)) ? Namesakes.undoable(one, all, game.version) : one)
     }),
 
@@ -95,7 +108,7 @@ export const make = (
 
     /** Keeps a copy of a history that is about to be replaced. */
     setAside: Effect.fnUntraced(function*(shard: OwnedShard, { group: from, state }: Namesake, reason: string) {
-      if (state === null || Namesakes.isUnused(state)) return
+      if (state === null || isUnused(state)) return
       const row = undoneRow(shard, state)
       yield* succeeded(storing.append(group, [row]))
       const details = { room: state.room, version: versionOf(from), reason, row: row.room }

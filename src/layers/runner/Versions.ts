@@ -1,8 +1,11 @@
 /** What a runner knows about the other groups of its game: which have runners, and which have stored rooms. */
 import { Effect } from "effect"
+import { awaitsMigration } from "../../core/Namesakes.ts"
+import { returnedAtMs } from "../../core/Renewal.ts"
 import { isRetiring, locksOf, memberOf } from "../../core/standby/Registry.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Registry } from "../../protocol/Registry.ts"
+import { ClusterStorage } from "../../services/ClusterStorage.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { membersOf, shardOf, versionOf } from "../cluster/Ring.ts"
 import { isLive, isReleased, type Namesake } from "./Namesakes.ts"
@@ -30,16 +33,19 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
   const isRunning = (group: string): boolean => membersOf(known.now, group).length > 0
   const isNewer = (group: string): boolean => compare(known.now, group, own) > 0
 
-  const others = Effect.gen(function*() {
+  const allOthers = Effect.gen(function*() {
     if (!storing.hasRooms) return []
     const { joined, members: running } = known.now
     const members = `${joined} ${running.length}`
     const groups = stored.members === members ? stored.groups : yield* storing.rooms("journal", (all) => all.groups)
     if (groups === null) return null
     stored = { members, groups }
-    return [...new Set([...groups, ...running.map(({ group }) => group)])]
-      .filter((group) => group !== own && versionOf(group) >= rules.oldest).sort()
+    return [...new Set([...groups, ...running.map(({ group }) => group)])].filter((group) => group !== own).sort()
   })
+  const othersWith = (isWanted: (version: number) => boolean): Effect.Effect<ReadonlyArray<string> | null> =>
+    Effect.map(allOthers, (all) => all && all.filter((group) => isWanted(versionOf(group))))
+  const others = othersWith((version) => version >= rules.oldest)
+  const { rooms: storage } = yield* ClusterStorage
 
   const ownerOf = (group: string, room: RoomId): PeerId | undefined =>
     memberOf(known.now, locksOf(known.now, group)[shardOf(group, room)]?.owner ?? 0)?.peerId
@@ -49,6 +55,11 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, storing:
     others,
     /** Those of them whose rooms need no undo to come here. */
     sources: Effect.map(others, (all) => (all ?? []).filter((group) => versionOf(group) <= game.version)),
+    /** The earlier groups whose unfinished matches keep their names closed. */
+    unmigrated: othersWith((version) => version < rules.oldest && awaitsMigration(game, version)),
+    /** When the rooms of this version became available again, after a restore or an older build. */
+    availableSinceMs: (version: number): number =>
+      Math.max(storage?.restoredAtMs?.() ?? 0, returnedAtMs(known.now.returned, version)),
     isRunning,
     isNewer,
     /**

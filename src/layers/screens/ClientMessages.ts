@@ -64,6 +64,13 @@ const otherVersion = ({ subscription, version }: ScreenSeats.Join): Uint8Array =
   return encode({ _tag: "refused", subscription, reason: "version", detail })
 }
 
+const noteAbilities = (screen: Screen, join: ScreenSeats.Join): void => {
+  // Replays cannot be predicted: they may pause or change speed at any time.
+  screen.views.foresees = join.foresees === true && !isShowing(join.room)
+  screen.knowsFaults = join.faults === true
+  screen.wantsReigns = join.reigns === true
+}
+
 export const make = Effect.fnUntraced(function*(
   feeds: Effect.Effect.Success<ReturnType<typeof RoomFeeds.make>>,
   seats: Effect.Effect.Success<ReturnType<typeof ScreenSeats.make>>,
@@ -106,9 +113,7 @@ export const make = Effect.fnUntraced(function*(
     if (join.version !== protocolVersion) return screen.send(otherVersion(join))
     screen.subscription = subscription
     screen.views.announced(join, feeds.codec.hash)
-    // Replays cannot be predicted: they may pause or change speed at any time.
-    screen.views.foresees = join.foresees === true && !isShowing(room)
-    screen.knowsFaults = join.faults === true
+    noteAbilities(screen, join)
     screen.hasSeat = () => seat !== null && client.hasSeat?.(room, seat.token) === true
     screen.findSeat = seat === null ? undefined : client.seatFinder?.(seat.token)
     screen.isReturning = join.had !== undefined

@@ -39,7 +39,23 @@ const sendPlacement = (client: Client, screen: Screen, shown: ShownView): void =
   if (screen.knowsFaults) screen.send(encode({ _tag: "room-placed", isPaused }))
 }
 
+const sendReigns = (client: Client, screen: Screen, shown: ShownView): void => {
+  const reigns = screen.wantsReigns ? client.reigns?.(shown) : undefined
+  if (reigns !== undefined) screen.send(encode({ _tag: "reigns", subscription: screen.subscription, reigns }))
+}
+
+const none: ReadonlyArray<Screen> = []
+
 const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
+
+/** Sends the messages that have to precede the view. */
+const announce = (client: Client, feed: RoomFeed, shown: ShownView): void => {
+  const { newest } = feed
+  if (client.placement?.(shown)?.placed !== (newest ? client.placement?.(newest)?.placed : undefined)) {
+    for (const screen of screensOf(feed)) sendPlacement(client, screen, shown)
+  }
+  if (shown.view.lineage !== newest?.view.lineage) { for (const one of screensOf(feed)) sendReigns(client, one, shown) }
+}
 
 /** `bar` must make the client stop watching its room. `admitted` is called when a client no longer `awaitsAdmission`. */
 export const make = Effect.fnUntraced(
@@ -70,12 +86,11 @@ export const make = Effect.fnUntraced(
     }
 
     const show = (shown: ShownView, feed: RoomFeed): void => {
-      if (client.placement?.(shown)?.placed !== (feed.newest ? client.placement?.(feed.newest)?.placed : undefined)) {
-        for (const screen of screensOf(feed)) sendPlacement(client, screen, shown)
-      }
       const isNews = feed.newest === null || client.admitted?.(shown) !== client.admitted?.(feed.newest)
-      if (!isNews) return feed.show(shown)
-      const newcomers = screensOf(feed).filter((screen) => !turnsAway(screen, shown) && screen.awaitsAdmission)
+      const newcomers = isNews
+        ? screensOf(feed).filter((screen) => !turnsAway(screen, shown) && screen.awaitsAdmission)
+        : none
+      announce(client, feed, shown)
       feed.show(shown)
       for (const screen of newcomers) admitted(screen)
     }
@@ -137,6 +152,7 @@ export const make = Effect.fnUntraced(
         run(FiberMap.run(feedFibers, room, watched("room feed", follow(room, feed))))
       }
       if (feed.newest && client.placement?.(feed.newest)?.placed) sendPlacement(client, screen, feed.newest)
+      if (feed.newest) sendReigns(client, screen, feed.newest)
       const fault = faults.get(feed)
       if (fault && screen.knowsFaults) sendFault(screen, fault)
       if (screen.room === room) screen.resync()

@@ -80,6 +80,7 @@ export class Screen implements Watcher {
   subscription = 0
   /** See `Join.faults`. */
   knowsFaults = false
+  wantsReigns = false
   /** Whether the client was playing before this subscription, and so has a view to show. */
   isReturning = false
   /** Whether the room has a seat for the client's token, even if the client has not been seated here yet. */

@@ -6,6 +6,7 @@ import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { DiskHealth } from "../../services/DiskHealth.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
@@ -25,6 +26,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
     NodeIdentity
   ])
   const [saves, links] = [(yield* PageStore) !== null, Option.getOrNull(yield* Effect.serviceOption(PeerLinks))]
+  const isStored = saves || (yield* DiskHealth) !== null
   const { version } = game
   const turnedAway = new WeakSet<Screen>()
   let deploy: Deploy | undefined
@@ -50,6 +52,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
       hasBots: game.bot !== undefined,
       isPrivate: invitation !== undefined,
       saves,
+      ...isStored && { marksReigns: true },
       ...offers
     }))
 

@@ -10,6 +10,8 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, type JournalService } from "../../services/Journal.ts"
 import { runner } from "../../services/Organs.ts"
 import { retry } from "../queues/Retry.ts"
+import * as RetiredFiles from "./RetiredFiles.ts"
+import { isDisplaced } from "./Scanning.ts"
 import * as SleeperFile from "./SleeperFile.ts"
 import type { SleepStore } from "./SleepStore.ts"
 
@@ -61,14 +63,26 @@ export const make = Effect.fnUntraced(
       const file = mayBeStale && wasPlayed(state) && SleeperFile.ofState(game, state, clock.unsafeCurrentTimeMillis())
       if (file) yield* Effect.ignore(stored.keep(file))
       const latest = index.get(state.room)
-      if (latest === undefined || outranks(markOf(game.version, state), latest)) rooms.push(state)
-      else journal.release?.(state.room)
+      const mark = markOf(game.version, state)
+      if (latest === undefined || outranks(mark, latest)) {
+        rooms.push(state)
+        continue
+      }
+      const loser = wasPlayed(state) && isDisplaced(mark, latest) && SleeperFile.ofState(game, state, latest.savedAtMs)
+      if (loser) run(retry(RetiredFiles.keepLoser(stored.rest, loser), Schedule.spaced(retryEveryMs)))
+      journal.release?.(state.room)
     }
     rooms.forEach(track)
 
     const replicas: JournalService = {
       ...journal,
-      found: { ...journal.found, rooms, isWhole: journal.found.isWhole && stored.isWhole },
+      found: {
+        ...journal.found,
+        rooms,
+        isWhole: journal.found.isWhole && stored.isWhole,
+        // A name that this version has used is no longer reserved.
+        reserved: [...stored.reserved, ...journal.found.reserved ?? []].filter(({ room }) => !index.entry(room))
+      },
       append: (state, event) => {
         track(state)
         journal.append(state, event)

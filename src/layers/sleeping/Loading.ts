@@ -62,6 +62,8 @@ export const load = Effect.fnUntraced(
       index,
       segments,
       files,
+      losers: found.losers,
+      reserved: found.reserved,
       strays: found.names.filter((name) => unread.has(name)),
       lastNumber: Math.max(lastNumber, found.lastNumber)
     }

@@ -31,6 +31,15 @@ export const keep = Effect.fnUntraced(
   }
 )
 
+/** Keeps a match that has lost its name to another one, which is asleep. */
+export const keepLoser = Effect.fnUntraced(function*(disk: Disk, { bytes, sleeper }: SleeperFile.SleeperFile) {
+  const copy = `${SleeperFile.named(SleeperFile.keyOf(sleeper.room), sleeper.version, sleeper.seed >>> 0).name}.undone`
+  yield* disk.remove(copy)
+  yield* appendSynced(disk, copy, bytes)
+  const details = { room: sleeper.room, file: copy, directory: disk.place }
+  yield* Effect.annotateLogs(Effect.logWarning("history set aside"), details)
+})
+
 /** Removes the oldest copies that exceed the limit. */
 export const trim = Effect.fnUntraced(function*(disk: Disk, limit: Keep) {
   const copies = (yield* disk.list).filter(({ name }) => /\.room\.(?:undone|damaged)$/.test(name))

@@ -1,9 +1,10 @@
 /** Reads the files of sleeping rooms at start-up, and finds each room's latest. It removes only what a crash left behind. */
 import { Effect } from "effect"
-import type { Outranks } from "../../core/sleep/Marks.ts"
+import { type Reservation, reservationFor } from "../../core/Namesakes.ts"
+import { eventsLost, type Outranks } from "../../core/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { migratesFrom } from "../../games/Migrate.ts"
-import { type Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"
+import { type Mark, type Sleeper, sleeperFormat } from "../../protocol/Sleeper.ts"
 import { tooNew } from "../../protocol/StoredFormat.ts"
 import { JournalError } from "../../services/Journal.ts"
 import { appendSynced, type Disk } from "../journal/Disk.ts"
@@ -24,6 +25,11 @@ const unsyncedMax = 64
 
 export const damaged = (disk: Disk, name: string): string =>
   `${name} in ${disk.place} is damaged. Its room stays closed until another node supplies it, or you remove the file.`
+
+/** Whether a match that has not ended gives way to another one, rather than to its own successor. */
+export const isDisplaced = (loser: Mark | null, winner: Mark | null): boolean =>
+  loser !== null && winner !== null && loser.ended !== true && loser.seed !== winner.seed &&
+  eventsLost(loser, winner, null) > 0
 
 /** `journaled` are the keys of the rooms that the journal knows. */
 export const scan = Effect.fnUntraced(
@@ -49,13 +55,18 @@ export const scan = Effect.fnUntraced(
 
     const files = new Map<string, Files>()
     const aside = new Map<number, number>()
+    /** The files that have lost to another match of the same name. */
+    const losers: Array<string> = []
+    const reserved = new Map<string, Reservation | null>()
     for (const [at, { key, name, version }] of all.entries()) {
       const [found, before] = [read[at]!, files.get(key)]
       const isRelated = typeof found === "string"
         ? version === game.version || migratesFrom(game, version)
         : SleeperFile.isRelated(game, found)
       if (!isRelated) {
-        if (typeof found !== "string" && found.ended !== true) aside.set(version, (aside.get(version) ?? 0) + 1)
+        if (typeof found === "string") continue
+        if (found.ended !== true) aside.set(version, (aside.get(version) ?? 0) + 1)
+        reserved.set(key, found.listing && reservationFor(game, found, found.listing, found.savedAtMs))
         continue
       }
       // A room leaves the journal, and its previous file is removed, only once the next file is complete.
@@ -68,9 +79,14 @@ export const scan = Effect.fnUntraced(
       else if (before.sleeper?.version === version && sleeper !== null) {
         yield* disk.remove(before.name)
         files.set(key, { ...before, sleeper, name })
-      } else if (before.sleeper !== null && sleeper !== null && outranks(before.sleeper, sleeper)) {
-        files.set(key, { ...before, others: [...before.others, name] })
-      } else files.set(key, { sleeper, name, others: [...before.others, before.name] })
+      } else {
+        const given = { sleeper, name }
+        const [winner, loser] = before.sleeper !== null && sleeper !== null && outranks(before.sleeper, sleeper)
+          ? [before, given]
+          : [given, before]
+        if (isDisplaced(loser.sleeper, winner.sleeper)) losers.push(loser.name)
+        files.set(key, { ...winner, others: [...before.others, loser.name] })
+      }
     }
 
     for (const { name, sleeper } of files.values()) if (sleeper === null) yield* Effect.logError(damaged(disk, name))
@@ -83,6 +99,12 @@ export const scan = Effect.fnUntraced(
           + `Start version ${version}, or one with migrations from it, to continue them.`
       )
     }
-    return { files, names, lastNumber: all.at(-1)?.number ?? 0 }
+    return {
+      files,
+      names,
+      losers,
+      reserved: [...reserved.values()].filter((one) => one !== null),
+      lastNumber: all.at(-1)?.number ?? 0
+    }
   }
 )

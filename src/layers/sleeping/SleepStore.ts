@@ -51,6 +51,12 @@ export const open = Effect.fnUntraced(
     const expired = yield* ExpiredFiles.open(rest, game, strays)
     const { filesOf, read, remove, withFiles } = RoomFiles.make(disk, found, expired)
     let number = found.lastNumber
+    for (const name of found.losers) {
+      const file = SleeperFile.decode(yield* disk.read(name))
+      if (typeof file === "string") continue
+      // A full disk must not prevent the start. The file then stays, and the next start tries again.
+      yield* Effect.ignore(Effect.zipRight(RetiredFiles.keepLoser(rest, file), disk.remove(name)))
+    }
 
     /** Nothing is stored of a room for which `isDeleted` holds. Replace the function to use it. */
     const deletions = { isDeleted: (_: Pick<Mark, "room" | "seed">): boolean => false }
@@ -89,6 +95,7 @@ export const open = Effect.fnUntraced(
       unexpired: new Map<RoomId, RoomState>(),
       keepExpired: (copy: ExpiredCopy) =>
         withFiles(copy.state.room, () => deletions.isDeleted(copy.state) ? Effect.void : expired.keep(copy)),
+      reserved: found.reserved,
       /** The names of the directory's other files at start-up. */
       strays,
       /** The directory without the index and the files of these rooms, so that it is cheap to list. */

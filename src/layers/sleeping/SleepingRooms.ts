@@ -84,6 +84,7 @@ const hooksOf = Effect.fnUntraced(
         resting.used(mine, mainRoom)
         return copying.admits(mine, peer, answer)
       },
+      highestVersion: () => stored.index.highestVersion,
       owes: copying.owes,
       isBehind: copying.isBehind,
       gone: copying.gone,
@@ -138,6 +139,7 @@ const make = Effect.gen(function*() {
       archive,
       copying: () => progress.status,
       has: (room) => stored.index.get(room)?.listing != null || stored.gapIn(room) !== null,
+      highestVersion: () => stored.index.highestVersion,
       all: () => stored.index.all()
     }),
     Context.add(SleepHooks, (host) =>

@@ -1,7 +1,9 @@
 /** Wakes sleeping rooms at the host: for a client, or because their time has come. */
 import { Effect } from "effect"
+import { renewed, returnedAtMs } from "../../core/Renewal.ts"
 import { compareHeads, type RoomState } from "../../core/Room.ts"
 import * as Lifecycle from "../../core/sequencer/Lifecycle.ts"
+import { closedRooms } from "../../core/updates/Rollout.ts"
 import type { Change } from "../../games/Change.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
@@ -52,9 +54,16 @@ const alarms = (
   wakeAll: (mine: Hosting, rooms: Iterable<RoomId>) => boolean
 ) => {
   const { nowMs, wallMs } = context
+  const reported = new Set<number>()
   /** An undo covers the rooms that sleep, or a later deploy would continue their undone play. */
   const wakeUndone = (mine: Hosting): void => {
-    for (const [version, undone] of index.newer) if (context.mayContinue(version)) wakeAll(mine, undone)
+    for (const [version, rooms] of index.newer) {
+      if (context.mayContinue(version)) wakeAll(mine, rooms)
+      else if (rooms.size > 0 && !reported.has(version)) {
+        reported.add(version)
+        run(Effect.annotateLogs(Effect.logWarning(closedRooms(version)), { sleeping: rooms.size }))
+      }
+    }
   }
 
   const mayWake = (mine: Hosting): boolean => !known.areAwaited() && !copying.isBehind(mine)
@@ -102,8 +111,11 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     if (file?.state == null) return null
     const { sleeper } = file
     if (!context.mayContinue(sleeper.version)) return null
-    const found = reopened(context, sleeper.version, file.state)
-    return "detail" in found ? yield* close(sleeper, found.detail) : { sleeper, ...found }
+    const sinceMs = returnedAtMs(context.journal.found.returned, sleeper.version)
+    const found = reopened(context, sleeper.version, renewed(file.state, sinceMs, context.wallMs()))
+    if ("detail" in found) return yield* close(sleeper, found.detail)
+    if (found.change !== null) yield* context.undoNotices.untilTold(found.change)
+    return { sleeper, ...found }
   })
 
   const wake = (mine: Hosting, sleeper: Sleeper, isWanted: boolean): void => {

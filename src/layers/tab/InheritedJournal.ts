@@ -58,7 +58,7 @@ const takeIn = Effect.fnUntraced(function*(journal: JournalService, contents: Co
  * completes the journal. A tab whose checkpoint is damaged can start only under a host.
  */
 export const prepare = Effect.gen(function*() {
-  const [stored, company, directory, game] = yield* Effect.all([StoredCheckpoint, Company, Directory, CurrentGame])
+  const [stored, company, directory] = yield* Effect.all([StoredCheckpoint, Company, Directory])
   const held = stored.get()
   const checkpoint = held === "damaged" ? null : held
   const contents = checkpoint && (yield* open(checkpoint))
@@ -77,7 +77,6 @@ export const prepare = Effect.gen(function*() {
     if (checkpoint === null || contents === null) return { ...journal, found }
     const inherited = yield* takeIn(journal, contents)
     yield* journal.onceKept(Effect.sync(() => stored.supersede(checkpoint.position)))
-    const highestVersion = Math.max(found.highestVersion ?? 0, checkpoint.rules.version)
-    return { ...journal, found: { ...found, ...inherited, ...(highestVersion > game.version && { highestVersion }) } }
+    return { ...journal, found: { ...found, ...inherited } }
   })
 })

@@ -8,7 +8,6 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { OuterMembers } from "../engine/EngineParts.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
-import { undoneVersion } from "../links/OwnIntroduction.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import * as CheckpointSender from "./CheckpointSender.ts"
 import * as Coordinating from "./Coordinating.ts"
@@ -34,7 +33,7 @@ const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }
 const asFounder = Layer.effect(ClusterConfig, Effect.map(ClusterConfig, (config) => ({ ...config, guest: false })))
 
 const links = Layer.effectContext(Effect.gen(function*() {
-  const ofRun = new EngineLinks(yield* PeerLinks, yield* MessageQueues, yield* undoneVersion)
+  const ofRun = new EngineLinks(yield* PeerLinks, yield* MessageQueues, (yield* ClusterConfig).undoVersion)
   return Context.add(Context.make(LinksOfRun, ofRun), PeerLinks, ofRun.service())
 })).pipe(Layer.provideMerge(MessageQueuesBounded.layer))
 

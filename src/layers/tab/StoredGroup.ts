@@ -113,10 +113,10 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
     last: Effect.gen(function*() {
       const { log, root, use } = yield* choose
       if (log === undefined) return null
-      // An undo discards the later version's play.
+      // An undo would discard the later version's play.
       if (log.use.version > game.version) yield* setAside
       yield* orFail(store.write([put(keysOf(root).use, use)], true))
-      return { kept: log.kept, storage: storageAt(root), highestVersion: use.highest }
+      return { kept: log.kept, storage: storageAt(root) }
     }),
     begin: Effect.fnUntraced(function*(kept, first) {
       const { root, use } = yield* choose

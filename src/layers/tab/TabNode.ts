@@ -72,6 +72,7 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
         ...tabSettings,
         invitation,
         guest: !isFounder,
+        undoVersion: game.undoVersion,
         ...timeouts,
         election: isCommitted ? "raft" : "bully",
         quorum: isCommitted

@@ -9,6 +9,7 @@ import { runner } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { BackendHooks } from "./BackendHooks.ts"
+import * as Reservations from "./Reservations.ts"
 
 type Blocking = NonNullable<RoomOrdering["Type"]["blocking"]>
 
@@ -23,8 +24,11 @@ export const make = Effect.fnUntraced(function*(folding: Folding, hasQuorum: boo
   const keep = (room: RoomId): Effect.Effect<void> =>
     (staysClosed(room, hasQuorum) ? journal.keepBlocked?.(room, () => rooms.get(room)) : null) ?? Effect.void
 
+  const reservations = yield* Reservations.make((room) => folding.rooms.get(room) !== undefined)
+
   return {
     rooms,
+    reservations,
     block: Effect.fnUntraced(function*(head, reason) {
       const { room } = head
       const isFirst = rooms.get(room) === undefined
@@ -67,7 +71,13 @@ export const replica = Layer.effect(
             blocking.untilBlocked(room),
             () => new SeatError({ reason: "migration", explanation })
           )
-          return own.barred === undefined ? refusal : Effect.raceFirst(own.barred(room), refusal)
+          const closed = blocking.reservations.whyClosed(room) === null
+            ? refusal
+            : Effect.flatMap(Effect.sleep(refuseAfterMs), () => {
+              const why = blocking.reservations.whyClosed(room)
+              return why === null ? refusal : Effect.succeed(new SeatError({ reason: "migration", explanation: why }))
+            })
+          return own.barred === undefined ? closed : Effect.raceFirst(own.barred(room), closed)
         }
       }
   )

@@ -1,12 +1,17 @@
 /** The log line for a room's change of rules. */
 import { Effect } from "effect"
+import { closedRooms } from "../../core/updates/Rollout.ts"
 import { describe } from "../../core/updates/RulesId.ts"
 import type { Change } from "../../games/Change.ts"
 import type { RulesId } from "../../protocol/RulesId.ts"
 
 export const report = (change: Change, rules: RulesId, replay: string | null): Effect.Effect<void> => {
   const { _tag, from, old: { nextSeat, room } } = change
-  const line = change._tag === "stranded"
+  // A restored room needs no change.
+  if (_tag === "updated" && from === rules) return Effect.void
+  const line = change._tag === "stranded" && from.version > rules.version
+    ? Effect.logWarning(`${change.problem} ${closedRooms(from.version)}`)
+    : change._tag === "stranded"
     ? Effect.logError(
       `${change.problem} The room is suspended until you deploy ${
         from.version === rules.version

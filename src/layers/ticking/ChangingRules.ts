@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import * as Rollout from "../../core/updates/Rollout.ts"
-import { isSame } from "../../core/updates/RulesId.ts"
+import { isSame, originOf } from "../../core/updates/RulesId.ts"
 import * as Change from "../../games/Change.ts"
 import type { EventOf } from "../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
@@ -15,17 +15,19 @@ import type { Ordering } from "./Ordering.ts"
 import { freshNonce, saltOf } from "./Seeds.ts"
 
 /** Whether a host whose sync is complete may order events. One with the rules in force plays until it has handed over. */
-export const mayBegin = ({ deploying, rules }: HostContext): boolean => {
-  const situation = deploying.situation()
+export const mayBegin = (context: HostContext): boolean => {
+  const { deploying, rules } = context
+  const situation = context.situation()
   if (situation.inForce === null || isSame(situation.inForce, rules)) return true
   const target = Rollout.target(situation)
   return target !== null && isSame(target, rules) && deploying.awaited(situation.inForce).length === 0
 }
 
 /** The peers to hand over to, because their rules should run instead of this node's. */
-export const successors = ({ deploying, rules }: HostContext): ReadonlyArray<PeerId> => {
+export const successors = (context: HostContext): ReadonlyArray<PeerId> => {
+  const { deploying, rules } = context
   if (!deploying.deploy.isMixed) return []
-  const situation = deploying.situation()
+  const situation = context.situation()
   const target = Rollout.target(situation)
   if (target === null || isSame(target, rules)) return []
   return situation.reachable.filter((node) => isSame(node.rules, target)).map(({ peerId }) => peerId)
@@ -57,14 +59,19 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
     yield* report(change, rules, replay ?? null)
   })
 
-  /** Continues the room's log in this epoch. A room of a newer version stays as it is, unless that version is undone. */
+  /** A room of a newer version stays as it is while a node that can run it may take over. */
+  const isDue = (mine: Hosting, { ended, reign, rules: { version } = rules }: RoomState): boolean =>
+    !ended && !equals(reign, mine.reign) &&
+    (version <= rules.version || Rollout.isOrphaned(context.deploying.situation(), version))
+
+  /** Continues the room's log in this epoch. */
   const continueRoom = Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
     const [handler, state] = [yield* EffectHandler, store.get(room)?.state]
     if (state === undefined) return
-    if (!state.ended && !equals(state.reign, mine.reign) && context.mayContinue(state.rules?.version ?? 0)) {
+    if (isDue(mine, state)) {
       const change = context.changeOf(state)
-      if (change !== null) return yield* enter(mine, change)
-      yield* order(mine, room, [yield* firstEvent(mine, state)])
+      if (change === null) yield* order(mine, room, [yield* firstEvent(mine, state)])
+      else if (context.undoNotices.isTold(change)) return yield* enter(mine, change)
     }
     if (handler === null && room === mainRoom && state.outbox !== undefined) yield* Effect.logWarning(unhandled)
     mine.followers.began(room, store.get(room)!.state.seq)
@@ -73,11 +80,11 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
   return {
     enter,
     continueRoom,
-    /** Undoes the rooms that this host has had to leave as they were, once it may. */
+    /** Closes or undoes the rooms that this host has had to leave as they were, once it may. */
     retry: (mine: Hosting): Effect.Effect<unknown> => {
       const due = store.ids().filter((room) => {
-        const { ended, rules: { version } = rules } = store.get(room)!.state
-        return version > rules.version && !ended && context.mayContinue(version)
+        const { state } = store.get(room)!
+        return (originOf(state)?.version ?? 0) > rules.version && isDue(mine, state)
       })
       return due.length === 0 ? Effect.void : Effect.forEach(due, (room) => continueRoom(mine, room))
     }

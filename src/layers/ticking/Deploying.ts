@@ -18,7 +18,6 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type DownReason, PeerLinks } from "../../services/PeerLinks.ts"
 import type { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
-import { undoneVersion } from "../links/OwnIntroduction.ts"
 import { inline } from "../queues/Subscribers.ts"
 
 export type Deploying = NonNullable<RoomOrdering["Type"]["deploying"]>
@@ -60,7 +59,7 @@ const watching = Effect.fnUntraced(function*(rules: RulesId, nowMs: () => number
     : companyOf(found.rooms, acceptedBefore?.members ?? [], (yield* CurrentGame).tickRate)
   company.delete(peerId)
   const deploy = new Deploy(
-    { peerId, name, rules, undoes: yield* undoneVersion, isStored: incarnation > 0 },
+    { peerId, name, rules, undoes: (yield* ClusterConfig).undoVersion, isStored: incarnation > 0 },
     { atMs: nowMs(), company, patienceMs: isTab ? patienceMs.tab : patienceMs.server }
   )
   const observer = inline((change: HealthChange) => {
@@ -94,7 +93,7 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
     const state = store.get(room)?.state
     if (state?.stranded === undefined || state.ended || !isSame(rules, state.rules ?? rules)) return null
     if (!problems.has(state)) {
-      const change = changes.of(state, 0, () => true)
+      const change = changes.of(state, 0, (version) => version <= (config.undoVersion ?? 0))
       problems.set(state, change?._tag === "stranded" ? change.problem : null)
     }
     return problems.get(state) ?? null
@@ -102,6 +101,12 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
 
   const opaque = (): ReadonlyArray<RoomState> =>
     store.ids().map((room) => store.get(room)!.state).filter((state) => !mayRun(rules, state) && !state.ended)
+
+  const closedVersion = (): number =>
+    store.ids().reduce((most, room) => {
+      const { ended, stranded } = store.get(room)!.state
+      return ended ? most : Math.max(most, stranded?.rules.version ?? 0)
+    }, 0)
 
   /** A peer with yet other rules belongs to a second deploy, which the operator should know of. */
   const labelOf = (peer: PeerId, present: RulesId): string => {
@@ -121,11 +126,12 @@ export const make = Effect.fnUntraced(function*(store: HeldRooms) {
     changes,
     stopsAbruptly: (yield* TabPresence)() !== null,
     awaited,
-    situation: () => deploy.situation(inForce(), voters()),
+    situation: () => ({ ...deploy.situation(inForce(), voters()), closedVersion: closedVersion() }),
     status: () => {
       const present = inForce()
       const hasRules = present === null || isSame(present, rules)
-      return { inForce: present, hasRules, waitsFor: hasRules ? [] : waitsFor(present), opaque, problemOf }
+      const closed = hasRules && closedVersion() > rules.version && { closedVersion: closedVersion() }
+      return { inForce: present, hasRules, waitsFor: hasRules ? [] : waitsFor(present), ...closed, opaque, problemOf }
     }
   } satisfies Deploying as Deploying
 })

@@ -6,7 +6,7 @@ import type { RoomState } from "../../core/Room.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
-import { mayUndo } from "../../core/updates/Rollout.ts"
+import { mayUndo, type Situation } from "../../core/updates/Rollout.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
 import type * as Change from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -28,6 +28,7 @@ import { MovingSeats } from "../../services/MovingSeats.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
+import type { UndoNotices } from "../backend/UndoNotices.ts"
 import type { StorageWait } from "../engine/StorageWait.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import * as Deploying from "./Deploying.ts"
@@ -45,6 +46,8 @@ export interface Hooks {
   readonly admits: (mine: Hosting, peer: PeerId, answer: typeof SyncAnswer.Type) => boolean
   /** Whether a stored copy of the room replaces this one. */
   readonly outranks: (state: RoomState) => boolean
+  /** The highest version that has saved a sleeping room. */
+  readonly highestVersion: () => number
   /** Whether the peer may lack a sleeping room. */
   readonly owes: (mine: Hosting, peer: PeerId) => boolean
   /** Whether a peer may have a sleeping room that the host lacks. */
@@ -79,6 +82,7 @@ export class HostContext {
   sleep: Hooks | null = null
   /** Null in a tab. */
   port: PortHooks | null = null
+  undoNotices: UndoNotices = { isTold: () => true, untilTold: () => Effect.void }
   storageWait: () => StorageWait | null = () => null
   readonly sequencer: Sequencer
 
@@ -116,6 +120,11 @@ export class HostContext {
     return this.deploying.deploy.self.rules
   }
 
+  situation(): Situation {
+    const situation = this.deploying.situation()
+    return { ...situation, closedVersion: Math.max(situation.closedVersion ?? 0, this.sleep?.highestVersion() ?? 0) }
+  }
+
   /** Whether this node may continue the rooms of that version. Those of a newer one would be undone. */
   readonly mayContinue = (version: number): boolean =>
     version <= this.game.version || mayUndo(this.deploying.situation(), version)
@@ -123,6 +132,12 @@ export class HostContext {
   /** Null if this node's rules can continue the room as it is. */
   readonly changeOf = (state: RoomState): Change.Change | null =>
     this.deploying.changes.of(state, this.wallMs(), this.mayContinue)
+
+  /** Whether no room may be opened under this name. */
+  isClosed(room: RoomId): boolean {
+    const { blocking } = this.rooms
+    return blocking !== undefined && (blocking.rooms.isClosed(room) || blocking.reservations.whyClosed(room) !== null)
+  }
 
   /** Whether this node holds the room, but may not run it. */
   isOpaque(room: RoomId): boolean {

@@ -119,7 +119,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const currentModerator = () => moderator = store.get(mainRoom)?.state.moderation?.moderator ?? moderator
 
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
-    if (rooms.blocking?.rooms.isClosed(room)) return null
+    if (context.isClosed(room)) return null
     const options = given && config.isInternet === true ? { ...game.match?.internetDefaults, ...given } : given
     const seeds = yield* freshSeeds(game)
     // Inputs buffered for an earlier room of this name belong to other players, or their numbering restarts.

@@ -60,7 +60,7 @@ export const make = (
     if (context.sleep !== null && !(yield* context.sleep.prepare(mine, message))) return
     const { room } = message
     // The client's own node refuses it.
-    if (context.rooms.blocking?.rooms.isClosed(room)) return
+    if (context.isClosed(room)) return
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
     const opened = wantsSeat ? yield* open(mine, room, message.options ?? game.match?.defaults) : null

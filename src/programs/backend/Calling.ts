@@ -2,10 +2,11 @@
 import { type Command, HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { decodeText } from "../../core/text/Typed.ts"
+import type { Answers, CallName, RequestOf } from "../../protocol/BackupCalls.ts"
 import { readable } from "../../protocol/Ids.ts"
 import { plainUrl } from "../../protocol/Pasted.ts"
 import { fromJson, toJson } from "../../protocol/PlainData.ts"
-import { connectRooms } from "../../server/ConnectRooms.ts"
+import { callerOf, connectRooms, type ConnectRoomsOptions } from "../../server/ConnectRooms.ts"
 import { type RoomsClient, RoomsFailure } from "../../server/RoomsClient.ts"
 import * as BackendToken from "../BackendToken.ts"
 import * as ExitCode from "../ExitCode.ts"
@@ -16,6 +17,8 @@ import * as RunningNodes from "../RunningNodes.ts"
 
 /** The server itself waits for a failover, so this only bridges a dropped connection. */
 const retryForMs = 2_000
+const restartWithinMs = 30_000
+const pageWithinMs = 90_000
 
 export const flag = (name: string, description: string): Options.Options<boolean> =>
   Options.withDescription(Options.boolean(name), description)
@@ -81,7 +84,7 @@ export const printed = (value: unknown): string =>
     (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`
   )
 
-const clientOf = ({ token, url }: Target, running: ReadonlyArray<string>): RoomsClient => {
+const serverOf = ({ token, url }: Omit<Target, "json">, running: ReadonlyArray<string>): ConnectRoomsOptions => {
   if (token === undefined) {
     const detail = "This needs the servers' backend token. Give it with --backend-token-file or GAME_BACKEND_TOKEN."
     throw new RoomsFailure({ reason: "unauthorized", detail })
@@ -90,29 +93,63 @@ const clientOf = ({ token, url }: Target, running: ReadonlyArray<string>): Rooms
   if (page === undefined) {
     throw new Error("None of your nodes runs on this machine. Give a server's address with --url.")
   }
-  return connectRooms({ url: /^[a-z]+:\/\//i.test(page) ? page : `http://${page}`, token, retryForMs })
+  return { url: /^[a-z]+:\/\//i.test(page) ? page : `http://${page}`, token, retryForMs }
 }
+
+const failureOf = (error: unknown): RoomsFailure =>
+  error instanceof RoomsFailure ? error : new RoomsFailure({ reason: "invalid", detail: (error as Error).message })
+
+export type Ask = <Name extends CallName>(name: Name, request: RequestOf<Name>) => Promise<Answers[Name]>
+
+const askOf = (server: ConnectRoomsOptions): Ask => {
+  const call = callerOf(server)
+  return (name, request) => call(name, toJson(request), pageWithinMs) as never
+}
+
+/** For a command that makes many calls, and so should outlast a restart. Its errors are messages for the user. */
+export const connect = (given: Omit<Target, "json">) =>
+  RunningNodes.all.pipe(
+    Effect.tryMap({
+      try: (running) => {
+        const server = serverOf(given, running)
+        const first = askOf(server)
+        const later = askOf({ ...server, retryForMs: restartWithinMs })
+        let hasAnswered = false
+        return <Name extends CallName>(name: Name, request: RequestOf<Name>): Effect.Effect<Answers[Name], string> =>
+          Effect.tryPromise({
+            try: () => (hasAnswered ? later : first)(name, request).finally(() => hasAnswered = true),
+            catch: (error) => failureOf(error).message
+          })
+      },
+      catch: (error) => failureOf(error).message
+    })
+  )
+
+export type Connection = Effect.Effect.Success<ReturnType<typeof connect>>
+
+export const complain = (detail: string): Effect.Effect<void> =>
+  ExitCode.complain({ _tag: "RoomsError", detail: detail.split("\n").map(readable).join("\n") })
 
 /** Makes the call and prints its result. */
 export const run = <A>(
   given: Target,
-  call: (rooms: RoomsClient) => Promise<A>,
+  call: (rooms: RoomsClient, ask: Ask) => Promise<A>,
   describe: (result: A) => string
 ): Effect.Effect<void> =>
   RunningNodes.all.pipe(
     Effect.tryMapPromise({
-      try: async (running) => call(clientOf(given, running)),
-      catch: (error) =>
-        error instanceof RoomsFailure
-          ? error
-          : new RoomsFailure({ reason: "invalid", detail: (error as Error).message })
+      try: async (running) => {
+        const server = serverOf(given, running)
+        return call(connectRooms(server), askOf(server))
+      },
+      catch: failureOf
     }),
     Effect.matchEffect({
       onSuccess: (result) => Console.log(given.json ? printed(result) : describe(result)),
       onFailure: ({ field, message: detail, reason }) =>
         Effect.zipRight(
           given.json ? Console.log(printed({ reason, field, detail })) : Effect.void,
-          ExitCode.complain({ _tag: "RoomsError", detail: readable(detail.replace(/\s+/g, " ")) })
+          complain(detail.replace(/\s+/g, " "))
         )
     })
   )

@@ -1,5 +1,7 @@
 /** The results of a backend's calls, as text for a terminal. */
 import { readable } from "../../protocol/Ids.ts"
+import type { Discarded } from "../../protocol/Operation.ts"
+import { idOfRoom } from "../../protocol/Unlisted.ts"
 import type { Erasure, RecordingList, RoomChanged, RoomInfo, RoomPage } from "../../services/BackendCalls.ts"
 import * as Ink from "../Ink.ts"
 import * as Table from "../Table.ts"
@@ -20,6 +22,20 @@ export const page = ({ next, rooms }: RoomPage): string =>
   [
     ...rooms.length === 0 ? ["No rooms found."] : Table.format(roomColumns, rooms, Ink.ofOutput()),
     ...next === null ? [] : [`For the next page, add --after ${next}`]
+  ].join("\n")
+
+const discardedColumns: ReadonlyArray<Table.Column<Discarded>> = [
+  { title: "key", cell: ({ key }) => key },
+  { title: "room", cell: ({ room }) => idOfRoom(room) },
+  { title: "version", cell: ({ version }) => String(version) },
+  { title: "events", cell: ({ events }) => String(events), align: "right" },
+  { title: "players", cell: ({ players }) => readable(players.join(", ")) }
+]
+
+export const discarded = (histories: ReadonlyArray<Discarded>): string =>
+  histories.length === 0 ? "No discarded histories found." : [
+    ...Table.format(discardedColumns, histories, Ink.ofOutput()),
+    "To open one as a new room, run: hostless rooms recover KEY"
   ].join("\n")
 
 const messageLengthMax = 80

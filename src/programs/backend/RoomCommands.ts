@@ -1,9 +1,12 @@
 /** The subcommands of `hostless rooms`, one for each call of the backend API. The server checks their JSON values. */
 import { Args, Command, Options } from "@effect/cli"
 import { Effect } from "effect"
+import { randomUUID } from "node:crypto"
 import { writeFile } from "node:fs/promises"
-import { seatIdMax } from "../../protocol/Ids.ts"
+import type { Answers } from "../../protocol/BackupCalls.ts"
+import { type RoomId, seatIdMax } from "../../protocol/Ids.ts"
 import { RoomStatus } from "../../protocol/Listing.ts"
+import type { Discarded } from "../../protocol/Operation.ts"
 import type { RoomsClient } from "../../server/RoomsClient.ts"
 import type { Player } from "../../services/BackendCalls.ts"
 import * as ExitCode from "../ExitCode.ts"
@@ -198,6 +201,27 @@ const erase = Command.make("erase", {
   Command.withDescription("Deletes all rooms in which an account has had a seat.")
 )
 
+const discarded = Command.make("discarded", { target }, ({ target }) =>
+  run(target, async (_, ask) => {
+    const histories: Array<Discarded> = []
+    let after: RoomId | null = null
+    do {
+      const page: Answers["discarded"] = await ask("discarded", { after })
+      histories.push(...page.histories)
+      after = page.next
+    } while (after !== null)
+    return histories
+  }, Reports.discarded)).pipe(
+    Command.withDescription("Lists the histories that have lost to another of the same name.")
+  )
+
+const recover = Command.make(
+  "recover",
+  { key: argument("key", "a discarded history"), id: text("id", "ID", "a UUID (default: a random one)"), target },
+  ({ id = randomUUID(), key, target }) =>
+    run(target, (_, ask) => ask("recover", { key, id }), Reports.changed("Recovered the history as"))
+).pipe(Command.withDescription("Opens a discarded history as a new room."))
+
 export const all = [
   create,
   list,
@@ -209,6 +233,8 @@ export const all = [
   resume,
   exportRoom,
   importRoom,
+  discarded,
+  recover,
   erase,
   recordings,
   recording

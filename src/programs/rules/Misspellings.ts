@@ -35,6 +35,8 @@ const optional: ReadonlyArray<keyof AnyGame> = [
   "prepare",
   "PrivateView",
   "privateView",
+  "startsAfreshAt",
+  "undoVersion",
   "View"
 ]
 

@@ -47,7 +47,13 @@ const table: ReadonlyArray<readonly [lacks: string, scenario: Scenario, file: st
     "empty.outbox?.salt",
     "undefined"
   ],
-  ["renewing a lifetime", "an expired room gets a new lifetime", "backend/Openings", "renewed(stored, atMs)", "stored"]
+  [
+    "renewing a lifetime",
+    "an expired room gets a new lifetime",
+    "backend/Openings",
+    "withNewLifetime(stored, atMs)",
+    "stored"
+  ]
 ]
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = table.map(([lacks, scenario, file, from, to]) => (

@@ -17,7 +17,7 @@ export const mutants: ReadonlyArray<Mutant<keyof typeof recordRules>> = [
   },
   {
     lacks: "a state record for a resting room",
-    edits: [edit("layers/journal/JournalOver.ts", "(leftMs <= 0)", "(false)")],
+    edits: [edit("layers/journal/JournalWriter.ts", "(leftMs <= 0)", "(false)")],
     scenario: "ticks get a record within a second, even if the room rests",
     caughtBy: /^lost:/
   },

@@ -48,17 +48,11 @@ describe("a log of related rules", () => {
     for (const one of [game, game, v1]) assert.deepInclude(run(disk, one), { rooms, isWhole: true, warnings: "" })
   })
 
-  it("is continued by an earlier version, which remembers the highest one", () => {
+  it("is continued by an earlier version, and the later one learns that it has been away", () => {
     const disk = crashed()
-    run(disk, v3, playing(ticks(2)))
+    assert.isUndefined(run(disk, v3, playing(ticks(2))).returned)
     assert.equal(summary(run(disk, v1)), "main +5 v3, side +5 v3")
-    assert.deepEqual([v1, v2, v3].map((game) => run(disk, game).highestVersion), [3, 3, undefined])
-  })
-
-  it("forgets a higher version that has changed no room", () => {
-    const disk = crashed()
-    run(disk, v2)
-    assert.isUndefined(run(disk, v1).highestVersion)
+    assert.deepEqual([v1, v3, v3].map((game) => run(disk, game).returned?.above), [undefined, 1, 1])
   })
 
   it("is continued by a version that is related only to its rooms", () => {
@@ -141,7 +135,7 @@ describe("the journal of release 0.4.0", () => {
 
   it("keeps an update undoable, at once and after a host's snapshot", () => {
     const atOnce = run(updated(), v1)
-    assert.deepEqual([summary(atOnce), atOnce.highestVersion], ["main +0 v1, side +0 v1", 2])
+    assert.equal(summary(atOnce), "main +0 v1, side +0 v1")
     const { killed } = run(updated(), v2, playing([tick], { ...migrated, rules: rulesOf(v2) }))
     const change = changeOf(v1, run(killed, v1).rooms[0]!)!
     assert.deepEqual([change._tag, change.state.game], ["undone", main.game])

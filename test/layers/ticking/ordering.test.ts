@@ -43,7 +43,8 @@ const host = () => {
     supervisor,
     tipOf,
     deploying: {},
-    isOpaque: () => false
+    isOpaque: () => false,
+    isClosed: () => false
   }
   return { buffers, ordering: Ordering.make(context as unknown as HostContext, null), rooms, shown }
 }

@@ -4,26 +4,22 @@ import type { Mode } from "../modes.ts"
 import type { Fleet } from "./Fleet.ts"
 import type { Edition } from "./game.ts"
 
-/** `beforeLast` is called just before the last node gets the edition. */
-type Install = (fleet: Fleet, edition: Edition, beforeLast?: () => void) => Promise<void>
+type Install = (fleet: Fleet, edition: Edition) => Promise<void>
 
-const oneByOne: Install = async (fleet, edition, beforeLast) => {
+const oneByOne: Install = async (fleet, edition) => {
   fleet.pages.published = edition
-  const order = fleet.chance.shuffled(fleet.nodes)
-  for (const node of order) {
-    if (node === order.at(-1)) beforeLast?.()
+  for (const node of fleet.chance.shuffled(fleet.nodes)) {
     await fleet.replace(node, edition)
     await fleet.disturb()
   }
 }
 
-const together = (how?: "stop" | "kill"): Install => async (fleet, edition, beforeLast) => {
+const together = (how?: "stop" | "kill"): Install => async (fleet, edition) => {
   await fleet.disturb()
   await fleet.end(fleet.nodes, how)
   // The ledger takes a node that runs when an acknowledgement arrives to hold that move, which needs a disk.
   if (fleet.stage.mode.storage === "none") await fleet.stage.world.sleep(20)
   fleet.pages.published = edition
-  beforeLast?.()
   for (const node of fleet.chance.shuffled(fleet.nodes)) {
     await fleet.start(node, edition)
     if (fleet.chance.happens(0.5)) await fleet.pause()
@@ -69,7 +65,7 @@ const canary = async (fleet: Fleet): Promise<void> => {
 }
 
 const undo = async (fleet: Fleet): Promise<void> => {
-  const { chance, current, pages, stage: { ledger, mode } } = fleet
+  const { chance, current, pages, stage: { ledger } } = fleet
   const bad = fleet.write()
   await deploy(fleet, anyhow, bad)
   if (!pages.rooms.has("Di") && chance.happens(0.3)) {
@@ -77,18 +73,14 @@ const undo = async (fleet: Fleet): Promise<void> => {
     void pages.open("Di")
     await fleet.converge(bad)
   }
-  const hasFlag = mode.engine === "runners" || mode.storage === "none" || (!fleet.isTabs && chance.happens(0.3))
-  const old = { name: current.name, version: current.version, ...hasFlag && { undoVersion: bad.version } }
-  const request = (): void => ledger.note({ type: "undo", version: bad.version })
-  // Tabs give up their votes when they close.
-  const needsAll = mode.hasMajority && !hasFlag && !fleet.isTabs
-  if (!needsAll) request()
-  await anyhow(fleet, old, needsAll ? request : undefined)
+  const old = { name: current.name, version: current.version, undoVersion: bad.version }
+  ledger.note({ type: "undo", version: bad.version })
+  await anyhow(fleet, old)
   await fleet.converge(old)
   ledger.note({ type: "undone", version: bad.version })
   const next = chance.pick([bad, fleet.write(bad.version), fleet.write()])
   // A node that restarts with the flag would undo that version again.
-  await deploy(fleet, hasFlag && next.version === bad.version ? together() : anyhow, next)
+  await deploy(fleet, next.version === bad.version ? together() : anyhow, next)
 }
 
 /** The old version has a majority again, but one node that has the new one is only down. */

@@ -22,7 +22,7 @@ type Signed = typeof Signed.Type
 
 export const lasting: Rules = { lifetime: { roomMs: 86_400_000 } }
 
-export const gameOf = (mode: Mode, { isFaulty, name, version }: Edition): AnyGame => {
+export const gameOf = (mode: Mode, { isFaulty, name, undoVersion, version }: Edition): AnyGame => {
   const changes = { ...mode.hasLifetime && lasting, version, tickRate: 2 }
   const plain = rulesFor(mode, changes)
   const onAction: AnyGame["onAction"] = (state: Signed, action: Action, ...rest) => {
@@ -35,6 +35,7 @@ export const gameOf = (mode: Mode, { isFaulty, name, version }: Edition): AnyGam
   }
   const game = rulesFor(mode, {
     ...changes,
+    ...mode.engine === "tabs" && undoVersion && { undoVersion },
     State: Signed,
     initial: (...given) => ({ ...plain.initial(...given), appliedBy: [], isFragile: false }),
     onAction,

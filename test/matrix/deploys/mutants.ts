@@ -15,7 +15,7 @@ const rules: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the migrated state in the entry of a change",
-    edits: [edit(change, "...reigned(state, event),", "...reigned(state, event), game: old.game,")],
+    edits: [edit(change, "lineage }, event),", "lineage }, event), game: old.game,")],
     scenario: { way: "Raft", kind: "stopped" },
     caughtBy: /^mismigrated:/
   },
@@ -39,7 +39,7 @@ const rules: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the operator's request for an undo",
-    edits: [edit(rollout, "isComplete || reachable", "true || reachable")],
+    edits: [edit(rollout, "undoes >= version", "true")],
     scenario: { way: "Raft", kind: "relapse" },
     caughtBy: /^lost:/
   },

@@ -5,6 +5,7 @@ import type { Endpoint, HostOptions, Room } from "../../../src/client/index.ts"
 import type { AnyGame } from "../../../src/games/index.ts"
 import type { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import type { VirtualLan } from "../../../src/layers/virtual/VirtualLan.ts"
+import type { Answers, CallName, RequestOf } from "../../../src/protocol/BackupCalls.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"
 import type { RoomsClient } from "../../../src/server/RoomsClient.ts"
@@ -58,6 +59,11 @@ export interface Servers {
   /** The player's endpoints, beginning with the one that the options ask for. */
   readonly endpoints: (player: string, options: JoinOptions) => ReadonlyArray<Endpoint>
   readonly archive?: (node: string) => Archive
+  readonly operate: <Name extends CallName>(
+    node: string,
+    name: Name,
+    request: RequestOf<Name>
+  ) => Promise<Answers[Name]>
 }
 
 export type Ending = "stop" | "kill" | "power cut"

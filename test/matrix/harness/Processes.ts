@@ -4,6 +4,7 @@ import { connectIn } from "../../../src/client/connect.ts"
 import type { Endpoint } from "../../../src/client/index.ts"
 import * as ServerFile from "../../../src/layers/backend/ServerFile.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
+import * as BackupRoutes from "../../../src/layers/rooms/BackupRoutes.ts"
 import * as RoomsOverPort from "../../../src/layers/rooms/RoomsOverPort.ts"
 import * as ClientGatewayUdp from "../../../src/layers/screens/ClientGatewayUdp.ts"
 import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
@@ -86,6 +87,15 @@ export class Processes {
       throw new RoomsFailure(result?.left ?? { reason: "unavailable", detail: `${node} is down.` })
     }
     return new Proxy({} as RoomsClient, { get: (_, name) => call(name as keyof RoomsClient) })
+  }
+
+  /** Makes a call of `hostless backup` or `restore` through the node. */
+  readonly operate: NonNullable<Servers["operate"]> = async (node, name, request) => {
+    const routes = Effect.provide(BackupRoutes.make, this.running.get(node)!.services!)
+    const call = Effect.flatMap(routes, (all) => all[`POST /api/backend/${name}`]!(request))
+    const result = await this.run(node, Effect.either(call))
+    if (result?._tag === "Right") return result.right as never
+    throw new RoomsFailure(result?.left ?? { reason: "unavailable", detail: `${node} is down.` })
   }
 
   async start(node: string, program: Program): Promise<void> {

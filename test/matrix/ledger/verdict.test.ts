@@ -98,7 +98,6 @@ it.each<[string, Steps, string]>([
 
 describe("even with a notice, only some modes may lose a move", () => {
   const withoutMajority: Array<Way> = ["LAN", "servers", "broker", "tabs"]
-  const runners: Array<Way> = ["runners"]
   const voters: Array<Way> = ["quorum", "Raft", "committed", "Raft runners", "committed tabs"]
 
   it.each<[string, Steps, ReadonlyArray<Way>]>([
@@ -111,12 +110,12 @@ describe("even with a notice, only some modes may lose a move", () => {
     ["long after a split", [cut("A"), heal, 11_000, a], []],
     ["once a split has settled", [cut("A"), heal, settled, a], []],
     ["while only a client is cut off", [cut("Ada"), a], []],
-    ["just before two crashes", [a, 50, kill("AB")], [...withoutMajority, ...runners]],
+    ["just before two crashes", [a, 50, kill("AB")], withoutMajority],
     ["long before two crashes", [a, 200, kill("AB")], []],
-    ["just before all crash", [a, kill("ABC"), start("ABC")], ["LAN", ...runners]],
-    ["whose result is on its way when all crash", [a[0]!, 9, kill("ABC"), start("ABC"), 1, a[1]!], runners],
+    ["just before all crash", [a, kill("ABC"), start("ABC")], ["LAN"]],
+    ["whose result is on its way when all crash", [a[0]!, 9, kill("ABC"), start("ABC"), 1, a[1]!], []],
     ["that restarted nodes acknowledge", [a[0]!, 9, kill("ABC"), start("ABC"), 100, a[1]!], []],
-    ["just before all lose power", [a, cutPower("ABC")], ["LAN", ...runners]],
+    ["just before all lose power", [a, cutPower("ABC")], ["LAN"]],
     ["long before all lose power", [a, 200, cutPower("ABC")], ["LAN"]],
     ["before wipes, one at a time", [a, 200, wipe("A"), settled, wipe("B"), settled, wipe("C")], []],
     ["before a majority is wiped", [a, 200, wipe("AB")], voters],

@@ -50,7 +50,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "showing only states that the standby holds",
-    edits: [edit(owned, "held >= first.step", "held >= -1")],
+    edits: [edit(owned, "if (!this.isHeld(step)) break", "")],
     scenario: script(2, [stuck(A, B, readyMs, 2_000), kill(A, readyMs + 400)]),
     caughtBy: /^nothing lost:/
   },

@@ -22,7 +22,7 @@ const readsOldestFirst = [
 export const journal: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing the journal before an acknowledgement (`ack`)",
-    edits: [edit("layers/journal/JournalOver.ts", "sync === \"ack\" || !isWhole", "!isWhole")],
+    edits: [edit("layers/journal/JournalWriter.ts", "sync === \"ack\" ? log.waitingRooms : ", "")],
     scenario: { nodes: 1, disks: "ack", durationMs: 1_500, faults: [at(1_050, blackout(true))] },
     caughtBy: /^kept:/
   },

@@ -10,11 +10,13 @@ import { formats, formatUpTo, refusingNewer } from "../../../protocol/StoredForm
 import { type LogReport, Roster, type VoterChange } from "../../../protocol/Voters.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/NodeIdentity.ts"
+import { runner } from "../../../services/Organs.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import type { Notes } from "../../raft/Applied.ts"
 import * as RaftLogLinks from "../../raft/RaftLogLinks.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import { StorageMachine } from "../StorageMachine.ts"
+import * as StoragePressure from "../StoragePressure.ts"
 import type { Known } from "./KnownVoters.ts"
 import type { Opened } from "./VoterDisk.ts"
 
@@ -75,7 +77,10 @@ export const run = Effect.fnUntraced(function*(
 ) {
   const registry = yield* KnownRegistry
   const clock = yield* Effect.clock
-  const machine = new StorageMachine(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const machine = new StorageMachine(nowMs)
+  const pressureIn = StoragePressure.make(nowMs)
+  const run = yield* runner("storage warnings")
   const notes = new RosterNotes(origin.founders.map(entryOf))
   const group = options.group ?? (origin.id.endsWith(olderGroup) ? olderGroup : origin.id)
   let turned = (): void => {}
@@ -104,6 +109,8 @@ export const run = Effect.fnUntraced(function*(
   let notedAt = raft.lastIndex
   turned = () => {
     registry.recall(machine.store.registry)
+    const warning = pressureIn(machine.store)
+    if (warning !== null) run(warning)
     const now = report()
     if (now.term !== last.term || now.leader !== last.leader) notedAt = raft.lastIndex
     const isSame = (Object.keys(now) as Array<keyof LogReport>).every((key) => now[key] === last[key])

@@ -1,0 +1,43 @@
+/** The requests with which the commands `backup`, `restore`, `rooms discarded` and `rooms recover` call a server, and its answers. */
+import { Schema } from "effect"
+import { Count, Name, RoomId } from "./Ids.ts"
+import { type Discarded, type Restored, Stop } from "./Operation.ts"
+
+/** Each is the file of an exported room, in one line. */
+const Rooms = Schema.Array(Schema.String)
+const after = Schema.NullOr(RoomId)
+
+export const requests = {
+  "backup": Schema.Struct({ after }),
+  "stop": Stop.omit("_tag"),
+  /** `sample` has the backup's first rooms. With `continues`, the target may have rooms. */
+  "check-restore": Schema.Struct({
+    game: Name,
+    version: Count,
+    rooms: Count,
+    bytes: Count,
+    sample: Rooms,
+    continues: Schema.Boolean
+  }),
+  "restore": Schema.Struct({ rooms: Rooms }),
+  "discarded": Schema.Struct({ after }),
+  "recover": Schema.Struct({ key: Schema.String, id: Schema.String })
+}
+
+export type CallName = keyof typeof requests
+export type RequestOf<Name extends CallName> = typeof requests[Name]["Type"]
+
+export interface Answers {
+  readonly "backup": {
+    readonly game: string
+    readonly version: number
+    readonly rooms: ReadonlyArray<string>
+    readonly unreadable: ReadonlyArray<{ readonly id: string; readonly detail: string }>
+    readonly next: RoomId | null
+  }
+  readonly "stop": { readonly isStopped: boolean }
+  readonly "check-restore": object
+  readonly "restore": { readonly rooms: ReadonlyArray<{ readonly id: string; readonly result: Restored }> }
+  readonly "discarded": { readonly histories: ReadonlyArray<Discarded>; readonly next: RoomId | null }
+  readonly "recover": { readonly id: string; readonly isRepeat: boolean }
+}

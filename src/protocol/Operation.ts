@@ -1,0 +1,53 @@
+/** What `hostless backup`, `restore` and `rooms discarded` ask of an engine. Each outcome has its operation's tag. */
+import { Schema } from "effect"
+import { RoomSnapshot } from "./Event.ts"
+import { Count, RoomId } from "./Ids.ts"
+
+/** Play stops at `begin`. It resumes at `cancel`, or if no `keep` comes in time, unless `finish` has made the stop final. */
+export const Stop = Schema.TaggedStruct("stop", {
+  id: Count,
+  step: Schema.Literal("begin", "keep", "finish", "cancel")
+})
+export type Stop = typeof Stop.Type
+
+export const Operation = Schema.Union(
+  Stop,
+  Schema.TaggedStruct("space", {}),
+  /** The state must name its rules. */
+  Schema.TaggedStruct("restore", { state: RoomSnapshot }),
+  Schema.TaggedStruct("discarded", { after: Schema.NullOr(RoomId) }),
+  Schema.TaggedStruct("history", { key: Schema.String })
+)
+export type Operation = typeof Operation.Type
+
+/**
+ * - `closed`: it is stored, but these rules cannot run it.
+ * - `present`: the match is here already, and is left as it is.
+ * - `unused`: it does not fit these rules, and nobody has played in it.
+ * - `taken`: another match has its name.
+ * - `ended`: the match has ended here, or has been deleted.
+ */
+export const Restored = Schema.Literal("restored", "closed", "present", "unused", "taken", "ended")
+export type Restored = typeof Restored.Type
+
+/** A history that has lost to another one. */
+export const Discarded = Schema.Struct({
+  key: Schema.String,
+  room: RoomId,
+  version: Count,
+  events: Count,
+  players: Schema.Array(Schema.String)
+})
+export type Discarded = typeof Discarded.Type
+
+export const Outcome = Schema.Union(
+  /** False if some server has played on since `begin`. */
+  Schema.TaggedStruct("stop", { isStopped: Schema.Boolean }),
+  /** Null where there is no limit. */
+  Schema.TaggedStruct("space", { rooms: Schema.NullOr(Count), bytes: Schema.NullOr(Count) }),
+  Schema.TaggedStruct("restore", { result: Restored }),
+  Schema.TaggedStruct("discarded", { histories: Schema.Array(Discarded), next: Schema.NullOr(RoomId) }),
+  Schema.TaggedStruct("history", { state: Schema.NullOr(RoomSnapshot) })
+)
+export type Outcome = typeof Outcome.Type
+export type OutcomeOf<T extends Outcome["_tag"]> = Extract<Outcome, { readonly _tag: T }>

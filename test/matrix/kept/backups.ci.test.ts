@@ -1,0 +1,158 @@
+/** A backup is taken from one installation and restored into another, to which the players return with their browsers. */
+import { assert, it } from "vitest"
+import type { Room } from "../../../src/client/index.ts"
+import type { Running } from "../harness/Running.ts"
+import type { Rules, State } from "../ledger/game.ts"
+import type { Way } from "../modes.ts"
+import { story } from "../ways.ts"
+import { asServers, gameOf, movesIn, play } from "./stage.ts"
+
+const lasting = { lifetime: { roomMs: 200_000 } }
+const operate: (running: Running) => Running["servers"]["operate"] = (running) => running.servers.operate
+const last = (running: Running): string => running.nodes.at(-1)!
+
+const backUp = async (running: Running): Promise<ReadonlyArray<string>> => {
+  const page = await operate(running)(last(running), "backup", { after: null })
+  assert.deepEqual([page.unreadable, page.next], [[], null])
+  return page.rooms
+}
+
+const check = (running: Running, sample: ReadonlyArray<string>, changes: object = {}): Promise<string> => {
+  const request = { game: "ledger", version: 1, rooms: sample.length, bytes: 1_000, sample, continues: false }
+  return operate(running)(last(running), "check-restore", { ...request, ...changes })
+    .then(() => "fits", ({ reason }) => reason)
+}
+
+const restore = async (running: Running, rooms: ReadonlyArray<string>) =>
+  Object.fromEntries(
+    (await operate(running)(last(running), "restore", { rooms })).rooms.map((one) => [one.id, one.result])
+  )
+
+/** A browser that a player takes from one installation to the next. */
+const browser = () => {
+  const items = new Map<string, string>()
+  return {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => void items.set(key, value),
+    removeItem: (key: string) => void items.delete(key)
+  }
+}
+
+const noticesOf = (room: Room): ReadonlyArray<unknown> => {
+  const notices: Array<unknown> = []
+  room.onRollback((notice) => notices.push(notice))
+  return notices
+}
+
+it.each<[Way, Way, Rules]>([
+  ["Raft", "runners", lasting],
+  ["Raft runners", "Raft", lasting],
+  ["runners", "servers", {}],
+  ["servers", "Raft runners", { ...lasting, version: 2 }]
+])("rooms move from %s to %s", async (from, to, rules) => {
+  const storages = { Ada: browser(), Bo: browser() }
+  const keys: Array<[string, string]> = []
+  const hasTime = rules.lifetime !== undefined
+  let isDown = false
+  let rooms: ReadonlyArray<string> = []
+  const onEffect = (move: string, { key }: { key: string }) => {
+    keys.push([move, key])
+    if (isDown) throw new Error("the backend is down")
+  }
+  const join = (running: Running, name: "Ada" | "Bo") =>
+    running.join(name, { room: name === "Ada" ? "table" : "main", storage: storages[name] })
+
+  await story(from, gameOf(from, { ...rules, version: 1 }), { onEffect }, async (running, world) => {
+    const [ada, bo] = [await join(running, "Ada"), await join(running, "Bo")]
+    await bo.send({ move: "kept" })
+    await world.sleep(500)
+    isDown = true
+    await ada.send({ move: "waiting", ...hasTime && { deadlineMs: 30_000 } })
+    await world.sleep(500)
+    running.close("Ada")
+    rooms = await backUp(running)
+    await bo.send({ move: "lost" })
+    await world.sleep(500)
+    running.close("Bo")
+    assert.equal(await check(running, rooms), "conflict")
+  }, { release: asServers })
+
+  isDown = false
+  await story(to, gameOf(to, rules), { onEffect }, async (running, world) => {
+    await world.sleep(hasTime ? 100_000 : 0)
+    assert.deepEqual(
+      [await check(running, rooms, { game: "other" }), await check(running, rooms, { version: 3 })],
+      ["invalid", "invalid"]
+    )
+    assert.equal(await check(running, rooms), "fits")
+    assert.deepEqual(await restore(running, rooms), { main: "restored", table: "restored" })
+    const { nodes } = running
+    running.cutPower(...nodes)
+    await running.start(...nodes)
+    await running.settle()
+    assert.deepEqual(await restore(running, rooms), { main: "present", table: "present" })
+
+    const [ada, bo] = [await join(running, "Ada"), await join(running, "Bo")]
+    const notices = [noticesOf(ada), noticesOf(bo)]
+    await ada.send({ move: "next" })
+    await bo.send({ move: "again" })
+    await world.sleep(2_000)
+    assert.deepEqual([movesIn(ada), movesIn(bo)], [["waiting", "next"], ["kept", "again"]])
+    assert.deepEqual([ada.seat, bo.seat, ...notices.map(({ length }) => length)], [1, 1, 0, 1])
+    assert.deepEqual((ada.view as State).deadlines, [])
+    await world.sleep(hasTime ? 120_000 : 0)
+    assert.lengthOf((ada.view as State).deadlines, Number(hasTime))
+  }, { release: asServers, seed: 2 })
+  // Each effect has one key, and each key one effect.
+  const distinct = (of: (pair: [string, string]) => string) => new Set(keys.map(of)).size
+  assert.deepEqual([distinct(([move]) => move), distinct(([, key]) => key)], Array(2).fill(distinct(String)))
+})
+
+it.each(["Raft", "runners"] as const)(
+  "with --stop, no move follows the backup (%s)",
+  (way) =>
+    story(way, gameOf(way), { onEffect: () => {} }, async (running, world) => {
+      const ada = await running.join("Ada")
+      const stop = async (id: number, step: "begin" | "keep" | "finish" | "cancel") =>
+        (await operate(running)(last(running), "stop", { id, step })).isStopped
+      const waits = async (move: Promise<unknown>, ms: number) =>
+        await Promise.race([move, world.sleep(ms).then(() => "waiting")]) === "waiting"
+
+      await stop(1, "begin")
+      const first = ada.send({ move: "after a failed backup" })
+      assert.isTrue(await waits(first, 3_000))
+      await stop(1, "cancel")
+      await first
+
+      await stop(2, "begin")
+      await ada.send({ move: "after a killed backup" })
+      assert.isFalse(await stop(2, "keep"))
+
+      await stop(3, "begin")
+      assert.isTrue(await stop(3, "finish"))
+      const never = ada.send({ move: "too late" }).catch(() => "failed")
+      await running.stop(await running.host())
+      assert.isTrue(await waits(never, 150_000))
+    }, { release: asServers })
+)
+
+it.each<[Way, object]>([["Raft", { rooms: 100_000 }], ["Raft runners", { bytes: 30e6 }]])(
+  "a backup that will not fit is refused (%s)",
+  (way, size) =>
+    story(way, gameOf(way), null, async (running) => {
+      assert.deepEqual([await check(running, []), await check(running, [], size)], ["fits", "limit"])
+    })
+)
+
+it.each(["servers", "runners"] as const)("a restore never replaces another match (%s)", async (way) => {
+  let rooms: ReadonlyArray<string> = []
+  await story(way, gameOf(way), null, async (running) => {
+    await play(running, "Ada", "table", "saved")
+    rooms = await backUp(running)
+  })
+  await story(way, gameOf(way), null, async (running) => {
+    await play(running, "Bo", "table", "other")
+    assert.equal((await restore(running, rooms))["table"], "taken")
+    assert.deepEqual((await play(running, "Bo", "table")).moves, ["other"])
+  }, { seed: 2 })
+})

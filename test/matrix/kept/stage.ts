@@ -1,0 +1,35 @@
+/** What the stories about rollbacks, forgotten migrations and backups share. */
+import { Layer } from "effect"
+import type { ClientError, Room } from "../../../src/client/index.ts"
+import * as DiskHealth from "../../../src/services/DiskHealth.ts"
+import { Deployment } from "../../../src/services/RuleErrors.ts"
+import type { Release } from "../harness/Driver.ts"
+import type { Running } from "../harness/Running.ts"
+import { type Rules, rulesFor, type State } from "../ledger/game.ts"
+import { modes, type Way } from "../modes.ts"
+
+export const asServers = {
+  services: Layer.merge(Layer.succeed(Deployment, { hasOperator: true, isStored: true }), DiskHealth.layer)
+} as Partial<Release>
+
+export const gameOf = (way: Way, rules: Rules = {}) => rulesFor(modes[way], { tickRate: 2, ...rules })
+
+export const movesIn = (room: Room): ReadonlyArray<string> => (room.view as State).moves
+
+/** Joins, makes the moves and closes the page. Returns what the player has seen. */
+export const play = async (running: Running, name: string, room: string, ...moves: ReadonlyArray<string>) => {
+  const page = await running.join(name, { room })
+  for (const move of moves) await page.send({ move })
+  const seen = { seat: page.seat, moves: movesIn(page) }
+  running.close(name)
+  return seen
+}
+
+export const refusal = (running: Running, name: string, room: string): Promise<string> =>
+  running.join(name, { room }).then(() => "admitted", ({ reason }: ClientError) => reason)
+
+/** Stops all nodes, and starts them with another release. */
+export const replaceAll = async (running: Running, release: Partial<Release>, nodes = running.nodes): Promise<void> => {
+  running.release = { ...running.release, undoVersion: undefined, ...release }
+  await running.restart(...nodes)
+}

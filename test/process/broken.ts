@@ -15,10 +15,12 @@ export const preloaded = (script: string): Record<string, string> => {
 /** Whether this account may mount disks. */
 export const mayMount = spawnSync("unshare", ["-m", "true"]).status === 0
 
-/** A dedicated disk of minimal size. */
-const smallDisk = (): string => {
+/** A dedicated disk, by default of minimal size. */
+export const smallDisk = (size = "128k"): string => {
   const at = temporaryDirectory()
-  const { status, stderr } = spawnSync("mount", ["-t", "tmpfs", "-o", "size=128k", "tmpfs", at], { encoding: "utf8" })
+  const { status, stderr } = spawnSync("mount", ["-t", "tmpfs", "-o", `size=${size}`, "tmpfs", at], {
+    encoding: "utf8"
+  })
   if (status !== 0) throw new Error(stderr)
   onTestFinished(() => void spawnSync("umount", ["--lazy", at]))
   return at

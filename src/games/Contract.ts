@@ -134,8 +134,8 @@ export interface Game<
    */
   readonly migrations?: { readonly [from: number]: Migration }
   /**
-   * Gives up the matches of all versions before this one. Without it, in a game with a `lifetime`, an unfinished match that has
-   * no migration keeps its room closed.
+   * Gives up the matches of the versions before this one that have no migration. Without it, in a game with a `lifetime`, such a
+   * match keeps its room closed until it expires.
    */
   readonly startsAfreshAt?: number
   /** Between tabs: discards all play since the update to this later version. Servers need `--undo-version` instead. */

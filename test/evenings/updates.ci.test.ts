@@ -80,12 +80,12 @@ const publish = async (site: Site, game: AnyGame, stale: Page): Promise<Page> =>
 describe.each(["tabs", "committed tabs"] as const)("%s", (way) => {
   const [one, two] = [gameOf(way, "one"), gameOf(way, "two", { version: 2 })]
 
-  it("follow edited rules, a new version, and the site when it is taken back", () =>
+  it("follow edited rules, a new version, and a site that undoes it", () =>
     story(one, async (site, _ada, first) => {
       const edited = await publish(site, gameOf(way, "edited"), first)
       const updated = await publish(site, two, edited)
       await updated.room!.send({ move: "new" })
-      const back = await publish(site, one, updated)
+      const back = await publish(site, gameOf(way, "one", { undoVersion: 2 }), updated)
       await site.until(() => back.rollbacks === 1)
       assert.equal(edited.rollbacks + updated.rollbacks, 0)
     }))

@@ -143,7 +143,7 @@ export const deletions = {
       await create(roomOf("asleep"))
       await asleep(roomOf("asleep"))
       await Promise.all([create(), create(roomOf("two"), [cy])])
-      running.release = { ...first, game: shopFor(way, { version: 2, Input: Schema.Int }) }
+      running.release = { ...first, game: shopFor(way, { version: 2, startsAfreshAt: 2, Input: Schema.Int }) }
       await reboot()
       hasFile(steps, ".aside")
       await create()

@@ -41,7 +41,7 @@ import { createServer } from "node:http"
 import hooks from "./server.mjs"
 const [file, ip, storage] = process.argv.slice(2)
 const server = createServer()
-const { close } = await attach(server, { game: (await import(file)).default, path: "/", ip, storage, hooks })
+const { close } = await attach(server, { game: (await import(file)).default, path: "/game", ip, storage, hooks })
 server.listen(8080, ip)
 process.once("SIGTERM", () => close().then(() => process.exit()))`
 }
@@ -78,7 +78,8 @@ export const setup = async (
     await sql(`CREATE TABLESPACE small LOCATION '${disks[0]}'`)
     await sql("ALTER DATABASE postgres SET default_tablespace = small")
   }
-  const urls = (name === "runners and gateways" ? addresses.slice(2) : addresses).map((ip) => `http://${ip}:8080/`)
+  const allUrls = addresses.map((ip) => `http://${ip}:8080/${name === "attach" ? "game/" : ""}`)
+  const urls = name === "runners and gateways" ? allUrls.slice(2) : allUrls
   let running: ReadonlyArray<Run> = []
 
   const launch = (file: string, at: number): Run => {
@@ -111,7 +112,7 @@ export const setup = async (
   }
 
   const answers = async (check: "ready" | "serving"): Promise<ReadonlyArray<boolean>> =>
-    Promise.all(urls.map((url) => fetch(url + check).then(({ ok }) => ok, () => false)))
+    Promise.all(allUrls.map((url) => fetch(url + check).then(({ ok }) => ok, () => false)))
 
   return {
     database,

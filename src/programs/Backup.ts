@@ -55,17 +55,20 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
     yield* hold("keep")
     if (after !== null) yield* show(`Saved ${Progress.count(rooms)} so far`)
   } while (after !== null)
-  yield* writer.finish
+  // The earlier backup may hold the only copy of the rooms that this one lacks.
+  const path = unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
+  yield* writer.finish(path)
   yield* hold("finish")
-  return { rooms, unreadable }
+  return { path, rooms, unreadable }
 }, Effect.scoped)
 
 export const command = Command.make("backup", options, (given) =>
   Effect.gen(function*() {
-    const { rooms, unreadable } = yield* save(given)
+    const { path, rooms, unreadable } = yield* save(given)
     yield* Console.log(
-      `Saved ${Progress.count(rooms)} in ${given.file}. It contains hidden information and account ids.`
+      `Saved ${Progress.count(rooms)} in ${path}. It contains hidden information and account ids.`
     )
+    if (path !== given.file) yield* Console.log(`${given.file} still holds the earlier backup.`)
     if (given.stop) yield* Console.log("Play stays stopped until the servers restart. Shut them down now.")
     if (unreadable.length === 0) return
     const reasons = unreadable.slice(0, namedMax).map(({ detail, id }) => `${id}: ${detail}`)

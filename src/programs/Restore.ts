@@ -66,8 +66,9 @@ const problems = {
 export const command = Command.make("restore", options, (given) =>
   Effect.gen(function*() {
     const roomsThat = yield* restore(given)
-    const restored = roomsThat("restored").length + roomsThat("present").length + roomsThat("closed").length
+    const [restored, present] = [roomsThat("restored").length + roomsThat("closed").length, roomsThat("present").length]
     yield* Console.log(`Restored ${Progress.count(restored)} from ${given.file}.`)
+    if (present > 0) yield* Console.log(`The servers already had ${Progress.count(present)} of this backup.`)
     for (const [result, problem] of Object.entries(problems)) {
       const ids = roomsThat(result as Restored)
       if (ids.length > 0) yield* complain(`${problem}: ${named(ids)}.`)

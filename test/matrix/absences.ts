@@ -7,7 +7,7 @@ import { GameClient } from "../../src/services/GameClient.ts"
 import { WebStorage } from "../evenings/Browser.ts"
 import { promise, type World } from "../evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
-import { isGateway, type JoinOptions } from "./harness/Driver.ts"
+import { isGateway, type JoinOptions, type Release } from "./harness/Driver.ts"
 import type { Running } from "./harness/Running.ts"
 import { type Rules, rulesFor, type State } from "./ledger/game.ts"
 import { modes, type Way, ways } from "./modes.ts"
@@ -91,8 +91,12 @@ class Table {
 interface Listed {
   readonly ways: ReadonlyArray<Way>
   readonly rules?: Rules
+  readonly release?: Partial<Release>
   readonly tell: (table: Table) => Promise<void>
 }
+
+/** By default, runners acknowledge no move that they could lose. */
+const withoutWaiting = { journalSync: 100 }
 
 const table = {
   "her side of a split loses": {
@@ -155,6 +159,7 @@ const table = {
 
   "all runners die before the journal has her move": {
     ways: ["runners"],
+    release: withoutWaiting,
     tell: async (t) => {
       const runners = t.running.nodes.filter((node) => !isGateway(node))
       // One write runs at a time, so the move stays out of the journal while an earlier write is stuck.
@@ -173,6 +178,7 @@ const table = {
 
   "runners that were cut off return with her move": {
     ways: ["runners"],
+    release: withoutWaiting,
     tell: async (t) => {
       t.running.cut("A", "B", "gateway 1")
       await t.move("lost")
@@ -263,7 +269,7 @@ export const scenarios: ReadonlyArray<Scenario> = Object.entries(table).flatMap(
 )
 
 export const run = ({ title, way }: Scenario): Promise<void> => {
-  const { rules, tell }: Listed = table[title]
+  const { release = {}, rules, tell }: Listed = table[title]
   return story(way, rulesFor(modes[way], rules), { onEffect: () => {} }, async (running, world, logs) => {
     const seated = new Table(way, running, world, logs)
     await seated.open()
@@ -272,7 +278,7 @@ export const run = ({ title, way }: Scenario): Promise<void> => {
     await seated.move("first")
     await running.settle()
     await tell(seated)
-  })
+  }, { release })
 }
 
 export const play: Play<Scenario> = (scenario) => run(scenario).then(() => null, ({ message }: Error) => message)

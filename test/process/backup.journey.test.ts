@@ -19,7 +19,7 @@ test.skipIf(!hasPostgres)("a game moves from the embedded storage to PostgreSQL 
   await before.send("second" as never)
 
   const refused = await run(["backup", file, "--url", source.url], { GAME_BACKEND_TOKEN: "wrong".repeat(8) })
-  assert.match(refused.stderr, /backend token is wrong/)
+  assert.match(refused.stderr, /backend token is wrong.*GAME_BACKEND_TOKEN/)
   assert.deepEqual([refused.code, readdirSync(directory)], [1, []])
   assert.match((await run(["backup", file, "--stop", "--url", source.url], withToken)).stdout, /Saved 1 room in/)
   assert.equal(statSync(file).mode & 0o777, 0o600)
@@ -37,10 +37,31 @@ test.skipIf(!hasPostgres)("a game moves from the embedded storage to PostgreSQL 
   assert.equal(await late, "failed")
 
   assert.include(await restore(file), { code: 0, stdout: `Restored 1 room from ${file}.\n` })
+  const again = await run(["restore", file, "--continue", "--url", target.url], withToken)
+  assert.match(again.stdout, /Restored 0 rooms.*already had 1 room/s)
   const ada = await target.join("ada", "table", 1, browser)
   let notices = 0
   ada.onRollback(() => notices++)
   await ada.send("third" as never)
   await sleep(1_000)
   assert.deepEqual([ada.seat, ada.view, notices], [2, ["first", "second", "third"], 0])
+})
+
+test("a backup that lacks a room does not replace one that has it", async () => {
+  const servers = await setup("three servers")
+  const file = join(temporaryDirectory(), "rooms.backup")
+  const backup = () => run(["backup", file, "--url", servers.url], withToken)
+  await servers.start()
+  const ada = await servers.join("ada", "table")
+  await ada.send("first" as never)
+  assert.equal((await backup()).code, 0)
+  const complete = readFileSync(file, "utf8")
+  await servers.kill()
+  ada.close()
+
+  await servers.start(3)
+  const { code, stderr, stdout } = await backup()
+  assert.match(stderr, /lacks .* cannot be read.*table: .*no migration/s)
+  assert.include(stdout, `in ${file}.incomplete.`)
+  assert.deepEqual([code, readFileSync(file, "utf8")], [1, complete])
 })

@@ -18,12 +18,13 @@ const key = "a".repeat(32)
 const token = "a-backend-token-of-sufficient-length"
 export const withToken = { GAME_BACKEND_TOKEN: token }
 
+/** Version 3 lacks its migrations. */
 const gameOf = (version: number, lifetimeMs: number): string =>
   `import { Schema } from "effect"
 import { define, emit } from "hostless/games"
 export default define({
   name: "moves", version: ${version}, tickRate: 5, seats: { min: 1, max: 4 }, lifetime: { roomMs: ${lifetimeMs} },
-  ${version > 1 ? "migrations: { 1: (old) => old }," : ""}
+  ${version === 2 ? "migrations: { 1: (old) => old }," : ""}
   State: Schema.Array(Schema.String), Action: Schema.String, Effect: Schema.String,
   initial: () => [],
   onAction: (moves, move) => emit([...moves, move], move),
@@ -65,7 +66,8 @@ export const setup = async (
   name: SetupName,
   { args = [], env = {}, hasSmallDisks, lifetimeMs = 86_400_000 }: Options = {}
 ) => {
-  const project = projectWith({ ...files, "1.mjs": gameOf(1, lifetimeMs), "2.mjs": gameOf(2, lifetimeMs) }, "pg")
+  const games = Object.fromEntries([1, 2, 3].map((version) => [`${version}.mjs`, gameOf(version, lifetimeMs)]))
+  const project = projectWith({ ...files, ...games }, "pg")
   const lan = new Lan()
   const count = { "one server": 1, "PostgreSQL": 1, "attach": 1, "three servers": 3, "runners and gateways": 3 }[name]
   const addresses = Array.from({ length: count }, () => lan.nextAddress())

@@ -30,7 +30,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "layers/sleeping/Journaling.ts",
-        "latest === undefined || outranks(markOf(game.version, state), latest)",
+        "latest === undefined || outranks(mark, latest)",
         "true"
       )
     ],

@@ -29,7 +29,8 @@ const bodyBytesMax = 16 * 2 ** 20
 const silentMsMax = 300_000
 
 const isOff = "The backend API is off. Start the server with GAME_BACKEND_TOKEN or --backend-token-file."
-const needsToken = "The backend token is wrong or missing. Send the header \"Authorization: Bearer TOKEN\". "
+const needsToken = "The backend token is wrong or missing. Commands take it from GAME_BACKEND_TOKEN or "
+  + "--backend-token-file. Over HTTP, send the header \"Authorization: Bearer TOKEN\". "
   + "The operator token and the page's keys do not work here."
 
 const bodyOf = (request: Incoming): Call<Request> =>

@@ -1,5 +1,6 @@
 /** The log line for a room's change of rules. */
 import { Effect } from "effect"
+import { isUnused } from "../../core/Namesakes.ts"
 import { closedRooms } from "../../core/updates/Rollout.ts"
 import { describe } from "../../core/updates/RulesId.ts"
 import type { Change } from "../../games/Change.ts"
@@ -22,7 +23,9 @@ export const report = (change: Change, rules: RulesId, replay: string | null): E
     : _tag === "updated"
     ? Effect.logInfo(from.version === rules.version ? "room continues with edited rules" : "room migrated")
     : _tag === "undone"
-    ? Effect.logWarning("room returned to its state from before the update")
+    ? isUnused(change.old)
+      ? Effect.logInfo("unused room continues with the earlier version")
+      : Effect.logWarning("room returned to its state from before the update")
     : nextSeat > 1
     ? Effect.logWarning("room set aside, because the undone version had opened it")
     : Effect.logInfo("unused room closed, because the rules have changed")

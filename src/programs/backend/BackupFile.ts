@@ -32,8 +32,8 @@ const attemptAt = (verb: string, path: string) => <A>(run: () => Promise<A>): Ef
 export interface Writer {
   readonly begin: (header: Omit<Header, "hostlessBackup">) => Effect.Effect<void, string>
   readonly add: (rooms: ReadonlyArray<string>) => Effect.Effect<void, string>
-  /** Until then, the path keeps what it had. */
-  readonly finish: Effect.Effect<void, string>
+  /** Gives the file its name, in the same directory. Until then, that path keeps what it had. */
+  readonly finish: (path: string) => Effect.Effect<void, string>
 }
 
 export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Return<Writer, string, Scope.Scope> {
@@ -54,12 +54,13 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
   return {
     begin: (header) => append([JSON.stringify({ hostlessBackup: format, ...header })]),
     add: (rooms) => Effect.map(append(rooms), () => void (count += rooms.length)),
-    finish: attempt(async () => {
-      await file.appendFile(`${JSON.stringify({ rooms: count, sha256: hash.digest("hex") })}\n`)
-      await file.sync()
-      await rename(partial, path)
-      await syncDirectory(dirname(path))
-    })
+    finish: (target) =>
+      attempt(async () => {
+        await file.appendFile(`${JSON.stringify({ rooms: count, sha256: hash.digest("hex") })}\n`)
+        await file.sync()
+        await rename(partial, target)
+        await syncDirectory(dirname(path))
+      })
   }
 })
 

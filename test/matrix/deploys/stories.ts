@@ -40,7 +40,6 @@ const stateOf = (room: Room): State => room.view as State
 const within = <A>(world: World, ms: number, what: string, result: Promise<A>): Promise<A> =>
   Promise.race([result, world.sleep(ms).then(() => assert.fail(`stuck: ${what}`))])
 
-/** The ledger excuses this loss, because it cannot tell a cluster's last runner from a single server. */
 const lastRunner = (how: "stop" | "kill"): Told =>
   told("runners", {}, async ({ running, world }) => {
     const ada = await running.join("Ada")

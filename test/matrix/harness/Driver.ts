@@ -19,6 +19,8 @@ export interface Release {
   readonly peers?: ReadonlyArray<string>
   /** For nodes and runners: `--undo-version`. */
   readonly undoVersion?: number | undefined
+  /** For runners: `--journal-sync`, in milliseconds. */
+  readonly journalSync?: number | undefined
   /** For nodes and runners: other timeouts and settings. */
   readonly settings?: Partial<ClusterSettings>
   /** For nodes and runners: `--max-rooms`. */

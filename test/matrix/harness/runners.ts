@@ -53,7 +53,7 @@ export const runners = (processes: Processes, mode: Mode): Driver => {
       const layerOf = () =>
         isGateway(node)
           ? VirtualCluster.gatewayLayer(lan, options)
-          : VirtualCluster.runnerLayer(lan, storageOf(machine), options)
+          : VirtualCluster.runnerLayer(lan, storageOf(machine), { ...options, journalSync: release.journalSync })
       applyCuts()
       return processes.start(node, { ...release, peerId: machine.peerId, servesClients: isGateway(node), layerOf })
     },

@@ -54,7 +54,7 @@ const routes = (root: string): ReadonlyArray<string> =>
 
 /** Most metrics appear in `/metrics` only after their first event, so their names are read from the code. */
 const metrics = (root: string): ReadonlyArray<string> =>
-  sources(root, "layers").filter((text) => text.includes("Metric."))
+  [...sources(root, "layers"), ...sources(root, "services")].filter((text) => text.includes("Metric."))
     .flatMap((text) => [...text.matchAll(/\b(counter|gauge|histogram)\(\s*"(\w+)"/g)])
     .map(([, kind, name]) =>
       `${name!.startsWith("hostless_") ? name : `hostless_${name}${kind === "counter" ? "_total" : ""}`} ${kind}`

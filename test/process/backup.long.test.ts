@@ -37,10 +37,10 @@ test.skipIf(!hasPostgres)(
     const moveAll = (move: string) => Promise.all(rooms.map((room) => room.send(move as never)))
     await moveAll("before")
     const file = join(temporaryDirectory(), "rooms.backup")
-    let isSaved = false
     let moves = 0
-    const backup = command("backup", file, "--url", source.url).finally(() => isSaved = true)
-    for (; !isSaved; await sleep(500)) await moveAll(`during ${moves++}`)
+    const backup = command("backup", file, "--url", source.url)
+    do await moveAll(`during ${moves++}`)
+    while (await Promise.race([backup.then(() => false), sleep(500).then(() => true)]))
     assert.match((await backup).stdout, /Saved 10,000 rooms/)
     assert.match((await backup).stderr, /Saved [\d,]+ rooms so far/)
     const all = rooms[0]!.view as ReadonlyArray<string>

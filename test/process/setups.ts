@@ -129,7 +129,10 @@ export const setup = async (
       })
     },
     kill: () => Promise.all(running.map((one) => one.kill())),
-    stop: (withinMs = 30_000) => Promise.all(running.map((one) => (one.signal("SIGTERM"), one.end(withinMs)))),
+    stop: (withinMs = 30_000) => {
+      running.forEach((one) => one.signal("SIGTERM"))
+      return Promise.all(running.map((one) => one.end(withinMs)))
+    },
     fill: (): void => disks.forEach((at) => spawnSync("dd", ["if=/dev/zero", `of=${join(at, "filler")}`, "bs=4k"])),
     free: (): void => disks.forEach((at) => rmSync(join(at, "filler"))),
     /** The moves whose effects have been delivered. */

@@ -51,7 +51,8 @@ const isFinished = (rows: ReadonlyArray<JournalRow>): boolean => {
   const [first] = rows
   if (rows.at(-1)!.epoch === movedEpoch) return true
   if (!finished.has(first!)) {
-    const fields = fieldsOf(first!.bytes, [], ["backend", "ended", "match", "nextSeat"]) ?? {}
+    // The first byte names the format.
+    const fields = fieldsOf(first!.bytes.subarray(1), [], ["backend", "ended", "match", "nextSeat"]) ?? {}
     const { backend, ended, match, nextSeat } = fields as Partial<RoomSnapshot>
     finished.set(first!, ended === true || match?.stage === "over" || (nextSeat === 1 && backend === undefined))
   }

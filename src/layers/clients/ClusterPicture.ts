@@ -22,7 +22,7 @@ import { Replica } from "../../services/Replica.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
-import * as StorageWait from "../engine/StorageWait.ts"
+import * as StorageWait from "../faults/StorageWait.ts"
 import * as Networks from "../sockets/Networks.ts"
 
 /** Rules that throw end their room, but must not stop the list. */

@@ -4,12 +4,12 @@
  */
 import { Layer } from "effect"
 import { labelled } from "../../services/NodeLabels.ts"
+import * as StorageWait from "../faults/StorageWait.ts"
 import * as RoomPortCommitted from "../port/RoomPortCommitted.ts"
 import { backend } from "./EngineBackend.ts"
 import { aroundPlaced } from "./EngineParts.ts"
 import * as EngineRaftLog from "./EngineRaftLog.ts"
 import { hidePrivate } from "./PrivateServices.ts"
-import * as StorageWait from "./StorageWait.ts"
 
 export { forPlayers, type Options } from "./EngineRaftLog.ts"
 

@@ -28,11 +28,11 @@ import type { Servers } from "../../services/Servers.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
+import * as StorageWait from "../faults/StorageWait.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { playersIn, playersWith } from "./PlayerStatuses.ts"
-import * as StorageWait from "./StorageWait.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
 const downShownMs = 10_000

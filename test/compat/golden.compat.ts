@@ -22,6 +22,9 @@ const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> 
   }
 }
 
+/** Leaves out the row that shows a restored dump. */
+const ofClusters = "WHERE cluster NOT LIKE 'restore of %'"
+
 /** Marks the tables and then the registry as newer, and checks that a runner refuses each without changing it. */
 const refusesNewer = async (url: string): Promise<void> => {
   const contents = () =>
@@ -29,14 +32,14 @@ const refusesNewer = async (url: string): Promise<void> => {
   assert.deepEqual(
     await query(
       url,
-      "SELECT version, registry -> 'format' AS registry FROM hostless_format JOIN (SELECT registry FROM hostless_registry) AS r ON true"
+      `SELECT format.version, registry -> 'format' AS registry FROM hostless_format AS format, hostless_registry ${ofClusters}`
     ),
     [{ version: 1, registry: 1 }]
   )
   const newer = {
     "The PostgreSQL storage": "UPDATE hostless_format SET version = 2",
     "The cluster registry in PostgreSQL":
-      `UPDATE hostless_format SET version = 1; UPDATE hostless_registry SET registry = registry || '{ "format": 2 }'`
+      `UPDATE hostless_format SET version = 1; UPDATE hostless_registry SET registry = registry || '{ "format": 2 }' ${ofClusters}`
   }
   for (const [what, sql] of Object.entries(newer)) {
     await query(url, sql)

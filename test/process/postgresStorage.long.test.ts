@@ -106,7 +106,8 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
       const leaving = { _tag: "say", by: registry.joined, what: "leaving" } as const
       const next = apply(registry, leaving)
       // A runner of an older release just updates the row.
-      const update = `UPDATE hostless_registry SET version = ${next.version}, registry = $$${JSON.stringify(next)}$$`
+      const update = `UPDATE hostless_registry SET version = ${next.version}, registry = $$${JSON.stringify(next)}$$
+        WHERE cluster NOT LIKE 'restore of %'`
       await (round % 2 === 0 ? works(storage.commit(leaving)) : sql(update))
       atTakeover.set(old, await count(old))
       epoch = await takeOver(storage)

@@ -143,6 +143,8 @@ export const restore = async (file: string): Promise<string> => {
   await query(readFileSync(file, "utf8"))
   // The database has its own clock, by which the frozen rooms would expire.
   await query("UPDATE public.hostless_journal SET written = greatest(written, now())")
+  // It stands for a database that is upgraded in place. In a restored one, overdue deadlines wait for the players.
+  await query("UPDATE public.hostless_registry SET version = version")
   return url
 }
 

@@ -75,8 +75,8 @@ const play = async (file: string, nodes: ReadonlyArray<RealNode>, home: Map<stri
 
 it("a server keeps its match through a crash, a bad migration, a good one and its undoing", async () => {
   const [lan, directory, home, { broken, v1, v2 }] = [new Lan(), temporaryDirectory(), new Map(), project()]
-  const serve = async (game: string) => {
-    const node = await lan.start({ command: ["serve", "--game", game], args: ["--data-dir", directory], env })
+  const serve = async (game: string, ...more: ReadonlyArray<string>) => {
+    const node = await lan.start({ command: ["serve", "--game", game], args: ["--data-dir", directory, ...more], env })
     await untilAll(
       "a host",
       [node],
@@ -98,7 +98,12 @@ it("a server keeps its match through a crash, a bad migration, a good one and it
   assert.deepInclude(later, { seat: ada.seat, score: 10_000 })
   await stop(node)
 
-  assert.deepEqual(playerOf(await (await serve(v1)).status()), ada)
+  node = await serve(v1)
+  await says(node, /closed and intact.*--undo-version 2/)
+  assert.isUndefined(playerOf(await node.status()))
+  await stop(node)
+
+  assert.deepEqual(playerOf(await (await serve(v1, "--undo-version", "2")).status()), ada)
 })
 
 it.each(["bully", "raft"])(

@@ -33,11 +33,11 @@ test("the match continues from the newest state, and the old version can take it
   const directory = temporaryDirectory()
   const lan = new Lan()
   const pathOf = versionFiles(directory, source)
-  const start = (name: string, version: number) =>
+  const start = (name: string, version: number, ...more: ReadonlyArray<string>) =>
     lan.start({
       name,
       command: ["play", pathOf(version), "--headless", "--bots", "1"],
-      args: ["--data-dir", join(directory, name)]
+      args: ["--data-dir", join(directory, name), ...more]
     })
   const a = await start("a", 1)
   const [b, c] = await Promise.all([start("b", 1), start("c", 1)])
@@ -62,7 +62,7 @@ test("the match continues from the newest state, and the old version can take it
   assert.deepStrictEqual((await playsBeyond(newC, acknowledged)).slice(1), [migratedAt])
 
   await Promise.all([newA, newB, newC].map((node) => node.kill()))
-  const [oldB] = await Promise.all(["b", "a", "c"].map((name) => start(name, 1)))
+  const [oldB] = await Promise.all(["b", "a", "c"].map((name) => start(name, 1, "--undo-version", "2")))
   assert.lengthOf(await playsBeyond(oldB!, acknowledged), 1)
 })
 

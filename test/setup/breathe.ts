@@ -1,21 +1,12 @@
 /**
- * Yields to the event loop after each test. Files in virtual time never do so otherwise, and Vitest treats a worker
- * that is unresponsive for a minute as lost. The pause is longer after slow tests, because replies are also slow on a
- * busy machine.
+ * Tests in virtual time never yield to the event loop. Vitest treats a worker as lost if one of its reports has had no
+ * answer for a minute, even if the answer is waiting to be read. So each test starts with no report outstanding.
  */
-import { setImmediate, setTimeout } from "node:timers/promises"
-import { afterEach, beforeEach } from "vitest"
+import { beforeEach } from "vitest"
 
-/** As a fraction of the test's duration. */
-const part = 0.01
+/** Vitest has no public way to wait for its reports. They are answered in order, so one more request does it. */
+const { rpc } = (globalThis as any).__vitest_worker__
 
-let beganAt = 0
-
-beforeEach(() => {
-  beganAt = performance.now()
-})
-
-afterEach(async () => {
-  await setTimeout((performance.now() - beganAt) * part)
-  await setImmediate()
+beforeEach(async () => {
+  await rpc.getCountOfFailedTests()
 })

@@ -1,7 +1,7 @@
 /** Three real nodes with data directories are killed and restarted while a page stays open. */
 import { assert, describe, it } from "vitest"
 import { agreed, Lan, type RealNode, run, temporaryDirectory, untilAll } from "../process/nodes.ts"
-import { browsing, join, known, until } from "./browsing.ts"
+import { browsing, isPainted, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
 describe.skipIf(findChromium() === null)("a page that stays open through a blackout", () => {
@@ -24,6 +24,7 @@ describe.skipIf(findChromium() === null)("a page that stays open through a black
     await page.getByRole("button", { name: "Add a bot" }).click()
     await page.getByRole("button", { name: "Hard" }).click()
     await until(page, ({ view }) => Object.values(view!.seats).filter(({ away }) => !away).length === 2)
+    await isPainted(page)
     await page.keyboard.press("ArrowRight")
     await until(page, ({ inputs }) => inputs!.acknowledged[0] > 0 && inputs!.waiting === 0)
     await page.evaluate(() => document.body.dataset["original"] = "yes")

@@ -1,6 +1,6 @@
 import { continues } from "../../src/core/screen/Views.ts"
 import { soaked } from "../setup/soak.ts"
-import { join, known, until } from "./browsing.ts"
+import { isPainted, join, known, until } from "./browsing.ts"
 import { ada, bo, cleo, evening, everyOrder } from "./evening.ts"
 import { buildSite, configure } from "./tabs.ts"
 
@@ -13,6 +13,7 @@ evening("the built-in page", soaked([[bo, cleo, ada]], everyOrder), {
   sit: join,
   play: async (page) => {
     await until(page, ({ inputs }) => inputs !== null)
+    await isPainted(page)
     const before = await known(page, ({ inputs }) => inputs!.acknowledged[0])
     await page.keyboard.press("ArrowLeft", { delay: 300 })
     await until(page, ({ inputs }, number) => inputs!.acknowledged[0] > number, before)

@@ -155,10 +155,12 @@ export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<
   return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as Room<G>
 }
 
-const whyLate = ({ client: { cluster } }: ConnectedRoom): string =>
-  cluster?.updating
-    ? `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
-    : "Its cluster may have no host, or a proxy may be blocking WebSockets."
+const whyLate = ({ client: { cluster } }: ConnectedRoom): string => {
+  if (cluster === null) return "A proxy may be blocking WebSockets."
+  if (cluster.updating) return `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
+  if (cluster.isStorageFailing) return "Its storage is failing."
+  return cluster.host === null ? "Its cluster has no host." : "Play is paused, and the server's log says why."
+}
 
 const migrationRetryMs = 2_000
 

@@ -24,6 +24,7 @@ test.skipIf(!hasPostgres)("a game moves from the embedded storage to PostgreSQL 
   assert.match((await run(["backup", file, "--stop", "--url", source.url], withToken)).stdout, /Saved 1 room in/)
   assert.equal(statSync(file).mode & 0o777, 0o600)
   const late = before.send("too late" as never).then(() => "acknowledged", () => "failed")
+  assert.match(await source.join("cy", "table", 1, undefined, 3_000).then(() => "joined", String), /Play is paused/)
 
   const text = readFileSync(file, "utf8")
   const damaged = [[text.slice(0, -40), /incomplete/], [text.replace("table", "cable"), /checksum/]] as const

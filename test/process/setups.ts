@@ -138,10 +138,16 @@ export const setup = async (
     /** The moves whose effects have been delivered. */
     effects: (): ReadonlyArray<string> =>
       existsSync(join(project, "effects")) ? readFileSync(join(project, "effects"), "utf8").trim().split("\n") : [],
-    join: async (account: string, room: string, version = 1, storage = new WebStorage()): Promise<Room> => {
+    join: async (
+      account: string,
+      room: string,
+      version = 1,
+      storage = new WebStorage(),
+      timeoutMs = 90_000
+    ): Promise<Room> => {
       const game = (await import(pathToFileURL(join(project, `${version}.mjs`)).href)).default
       const url = urls.map((one) => `${one}#key=${key}`)
-      const client = await connect({ game, url, room, token: account, storage, timeoutMs: 90_000, WebSocket } as never)
+      const client = await connect({ game, url, room, token: account, storage, timeoutMs, WebSocket } as never)
       onTestFinished(() => client.close())
       return client
     }

@@ -5,7 +5,7 @@
 import { beforeEach } from "vitest"
 
 /** Vitest has no public way to wait for its reports. They are answered in order, so one more request does it. */
-const { rpc } = (globalThis as any).__vitest_worker__
+const { rpc } = Reflect.get(globalThis, "__vitest_worker__")
 
 beforeEach(async () => {
   await rpc.getCountOfFailedTests()

@@ -2,12 +2,14 @@
 import { Either, Schema, type SchemaAST } from "effect"
 import { decoder, exactGuard, guard } from "./Validation.ts"
 
+export const schemaOf = (ast: SchemaAST.AST): Schema.Schema<unknown> => Schema.make(ast)
+
 /**
  * Returns an encoder (`of`) and a validating decoder (`back`) for a schema. Both throw on values that the schema
  * rejects.
  */
 export const plainForm = (ast: SchemaAST.AST) => {
-  const schema = Schema.make<unknown, unknown, never>(ast)
+  const schema = schemaOf(ast)
   const decode = decoder(schema)
   return { of: Schema.encodeSync(schema), back: (plain: unknown) => Either.getOrThrow(decode(plain)) }
 }
@@ -25,9 +27,7 @@ export const sharingForm = (ast: SchemaAST.AST): ReturnType<typeof plainForm> =>
 }
 
 /** Returns a guard for the schema. */
-export const guardOf = (ast: SchemaAST.AST): (value: unknown) => boolean =>
-  guard(Schema.make<unknown, unknown, never>(ast))
+export const guardOf = (ast: SchemaAST.AST): (value: unknown) => boolean => guard(schemaOf(ast))
 
 /** Like `guardOf`, but also rejects values with extra fields. */
-export const exactGuardOf = (ast: SchemaAST.AST): (value: unknown) => boolean =>
-  exactGuard(Schema.make<unknown, unknown, never>(ast))
+export const exactGuardOf = (ast: SchemaAST.AST): (value: unknown) => boolean => exactGuard(schemaOf(ast))

@@ -11,7 +11,7 @@ export const noFields: Fields = {}
 export const isRecord = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
 
-const longListMin = 16
+export const longListMin = 16
 
 /** `===` would read each object from memory, to rule out NaN. `Object.is` compares only the pointers. */
 const runLength = (before: List, from: number, next: List, at: number): number => {

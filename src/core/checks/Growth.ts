@@ -13,8 +13,11 @@ import {
 } from "./Counterparts.ts"
 
 /** The longest header of a text, list or record in MessagePack. A new entry may lengthen its container's header. */
-const headerBytes = 5
-const numberBytes = 9
+export const headerBytes = 5
+export const numberBytes = 9
+
+/** What a new key adds to its record, or NaN for the one key that plain data cannot have. */
+export const keyBytes = (key: string): number => key === "__proto__" ? NaN : 2 * headerBytes + 3 * key.length
 
 /** Whether a number certainly takes no more bytes than another. */
 const fitsInto = (value: number, before: number): boolean =>
@@ -45,7 +48,7 @@ const ofRecord = (record: Fields, before: unknown, depthLeft: number): number =>
   for (const key of keysToCheck(known, record)) {
     const part = record[key]
     const old = fieldOf(known, key)
-    if (old === undefined) bytes += key === "__proto__" ? NaN : 2 * headerBytes + 3 * key.length
+    if (old === undefined) bytes += keyBytes(key)
     else if (part === old) continue
     bytes += growthOf(part, old, depthLeft)
     if (Number.isNaN(bytes)) break

@@ -7,6 +7,7 @@ import { schemaProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { hasSecrets } from "../../protocol/View.ts"
 import { setBounded } from "../BoundedMap.ts"
 import { changeGuard, exactChangeGuard } from "../checks/ChangeValidation.ts"
+import { generatedChecks } from "../checks/GeneratedCheck.ts"
 import { growthOf } from "../checks/Growth.ts"
 import { findNotPlain, stateDepthMax, statePath } from "../Plain.ts"
 import type { AnyRules } from "../Rules.ts"
@@ -21,6 +22,8 @@ export const stateBytesMax = bodyBytesMax - 64 * 1024
 
 /** A shard's copy wraps a state in two more levels than a file does. */
 const depthMax = stateDepthMax - 2
+
+const generatedCheck = /* @__PURE__ */ generatedChecks(depthMax)
 
 /** Every change is charged this much, so that what a room gains without its rules is measured from time to time. */
 const changeBytes = 256
@@ -59,12 +62,14 @@ export class StateCheck {
   }
 
   private checkGame(game: unknown, before: unknown): number {
+    const State = sourceOf(this.rules)?.State ?? this.rules.State
+    const confirmed = State === undefined || this.onExtraField ? NaN : generatedCheck(State)(game, before)
+    if (!Number.isNaN(confirmed)) return confirmed
     const growth = growthOf(game, before, depthMax)
     if (Number.isNaN(growth)) {
       const { path, what } = findNotPlain(game) ?? { path: [], what: `nested more than ${depthMax} deep` }
       throw new TypeError(`${statePath(path)} is ${what}, which is not plain data.`)
     }
-    const State = sourceOf(this.rules)?.State ?? this.rules.State
     if (State === undefined || (this.onExtraField && exactChangeGuard(State)(game, before))) return growth
     if (changeGuard(State)(game, before)) {
       this.onExtraField?.(game)

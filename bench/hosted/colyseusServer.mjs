@@ -1,4 +1,7 @@
-/** A Colyseus server with positions quantised to 16 bits, which sends a patch right after each tick. */
+/**
+ * A Colyseus server with positions quantised to 16 bits. It sends a patch right after each tick, or with
+ * `--default-patch-rate` 20 times a second.
+ */
 import { Room, Server } from "@colyseus/core"
 import { schema, t } from "@colyseus/schema"
 import { WebSocketTransport } from "@colyseus/ws-transport"
@@ -10,6 +13,7 @@ const Thing = schema({ x: place(), y: place(), score: t.uint8(), applied: t.uint
 const State = schema({ things: t.map(Thing) }, "State")
 
 const rooms = new Set()
+const patchesEachTick = !process.argv.includes("--default-patch-rate")
 
 class Played extends Room {
   #match = new Match()
@@ -17,7 +21,7 @@ class Played extends Room {
 
   onCreate() {
     this.state = new State()
-    this.patchRate = null
+    if (patchesEachTick) this.patchRate = null
     this.onMessage(0, (client, numbered) => this.#match.input(client.userData, numbered))
     rooms.add(this)
   }
@@ -39,7 +43,7 @@ class Played extends Room {
       thing.score = score
       thing.applied = this.#match.applied.get(id) ?? 0
     })
-    this.broadcastPatch()
+    if (patchesEachTick) this.broadcastPatch()
   }
 
   #add(id, key) {
@@ -50,7 +54,7 @@ class Played extends Room {
 
 const transport = new WebSocketTransport()
 /** Given a Redis address, this is one of several servers. The others must know its port before it listens. */
-const redis = process.argv[5]
+const redis = process.argv.slice(5).find((arg) => !arg.startsWith("--"))
 const port = redis ? 10_000 + process.pid % 10_000 : 0
 const shared = redis && {
   presence: new (await import("@colyseus/redis-presence")).RedisPresence(redis),

@@ -11,6 +11,10 @@ export class Match {
   applied = new Map()
   #inputs = []
 
+  get hasInputs() {
+    return this.#inputs.length > 0
+  }
+
   join() {
     const seat = this.applied.size + 1
     this.applied.set(seat, 0)

@@ -1,13 +1,18 @@
-/** A minimal server that sends every tick, with 16-bit positions encoded once per room. */
+/**
+ * A minimal server that sends every tick, with 16-bit positions encoded once per room. With `--sparse` it is the floor: it
+ * sends only the ticks that apply an input, and ten others a second.
+ */
 import { WebSocketServer } from "ws"
 import { serve } from "./loop.mjs"
 import { hz, Match } from "./rooms.mjs"
+
+const silentTicksMax = process.argv.includes("--sparse") ? Math.ceil(hz / 10) - 1 : 0
 
 const rooms = new Map()
 const server = new WebSocketServer({ host: "127.0.0.1", port: 0 })
 
 server.on("connection", (socket, { url }) => {
-  if (!rooms.has(url)) rooms.set(url, { match: new Match(), sockets: [] })
+  if (!rooms.has(url)) rooms.set(url, { match: new Match(), sockets: [], silentTicks: 0 })
   const { match, sockets } = rooms.get(url)
   const seat = match.join()
   sockets.push(socket)
@@ -15,7 +20,10 @@ server.on("connection", (socket, { url }) => {
   socket.send(`${seat}`)
 })
 
-const tick = ({ match, sockets }) => {
+const tick = (room) => {
+  const { match, sockets } = room
+  if (!match.hasInputs && room.silentTicks++ < silentTicksMax) return match.tick(() => {})
+  room.silentTicks = 0
   const bytes = Buffer.allocUnsafe(128)
   let at = 0
   match.tick((id, x, y, score) => {

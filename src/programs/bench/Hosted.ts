@@ -10,6 +10,7 @@ import * as ExitCode from "../ExitCode.ts"
 import * as Figures from "../Figures.ts"
 import * as OptionChecks from "../OptionChecks.ts"
 import * as OutputFile from "../OutputFile.ts"
+import * as Against from "./Against.ts"
 import { chart } from "./hosted/Chart.ts"
 import type { Load } from "./hosted/Contender.ts"
 import * as Hostless from "./hosted/Hostless.ts"
@@ -46,6 +47,12 @@ const options = {
     "LIST",
     `other servers to run under the same load; needs a clone: ${Others.names.join(",")}`
   ),
+  storage: OptionChecks.optional(
+    Options.text("storage"),
+    "URL",
+    "also measures hostless on this storage: raft, or the URL of a PostgreSQL database for tests"
+  ),
+  against: Against.option,
   rounds: OptionChecks.count("rounds", 1, 100, 1, "number of runs per server"),
   chart: OptionChecks.optional(Options.text("chart"), "FILE", "writes the report as an SVG chart"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
@@ -62,10 +69,11 @@ export const command = Command.make(
 ).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms, or a large world, for browsers."))
 
 const world = Effect.fnUntraced(function*(given: Omit<Given, "game">) {
-  if (
-    Option.isSome(given.players) || Option.isSome(given.chart) || given.rooms !== usualRooms || given.hz !== usualHz
-  ) {
-    return yield* new BenchError({ detail: "The world takes --rows, but not --rooms, --players, --hz or --chart." })
+  const unsupported = [given.players, given.chart, given.storage, given.against]
+  if (unsupported.some(Option.isSome<unknown>) || given.rooms !== usualRooms || given.hz !== usualHz) {
+    return yield* new BenchError({
+      detail: "The world takes --rows, but not --rooms, --players, --hz, --storage, --against or --chart."
+    })
   }
   if (Option.exists(given.beside, (name) => name !== "colyseus")) {
     return yield* new BenchError({ detail: "For the world, --beside takes only colyseus." })
@@ -93,7 +101,9 @@ const checked = Effect.fnUntraced(function*({ beside, game, hz, inputsPerSecond,
   const asked = Option.getOrUndefined(beside)?.split(",") ?? []
   const others = Others.names.filter((name) => asked.includes(name))
   if (others.length < asked.length) {
-    return yield* new BenchError({ detail: `--beside takes ${Others.names.join(", ")} or both, separated by a comma.` })
+    return yield* new BenchError({
+      detail: `--beside takes one or more of ${Others.names.join(", ")}, separated by commas.`
+    })
   }
   yield* Effect.forEach(others, Others.find)
   return {
@@ -119,18 +129,25 @@ const ratios = (
 
 const run = Effect.fnUntraced(function*(given: Given) {
   const { load, others } = yield* checked(given)
-  const ours: Array<Measured> = []
-  const theirs = others.map((name) => ({ name, rounds: [] as Array<Measured> }))
-  const servers = [{ name: "hostless" as const, rounds: ours }, ...theirs]
+  const builds = yield* Against.builds(given.against)
+  const { program } = builds[0]!
+  const servers = [
+    ...builds.map((build, at) => ({ name: at === 0 ? "hostless" : build.name, start: Hostless.start(load, build) })),
+    ...Option.toArray(given.storage).map((storage) => ({
+      name: "--storage",
+      start: Hostless.start(load, { program, storage })
+    })),
+    ...others.map((name) => ({ name, start: Others.start(name, load) }))
+  ].map((server) => ({ ...server, rounds: [] as Array<Measured> }))
   const turns = given.rounds * servers.length
   for (let turn = 0; turn < turns; turn++) {
-    const { name, rounds } = servers[turn % servers.length]!
+    const { name, rounds, start } = servers[turn % servers.length]!
     Figures.progress(turn, turns, `${name} hosts`)
-    const server = name === "hostless" ? Hostless.start(load) : Others.start(name, load)
-    rounds.push(yield* Effect.scoped(Effect.flatMap(server, (started) => measure(started, load))))
+    rounds.push(yield* Effect.scoped(Effect.flatMap(start, (started) => measure(started, load))))
   }
+  const ours = servers[0]!.rounds
   Figures.progress(turns, turns, "measured")
-  const beside = theirs.map(({ name, rounds }) => ({
+  const beside = servers.slice(1).map(({ name, rounds }) => ({
     name,
     ...typical(rounds),
     cpuRatios: ratios(ours, rounds, "cpuCores"),

@@ -1,5 +1,6 @@
 /** `hostless serve`, with headless WebSocket clients that behave like browsers. */
-import { Effect } from "effect"
+import * as FileSystem from "@effect/platform/FileSystem"
+import { Effect, Random } from "effect"
 import { WebSocket } from "ws"
 import * as Match from "../../../core/Match.ts"
 import { pingEveryMs, Pings } from "../../../core/screen/Pings.ts"
@@ -15,6 +16,7 @@ import { guard } from "../../../protocol/Validation.ts"
 import { RoomView } from "../../../protocol/View.ts"
 import { readFromNode, type ViewBits } from "../../../protocol/ViewBits.ts"
 import * as BenchCluster from "../BenchCluster.ts"
+import * as NodeProcess from "../NodeProcess.ts"
 import type { Contender, Load } from "./Contender.ts"
 import * as Lateness from "./Lateness.ts"
 
@@ -82,15 +84,44 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
     })
 }
 
-/** The server runs until the scope closes. */
-export const start = Effect.fnUntraced(function*(load: Load) {
-  const cluster = yield* BenchCluster.make(1, {
-    command: ["serve", "--game", load.game, "--hz", `${load.hz}`],
-    isSettled: () => true,
-    startedMs: 0
-  })
+export interface Setup {
+  /** The script of the `hostless` command. */
+  readonly program: string
+  /** The value of `--storage`. */
+  readonly storage?: string
+}
+
+const serving = ({ game, hz }: Load): ReadonlyArray<string> => ["serve", "--game", game, "--hz", `${hz}`]
+
+const inMemory = Effect.fnUntraced(function*(load: Load, program: string) {
+  const cluster = yield* BenchCluster.make(1, { command: serving(load), program, isSettled: () => true, startedMs: 0 })
   yield* cluster.settle
-  const server = cluster.nodes()[0]!
+  return cluster.nodes()[0]!
+})
+
+/** The cluster has a new name, so that it finds no rooms of an earlier run in a database. */
+const onStorage = Effect.fnUntraced(function*(load: Load, program: string, storage: string) {
+  const files = yield* FileSystem.FileSystem
+  const directory = yield* Effect.orDie(files.makeTempDirectoryScoped({ prefix: "hostless-bench-" }))
+  const server = yield* NodeProcess.start({
+    command: serving(load),
+    program,
+    index: 0,
+    ground: yield* BenchCluster.loopback,
+    cluster: `bench-${yield* Random.nextIntBetween(0, 2 ** 31)}`,
+    discoveryPort: null,
+    botLog: "",
+    more: ["--log-level", "warning"],
+    env: { GAME_STORAGE: storage, XDG_STATE_HOME: directory }
+  })
+  const isReady = Effect.map(NodeProcess.status(server), (status) => status?.sharding?.isReady || null)
+  yield* NodeProcess.until(isReady, "the server to reach its storage")
+  return server
+})
+
+/** The server runs until the scope closes. */
+export const start = Effect.fnUntraced(function*(load: Load, { program, storage }: Setup) {
+  const server = yield* storage === undefined ? inMemory(load, program) : onStorage(load, program, storage)
   let last = yield* Lateness.look(server)
   return {
     pid: server.child.pid!,

@@ -6,8 +6,16 @@ import { BenchError } from "../NodeProcess.ts"
 import * as AskedProcess from "./AskedProcess.ts"
 import type { Contender, Load } from "./Contender.ts"
 
-export const names = ["colyseus", "ws"] as const
+export const names = ["colyseus", "colyseus-20", "ws", "floor"] as const
 export type Name = typeof names[number]
+
+/** Each server's scripts in that folder, and its flags. */
+const servers: Readonly<Record<Name, readonly [scripts: string, ...flags: ReadonlyArray<string>]>> = {
+  colyseus: ["colyseus"],
+  "colyseus-20": ["colyseus", "--default-patch-rate"],
+  ws: ["ws"],
+  floor: ["ws", "--sparse"]
+}
 
 /** Relative to the built program. */
 const directory = "../../bench/hosted"
@@ -26,7 +34,7 @@ export interface Answer {
 /** Loads a server's client code. Fails if it is not installed. */
 export const find = (name: Name): Effect.Effect<Players, BenchError> =>
   Effect.tryPromise({
-    try: () => import(/* @vite-ignore */ fileOf(`/${name}Players.mjs`).href) as Promise<Players>,
+    try: () => import(/* @vite-ignore */ fileOf(`/${servers[name][0]}Players.mjs`).href) as Promise<Players>,
     catch: () =>
       new BenchError({
         detail:
@@ -37,8 +45,9 @@ export const find = (name: Name): Effect.Effect<Players, BenchError> =>
 /** The server runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(name: Name, { game, hz, players }: Load) {
   const { playersAt } = yield* find(name)
-  const script = fileURLToPath(fileOf(`/${name}Server.mjs`))
-  const { ask, pid } = yield* AskedProcess.start<Answer>(`the ${name} server`, [script, game, `${players}`, `${hz}`])
+  const [scripts, ...flags] = servers[name]
+  const args = [fileURLToPath(fileOf(`/${scripts}Server.mjs`)), game, `${players}`, `${hz}`, ...flags]
+  const { ask, pid } = yield* AskedProcess.start<Answer>(`the ${name} server`, args)
   return {
     pid,
     connect: playersAt((yield* ask).port),

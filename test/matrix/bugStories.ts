@@ -72,6 +72,7 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         const rules = ["step", "away", "back", "leave", "onAnswer", "onDeadline"].filter((rule) => rule in game)
         await running.join("Bo")
         for (const rule of rules) await running.join(rule, { room: rule.toLowerCase() })
+        await running.join("Cy", { room: "away" })
         await running.settle()
         await ledger.play()
 
@@ -81,10 +82,13 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
           if (["away", "back", "leave"].includes(rule)) {
             running.close(rule)
             await world.sleep(3_000)
-            await running.join(rule)
+            if (rule !== "away") await running.join(rule)
           }
-          await statusIs(stage, rule, "suspended")
-          assert.equal(await ledger.move(rule), rule === "leave" ? "cancelled" : "refused")
+          // A reloaded tab retries the room, which succeeds if its player is already back. So another player checks first.
+          const player = rule === "away" ? "Cy" : rule
+          await statusIs(stage, player, "suspended")
+          assert.equal(await ledger.move(player), rule === "leave" ? "cancelled" : "refused")
+          if (rule === "away") await running.join(rule)
           await ledger.play(["Bo"])
           if (rule === "step") await running.start("D").then(() => running.settle())
           if (rule === "step" || rule === rules.at(-1)) await failOver(stage, rule.toLowerCase())

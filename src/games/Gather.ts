@@ -13,7 +13,7 @@ import { define, type Outcome, type SeatInput } from "./Game.ts"
 import { gatherBot } from "./gather/Bot.ts"
 import { gatherRules, overlap } from "./gather/Field.ts"
 import { replaceGatherables, spawnPlace } from "./gather/Places.ts"
-import { run, runAll, steer } from "./gather/Running.ts"
+import { run, runAll, seatsOf, steer } from "./gather/Running.ts"
 import {
   GatherInput,
   type GatherPlace,
@@ -22,13 +22,14 @@ import {
   GatherState,
   GatherView
 } from "./gather/Schemas.ts"
-import { gather, nextRound, playing, rob, wear } from "./gather/Scoring.ts"
+import { changed, gather, nextRound, playing, rob, wear } from "./gather/Scoring.ts"
 
 const step = (state: GatherState, inputs: ReadonlyArray<SeatInput<GatherInput>>): GatherState => {
-  const players = runAll(state, inputs)
-  const moved = players === state.players ? state : { ...state, players }
-  if (moved.phase.name !== "celebrating") return wear(gather(rob(moved)))
-  return moved.ticks > 1 ? { ...moved, ticks: moved.ticks - 1 } : nextRound(moved)
+  const seats = seatsOf(state.players)
+  const players = runAll(state, seats, inputs)
+  const moved = players === state.players ? state : changed(state, { players })
+  if (moved.phase.name !== "celebrating") return wear(gather(rob(moved, seats), seats), seats)
+  return moved.ticks > 1 ? changed(moved, { ticks: moved.ticks - 1 }) : nextRound(moved)
 }
 
 // --- joining and leaving ---------------------------------------------------------------------------------------------
@@ -45,7 +46,8 @@ const nothing: GatherScore = { score: 0, held: 0, rounds: 0, gamesWon: 0 }
 
 const join = (state: GatherState, seat: SeatId): GatherState => {
   if (state.players[seat] !== undefined) return state
-  const player: GatherPlayer = { ...spawnPlace(state.players), dx: 0, dy: 0 }
+  const { x, y } = spawnPlace(state.players)
+  const player: GatherPlayer = { x, y, dx: 0, dy: 0 }
   const joined = {
     ...state,
     players: { ...state.players, [seat]: player },
@@ -94,7 +96,7 @@ const predict = (before: GatherView, seat: SeatId, inputs: ReadonlyArray<GatherI
 }
 
 const ahead = (view: GatherView): GatherView => {
-  const players = runAll(view, [])
+  const players = runAll(view, seatsOf(view.players), [])
   return players === view.players ? view : viewWith(view, players)
 }
 

@@ -245,15 +245,23 @@ const leave = (state: PongState, seat: SeatId): PongState => {
   return { ...left, ball: turnedToGuards(state.ball, guardsOf(paddles)) }
 }
 
-const outcome = ({ paddles, phase, scores, winner }: PongState): Outcome => ({
-  // A getter, because `outcome` is called every tick but the standings are rarely read.
-  get standings() {
-    return seatsOf(paddles)
-      .map((seat) => ({ seat, score: scores[seat], gamesWon: seat === winner ? 1 : 0 }))
-      .sort((a, b) => b.gamesWon - a.gamesWon || b.score - a.score || a.seat - b.seat)
-  },
-  winner,
-  over: phase === "over"
+/** `outcome` is called every tick, and the scores seldom change. Each seat with a paddle has a score. */
+const standingsByScores = new WeakMap<PongState["scores"], Pick<Outcome, "standings" | "winner">>()
+
+const standingsOf = ({ paddles, scores, winner }: PongState): Outcome["standings"] => {
+  const known = standingsByScores.get(scores)
+  if (known?.winner === winner) return known.standings
+  const standings = seatsOf(paddles)
+    .map((seat) => ({ seat, score: scores[seat], gamesWon: seat === winner ? 1 : 0 }))
+    .sort((a, b) => b.gamesWon - a.gamesWon || b.score - a.score || a.seat - b.seat)
+  standingsByScores.set(scores, { standings, winner })
+  return standings
+}
+
+const outcome = (state: PongState): Outcome => ({
+  standings: standingsOf(state),
+  winner: state.winner,
+  over: state.phase === "over"
 })
 
 const view = (state: PongState): PongView => {

@@ -1,4 +1,5 @@
 /** Player movement. It uses a few fixed strides per axis and tick, so prediction matches the host exactly. */
+import type { SeatId } from "../../protocol/Ids.ts"
 import type { SeatInput } from "../Game.ts"
 import { gatherRules, onLattice, xMax, yMax } from "./Field.ts"
 import type { GatherInput, GatherPlayer, GatherState } from "./Schemas.ts"
@@ -21,7 +22,9 @@ export const steer = (player: GatherPlayer, { dash, dx, dy }: GatherInput, isCro
   if (player.away) return player
   const starts = dash === true && !isCrowned && player.rest === undefined && (dx !== 0 || dy !== 0)
   if (!starts && player.dx === dx && player.dy === dy) return player
-  return { ...player, dx, dy, ...(starts && { rest: dashTicks + breathTicks }) }
+  const { x, y } = player
+  const rest = starts ? dashTicks + breathTicks : player.rest
+  return rest === undefined ? { x, y, dx, dy } : { x, y, dx, dy, rest }
 }
 
 /** Moves a player by one tick. */
@@ -36,15 +39,22 @@ export const run = (player: GatherPlayer, isCrowned: boolean): GatherPlayer => {
   return x === player.x && y === player.y ? player : { x, y, dx, dy }
 }
 
+/** In ascending order. Listing a record's numeric keys is slow, so a tick does it once. */
+export const seatsOf = (players: GatherState["players"]): ReadonlyArray<SeatId> => {
+  const seats: Array<SeatId> = []
+  for (const key of Object.keys(players)) seats.push(Number(key) as SeatId)
+  return seats
+}
+
 /** Applies the inputs and moves all players by one tick. Players who do not change keep their identity. */
 export const runAll = (
   { crown, players }: Pick<GatherState, "crown" | "players">,
+  seats: ReadonlyArray<SeatId>,
   inputs: ReadonlyArray<SeatInput<GatherInput>>
 ): GatherState["players"] => {
   const next: Record<string, GatherPlayer> = {}
   let changed = false
-  for (const key of Object.keys(players)) {
-    const seat = Number(key)
+  for (const seat of seats) {
     const isCrowned = crown === seat
     let player = players[seat]
     for (const each of inputs) if (each.seat === seat) player = steer(player, each.input, isCrowned)

@@ -8,7 +8,13 @@ import type { GatherPhase, GatherPlace, GatherScore, GatherState, GatherView } f
 
 const { breathTicks, celebrationTicks, handful, pointsToWin, rounds, roundsToWin, tickRate, triumphTicks } = gatherRules
 
+type Seats = ReadonlyArray<SeatId>
+
 export const playing: GatherPhase = { name: "playing" }
+
+/** For the changes of every tick. V8 reads the result of a spread several times more slowly. */
+export const changed = (state: GatherState, change: Partial<GatherState>): GatherState =>
+  Object.assign({}, state, change)
 
 /** Whether a seat plays in this round. A final is only for the present players with the most round wins. */
 export const takesPart = ({ players, round, scoreboard }: GatherView, seat: string | number): boolean =>
@@ -52,11 +58,11 @@ const canWear = ({ players, scoreboard }: GatherState, seat: string | number): b
 // --- dashing into others ---------------------------------------------------------------------------------------------
 
 /** The nearest player that a dashing player touches and can steal from. Ties go to the lowest seat. */
-const victimOf = (state: GatherState, seat: string): string | null => {
+const victimOf = (state: GatherState, seats: Seats, seat: SeatId): SeatId | null => {
   const player = state.players[seat]
-  let victim: string | null = null
+  let victim: SeatId | null = null
   let nearest = Infinity
-  for (const other of Object.keys(state.players)) {
+  for (const other of seats) {
     const them = state.players[other]
     if (other === seat || them.away || dashes(them) || !overlap(player, them)) continue
     const distance = distanceSquared(player, them)
@@ -71,11 +77,12 @@ const victimOf = (state: GatherState, seat: string): string | null => {
  * A player who dashes into another steals an item, and the crown too if the victim wore it and the thief now holds
  * five. Both then enter the dash cooldown. Two dashing players cannot steal from each other.
  */
-export const rob = (state: GatherState): GatherState => {
+export const rob = (state: GatherState, seats: Seats): GatherState => {
+  const { players: before } = state
   let next = state
-  for (const seat of Object.keys(state.players)) {
-    if (!dashes(state.players[seat]) || !takesPart(state, seat)) continue
-    const victim = victimOf(state, seat)
+  for (const seat of seats) {
+    if (!dashes(before[seat]) || !takesPart(state, seat)) continue
+    const victim = victimOf(state, seats, seat)
     if (victim === null || next.scoreboard[victim].held === 0 || next.phase.name !== "playing") continue
     const { [seat]: robber, [victim]: robbed } = next.players
     const players = {
@@ -84,9 +91,8 @@ export const rob = (state: GatherState): GatherState => {
       [victim]: { ...robbed, rest: breathTicks }
     }
     const lost = withLine({ ...next, players }, victim, { held: next.scoreboard[victim].held - 1 })
-    const robbing = Number(seat) as SeatId
-    next = get(lost, robbing)
-    if (next.crown === Number(victim) && canWear(next, robbing)) next = { ...next, crown: robbing }
+    next = get(lost, seat)
+    if (next.crown === victim && canWear(next, seat)) next = { ...next, crown: seat }
   }
   return next
 }
@@ -103,17 +109,16 @@ interface Touch {
  * The items collected in this tick, nearest first. An item that several players touch goes to the one whose centre is
  * nearest, and ties go to the lowest seat.
  */
-const touches = (state: GatherState): ReadonlyArray<Touch> => {
+const touches = (state: GatherState, seats: Seats): ReadonlyArray<Touch> => {
+  const { gatherables, players } = state
   const found: Array<Touch> = []
-  // JavaScript iterates integer keys below 2^32 − 1 in ascending order, and seats are below 2^31.
-  const seats = Object.keys(state.players)
-  for (const place of state.gatherables) {
+  for (const place of gatherables) {
     let nearest: Touch | null = null
     for (const seat of seats) {
-      const player = state.players[seat]
+      const player = players[seat]
       if (player.away || !overlap(player, place) || !takesPart(state, seat)) continue
       const distance = distanceSquared(player, place)
-      if (nearest === null || distance < nearest.distance) nearest = { seat: Number(seat) as SeatId, place, distance }
+      if (nearest === null || distance < nearest.distance) nearest = { seat, place, distance }
     }
     if (nearest !== null) found.push(nearest)
   }
@@ -121,9 +126,9 @@ const touches = (state: GatherState): ReadonlyArray<Touch> => {
 }
 
 /** Awards each touched item, stopping if someone wins. */
-export const gather = (state: GatherState): GatherState => {
+export const gather = (state: GatherState, seats: Seats): GatherState => {
   let next = state
-  for (const { place, seat } of touches(state)) {
+  for (const { place, seat } of touches(state, seats)) {
     if (next.phase.name !== "playing") return next
     next = replaceGatherables(get(next, seat), (other) => other === place)
   }
@@ -133,19 +138,18 @@ export const gather = (state: GatherState): GatherState => {
 // --- the crown -------------------------------------------------------------------------------------------------------
 
 /** The wearer keeps the crown while eligible. After that it goes to the lowest eligible seat. */
-const wearerOf = (state: GatherState): SeatId | null => {
+const wearerOf = (state: GatherState, seats: Seats): SeatId | null => {
   if (state.crown !== null && canWear(state, state.crown)) return state.crown
-  for (const seat of Object.keys(state.players)) if (canWear(state, seat)) return Number(seat) as SeatId
-  return null
+  return seats.find((seat) => canWear(state, seat)) ?? null
 }
 
 /** Updates the crown and awards its wearer a point each second. */
-export const wear = (state: GatherState): GatherState => {
+export const wear = (state: GatherState, seats: Seats): GatherState => {
   if (state.phase.name !== "playing") return state
-  const crown = wearerOf(state)
+  const crown = wearerOf(state, seats)
   if (crown === null) return state.crown === null ? state : { ...state, crown }
   const ticks = state.ticks + 1
-  return ticks < tickRate ? { ...state, crown, ticks } : point({ ...state, crown, ticks: 0 }, crown)
+  return ticks < tickRate ? changed(state, { crown, ticks }) : point(changed(state, { crown, ticks: 0 }), crown)
 }
 
 // --- rounds ----------------------------------------------------------------------------------------------------------

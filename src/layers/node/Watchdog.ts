@@ -11,7 +11,7 @@ import { type Interrupter, RuleTimeout, slowMs, timedOut } from "../../core/faul
 /** What the two threads share. */
 const layout = {
   /** The indexes of the cells. `task` is 0, the number of the running task, or the reason for stopping it. */
-  cells: { task: 0, isReady: 1, withinMs: 2, heapLeftMiB: 3, never: 4 },
+  cells: { task: 0, isReady: 1, withinMs: 2, heapLeftMiB: 3, never: 4, isParked: 5, batches: 6 },
   reasons: { time: -1, memory: -2 },
   slowMs,
   slowCall: "void globalThis[Symbol.for('hostless/slow')]()"
@@ -20,26 +20,36 @@ const layout = {
 const [taskKey, slowKey] = [Symbol.for("hostless/task"), Symbol.for("hostless/slow")]
 const taskCall = { expression: "void globalThis[Symbol.for('hostless/task')]()" }
 const startMsMax = 5_000
+const heapEveryMs = 100
 const taskNumberMax = 2 ** 30
 
 /** The thread's program. It gets this function's text, so there must be no outer names and no inner functions. */
 const watch = (shared: Int32Array, { cells, reasons, slowCall, slowMs: noticeMs }: typeof layout): never => {
   const { Session } = process.getBuiltinModule("node:inspector")
   const memoryBytes = Math.min(process.getBuiltinModule("node:os").totalmem(), process.constrainedMemory() || Infinity)
-  const [pollMs, gapMaxMs, mebibyte] = [10, 200, 2 ** 20]
+  const [pollMs, idlePollMs, gapMaxMs, mebibyte] = [10, 40, 200, 2 ** 20]
   Atomics.store(shared, cells.isReady, 1)
   Atomics.notify(shared, cells.isReady)
-  for (;;) {
-    Atomics.wait(shared, cells.task, 0)
-    const task = Atomics.load(shared, cells.task)
-    Atomics.wait(shared, cells.never, 0, pollMs)
-    if (task <= 0 || Atomics.load(shared, cells.task) !== task) continue
+  for (let batches = 0, task = 0;;) {
+    // Waking this thread for every tick would cost more than polling. It parks when no rules have run since the last poll.
+    if (Atomics.load(shared, cells.batches) === batches) {
+      Atomics.store(shared, cells.isParked, 1)
+      Atomics.wait(shared, cells.task, 0)
+      Atomics.store(shared, cells.isParked, 0)
+    }
+    batches = Atomics.load(shared, cells.batches)
+    const previous = task
+    task = Atomics.load(shared, cells.task)
+    if (task <= 0 || task !== previous) {
+      Atomics.wait(shared, cells.never, 0, task > 0 ? pollMs : idlePollMs)
+      continue
+    }
 
     const [withinMs, cpu, bytes] = [shared[cells.withinMs]!, process.cpuUsage(), process.memoryUsage.rss()]
     // An array that grows needs its old and its new copy at once, and V8 aborts if one reaches a gigabyte.
     const leftBytes = Math.min(shared[cells.heapLeftMiB]! * mebibyte, memoryBytes - bytes)
     const bytesMax = Math.max(64 * mebibyte, Math.min(leftBytes / 2, 512 * mebibyte * Math.max(1, withinMs / 2_000)))
-    for (let ranMs = 0, reportAtMs = noticeMs - 2 * pollMs; Atomics.load(shared, cells.task) === task;) {
+    for (let ranMs = 0, reportAtMs = noticeMs - pollMs - idlePollMs; Atomics.load(shared, cells.task) === task;) {
       const sinceNanos = process.hrtime.bigint()
       Atomics.wait(shared, cells.never, 0, pollMs)
       // A long gap means that the process was paused. One that is starved or blocked gets more time.
@@ -65,6 +75,7 @@ export class Watchdog {
   private readonly shared = new Int32Array(new SharedArrayBuffer(4 * Object.keys(layout.cells).length))
   private hasWaited = false
   private taskNumber = 0
+  private measuredAtMs = -Infinity
 
   private constructor(private readonly session: Inspector.Session) {
     const program = `(${watch})(...require("node:worker_threads").workerData)`
@@ -93,17 +104,26 @@ export class Watchdog {
     return Atomics.load(this.shared, layout.cells.isReady) === 1
   }
 
+  /** The statistics cost as much as the ticks of several rooms, and the thread allows a task only half of what is left. */
+  private measureHeap(): void {
+    const nowMs = performance.now()
+    if (nowMs - this.measuredAtMs < heapEveryMs) return
+    this.measuredAtMs = nowMs
+    this.shared[layout.cells.heapLeftMiB] = getHeapStatistics().total_available_size / 2 ** 20
+  }
+
   readonly run: Interrupter["run"] = (task, count, withinMs, onSlow) => {
     const { shared } = this
     const { cells, reasons } = layout
     let at = 0
     shared[cells.withinMs] = withinMs
-    shared[cells.heapLeftMiB] = getHeapStatistics().total_available_size / 2 ** 20
+    this.measureHeap()
+    Atomics.add(shared, cells.batches, 1)
     Reflect.set(globalThis, taskKey, () => {
       for (; at < count; at++) {
         const number = this.taskNumber = this.taskNumber % taskNumberMax + 1
         Atomics.store(shared, cells.task, number)
-        Atomics.notify(shared, cells.task)
+        if (Atomics.load(shared, cells.isParked) === 1) Atomics.notify(shared, cells.task)
         task(at)
         // Once the watchdog has decided to stop this task, its order must not hit any other code.
         if (Atomics.compareExchange(shared, cells.task, number, 0) !== number) Atomics.wait(shared, cells.never, 0)

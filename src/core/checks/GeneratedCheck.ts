@@ -9,6 +9,7 @@
 import type { Schema, SchemaAST } from "effect"
 import { passes, rangeOf } from "../../protocol/Filters.ts"
 import { schemaOf, typeOf } from "../../protocol/PlainForm.ts"
+import { generated } from "../GeneratedCode.ts"
 import { changeGuard } from "./ChangeValidation.ts"
 import { fieldOf, isRecord, keysToCheck, longListMin, noEntries, noFields } from "./Counterparts.ts"
 import { growthOf, headerBytes, keyBytes, numberBytes } from "./Growth.ts"
@@ -24,18 +25,21 @@ const helpers = { fieldOf, isPlainRecord, isRecord, keyBytes, keysToCheck, noEnt
 
 /** Writes a function for each container in a schema. Of the schema, only quoted names and numbers enter the source. */
 class Generator {
-  private readonly constants: Array<unknown> = []
+  private readonly constants: Record<string, unknown> = { ...helpers }
   private readonly functions: Array<string> = []
 
-  build(root: SchemaAST.AST, depthMax: number): GeneratedCheck {
-    const check = this.define(`return ${this.growth(root, "value", "before", depthMax)}`)
-    const constants = this.constants.map((_, at) => `constant${at}`)
-    const source = `"use strict"\n${this.functions.join("\n")}\nreturn ${check}`
-    return new Function(...Object.keys(helpers), ...constants, source)(...Object.values(helpers), ...this.constants)
+  build(root: SchemaAST.AST, depthMax: number): GeneratedCheck | null {
+    const source = (): string => {
+      const check = this.define(`return ${this.growth(root, "value", "before", depthMax)}`)
+      return `${this.functions.join("\n")}\nreturn ${check}`
+    }
+    return generated(source, this.constants)
   }
 
   private constant(value: unknown): string {
-    return `constant${this.constants.push(value) - 1}`
+    const name = `constant${Object.keys(this.constants).length}`
+    this.constants[name] = value
+    return name
   }
 
   private define(body: string): string {
@@ -161,18 +165,8 @@ class Generator {
 
 const confirmsNothing: GeneratedCheck = () => NaN
 
-/** A page's content security policy may forbid generated code, and the browser reports even a failed attempt. */
-const mayGenerate = (): boolean => Reflect.get(globalThis, "process")?.release?.name === "node"
-
-const generate = (schema: Schema.Schema.AnyNoContext, depthMax: number): GeneratedCheck => {
-  try {
-    return mayGenerate() ? new Generator().build(typeOf(schema), depthMax) : confirmsNothing
-  } catch (thrown) {
-    // Node can forbid it too.
-    if (thrown instanceof EvalError) return confirmsNothing
-    throw thrown
-  }
-}
+const generate = (schema: Schema.Schema.AnyNoContext, depthMax: number): GeneratedCheck =>
+  new Generator().build(typeOf(schema), depthMax) ?? confirmsNothing
 
 /** Returns a function that gives the check for a schema. Values that are nested deeper than `depthMax` are not confirmed. */
 export const generatedChecks = (depthMax: number): (schema: Schema.Schema.AnyNoContext) => GeneratedCheck => {

@@ -2,6 +2,7 @@
  * Structs and tuples. A delta has one "changed" bit per field, followed by the deltas of the changed fields. Rare
  * fields come last, behind one shared bit that says whether any of them changed.
  */
+import { generated } from "../GeneratedCode.ts"
 import type { BitReader, BitWriter } from "./Bits.ts"
 import type { Part } from "./Part.ts"
 import { heldEntries } from "./Rounding.ts"
@@ -62,6 +63,32 @@ const writeField = ({ isOptional, name, part }: Field, out: BitWriter, value: Va
   return false
 }
 
+type GroupWriter = (out: BitWriter, value: Values, base: Values) => boolean
+
+/** `writeGroup` with the names of the fields built in, which takes half as long. */
+const writerOf = (group: Group): GroupWriter => {
+  const { fields, isRare } = group
+  const ofField = ({ isOptional, name }: Field, index: number): string =>
+    `before = base[${JSON.stringify(name)}], after = value[${JSON.stringify(name)}]
+    if (!Object.is(after, before)) {
+      const at = out.at, mayGo = ${isOptional} && before !== undefined
+      if (mayGo) out.bits(after === undefined ? 1 : 0, 1)
+      if ((mayGo && after === undefined) || part${index}.write(out, after, before)) mask |= ${1 << index}
+      else out.at = at
+    }`
+  const source = (): string =>
+    `return (out, value, base) => {
+      let start = out.at, mask = 0, before, after
+      out.bits(${+isRare}, ${+isRare + fields.length})
+      ${fields.map(ofField).join("\n")}
+      if (mask !== 0) out.set(start + ${+isRare}, mask)
+      else if (${isRare}) out.at = start, out.bits(0, 1)
+      return mask !== 0
+    }`
+  const parts = Object.fromEntries(fields.map(({ part }, index) => [`part${index}`, part]))
+  return generated<GroupWriter>(source, parts) ?? ((out, value, base) => writeGroup(group, out, value, base))
+}
+
 const readGroup = ({ fields, isRare }: Group, from: BitReader, into: Values, base: Values): void => {
   const mask = isRare && from.bits(1) === 0 ? 0 : from.bits(fields.length)
   for (let index = 0; index < fields.length; index++) {
@@ -96,15 +123,20 @@ export const struct = (fields: ReadonlyArray<Field>, empty: () => object): Part 
   const rare = fields.filter(({ isRare }) => isRare)
   const ordered = [...usual, ...rare]
   const groups = [...groupsOf(usual, false), ...groupsOf(rare, true)]
+  let writers: ReadonlyArray<GroupWriter> | undefined
   const shapeOf = ({ isOptional, name, part }: Field) => `${quoted(name)}${isOptional ? "?" : ""}:${part.shape}`
   return {
     ...heldOf(fields),
     shape: `{${usual.map(shapeOf).join()};${rare.map(shapeOf).join()}}`,
     write: (out, value, base) => {
       if (typeof value !== "object" || value === null) throw new TypeError(`${String(value)} is not an object`)
-      let changed = base === undefined
-      if (base === undefined) { for (const field of ordered) writeNew(field, out, value) }
-      else for (const group of groups) changed = writeGroup(group, out, value, base) || changed
+      if (base === undefined) {
+        for (const field of ordered) writeNew(field, out, value)
+        return true
+      }
+      writers ??= groups.map(writerOf)
+      let changed = false
+      for (const write of writers) changed = write(out, value, base) || changed
       return changed
     },
     read: (from, base) => {

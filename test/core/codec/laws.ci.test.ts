@@ -1,7 +1,7 @@
 /** Laws for every schema: values round-trip against any base, and arbitrary bytes are harmless. */
 import { Arbitrary, Schema } from "effect"
 import { inspect, isDeepStrictEqual } from "node:util"
-import { assert, beforeEach, describe, it } from "vitest"
+import { assert, beforeEach, describe, it, vi } from "vitest"
 import { type BitReader, BitWriter, readEdition, Unreadable } from "../../../src/core/codec/Bits.ts"
 import { type Codec, compile } from "../../../src/core/codec/Codec.ts"
 import { FastCheck as fc } from "../../setup/chance.ts"
@@ -49,6 +49,23 @@ describe.each([1, 2] as const)("a codec of any schema, in edition %s", (edition)
           if (!differs) assert.strictEqual(out.at, 1)
           held = read(codec, out.taken(), at === 0 ? whole : held)
           assert.deepStrictEqual(normal(held), normal(value))
+        }
+      }),
+      { numRuns: soaked(150, 1_500) }
+    )
+  })
+
+  it("writes the same deltas where generated code is forbidden", () => {
+    fc.assert(
+      fc.property(cases, ({ schema, values: [base, value] }) => {
+        const generated = written(compile(schema), value, base)
+        vi.stubGlobal("Function", function() {
+          throw new EvalError("forbidden")
+        })
+        try {
+          assert.deepStrictEqual(written(compile(schema), value, base), generated)
+        } finally {
+          vi.unstubAllGlobals()
         }
       }),
       { numRuns: soaked(150, 1_500) }

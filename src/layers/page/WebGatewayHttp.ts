@@ -19,6 +19,7 @@ import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import { isForwarded, refuseUpgrade } from "../http/RequestChecks.ts"
 import * as WebSocketWriter from "../http/WebSocketWriter.ts"
 import { atOnce } from "../screens/Screen.ts"
+import * as Guarded from "../sockets/Guarded.ts"
 import * as PageInfo from "./PageInfo.ts"
 import * as PageMembers from "./PageMembers.ts"
 import * as PageOperations from "./PageOperations.ts"
@@ -50,11 +51,12 @@ const make = Effect.gen(function*() {
       )
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
+      Guarded.upgraded(duplex)
       const { send, sendBoth } = WebSocketWriter.make(ws, duplex)
       const screen = screens.attach({
         isNearby: visitor.isHere && !socket.isProxied && !isForwarded(request.headers),
         isOpen: () => ws.readyState === 1,
-        bufferedBytes: () => ws.bufferedAmount,
+        bufferedBytes: () => duplex.writableLength,
         send,
         sendBoth,
         sendNewest: null,

@@ -80,6 +80,11 @@ const callBackOnClose = (_request: Http.IncomingMessage, response: Http.ServerRe
   }
 }
 
+const releases = new WeakMap<object, () => void>()
+
+/** The connection no longer speaks HTTP, so its server need not check its timeouts. */
+export const upgraded = (socket: object): void => releases.get(socket)?.()
+
 /**
  * Node checks timeouts even without a connection, which would be most of an idle process's wake-ups. Its own listener for
  * "listening" restarts that timer with the server's current interval.
@@ -95,7 +100,10 @@ const lookOnlyWhileConnected = (server: Http.Server & { connectionsCheckingInter
   server.on("listening", () => isListening = true).on("close", () => isListening = false)
   server.on("connection", (socket) => {
     if (connections++ === 0) lookEvery(lookEveryMs)
-    socket.once("close", () => --connections === 0 && lookEvery(unconnectedLookEveryMs))
+    releases.set(socket, () => {
+      if (releases.delete(socket) && --connections === 0) lookEvery(unconnectedLookEveryMs)
+    })
+    socket.once("close", () => upgraded(socket))
   })
 }
 

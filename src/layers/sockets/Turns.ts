@@ -39,6 +39,8 @@ let spentMs = 0
 let tookMs = 0
 /** The event loop's total active time at the start of this turn, in milliseconds. */
 let workedMs = 0
+/** When the last piece of work ended. */
+let endedMs = 0
 let isScheduled = false
 let lastFromMs = 0
 let timer: NodeJS.Timeout | null = null
@@ -49,13 +51,16 @@ export const isOver = (): boolean => spentMs >= turnMs
 /** Runs `work`, charges it to the current turn and returns its duration. `most` caps the charge, in milliseconds. */
 export const spend = (work: () => void, most = pieceMsMost): number => {
   const began = performance.now()
+  // After such a gap, other work has had its turn.
+  if (began - endedMs > turnMsLeast && !isScheduled) spentMs = 0
   work()
-  const pieceMs = performance.now() - began
+  endedMs = performance.now()
+  const pieceMs = endedMs - began
   tookMs += pieceMs
   // Cap the charge: the OS may have preempted the process, and charging for that would starve the connections.
   spentMs += Math.min(pieceMs, most)
   // Starting a turn takes an iteration of the event loop, which costs more than reading a player's message.
-  if (spentMs >= pieceMsMost) schedule()
+  if (isOver()) schedule()
   return pieceMs
 }
 

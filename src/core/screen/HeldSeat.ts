@@ -49,7 +49,8 @@ export const look = (held: HeldSeat, standing: Standing, nowMs: number, patience
   if (held.end !== null) return [held, null]
   if (!held.isPresent) return [held, standing._tag === "here" ? "quit" : null]
   if (standing._tag === "here") {
-    return [granted(held, standing.seat), standing.seat === held.seat ? null : "tell"]
+    if (standing.seat !== held.seat) return [granted(held, standing.seat), "tell"]
+    return [held.missingSinceMs === null ? held : granted(held, standing.seat), null]
   }
   if (standing._tag === "elsewhere" && held.seat !== null) return [{ ...held, missingSinceMs: null }, null]
   const missingSinceMs = held.missingSinceMs ?? nowMs

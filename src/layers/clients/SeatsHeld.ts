@@ -28,6 +28,7 @@ import type { Replica } from "../../services/Replica.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import { Leaving } from "./Leaving.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
+import { SeatMonitor } from "./SeatMonitor.ts"
 import { randomToken } from "./Tokens.ts"
 
 /** Read access to rooms, on a node or a gateway. */
@@ -73,8 +74,7 @@ interface SeatDeps {
   readonly leaving: Leaving
   /** The number of local holders of each seat, by `keyOf`. */
   readonly holders: Map<string, number>
-  /** One function per held seat, which checks the seat and takes any action that is needed. */
-  readonly looks: Set<() => Effect.Effect<void>>
+  readonly monitor: SeatMonitor
   /** The room state behind one of this node's views. */
   readonly stateOf: (shown: ShownView) => Room.RoomState | undefined
 }
@@ -210,7 +210,7 @@ const asking = ({ acting, peerId: node, replica, server }: SeatDeps, room: RoomI
 
 const take = (deps: SeatDeps): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
-    const { config, looks, peerId, replica, server, stateOf } = deps
+    const { config, monitor, peerId, replica, server, stateOf } = deps
     const tenure = new Tenure(player)
     const { claim, claim: { tokenHash } } = tenure
     deps.leaving.cancel(keyOf(room, tokenHash))
@@ -232,6 +232,7 @@ const take = (deps: SeatDeps): Client["take"] =>
           : server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat: found.seat, for: why })))
     const perform = ([next, wanted]: ReturnType<typeof HeldSeats.look>): Effect.Effect<void> => {
       held = next
+      if (wanted !== null) monitor.unsettle(room)
       return wanted === null
         ? Effect.void
         : wanted === "ask"
@@ -274,13 +275,13 @@ const take = (deps: SeatDeps): Client["take"] =>
       Effect.raceFirst(barred ? Effect.raceFirst(Effect.flip(barred), refused) : refused, acquire)
     )
     if (barred) yield* errand("barred room watcher", Effect.flatMap(barred, lose))
+    const forget = monitor.add(room, { look, isSettled: () => held.isPresent && standing()._tag === "here" })
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
-        looks.delete(look)
+        forget()
         actions.close("the player left the seat")
       })
     )
-    looks.add(look)
     const lookAtRefusal = Effect.catchAll(refused, (error) =>
       Effect.suspend(() => {
         held = HeldSeats.refused(held, standing())
@@ -346,15 +347,8 @@ export const make = Effect.fnUntraced(
      */
     const orphans = new Map<string, number>()
 
-    const looks: SeatDeps["looks"] = new Set()
-    const lookAtAll = Effect.gen(function*() {
-      for (const look of looks) {
-        const wanted = look()
-        // Skip the yield for the usual case: nearly all seats need no action.
-        if (wanted !== Effect.void) yield* wanted
-      }
-    })
-    yield* organ("seat monitor", paced(config.repeatMs, idleMs, lookAtAll))
+    const monitor = new SeatMonitor((room) => replica.now(room))
+    yield* organ("seat monitor", paced(config.repeatMs, idleMs, monitor.lookAtAll))
 
     /**
      * Releases seats that have no player. A player's departure is sent only once, so it can be lost in a failover or
@@ -381,7 +375,7 @@ export const make = Effect.fnUntraced(
     return {
       giveUpOrphans,
       isOutdated: (room: RoomId, player: Player) => new Tenure(player).isSuperseded(replica.now(room)),
-      take: take({ acting, config, holders, layerScope, leaving, looks, peerId, refused, replica, server, stateOf })
+      take: take({ acting, config, holders, layerScope, leaving, monitor, peerId, refused, replica, server, stateOf })
     }
   }
 )

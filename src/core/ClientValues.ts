@@ -43,7 +43,14 @@ class Unsendable {
 /** UTF-8 cannot hold half a surrogate pair, and its decoders drop a leading byte order mark. */
 const unstable = /^\ufeff+|\p{Surrogate}/gu
 
-const normalText = (text: string): string => text.replace(unstable, (found) => found[0] === "\ufeff" ? "" : "\ufffd")
+const firstSurrogate = 0xd800
+
+const normalText = (text: string): string => {
+  // A replacement with a callback is slow even if nothing matches.
+  let at = 0
+  while (at < text.length && text.charCodeAt(at) < firstSurrogate) at++
+  return at === text.length ? text : text.replace(unstable, (found) => found[0] === "\ufeff" ? "" : "\ufffd")
+}
 
 /** `__proto__` sets an object's prototype, and encoders call `toJSON`. */
 const isReserved = (key: string): boolean => key === "__proto__" || key === "toJSON"

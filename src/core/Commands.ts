@@ -36,9 +36,13 @@ export const stateOf = (result: unknown): unknown => {
   return unwrapped(result)
 }
 
+/** Whether a state is known to be plain data, which has no `undefined` fields. */
+export type IsPlain = (state: unknown, before: unknown) => boolean
+
 /** A rule's result without the `undefined` fields of its state. `before` is the state that the rule was given. */
-export const normalised = (result: unknown, before?: unknown): unknown => {
+export const normalised = (result: unknown, before?: unknown, isPlain?: IsPlain): unknown => {
   const returned = unwrapped(result)
+  if (returned === before || isPlain?.(returned, before)) return result
   const state = withoutUndefined(returned, before)
   return Object.is(state, returned) ? result : returned === result ? state : including(state, commandsOf(result))
 }

@@ -10,10 +10,14 @@ import { eventsWeightMax, weightOf } from "./codec/Weight.ts"
 /** A seat gets no further input into a tick once its inputs there have this weight. */
 const seatWeightMax = 4_096
 
+const none: ReadonlyArray<AppliedInput> = []
+
 export class InputBuffer {
   private readonly waiting = new Map<SeatId, Array<NumberedInput>>()
   /** The tick of each waiting input, in ascending order, for the seats whose inputs have one. */
   private readonly ticks = new Map<SeatId, ReadonlyArray<number>>()
+  /** Most ticks have no inputs, and this spares them a read of the map. */
+  private isEmpty = true
 
   /**
    * Queues a seat's new inputs and returns the number of duplicates. `applied` is the last number that the room has
@@ -34,6 +38,7 @@ export class InputBuffer {
       else if (input[0] === expected && (queue?.length ?? 0) < inputsPerMessageMax) {
         if (queue === undefined) this.waiting.set(seat, queue = [])
         queue.push(input)
+        this.isEmpty = false
         if (ticks !== undefined) this.schedule(seat, ticks[input[0] - inputs[0]![0]] ?? 0)
         expected++
       } else break
@@ -52,15 +57,17 @@ export class InputBuffer {
    * (see `weightOf`). The seats that do not fit wait, and come first next time. Inputs for a later `tick` stay.
    */
   take(perSeat: number, weightMax = eventsWeightMax / 4, tick = Infinity): ReadonlyArray<AppliedInput> {
-    if (this.waiting.size === 0) return []
+    if (this.isEmpty) return none
     const isDue = (seat: SeatId, index: number): boolean => (this.ticks.get(seat)?.[index] ?? 0) <= tick
-    const due = Array.from(this.waiting).filter(([seat]) => isDue(seat, 0))
+    const due: Array<SeatId> = []
+    for (const seat of this.waiting.keys()) if (isDue(seat, 0)) due.push(seat)
     const each = Math.min(perSeat, Math.max(1, Math.floor(inputsPerTickMax / due.length)))
     const taken: Array<AppliedInput> = []
     let weight = 0
-    const fits = ([next]: ReadonlyArray<NumberedInput>): boolean =>
-      next !== undefined && (weight === 0 || weight + weightOf(next[1]) <= weightMax)
-    for (const [seat, queue] of due) {
+    const fits = (queue: ReadonlyArray<NumberedInput>): boolean =>
+      queue.length > 0 && (weight === 0 || weight + weightOf(queue[0]![1]) <= weightMax)
+    for (const seat of due) {
+      const queue = this.waiting.get(seat)!
       if (queue.length > 0 && !fits(queue)) break
       const full = weight + seatWeightMax
       let count = 0
@@ -75,7 +82,8 @@ export class InputBuffer {
       this.waiting.set(seat, queue)
       if (ticks !== undefined) this.ticks.set(seat, ticks.slice(count))
     }
-    return taken.sort(([a], [b]) => a - b)
+    this.isEmpty = this.waiting.size === 0
+    return due.length === 1 ? taken : taken.sort((a, b) => a[0] - b[0])
   }
 
   /** Removes and returns all queued inputs by seat, to hand them to a successor. */
@@ -84,9 +92,13 @@ export class InputBuffer {
       const ticks = this.ticks.get(queued[0])
       return ticks === undefined ? queued : [...queued, ticks] as const
     })
+    this.clear()
+    return all
+  }
+
+  clear(): void {
     this.waiting.clear()
     this.ticks.clear()
-    return all
   }
 
   forget(seat: SeatId): void {

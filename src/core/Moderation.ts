@@ -3,6 +3,7 @@ import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol
 import type { SeatId, Seq, TokenHash } from "../protocol/Ids.ts"
 import type { SeatRefusal } from "../protocol/Input.ts"
 import { barredMax, type Measure, type Moderation, type ModerationView } from "../protocol/Moderation.ts"
+import { phaseOf } from "./Phase.ts"
 
 /** The moderator of a room that has none. No secret has this hash. */
 export const nobody = "0".repeat(64) as TokenHash
@@ -31,7 +32,7 @@ export const holds = (state: RoomState, measure: Measure): boolean => {
     case "remove":
       return seatOf(state, measure.seat) === undefined
     case "close":
-      return state.ended || state.closing === true
+      return !phaseOf(state).isOpen
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * A ring buffer of a room's latest events, for followers that missed some. A follower that needs older ones gets a
+ * A room's latest events, for followers that missed some. A follower that needs older ones gets a
  * snapshot.
  */
 import type { Event, EventOf } from "../protocol/Event.ts"
@@ -16,12 +16,13 @@ export interface End {
 
 /** Ticks whose inputs encode to more than this are stored unpacked. */
 const packedBytesMax = 2_048
+/** Old events are dropped in batches. */
+const forgetEvery = 32
 
-/** Packs a tick's inputs into a string with one character per byte. Returns null if there are no inputs. */
-const packed = (event: EventOf<"tick">): EventOf<"tick"> | string | null => {
-  if (event.inputs.length === 0) return null
+/** Packs a tick's inputs into a string with one character per byte. */
+const packed = (event: EventOf<"tick">): EventOf<"tick"> | string => {
   const bytes = encodeBody(event.inputs, "msgpack")
-  return bytes.length > packedBytesMax ? event : String.fromCharCode(...bytes)
+  return bytes.length > packedBytesMax ? event : Reflect.apply(String.fromCharCode, null, bytes)
 }
 
 const tickOf = (seq: Seq, inputs: string | null): EventOf<"tick"> => ({
@@ -34,40 +35,43 @@ const tickOf = (seq: Seq, inputs: string | null): EventOf<"tick"> => ({
 
 export class RecentEvents {
   /**
-   * Indexed by event number. A tick is stored as its packed inputs, or null if it has none. Hundreds of rooms hold
-   * hundreds of thousands of ticks, and as objects those would cost more in garbage collection than the game itself.
+   * The events other than empty ticks, oldest first, and their numbers. A tick is stored as its packed inputs. Hundreds of
+   * rooms hold hundreds of thousands of ticks, and as objects those would cost more in garbage collection than the game.
    */
-  private readonly ring: Array<Event | string | null>
-  private newest: Seq = 0 as Seq
-  private count = 0
-  /** The first event of each reign, oldest first. */
+  private events: Array<Event | string> = []
+  private seqs: Array<number> = []
+  private newest = 0
+  /** The first event of each reign, oldest first, and the latest reign. */
   private reigns: Array<End> = []
-  /** The position just before the oldest stored event, if known. */
+  private reign: ReignRef | null = null
+  /** The position at the last reset, if known. */
   private base: End | null = null
 
   /** `max` is the number of events to keep, at least 1. */
-  constructor(readonly max: number) {
-    this.ring = new Array<Event | string | null>(max).fill(null)
-  }
+  constructor(readonly max: number) {}
 
   /** Appends an event. If it does not directly follow the newest one, the buffer is cleared first. */
   push(event: Event, reign: ReignRef): void {
-    if (event.seq !== this.newest + 1) this.reset(null)
-    if (this.count === this.max) this.forgetOldest()
-    this.count++
-    this.ring[event.seq % this.max] = event._tag === "tick" ? packed(event) : event
-    this.newest = event.seq
-    const last = this.reigns.at(-1)
-    if (last === undefined || !equals(last.reign, reign)) this.reigns.push({ seq: event.seq, reign })
+    const { seq } = event
+    if (seq !== this.newest + 1) this.reset(null)
+    this.newest = seq
+    if (reign !== this.reign && !equals(reign, this.reign)) this.reigns.push({ seq, reign })
+    this.reign = reign
+    if (event._tag !== "tick" || event.inputs.length > 0) {
+      this.events.push(event._tag === "tick" ? packed(event) : event)
+      this.seqs.push(seq)
+    }
+    if (seq % forgetEvery === 0) this.forgetOld()
   }
 
   /** Clears the buffer. The next event pushed follows `end`. */
   reset(end: End | null): void {
-    this.ring.fill(null)
-    this.count = 0
+    this.events = []
+    this.seqs = []
     this.reigns = []
+    this.reign = null
     this.base = end
-    this.newest = end?.seq ?? (0 as Seq)
+    this.newest = end?.seq ?? 0
   }
 
   /**
@@ -79,31 +83,27 @@ export class RecentEvents {
   }
 
   /** Whether `after(head)` would return events rather than null. */
-  has(head: End): boolean {
-    return equals(this.base?.seq === head.seq ? this.base.reign : this.reignOf(head.seq), head.reign)
+  has({ reign, seq }: End): boolean {
+    if (seq < this.newest - this.max || seq > this.newest) return false
+    const known = this.base?.seq === seq ? this.base : this.reigns.findLast((one) => one.seq <= seq)
+    return known !== undefined && equals(known.reign, reign)
   }
 
-  private get oldest(): number {
-    return this.newest - this.count + 1
+  private forgetOld(): void {
+    const lastOld = this.newest - this.max
+    let count = 0
+    while (count < this.seqs.length && this.seqs[count]! <= lastOld) count++
+    this.events.splice(0, count)
+    this.seqs.splice(0, count)
+    while (this.reigns.length > 1 && this.reigns[1]!.seq <= lastOld) this.reigns.shift()
   }
 
-  private forgetOldest(): void {
-    const seq = this.oldest as Seq
-    while (this.reigns.length > 1 && this.reigns[1]!.seq <= seq) this.reigns.shift()
-    this.base = { seq, reign: this.reigns[0]!.reign }
-    this.count--
-  }
-
-  private reignOf(seq: Seq): ReignRef | null {
-    if (seq < this.oldest || seq > this.newest) return null
-    return this.reigns.findLast((reign) => reign.seq <= seq)?.reign ?? null
-  }
-
-  private from(seq: Seq): ReadonlyArray<Event> {
+  private from(after: Seq): ReadonlyArray<Event> {
     const events: Array<Event> = []
-    for (let at = seq + 1; at <= this.newest; at++) {
-      const kept = this.ring[at % this.max] ?? null
-      events.push(kept === null || typeof kept === "string" ? tickOf(at as Seq, kept) : kept)
+    let at = this.seqs.findIndex((seq) => seq > after)
+    for (let seq = after + 1; seq <= this.newest; seq++) {
+      const kept = this.seqs[at] === seq ? this.events[at++]! : null
+      events.push(kept === null || typeof kept === "string" ? tickOf(seq as Seq, kept) : kept)
     }
     return events
   }

@@ -2,6 +2,7 @@
 import type { RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import { shifted } from "./faults/Suspended.ts"
 import { holdsDeadline } from "./Pauses.ts"
+import { phaseOf } from "./Phase.ts"
 
 /** Players have this long to return before a deadline that has passed meanwhile. */
 export const returnMs = 120_000
@@ -24,7 +25,7 @@ export const withNewLifetime = (state: RoomState, atMs: number): RoomState => {
  */
 export const renewed = (state: RoomState, sinceMs: number, nowMs: number): RoomState => {
   const { originMs = null, elapsedMs = 0 } = state.time ?? {}
-  const isFrozen = (state.suspended ?? state.stranded) !== undefined
+  const isFrozen = !phaseOf(state).isSound
   if (originMs === null || isFrozen || originMs + elapsedMs >= sinceMs || sinceMs > nowMs) return state
   const time = withNewLifetime(state, sinceMs).time!
   const isOverdue = time.deadlineMs !== null && originMs + time.deadlineMs < sinceMs + returnMs && !holdsDeadline(state)

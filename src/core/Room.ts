@@ -54,6 +54,14 @@ export type RoomState = RoomSnapshot
 
 export type { Event } from "../protocol/Event.ts"
 
+type Copy<A> = { -readonly [Field in keyof A]: A[Field] }
+
+/**
+ * V8 gives the result of each spread a hidden class of its own, and code that has met several classes reads every field
+ * slowly. These copies share one class, so every state that leaves this module is one of them.
+ */
+const copyOf = <A extends object>(value: A): Copy<A> => Object.assign({}, value)
+
 /** Why an event cannot be applied next. */
 export type Refusal = "gap" | "old" | "not-open" | "ended"
 
@@ -69,19 +77,25 @@ export const apply = (
   event: Event,
   reign: ReignRef
 ): RoomState | Refusal => {
-  if (state === null) return event._tag === "opened" ? first(rules, event, reign) : "not-open"
+  if (state === null) return event._tag === "opened" ? copyOf(first(rules, event, reign)) : "not-open"
   if (event.seq <= state.seq) return "old"
   if (event.seq !== state.seq + 1) return "gap"
   if (state.ended) return "ended"
   const isIgnored = state.sealed === undefined
     ? state.closing === true && !afterClosing.has(event._tag)
     : event._tag !== "reigned"
-  if (isIgnored) return { ...state, seq: event.seq }
-  const next = RoomTime.prolonged(rules, applied(rules, state, event), event)
+  if (isIgnored) return copyOf({ ...state, seq: event.seq })
+  const next = event._tag === "tick" ? tick(rules, state, event) : copyOf(applied(rules, state, event))
+  const done = concluded(rules, state, RoomTime.prolonged(rules, next, event), event)
+  return done === next ? next : copyOf(done)
+}
+
+/** Everything that follows from an event: commands, the passage of time, a match's result and the room's end. */
+const concluded = (rules: AnyRules, before: RoomState, next: Applying, event: Event): RoomState => {
   if (next.paused !== undefined) return next
   if (next.suspended !== undefined || event._tag === "finished") return next
-  const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, state, next, event)
-  return done.closing === true ? done : unlessClosed(Outbox.concluded(rules, state, done))
+  const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, before, next, event)
+  return done.closing === true ? done : unlessClosed(Outbox.concluded(rules, before, done))
 }
 
 const toBeClosed = (state: Applying): Applying => ({ ...state, why: "closed" })
@@ -125,10 +139,12 @@ export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: 
     lineage: [...state.lineage, { reign: event.reign, seq: event.seq, clock: state.clock }].slice(-lineageMax)
   }, event.salt)
 
-const applied = (rules: AnyRules, state: RoomState, event: Event): Applying => {
-  if (event._tag === "tick") return tick(rules, state, event)
+const applied = (rules: AnyRules, state: RoomState, event: Exclude<Event, EventOf<"tick">>): Applying => {
   if (event._tag === "idled") {
-    return tick(rules, { ...state, clock: state.clock + event.ticks - 1 as Clock }, { seq: event.seq, inputs: [] })
+    return tick(rules, copyOf({ ...state, clock: state.clock + event.ticks - 1 as Clock }), {
+      seq: event.seq,
+      inputs: []
+    })
   }
   const next = { ...state, seq: event.seq }
   const deferred = next.paused
@@ -321,21 +337,23 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
     const at = indexOfSeat(state.seats, seat)
     const record = seats[at]
     if (record === undefined || number !== record.lastInput + 1) continue
-    seats[at] = { ...record, lastInput: number, inputHash: chainInput(record.inputHash, number, input) }
+    const moved = copyOf(record)
+    moved.lastInput = number
+    moved.inputHash = chainInput(record.inputHash, number, input)
+    seats[at] = moved
     if (state.moderation?.muted.includes(seat) !== true) inputs.push({ seat, input })
   }
   if (state.paused !== undefined) {
-    return {
-      ...state,
-      seq: event.seq,
-      clock: state.clock + 1 as Clock,
-      seats,
-      match: Placement.postponed(state.match, 1)
-    }
+    const match = Placement.postponed(state.match, 1)
+    return copyOf({ ...state, seq: event.seq, clock: state.clock + 1 as Clock, seats, match })
   }
   const steps = state.match === null && state.suspended === undefined && !isFinished(state)
   const game = steps ? called(rules, "step", state.game, inputs) : state.game
-  const next = { ...state, seq: event.seq, clock: state.clock + 1 as RoomState["clock"], seats, game }
+  const next = copyOf(state)
+  next.seq = event.seq
+  next.clock = state.clock + 1 as Clock
+  next.seats = seats
+  next.game = game
   if (next.suspended !== undefined) return next
   if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
   // Nearly every tick has no commands, and is spared a second copy.
@@ -345,19 +363,21 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
 /** The clock advances in every stage, but the game only steps while `playing`. `state` is the tick's own copy. */
 const tickMatch = (
   rules: AnyRules,
-  state: RoomState,
+  state: Copy<RoomState>,
   before: MatchRecord,
   inputs: ReadonlyArray<SeatInput<unknown>>
 ): Applying => {
   const match = before.until === null ? before : Match.ticked(before, around(rules, state))
   if (match.stage !== "playing") {
-    return { ...state, match: inputs.reduce((now, { input, seat }) => Match.hold(now, seat, input), match) }
+    state.match = inputs.reduce((now, { input, seat }) => Match.hold(now, seat, input), match)
+    return state
   }
   const still = match.held.length === 0 ? match : { ...match, held: [] }
   const game = called(rules, "step", state.game, played(match, inputs))
-  const next = stateOf(game) === game ? Object.assign(state, { game }) : withResult(state, game)
+  state.game = stateOf(game)
+  const next = state.game === game ? state : withResult(state, game)
   const now = rules.outcome(next.game).over ? Match.over(still) : still
-  return now === next.match ? next : { ...next, match: now }
+  return now === next.match ? next : copyOf({ ...next, match: now })
 }
 
 /** The inputs of the match's players. For each seat, an input held during a pause comes first. */

@@ -7,6 +7,7 @@ import { roomsMax } from "../protocol/Event.ts"
 import type { RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import { setBounded } from "./BoundedMap.ts"
+import { LiveRoom } from "./LiveRoom.ts"
 import { RecentEvents } from "./RecentEvents.ts"
 import * as Room from "./Room.ts"
 import type { RoomState } from "./Room.ts"
@@ -15,19 +16,52 @@ import { isWornOut } from "./Wear.ts"
 /** The maximum number of states waiting to be shown. Beyond it, the oldest are skipped. */
 const unshownMax = 600
 
-interface Entry {
+export interface StoredRoom {
   /** The state after the latest event. */
-  state: RoomState
+  readonly state: RoomState
   /** The latest state that clients may see, or null if there is none yet. */
-  shown: RoomState | null
+  readonly shown: RoomState | null
   readonly recent: RecentEvents
-  readonly unshown: Array<RoomState>
 }
 
-export type StoredRoom = Readonly<Omit<Entry, "unshown">>
+/** A room with its log. */
+class LoggedRoom extends LiveRoom implements StoredRoom {
+  shown: RoomState | null = null
+  /** The states after `shown`, oldest first. */
+  private unshown: Array<RoomState> = []
+
+  constructor(state: RoomState, readonly recent: RecentEvents) {
+    super(state)
+  }
+
+  append(event: Event, next: RoomState, reign: ReignRef): void {
+    this.state = next
+    this.recent.push(event, reign)
+    if (this.unshown.push(next) > unshownMax) this.unshown.shift()
+  }
+
+  replace(snapshot: RoomState): void {
+    this.state = snapshot
+    this.recent.reset({ seq: snapshot.seq, reign: snapshot.reign })
+    this.unshown = [snapshot]
+  }
+
+  show(seq: Seq): RoomState | null {
+    const { unshown } = this
+    let count = unshown.length
+    while (count > 0 && unshown[count - 1]!.seq > seq) count--
+    if (count === 0) return null
+    this.shown = count === 1 ? unshown.shift()! : unshown.splice(0, count).at(-1)!
+    return this.shown
+  }
+}
 
 /** The read-only part of the store. */
 export type HeldRooms = Pick<RoomStore, "get" | "head" | "heads" | "ids">
+
+/** A store's room as its host sees it. `StoredRoom` is the part that other programs may rely on. @internal */
+export const liveIn = (rooms: HeldRooms, room: RoomId): LiveRoom | undefined =>
+  rooms.get(room) as LoggedRoom | undefined
 
 export const headOf = ({ clock, reign, room, seed, seq, why }: RoomState): Head => ({
   room,
@@ -43,7 +77,7 @@ export const isEndOf = (end: Head | undefined, head: Head): boolean =>
   end?.ended === true && head.ended !== true && end.seed === head.seed && Room.compareHeads(end, head) >= 0
 
 export class RoomStore {
-  private readonly rooms = new Map<RoomId, Entry>()
+  private readonly rooms = new Map<RoomId, LoggedRoom>()
   /**
    * The heads of ended rooms. They stop a node that missed the end from reviving the room, and let a new room of the
    * same name continue the numbering so that its log counts as newer.
@@ -80,32 +114,23 @@ export class RoomStore {
   }
 
   /**
-   * Applies an event, or returns the reason it cannot be applied. `reign` is used if the event opens the room. `apply`
-   * returns the state after it.
+   * Applies an event, or returns the reason it cannot be applied. `reign` is used if the event opens the room. `after`
+   * is the state that follows, or computes it.
    */
   append(
     room: RoomId,
     event: Event,
     reign: ReignRef,
-    apply: (state: RoomState | null) => RoomState | Room.Refusal | "failed" = (state) =>
+    after: RoomState | ((state: RoomState | null) => RoomState | Room.Refusal | "failed") = (state) =>
       Room.fold(this.rules, state, event, reign, () => {})
   ): RoomState | Room.Refusal | "failed" | "too-many-rooms" {
     const entry = this.rooms.get(room)
     if (entry === undefined && this.rooms.size >= roomsMax) return "too-many-rooms"
-    const next = apply(entry?.state ?? null)
+    const next = typeof after === "function" ? after(entry?.state ?? null) : after
     if (typeof next === "string") return next
-    if (entry === undefined) {
-      if (next.room !== room) return "not-open"
-      const recent = new RecentEvents(this.remembered)
-      recent.push(event, reign)
-      this.sorted = null
-      this.rooms.set(room, { state: next, shown: null, recent, unshown: [next] })
-    } else {
-      entry.state = next
-      entry.recent.push(event, next.reign)
-      entry.unshown.push(next)
-      if (entry.unshown.length > unshownMax) entry.unshown.shift()
-    }
+    if (entry !== undefined) entry.append(event, next, next.reign)
+    else if (next.room === room) this.add(next).append(event, next, reign)
+    else return "not-open"
     return next
   }
 
@@ -113,19 +138,21 @@ export class RoomStore {
   adopt(snapshot: RoomSnapshot): boolean {
     const entry = this.rooms.get(snapshot.room)
     if (entry === undefined && this.rooms.size >= roomsMax) return false
-    const recent = entry?.recent ?? new RecentEvents(this.remembered)
-    recent.reset({ seq: snapshot.seq, reign: snapshot.reign })
-    this.rooms.set(snapshot.room, { state: snapshot, shown: entry?.shown ?? null, recent, unshown: [snapshot] })
-    this.sorted = null
+    const room = entry ?? this.add(snapshot)
+    room.replace(snapshot)
     return true
+  }
+
+  private add(state: RoomState): LoggedRoom {
+    const room = new LoggedRoom(state, new RecentEvents(this.remembered))
+    this.rooms.set(room.id, room)
+    this.sorted = null
+    return room
   }
 
   /** Lets clients see the room up to `seq`. Returns the newly visible state, or null if there is none. */
   show(room: RoomId, seq: Seq): RoomState | null {
-    const entry = this.rooms.get(room)
-    const count = 1 + (entry?.unshown.findLastIndex((state) => state.seq <= seq) ?? -1)
-    if (entry === undefined || count === 0) return null
-    return entry.shown = entry.unshown.splice(0, count).at(-1)!
+    return this.rooms.get(room)?.show(seq) ?? null
   }
 
   /** The last event of an open or ended room. */

@@ -5,6 +5,7 @@ import { lineageShownMax, type RoomView, type SeatView } from "../protocol/View.
 import { isFinished } from "./backend/Record.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
+import { phaseOf } from "./Phase.ts"
 import { predicts } from "./prediction/PredictedRules.ts"
 import type { AnyRules } from "./Rules.ts"
 import * as Secrets from "./Secrets.ts"
@@ -23,7 +24,7 @@ export const viewAround = (
   game: unknown,
   previous?: { state: RoomState; view: RoomView }
 ): RoomView => {
-  return {
+  const shown: { -readonly [Field in keyof RoomView]: RoomView[Field] } = {
     room: state.room,
     seq: state.seq,
     clock: state.clock,
@@ -37,14 +38,19 @@ export const viewAround = (
     match: isFinished(state) ? finished : state.match !== null && previous?.state.match === state.match
       ? previous.view.match
       : state.match && matchView(state.match),
-    ended: state.ended || state.closing === true,
-    game,
-    ...(predicts(rules) && { state: state.game }),
-    ...(state.events && { events: state.events }),
-    ...(state.seatEvents && !Secrets.hasSecrets(rules) && { seatEvents: state.seatEvents }),
-    ...moderationView(state, previous),
-    ...(rules.onLobbyAction !== undefined && state.options !== null && { options: state.options })
+    ended: !phaseOf(state).isOpen,
+    game
   }
+  if (predicts(rules)) shown.state = state.game
+  if (state.events !== undefined) shown.events = state.events
+  if (state.seatEvents !== undefined && !Secrets.hasSecrets(rules)) shown.seatEvents = state.seatEvents
+  const { moderation } = state
+  if (moderation !== undefined && moderation.last !== null) {
+    const known = previous?.state.moderation === moderation ? previous.view.moderation : undefined
+    shown.moderation = known ?? Moderation.view(moderation)
+  }
+  if (rules.onLobbyAction !== undefined && state.options !== null) shown.options = state.options
+  return shown
 }
 
 const acksOf = ({ seats }: RoomState): RoomView["acks"] => {
@@ -65,18 +71,6 @@ const matchView = ({ held: _, ...rest }: MatchRecord): MatchView => rest
 
 /** Tells the clients of a game without matches that the backend has ended it. */
 const finished = /* @__PURE__ */ matchView({ ...Match.opened, stage: "over", round: 1 })
-
-const moderationView = (
-  { moderation }: RoomState,
-  previous: { state: RoomState; view: RoomView } | undefined
-): Pick<RoomView, "moderation"> =>
-  moderation === undefined || moderation.last === null
-    ? {}
-    : {
-      moderation: previous?.state.moderation === moderation && previous.view.moderation !== undefined
-        ? previous.view.moderation
-        : Moderation.view(moderation)
-    }
 
 const seatViews = ({ seats }: RoomState): Record<string, SeatView> =>
   Object.fromEntries(

@@ -77,6 +77,8 @@ export interface Detector {
   readonly behind: Effect.Effect<number | null>
   /** The live peers, and whether each can store moves, if it reports that. @internal */
   readonly storers?: () => ReadonlyMap<PeerId, boolean | undefined>
+  /** While the node has long had no peers, an effect that waits for a second or for the next link. @internal */
+  readonly restWhileAlone?: () => Effect.Effect<void> | null
   /** Sets the reign that this node's heartbeats report. */
   readonly tellReign: (reign: ReignRef | null) => Effect.Effect<void>
   /** Makes this node's heartbeats report that it is shutting down. */

@@ -9,6 +9,7 @@ import { type Command, commandsOf, normalised, stateOf } from "../core/Commands.
 import { stateBytesMax, StateCheck } from "../core/faults/StateCheck.ts"
 import * as Match from "../core/Match.ts"
 import { pendingIn } from "../core/Outbox.ts"
+import { phaseOf } from "../core/Phase.ts"
 import { playerColors } from "../core/PlayerColors.ts"
 import * as Random from "../core/Random.ts"
 import type { RoomState } from "../core/Room.ts"
@@ -343,7 +344,7 @@ class Room implements TestRoom<AnyGame> {
     this.time = room.time ?? RoomTime.begun
     this.lastSeat = room.nextSeat - 1
     this.isLocked = room.moderation?.isLocked === true
-    this.isClosed = room.ended || room.closing === true
+    this.isClosed = !phaseOf(room).isOpen
     this.isInLobby = room.match !== null && !Match.isOn(room.match)
     for (const one of pendingIn(room)) if (one._tag === "effect") this.effects.push(one.effect)
     for (const { account, profile, seat } of room.seats) {

@@ -1,6 +1,7 @@
 // oxlint-disable typescript/no-explicit-any -- each version of the game has another state
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
+import { LiveRoom } from "../../src/core/LiveRoom.ts"
 import * as Room from "../../src/core/Room.ts"
 import { Sequencer } from "../../src/core/sequencer/Sequencer.ts"
 import * as Sleep from "../../src/core/sequencer/Sleep.ts"
@@ -27,7 +28,7 @@ const hosting = (game: AnyGame = lettersOf(1, sleeping)) => {
     ticks: (count: number) => {
       for (let done = 0; done < count; done++) {
         host.wallMs += 1_000 / game.tickRate
-        host.order(...sequencer.tick(host.state, 0))
+        host.order(...sequencer.tick(new LiveRoom(host.state), 0))
       }
     },
     game: () => host.state.game as any
@@ -70,7 +71,7 @@ describe("real time", () => {
     host.move(dayMs)
     host.wallMs += 2 * dayMs
     const request = { _tag: "actions", by: 1, actions: [{ points: 1 }], sender: "1".repeat(64), number: 1 }
-    host.order(...host.sequencer.request(host.state, node, request as never) as ReadonlyArray<object>)
+    host.order(...host.sequencer.request(new LiveRoom(host.state), node, request as never) as ReadonlyArray<object>)
     assert.deepEqual(host.game(), { points1: { 1: 1 }, missed: 1, sleptMs: 2 * dayMs })
   })
 

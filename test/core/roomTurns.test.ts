@@ -9,7 +9,7 @@ const served = (bytes: number) => {
   const turns = new RoomTurns()
   return [1, 2, 3].map(() => {
     let taken = ""
-    const logs = turns.tick(rooms as never, (room, takesInputs) => {
+    const logs = turns.tick(rooms.map((id) => ({ id })) as never, ({ id: room }, takesInputs) => {
       if (takesInputs) taken += room
       return { room, drafts: [{ _tag: "tick", inputs: takesInputs ? [[1, 1, new Uint8Array(bytes)]] : [] }] } as never
     })

@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Actions from "../../src/core/Actions.ts"
 import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
+import { LiveRoom } from "../../src/core/LiveRoom.ts"
 import * as Room from "../../src/core/Room.ts"
 import * as ActionQueue from "../../src/core/screen/ActionQueue.ts"
 import { Sequencer } from "../../src/core/sequencer/Sequencer.ts"
@@ -26,17 +27,15 @@ const moderator = hashOf(2)
 const hosted = (game: AnyGame, settings = ClusterConfig.defaults) => {
   const sequencer = new Sequencer(game, settings, () => 0, supervisorOf(game))
   const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, moderator }, null)
-  const room = {
+  const room = Object.assign(new LiveRoom(Room.apply(game, null, opened, reign) as Room.RoomState), {
     sequencer,
-    state: Room.apply(game, null, opened, reign) as Room.RoomState,
     append: (drafts: ReadonlyArray<Room.Draft>) => {
       for (const draft of drafts) {
         room.state = Room.apply(game, room.state, Room.numbered(draft, room.state), reign) as never
       }
     },
-    request: (request: object, from = node) =>
-      room.append(sequencer.request(room.state, from, request as never) as never)
-  }
+    request: (request: object, from = node) => room.append(sequencer.request(room, from, request as never) as never)
+  })
   room.request({ _tag: "take-seat", ...taker })
   return room
 }
@@ -54,8 +53,8 @@ it("a committed game holds back an away seat's input, on a runner as in a Raft l
   const game = notebook("committed")
   const runner = hosted(game)
   runner.request({ _tag: "quit-seat", seat: 1, for: "away" })
-  runner.sequencer.offer(runner.state, node, { seat: 1, inputs: [[1, { note: 1 }]] } as never)
-  assert.deepStrictEqual(runner.sequencer.tick(runner.state, 0), [])
+  runner.sequencer.offer(runner, node, { seat: 1, inputs: [[1, { note: 1 }]] } as never)
+  assert.deepStrictEqual(runner.sequencer.tick(runner, 0), [])
 
   const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
   log.restore({ reign, rooms: [runner.state] })
@@ -88,8 +87,8 @@ describe("a newcomer to a full room", () => {
     const room = hosted({ ...game, seats }, { ...ClusterConfig.defaults, seatKeptMs: 600_000 })
     room.request(away)
     for (let nowMs = 0; nowMs < 10_200; nowMs += 1_000 / game.tickRate) {
-      if (nowMs < 9_900) assert.strictEqual(room.sequencer.request(room.state, node, newcomer), "full")
-      room.append(room.sequencer.tick(room.state, nowMs))
+      if (nowMs < 9_900) assert.strictEqual(room.sequencer.request(room, node, newcomer), "full")
+      room.append(room.sequencer.tick(room, nowMs))
     }
     room.request(newcomer)
     assert.deepStrictEqual(room.state.seats.map(({ tokenHash }) => tokenHash), [newcomer.tokenHash])
@@ -162,7 +161,7 @@ describe("a batch of actions", () => {
   it("never enters the log of a game without actions", () => {
     const { Action: _, onAction: __, onSpectatorAction: ___, ...game } = notebook("tick")
     const { sequencer, state } = hosted(game)
-    assert.deepStrictEqual(sequencer.request(state, node, batchOf(1, 1, 2) as never), [])
+    assert.deepStrictEqual(sequencer.request(new LiveRoom(state), node, batchOf(1, 1, 2) as never), [])
     assert.notProperty(state, "receipts")
     assert.throws(() => define({ ...game, Action: Schema.Null }), /Action and onAction must be given together/)
   })

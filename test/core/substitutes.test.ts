@@ -1,6 +1,7 @@
 /** Bots play for absent players. */
 import { Schema } from "effect"
 import { afterEach, assert, it } from "vitest"
+import { LiveRoom } from "../../src/core/LiveRoom.ts"
 import type { RoomState } from "../../src/core/Room.ts"
 import { Substitutes } from "../../src/core/sequencer/Substitutes.ts"
 import { raceOf } from "../cluster/race.ts"
@@ -30,9 +31,12 @@ const stateOf = (seed: number, clock: number): RoomState =>
   }) as unknown as RoomState
 
 const played = (seed: number, clock = 100) => {
+  const room = new LiveRoom(stateOf(seed, clock))
   const substitutes = new Substitutes(game as never)
   return [0, 1, 2].map((tick) =>
-    substitutes.tick(stateOf(seed, clock + tick), []).flatMap((draft) => draft._tag === "tick" ? draft.inputs : []).map(
+    substitutes.tick(Object.assign(room, { state: stateOf(seed, clock + tick) }), []).flatMap((draft) =>
+      draft._tag === "tick" ? draft.inputs : []
+    ).map(
       ([, , input]) => input
     )
   )

@@ -1,5 +1,6 @@
 import { Effect, Random, Schema } from "effect"
 import { assert, describe, it } from "vitest"
+import { LiveRoom } from "../../src/core/LiveRoom.ts"
 import { Playback } from "../../src/core/replay/Playback.ts"
 import * as Replay from "../../src/core/replay/Replay.ts"
 import { verify } from "../../src/core/replay/Verify.ts"
@@ -92,7 +93,7 @@ describe("a game with secrets", () => {
     const seen: Array<unknown> = []
     const think = (...given: Array<unknown>) => ({ input: null, memory: seen.push(given[4]) })
     new Substitutes({ ...ofMatches, bot: { start: null, think } })
-      .tick({ ...state, match: { ...state.match!, substituted: [first] } }, [])
+      .tick(new LiveRoom({ ...state, match: { ...state.match!, substituted: [first] } }), [])
     assert.deepStrictEqual(seen, [(state.game as State).hands[1]])
   })
 

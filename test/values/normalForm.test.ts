@@ -8,6 +8,7 @@ import { InputBuffer } from "../../src/core/InputBuffer.ts"
 import * as Boundary from "../../src/core/sequencer/Boundary.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { mainRoom, Profile } from "../../src/protocol/Ids.ts"
+import * as Wire from "../../src/protocol/Wire.ts"
 import { nodeOf } from "../committed/machines.ts"
 import { FastCheck as fc } from "../setup/chance.ts"
 import { soaked } from "../setup/soak.ts"
@@ -32,6 +33,36 @@ it("a value in normal form survives every encoding, even deep in a message, and 
     }),
     runs
   ))
+
+it("a client's input has the form in which followers decode it, whatever the order of its fields", () => {
+  const plain = {
+    dx: Schema.Number,
+    dy: Schema.Number.annotations(Wire.fixed({ min: 0, max: 1, step: 0.5 })),
+    fire: Schema.optional(Schema.NullOr(Schema.Boolean))
+  }
+  const schemas = fc.constantFrom<Schema.Schema.AnyNoContext>(
+    Schema.Struct(plain),
+    Schema.Struct({ ...plain, dx: Schema.Number.annotations(Wire.rare) })
+  )
+  const numbers = fc.constantFrom<unknown>(0, -0, 1, 0.25, NaN, Infinity, true, null)
+  const fields = fc.tuple(numbers, numbers, numbers).chain(([dx, dy, fire]) =>
+    fc.shuffledSubarray(Object.entries({ dx, dy, fire, extra: 1 }), { minLength: 2 })
+  )
+  let accepted = 0
+  fc.assert(
+    fc.property(schemas, fields, (Input, entries) => {
+      const given = Object.fromEntries(entries)
+      const checked = Boundary.unchangedInput(Input, given)
+      assert.equal(typeof checked === "string", typeof check("input", given, Input) === "string")
+      if (typeof checked === "string") return
+      accepted++
+      const { value } = Boundary.input(Input, given) as typeof checked
+      deepStrictEqual(Object.entries(checked.value as object), Object.entries(value as object))
+    }),
+    { numRuns: 3_000 }
+  )
+  assert.isAbove(accepted, 50)
+})
 
 it("any name and colour become a valid profile", () =>
   fc.assert(

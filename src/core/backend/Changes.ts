@@ -9,6 +9,7 @@ import { attempt, Failed } from "../faults/TimeLimit.ts"
 import { Trial, type Verdict } from "../faults/Trial.ts"
 import { isOn } from "../Match.ts"
 import * as Outbox from "../Outbox.ts"
+import { phaseOf } from "../Phase.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import { isBehind } from "../sequencer/Sleep.ts"
 import { hash } from "../StateHash.ts"
@@ -28,7 +29,7 @@ const suspended: ChangeAnswer = rejected(
 const hasResult: ChangeAnswer = rejected("conflict", "The match has its result already.", "winner")
 const congested: ChangeAnswer = rejected("busy", "The room is paused until more of its effects have been handled.")
 
-const hasEnded = (state: RoomState): boolean => state.ended || state.closing === true
+const hasEnded = (state: RoomState): boolean => !phaseOf(state).isOpen
 
 /** Why the rules cannot be called now, or null. */
 const obstacleOf = (state: RoomState): ChangeAnswer | null =>
@@ -80,7 +81,8 @@ const endAgain = ({ backend, match, seats }: RoomState, { winner }: ChangeOf<"en
 const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): Decided => {
   const { match, options } = state
   if (match?.stage === "over" || isFinished(state)) return endAgain(state, change)
-  if (Outbox.isPaused(state) || state.ended) return hasEnded(state) ? ended : congested
+  if (hasEnded(state)) return ended
+  if (Outbox.isFull(state)) return congested
   const hasBegun = match === null || isOn(match)
   const players = Outbox.participants(
     state,

@@ -6,6 +6,7 @@ import { check } from "../ClientValues.ts"
 import { stateBytesMax, StateCheck } from "../faults/StateCheck.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
 import { effectOf, pendingIn } from "../Outbox.ts"
+import { phaseOf } from "../Phase.ts"
 import { playerColors } from "../PlayerColors.ts"
 import { withNewLifetime } from "../Renewal.ts"
 import { faultOf, type RoomState } from "../Room.ts"
@@ -103,10 +104,10 @@ export const stateProblem = (rules: BackendRules, state: RoomState): string | nu
 }
 
 const roomProblem = (rules: BackendRules, state: RoomState): string | null => {
-  const { closing, ended, match, nextSeat, options, seats, secret } = state
+  const { match, nextSeat, options, seats, secret } = state
   const version = originOf(state)?.version ?? rules.version
   if (version !== rules.version) return `The room is of version ${version}, but its host runs version ${rules.version}.`
-  if (ended || closing) return "The room has ended."
+  if (!phaseOf(state).isOpen) return "The room has ended."
   if ((match === null) !== (rules.match === undefined) || (hasSecrets(rules) && secret === undefined)) {
     return "The room belongs to another game."
   }

@@ -4,6 +4,7 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import { withoutValue } from "../../protocol/SchemaProblem.ts"
 import { check } from "../ClientValues.ts"
 import { attempt, Failed } from "../faults/TimeLimit.ts"
+import { phaseOf } from "../Phase.ts"
 import type { AnyRules } from "../Rules.ts"
 import { hasJoined } from "../Secrets.ts"
 import { isFinished } from "./Record.ts"
@@ -35,8 +36,8 @@ export const listedSummaries = (rules: AnyRules, state: RoomState): ReadonlyArra
   rules.Summary === undefined ? [] : orElse(rules, state, [], () => summariesOf(rules, state))
 
 export const listedStatus = (rules: AnyRules, state: RoomState): "suspended" | "over" | null => {
-  const { backend, closing, ended, game, match, stranded, suspended } = state
-  if (ended || closing) return "over"
+  const { backend, game, match, stranded, suspended } = state
+  if (!phaseOf(state).isOpen) return "over"
   if (stranded !== undefined) return "suspended"
   if (suspended !== undefined) return backend?.finished?.round === (match?.round ?? 1) ? "over" : "suspended"
   const isOver = match !== null

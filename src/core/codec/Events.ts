@@ -2,12 +2,13 @@
  * Encodes consecutive events of a room's log. Decoding needs only the first event's number, not the room's state. Ticks
  * without inputs are run-length encoded.
  */
-import type { Schema } from "effect"
+import type { Schema, SchemaAST } from "effect"
 import { type AppliedInput, Event, type EventOf, inputsPerTickMax } from "../../protocol/Event.ts"
 import { decodeBody } from "../../protocol/Frame.ts"
 import { InputNumber, SeatId, type Seq } from "../../protocol/Ids.ts"
 import { exactGuardOf, guardOf } from "../../protocol/PlainForm.ts"
 import { eventsPerFrameMax } from "../../protocol/Replication.ts"
+import { isRare } from "../../protocol/Wire.ts"
 import { hash } from "../StateHash.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { type Codec, compile } from "./Codec.ts"
@@ -17,6 +18,12 @@ import { readCount, writeCount } from "./Numbers.ts"
 export interface EventsCodec {
   /** See `Codec.hash`. */
   readonly hash: number
+  /** The encoding of a single input. */
+  readonly input: Pick<Codec<unknown>, "write"> & {
+    readonly read: (from: BitReader) => unknown
+    /** The order of the fields that `read` returns, if the input is a struct without rare fields. */
+    readonly fieldOrder: ReadonlyArray<string> | null
+  }
   /** Appends 1 to `eventsPerFrameMax` consecutively numbered events. */
   readonly write: (out: BitWriter, events: ReadonlyArray<Event>) => void
   /**
@@ -115,11 +122,21 @@ export const isIdle = (event: Event | undefined): boolean => event?._tag === "ti
 
 const noInputs: Applied = []
 
+const fieldOrderOf = (ast: SchemaAST.AST): ReadonlyArray<string> | null => {
+  if (ast._tag !== "TypeLiteral" || ast.indexSignatures.length > 0) return null
+  const fields = ast.propertySignatures
+  const isOrdinary = fields.every(({ annotations, name, type }) =>
+    typeof name === "string" && name !== "toJSON" && !(name in {}) && !isRare(annotations) && !isRare(type.annotations)
+  )
+  return isOrdinary ? fields.map(({ name }) => String(name)) : null
+}
+
 /** Compiles the event codec for a game's input schema. */
 export const compileEvents = <Input>(schema: Schema.Schema<Input>): EventsCodec => {
   const inputs = exactly(schema as Schema.Schema<unknown>)
   return {
     hash: hash([layout, seats.hash, numbers.hash, inputs.hash]),
+    input: { write: inputs.write, read: (from) => inputs.read(from, refuse), fieldOrder: fieldOrderOf(schema.ast) },
     write: (out, events) => {
       writeCount(out, events.length - 1)
       let turns: Turns | undefined

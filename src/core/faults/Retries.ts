@@ -2,6 +2,7 @@
 import type { RoomId } from "../../protocol/Ids.ts"
 import { setBounded } from "../BoundedMap.ts"
 import { pendingIn } from "../Outbox.ts"
+import { phaseOf } from "../Phase.ts"
 import type { AnyRules, Draft, RoomState } from "../Room.ts"
 import { hasPlayers, suspendedMax, suspensionEndMs } from "../sequencer/Lifecycle.ts"
 import { keptMs } from "../sleep/Expiry.ts"
@@ -51,8 +52,8 @@ export class Retries {
 
   /** The event that a suspended room needs now, if any. */
   due(state: RoomState): Draft | null {
-    const { closing, room, sealed, suspended } = state
-    if (suspended === undefined || closing === true || sealed !== undefined) return null
+    const { room, suspended } = state
+    if (suspended === undefined || !phaseOf(state).ticks) return null
     if ((developmentOf(this.rules)?.status() ?? "running") !== "running") return null
     const atMs = Math.max(0, Math.round(this.wallMs()))
     if (!this.hasTried(room, suspended.atMs)) {

@@ -39,6 +39,7 @@ const growthOfList = (list: unknown, before: unknown): number =>
 export class StateCheck {
   /** For each room's last game state, how much the room may grow before it has to be measured again. */
   private readonly margins = new Map<RoomId, { game: unknown; bytes: number }>()
+  private last: { readonly game: unknown; readonly before: unknown; readonly bytes: number } | null = null
 
   /** `onExtraField` is called with each valid game state that has gained a field which `State` does not name. */
   constructor(
@@ -61,9 +62,28 @@ export class StateCheck {
     for (const room of this.margins.keys()) if (!rooms.has(room)) this.margins.delete(room)
   }
 
+  /** The first part of `check`, which keeps its result. It never throws: `check` reports the problem. */
+  readonly confirms = (game: unknown, before: unknown): boolean => {
+    try {
+      this.last = { game, before, bytes: this.generated(game, before) }
+      return !Number.isNaN(this.last.bytes)
+    } catch {
+      return false
+    }
+  }
+
+  private generated(game: unknown, before: unknown): number {
+    const State = sourceOf(this.rules)?.State ?? this.rules.State
+    return State === undefined || this.onExtraField ? NaN : generatedCheck(State)(game, before)
+  }
+
   private checkGame(game: unknown, before: unknown): number {
     const State = sourceOf(this.rules)?.State ?? this.rules.State
-    const confirmed = State === undefined || this.onExtraField ? NaN : generatedCheck(State)(game, before)
+    const { last } = this
+    const confirmed = last !== null && last.game === game && last.before === before
+      ? last.bytes
+      : this.generated(game, before)
+    this.last = null
     if (!Number.isNaN(confirmed)) return confirmed
     const growth = growthOf(game, before, depthMax)
     if (Number.isNaN(growth)) {

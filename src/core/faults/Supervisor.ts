@@ -55,6 +55,8 @@ const surveyEveryMs = 1_000
 /** A view that fails usually does so at every tick. */
 const viewReportEveryMs = 60_000
 
+const none: ReadonlyArray<Draft> = []
+
 const savedBytesOf = ({ proposal, state }: Verdict): number => {
   const recording = state?.suspended?.recording
   return recording === undefined || recording === proposal.state?.suspended?.recording ? 0 : recording.length
@@ -113,7 +115,7 @@ export class Supervisor {
 
   /** Whether a peer's rules may be looping in this room. */
   awaitsPeer(room: RoomId): boolean {
-    const hold = this.holds.get(room)
+    const hold = this.holds.size === 0 ? undefined : this.holds.get(room)
     if (hold === undefined || this.deps.nowMs() >= hold.untilMs) return false
     if (!hold.isLogged) this.deps.held?.(room)
     hold.isLogged = true
@@ -174,7 +176,7 @@ export class Supervisor {
   /** The events that take the place of the room's next tick, if any. */
   due(state: RoomState): ReadonlyArray<Draft> {
     if (state.suspended === undefined) {
-      return this.retries.whileBroken(state) ?? (state.room === mainRoom ? this.ifUnviewable(state) : [])
+      return this.retries.whileBroken(state) ?? (state.room === mainRoom ? this.ifUnviewable(state) : none)
     }
     const draft = this.retries.due(state)
     return draft === null || (draft._tag === "resumed" && this.awaitsPeer(state.room)) ? [] : [draft]
@@ -335,7 +337,7 @@ export class Supervisor {
   }
 
   private readonly isLooping = (state: RoomState, rule: string): boolean => {
-    const own = this.loops.get(state.room)
+    const own = this.loops.size === 0 ? undefined : this.loops.get(state.room)
     const cause = own?.rule === rule && isAttempt(state, own) ? own : state.suspended
     return cause?.rule === rule && cause.loopsIn === revisionOf(this.game)
   }

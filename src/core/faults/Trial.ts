@@ -9,6 +9,7 @@ import type { PackedRecording } from "../../protocol/Recording.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { withFailed } from "../Actions.ts"
 import { normalised, stateOf } from "../Commands.ts"
+import type { Tried } from "../prediction/Trail.ts"
 import { recordedFailure } from "../recording/Failures.ts"
 import { type Recorder, storedWith } from "../recording/Recorder.ts"
 import * as Room from "../Room.ts"
@@ -139,7 +140,8 @@ export class Trial {
     }
     const members = Object.entries(game).filter(([name, member]) => typeof member === "function" && /^[a-z]/.test(name))
     const own = members.map(([name, rule]) => [name, { value: named(name, rule) }])
-    this.rules = Object.create(game, Object.fromEntries(own))
+    const tried: Tried = { confirmsStep: this.states.confirms }
+    this.rules = Object.create(game, { ...Object.fromEntries(own), ...Object.getOwnPropertyDescriptors(tried) })
   }
 
   /** Applies all proposed events. Run it within a time limit, and pass a failure to `salvage`. */

@@ -17,12 +17,13 @@ interface Views {
   readonly state: RoomState
   readonly shared: unknown
   readonly own: ReadonlyMap<SeatId, unknown> | null
+  earlier: Views | null
 }
 
 interface Watched {
   watchers: number
   rule: string
-  readonly recent: Array<Views>
+  latest: Views | null
   readonly checks: ViewChecks
 }
 
@@ -34,6 +35,12 @@ export interface ViewFaults {
 
 const looksAlike = (a: RoomState, b: RoomState): boolean => a.game === b.game && a.match === b.match
 
+/** Keeps these views and `count` earlier ones. */
+const cutAfter = (views: Views, count: number): void => {
+  if (count === 0) views.earlier = null
+  else if (views.earlier !== null) cutAfter(views.earlier, count - 1)
+}
+
 const skipped = new Failed(null)
 
 export class ViewCache {
@@ -43,7 +50,7 @@ export class ViewCache {
 
   /** Returns a function that ends the watch. */
   watch(room: RoomId): () => void {
-    const entry = this.rooms.get(room) ?? { watchers: 0, rule: "view", recent: [], checks: new ViewChecks() }
+    const entry = this.rooms.get(room) ?? { watchers: 0, rule: "view", latest: null, checks: new ViewChecks() }
     this.rooms.set(room, entry)
     entry.watchers++
     return () => void (--entry.watchers === 0 && this.rooms.delete(room))
@@ -57,18 +64,19 @@ export class ViewCache {
   prepare(state: RoomState): void {
     const { faults, rules, self } = this
     const entry = this.rooms.get(state.room)!
-    const last = entry.recent.at(-1)
+    const last = entry.latest
     if (faults.loops(state, "view") || faults.loops(state, "privateView")) return
     developmentOf(rules)?.showing(state)
     entry.rule = "view"
     const shared = this.sharedView(state)
     entry.rule = "privateView"
-    const isSame = last !== undefined && looksAlike(last.state, state)
+    const isSame = last !== null && looksAlike(last.state, state)
     const own = rules.privateView === undefined ? null : isSame ? last.own : new Map(
       state.seats.filter(({ awaySince, node }) => node === self && awaySince === null)
         .map(({ seat }) => [seat, this.privateView(state, seat)])
     )
-    if (entry.recent.push({ state, shared, own }) > statesMax) entry.recent.shift()
+    entry.latest = { state, shared, own, earlier: last }
+    cutAfter(entry.latest, statesMax - 1)
   }
 
   /** An exception recurs when the view is needed, and is reported then. A loop must not recur. */
@@ -81,8 +89,7 @@ export class ViewCache {
     const views = this.prepared(state)
     if (views === undefined) return this.computed(state, "view", () => this.sharedView(state))
     // Large states that linger reach the old generation, which is costly to collect. A slow reader may need the last one.
-    const { recent } = this.rooms.get(state.room)!
-    while (recent.indexOf(views) > 1) recent.shift()
+    cutAfter(views, 1)
     return views.shared
   }
 
@@ -123,7 +130,9 @@ export class ViewCache {
   }
 
   private prepared(state: RoomState): Views | undefined {
-    return this.rooms.get(state.room)?.recent.findLast((views) => looksAlike(views.state, state))
+    let views = this.rooms.get(state.room)?.latest ?? null
+    while (views !== null && !looksAlike(views.state, state)) views = views.earlier
+    return views ?? undefined
   }
 
   private computed(state: RoomState, rule: string, task: () => unknown): unknown {

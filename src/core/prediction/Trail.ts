@@ -4,7 +4,7 @@
  *
  * All clients get these calls. A rule whose arguments come from the backend, such as an account, must not be `called`.
  */
-import { commandsOf, normalised, stateOf } from "../Commands.ts"
+import { commandsOf, type IsPlain, normalised, stateOf } from "../Commands.ts"
 import type { AnyRules } from "../Rules.ts"
 
 export type PublicRule = "step" | "onAction" | "join" | "leave" | "away" | "back" | "onDeadline" | "onWake"
@@ -43,6 +43,11 @@ const remember = (before: unknown, call: Call, after: unknown): void => {
 
 type Callable = Record<PublicRule, (...given: ReadonlyArray<unknown>) => unknown>
 
+/** A host checks every new state anyway. If it does so as `step` returns, it need not search for `undefined` fields too. */
+export interface Tried {
+  readonly confirmsStep?: IsPlain
+}
+
 /** An action that emits an effect may hold something for the backend alone, such as a voucher's code. */
 const isPublicAction = ({ prediction }: AnyRules, result: unknown): boolean => {
   const isAllowed = typeof prediction === "object" && prediction.publicActions === true
@@ -55,7 +60,8 @@ export const called = <Rule extends PublicRule>(
   rule: Rule,
   ...given: Parameters<NonNullable<AnyRules[Rule]>>
 ): unknown => {
-  const result = normalised((rules as unknown as Callable)[rule](...given), given[0])
+  const isPlain = rule === "step" ? (rules as Tried).confirmsStep : undefined
+  const result = normalised((rules as unknown as Callable)[rule](...given), given[0], isPlain)
   if (!rules.prediction) return result
   const isPrivate = rule === "onAction" && !isPublicAction(rules, result)
   if (!isPrivate) remember(given[0], [rule, ...given.slice(1)], stateOf(result))

@@ -12,25 +12,29 @@ export class Stretch {
   private readonly entries: Array<Event | number> = []
   /** The seat, number and value of each input. */
   private readonly inputs: Array<unknown> = []
+  /** The ticks without inputs after the last entry. */
+  private emptyTicks = 0
 
   constructor(readonly from: RoomState | null) {}
 
   add(event: Event, emptyTickWeight: number): void {
+    if (event._tag === "tick" && event.inputs.length === 0) {
+      this.emptyTicks++
+      this.weight += emptyTickWeight
+      return
+    }
     const { entries, inputs } = this
+    if (this.emptyTicks > 0) entries.push(this.emptyTicks)
+    this.emptyTicks = 0
     if (event._tag !== "tick") {
       entries.push(event)
       this.weight += weightOf(event)
-    } else if (event.inputs.length > 0) {
-      entries.push(-event.inputs.length)
-      for (const input of event.inputs) {
-        inputs.push(input[0], input[1], input[2])
-        this.weight += inputWeight + weightOf(input[2])
-      }
-    } else {
-      const last = entries.at(-1)
-      if (typeof last === "number" && last > 0) entries[entries.length - 1] = last + 1
-      else entries.push(1)
-      this.weight += emptyTickWeight
+      return
+    }
+    entries.push(-event.inputs.length)
+    for (const input of event.inputs) {
+      inputs.push(input[0], input[1], input[2])
+      this.weight += inputWeight + weightOf(input[2])
     }
   }
 
@@ -38,7 +42,8 @@ export class Stretch {
   events(): ReadonlyArray<Event | number> {
     let [seq, at]: [number, number] = [this.from?.seq ?? 0, 0]
     const nextInput = (): AppliedInput => this.inputs.slice(at, at += 3) as unknown as AppliedInput
-    return this.entries.map((entry) => {
+    const entries = this.emptyTicks === 0 ? this.entries : [...this.entries, this.emptyTicks]
+    return entries.map((entry) => {
       seq = typeof entry === "number" ? seq + Math.max(1, entry) : entry.seq
       return typeof entry !== "number" || entry > 0
         ? entry

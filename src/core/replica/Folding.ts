@@ -103,7 +103,9 @@ export class Folding {
   ): ReadonlyArray<Event> {
     const events: Array<Event> = []
     for (const draft of drafts) {
-      const event = Room.numbered(draft, this.store.end(room))
+      const end = this.store.end(room)
+      // A trial has numbered its events already.
+      const event = "seq" in draft && draft.seq === (end?.seq ?? 0) + 1 ? draft as Event : Room.numbered(draft, end)
       if (typeof this.fold(room, event, reign, states?.[events.length]) === "string") break
       events.push(event)
     }
@@ -186,7 +188,7 @@ export class Folding {
     const before = stored?.shown ?? null
     const state = this.store.show(room, seq)
     if (state === null) return
-    const told = this.parted.delete(room)
+    const told = this.parted.size > 0 && this.parted.delete(room)
     if (before !== null && state.clock < before.clock && !told) this.counters.regressions++
     this.observer.shown(state)
     if (state.why === "closed" && this.closedByRules.delete(room)) {
@@ -196,14 +198,8 @@ export class Folding {
   }
 
   private fold(room: RoomId, event: Event, reign: ReignRef, known?: Room.RoomState): ReturnType<RoomStore["append"]> {
-    const threw = (thrown: unknown): void => this.observer.ended({ room, why: "rules", fault: { event, thrown } })
     const wasOpen = this.store.get(room)?.state.why === undefined
-    const result = this.store.append(
-      room,
-      event,
-      reign,
-      (state) => known ?? this.applier.apply(state, event, reign, threw)
-    )
+    const result = this.store.append(room, event, reign, known ?? this.applying(room, event, reign))
     if (typeof result === "string") return result
     if (event._tag === "ended" && event.why !== undefined && event.why !== "undone") {
       const fault = event.why === "rules" && result.isTried !== true ? Room.faultOf(this.game, result) : null
@@ -213,5 +209,11 @@ export class Folding {
     if (event._tag === "tick") this.counters.inputsApplied += event.inputs.length
     this.observer.folded(result, reign, event)
     return result
+  }
+
+  private applying(room: RoomId, event: Event, reign: ReignRef) {
+    const threw = (thrown: unknown): void => this.observer.ended({ room, why: "rules", fault: { event, thrown } })
+    return (state: Room.RoomState | null): ReturnType<Applier["apply"]> =>
+      this.applier.apply(state, event, reign, threw)
   }
 }

@@ -1,4 +1,5 @@
 /** Decides which states of an ended room are withheld from a client. */
+import { phaseOf } from "../Phase.ts"
 import type { RoomState } from "../Room.ts"
 
 /**
@@ -6,4 +7,4 @@ import type { RoomState } from "../Room.ts"
  * like a rollback. `seen` is the last state that the client was shown.
  */
 export const isMissed = (state: RoomState, seen: RoomState | null | undefined): boolean =>
-  (state.ended || state.closing === true) && seen?.seed !== state.seed
+  !phaseOf(state).isOpen && seen?.seed !== state.seed

@@ -36,6 +36,7 @@ export class Restored {
 
   /** Clients see the room again, or it has ended. */
   release(room: RoomId): void {
+    if (this.rooms.size === 0) return
     this.rooms.delete(room)
     this.survived.delete(room)
   }

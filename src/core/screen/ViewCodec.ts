@@ -98,13 +98,21 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead, isExac
     const { ended, events, lineage, match, moderation, options, room, seatEvents, seats } = before
     const [seq, clock] = [before.seq + 1 as SharedView["seq"], before.clock + 1 as SharedView["clock"]]
     const game = match === null || match.stage === "playing" ? ahead(before) : before.game
-    const rare = { ...(moderation && { moderation }), ...(options && { options }) }
-    const announced = { ...(events && { events }), ...(seatEvents && { seatEvents }) }
-    return rounded.after(
-      { room, seq, clock, lineage, seats, match, ended, game, ...rare, ...announced },
-      before,
-      before
-    )
+    const view: { -readonly [Field in keyof SharedView]: SharedView[Field] } = {
+      room,
+      seq,
+      clock,
+      lineage,
+      seats,
+      match,
+      ended,
+      game
+    }
+    if (moderation) view.moderation = moderation
+    if (options) view.options = options
+    if (events) view.events = events
+    if (seatEvents) view.seatEvents = seatEvents
+    return rounded.after(view, before, before)
   }
   const after = (view: SharedView, ticks: number): SharedView => ticks === 0 ? view : after(next(view), ticks - 1)
   const writerFrom: ViewCodec["writerFrom"] = (base) => {

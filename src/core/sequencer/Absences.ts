@@ -3,6 +3,7 @@ import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { vacantNode } from "../../protocol/Placement.ts"
 import * as Timeouts from "../health/Timeouts.ts"
+import type { LiveRoom } from "../LiveRoom.ts"
 import { isOpen } from "../Match.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import { AwayTimes } from "./AwayTimes.ts"
@@ -12,6 +13,8 @@ import type { Period } from "./Timers.ts"
 
 /** A suspected node's seats are marked away if it does not recover within this time. */
 const suspectedMsMax = 1_000
+
+const none: ReadonlyArray<Draft> = []
 
 /** A node that is `gone` has no link. One that is `suspect` has a link but is silent. */
 export type Missing = "gone" | "suspect"
@@ -49,18 +52,24 @@ export class Absences {
    * Records which of the nodes that serve seats in these rooms are missing. Call it before each tick. `allowanceMs` is that
    * of the longest path over which a player may come back.
    */
-  watch(rooms: Iterable<RoomState>, missingOf: (node: PeerId) => Missing | null, nowMs: number, allowanceMs = 0): void {
+  watch(
+    rooms: ReadonlyArray<LiveRoom>,
+    missingOf: (node: PeerId) => Missing | null,
+    nowMs: number,
+    allowanceMs = 0
+  ): void {
     const { nodes } = this
     this.allowanceMs = allowanceMs
     let seen: Set<PeerId> | undefined
-    for (const { seats } of rooms) {
-      for (const { node } of seats) {
-        const missing = missingOf(node)
-        if (missing === null) continue
-        if (seen?.has(node)) continue
-        seen = (seen ?? new Set<PeerId>()).add(node)
-        nodes.set(node, { sinceMs: nodes.get(node)?.sinceMs ?? nowMs, missing })
-      }
+    const note = (node: PeerId): void => {
+      const missing = missingOf(node)
+      if (missing === null || seen?.has(node)) return
+      seen = (seen ?? new Set<PeerId>()).add(node)
+      nodes.set(node, { sinceMs: nodes.get(node)?.sinceMs ?? nowMs, missing })
+    }
+    for (const { soleNode, state } of rooms) {
+      if (soleNode !== null) note(soleNode)
+      else for (const { node } of state.seats) note(node)
     }
     if (nodes.size === 0) return
     for (const node of nodes.keys()) if (!seen?.has(node)) nodes.delete(node)
@@ -72,8 +81,9 @@ export class Absences {
   }
 
   /** The events that are due. While `keepsSeats` is set, no away player loses a seat. */
-  due(state: RoomState, nowMs: number, keepsSeats: boolean): Array<Draft> {
+  due({ soleNode, state }: LiveRoom, nowMs: number, keepsSeats: boolean): ReadonlyArray<Draft> {
     if (this.game.ordering === "committed") this.awayTimes.update(state, nowMs)
+    if (soleNode !== null && soleNode !== vacantNode && this.nodes.size === 0) return none
     const drafts: Array<Draft> = []
     for (const record of state.seats) {
       const _tag = record.awaySince === null

@@ -4,8 +4,7 @@
  * the logs of earlier releases are applied as they were written.
  */
 import type { Schema } from "effect"
-import type { Event, EventOf } from "../../protocol/Event.ts"
-import { type InputNumber, isReadable, nameOf, Profile, type SeatId, type Seq } from "../../protocol/Ids.ts"
+import { isReadable, nameOf, Profile, type SeatId } from "../../protocol/Ids.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
 import { check, type Checked, fitsExactly, stripped } from "../ClientValues.ts"
 import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
@@ -15,22 +14,19 @@ import { firstDifferences } from "../StateHash.ts"
 type AnySchema = Schema.Schema.AnyNoContext
 
 const out = new BitWriter()
-const first = 1 as Seq & SeatId & InputNumber
 
 /** The input as followers and the journal will decode it, down to the order of its fields. */
 const readBack = (Input: AnySchema, value: unknown): Checked => {
-  const { events } = logsCodec(Input)
-  let read: ReadonlyArray<Event> | Unreadable
+  const codec = logsCodec(Input).events.input
+  let read: unknown
   try {
     out.clear()
-    events.write(out, [{ _tag: "tick", seq: first, inputs: [[first, first, value]] }])
-    read = readAll(out.taken(), (from) => events.read(from, first))
+    codec.write(out, value)
+    read = readAll(out.taken(), codec.read)
   } catch (thrown) {
     read = new Unreadable(String(thrown))
   }
-  return read instanceof Unreadable
-    ? `The input cannot be stored: ${read.reason}`
-    : { value: (read[0] as EventOf<"tick">).inputs[0]![2] }
+  return read instanceof Unreadable ? `The input cannot be stored: ${read.reason}` : { value: read }
 }
 
 /** An input in normal form, without the fields that `Input` does not name. */
@@ -39,16 +35,36 @@ export const input = (Input: AnySchema, given: unknown): Checked => {
   return typeof checked === "string" ? checked : readBack(Input, checked.value)
 }
 
+const isNormalScalar = (value: unknown): boolean =>
+  typeof value === "boolean" || value === null || (Number.isFinite(value) && !Object.is(value, -0))
+
+/** Recognises the usual input, a few valid numbers and booleans in the order in which they are decoded. */
+const isNormalAlready = (Input: AnySchema, given: unknown): boolean => {
+  const names = logsCodec(Input).events.input.fieldOrder
+  if (names === null || typeof given !== "object" || given?.constructor !== Object) return false
+  let at = 0
+  for (const name in given) {
+    at = names.indexOf(name, at)
+    if (at < 0 || !isNormalScalar(given[name as keyof object])) return false
+  }
+  try {
+    return fitsExactly(Input, given)
+  } catch {
+    return false
+  }
+}
+
 /**
  * Like `input`, but refuses an input that it would have to change. A client verifies each acknowledgement against a
  * hash of what it sent, and would send a changed input again for ever.
  */
 export const unchangedInput = (Input: AnySchema, given: unknown): Checked => {
+  if (isNormalAlready(Input, given)) return { value: given }
   const checked = check("input", given, Input)
   if (typeof checked === "string") return checked
   const [difference] = firstDifferences(given, checked.value, 1)
   return difference === undefined
-    ? checked
+    ? readBack(Input, checked.value)
     : `The input has half a surrogate pair or a leading byte order mark in ${
       difference.path.slice(1, 64) || "its text"
     }.`

@@ -11,6 +11,7 @@
 import { isEmptyTick } from "../../protocol/Recording.ts"
 import { developmentOf } from "../faults/Development.ts"
 import { revisionOf } from "../faults/Revision.ts"
+import { phaseOf } from "../Phase.ts"
 import type { AnyRules, Draft, Event, RoomState } from "../Room.ts"
 import { isDue } from "../RoomTime.ts"
 import { idlesNow, mayIdle } from "../Stepless.ts"
@@ -60,7 +61,7 @@ export class IdleRooms {
   /** The ticks that the room's clock lacks. No time passes in a room that is suspended or paused. */
   skipped(state: RoomState): number {
     const count = this.counts.get(state.lineage)
-    return count?.clock === state.clock && state.suspended === undefined && this.mayLog(state) ? count.skipped : 0
+    return count?.clock === state.clock && phaseOf(state).plays && this.mayLog(state) ? count.skipped : 0
   }
 
   /** The event that brings the room's clock up to date, if it needs one. */
@@ -146,9 +147,8 @@ export class IdleRooms {
     return time !== undefined && isDue({ ...time, elapsedMs: time.elapsedMs + ticks * 1_000 / this.game.tickRate })
   }
 
-  private mayLog({ closing, ended, paused, sealed }: RoomState): boolean {
-    return !ended && (closing ?? paused ?? sealed) === undefined &&
-      (idlesNow(this.game) || !mayIdle(this.game))
+  private mayLog(state: RoomState): boolean {
+    return phaseOf(state).maySkipTicks && (idlesNow(this.game) || !mayIdle(this.game))
   }
 
   private ticksIn(ms: number): number {

@@ -11,15 +11,28 @@ export interface InputCounters {
   inputsInvalid: number
 }
 
+const schemaKey = Symbol("checked against")
+
+type Marked = ReadonlyArray<NumberedInput> & { [schemaKey]?: Schema.Schema.AnyNoContext }
+
+/**
+ * Marks a list of results of `Boundary.input`, which spares `valid` its work. The mark does not survive a link, so a host
+ * still checks what other nodes send.
+ */
+export const markChecked = (inputs: Marked, Input: Schema.Schema.AnyNoContext): void => {
+  inputs[schemaKey] = Input
+}
+
 /**
  * Copies in normal form of the inputs before the first invalid one, which is counted. The later ones wait until the
  * client renumbers them.
  */
 export const valid = (
-  inputs: ReadonlyArray<NumberedInput>,
+  inputs: Marked,
   Input: Schema.Schema.AnyNoContext,
   counters: InputCounters
 ): ReadonlyArray<NumberedInput> => {
+  if (inputs[schemaKey] === Input) return inputs
   const copies: Array<NumberedInput> = []
   for (const [number, input] of inputs) {
     const checked = Boundary.input(Input, input)

@@ -12,6 +12,7 @@ import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { isManaged, isUnclaimed } from "../backend/Record.ts"
 import { isOn } from "../Match.ts"
 import { pendingIn } from "../Outbox.ts"
+import { phaseOf } from "../Phase.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
 
 type Rules = Pick<AnyRules, "lifetime">
@@ -146,7 +147,7 @@ export type Demand = "client" | "due"
 export const suspendedMax = 256
 
 export const suspendedIn = (states: Iterable<RoomState>): number =>
-  Array.from(states).filter(({ stranded, suspended }) => (suspended ?? stranded) !== undefined).length
+  Array.from(states).filter((state) => !phaseOf(state).isSound).length
 
 /**
  * Whether one more room fits in memory. `suspended` counts those among the open rooms. Work that is due ignores

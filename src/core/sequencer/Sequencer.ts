@@ -3,16 +3,18 @@
  * servers, or a runner. Synchronous, with no clock or I/O. Its driver checks epochs, then numbers, applies and
  * replicates the events. A committed log has no such machine, so `CommittedRooms` calls the same functions directly.
  */
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { AppliedInput } from "../../protocol/Event.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatInputs } from "../../protocol/Input.ts"
 import type { RoomChange } from "../../protocol/RoomChange.ts"
 import { guard } from "../../protocol/Validation.ts"
 import * as Changes from "../backend/Changes.ts"
 import { answering, busy, type Plan, rejected, type Vacancy } from "../backend/Plan.ts"
 import type { Supervisor } from "../faults/Supervisor.ts"
-import { InputBuffer } from "../InputBuffer.ts"
+import type { LiveRoom } from "../LiveRoom.ts"
 import * as Outbox from "../Outbox.ts"
 import * as Pauses from "../Pauses.ts"
+import { phaseOf } from "../Phase.ts"
 import type * as Room from "../Room.ts"
 import { indexOfSeat } from "../SeatLookup.ts"
 import { mayIdle } from "../Stepless.ts"
@@ -50,8 +52,6 @@ const stopped = rejected("busy", "Play has been stopped by \"hostless backup --s
 const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
 
 export class Sequencer {
-  /** Each room's inputs that are waiting for a tick. */
-  readonly buffers = new Map<RoomId, InputBuffer>()
   readonly absences: Absences
   /** Null if the game needs every tick. */
   readonly idle: IdleRooms | null
@@ -78,22 +78,21 @@ export class Sequencer {
    * host `isForwarding` those that it had not applied.
    */
   offer(
-    state: Room.RoomState,
+    room: LiveRoom,
     from: PeerId,
     { inputs, seat, ticks }: Pick<typeof SeatInputs.Type, "inputs" | "seat" | "ticks">,
     isForwarding = false
   ): void {
+    const { state } = room
     const record = state.seats[indexOfSeat(state.seats, seat)]
     if (record === undefined || (record.node !== from && !isForwarding)) return
-    let buffer = this.buffers.get(state.room)
-    if (buffer === undefined) this.buffers.set(state.room, buffer = new InputBuffer())
     const { counters, game } = this
     const valid = Inputs.valid(inputs, game.Input, counters)
     // A committed game ticks only for inputs, so one that waited for a tick would wait for ever.
     const due = game.prediction && game.ordering !== "committed"
       ? valid.map((_, index) => Inputs.tickOf(game, state.clock, ticks?.[index]))
       : undefined
-    counters.inputsDuplicate += buffer.offer(seat, record.lastInput, valid, due)
+    counters.inputsDuplicate += room.inputs.offer(seat, record.lastInput, valid, due)
     this.idle?.check(state)
   }
 
@@ -104,26 +103,25 @@ export class Sequencer {
 
   /** The event for the time that has passed without ticks, whether ordered or skipped. */
   private timed(state: Room.RoomState, ticksToCome = 0): ReadonlyArray<Room.Draft> {
-    if (state.time === undefined || state.closing === true || state.sealed !== undefined) return []
-    if (state.suspended !== undefined || this.supervisor.isHeld(state)) return []
-    if (state.paused !== undefined) return []
+    if (state.time === undefined || !phaseOf(state).plays || this.supervisor.isHeld(state)) return none
     const periodMs = 1_000 / this.game.tickRate
     const atMs = this.wallMs() - ticksToCome * periodMs
     const countsPauses = Pauses.areCounted(this.game)
     const change = countsPauses !== (state.time.pauses !== undefined) && { countsPauses }
     const isBehind = Sleep.isBehind(state.time, atMs - (1 + (this.idle?.skipped(state) ?? 0)) * periodMs)
-    if (!isBehind && !change) return []
+    if (!isBehind && !change) return none
     const loggedMs = isBehind ? Math.round(atMs) : Math.floor(state.time.originMs! + state.time.elapsedMs)
     return [{ _tag: "timed", atMs: Math.max(0, loggedMs), ...change }]
   }
 
   /** Decides on a request. The driver must append the events immediately. */
-  request(state: Room.RoomState, from: PeerId, request: Request | FaultRequest | TickRequest): Decision {
+  request(room: LiveRoom, from: PeerId, request: Request | FaultRequest | TickRequest): Decision {
+    const { state } = room
     if (request._tag === "keep-ticking") {
       this.idle?.keepTicking(state)
       return none
     }
-    const decision = this.decided(state, from, request)
+    const decision = this.decided(room, from, request)
     return typeof decision === "string" ? decision : this.afterSkipped(state, decision)
   }
 
@@ -131,7 +129,7 @@ export class Sequencer {
     return this.idle === null || drafts.length === 0 ? drafts : [...this.idle.catchUp(state), ...drafts]
   }
 
-  private decided(state: Room.RoomState, from: PeerId, request: Request | FaultRequest): Decision {
+  private decided({ inputs, state }: LiveRoom, from: PeerId, request: Request | FaultRequest): Decision {
     if (state.sealed !== undefined || this.supervisor.stop.isOn) return []
     if (request._tag === "halt") return this.supervisor.onHalt(state, request)
     if (request._tag === "restart") return this.supervisor.onRestart(state, request)
@@ -148,9 +146,7 @@ export class Sequencer {
     for (const draft of typeof decision === "string" ? [] : decision) {
       if (draft._tag === "back") this.absences.heardFrom(from)
       // The seat's next client numbers its own inputs from the last applied one.
-      if (draft._tag === "back" || draft._tag === "away" || draft._tag === "left") {
-        this.buffers.get(state.room)?.forget(draft.seat)
-      }
+      if (draft._tag === "back" || draft._tag === "away" || draft._tag === "left") inputs.forget(draft.seat)
     }
     return decision
   }
@@ -190,14 +186,10 @@ export class Sequencer {
   }
 
   /** The room's next tick and the events before it. An idle room has none, nor has a committed game without inputs. */
-  tick(
-    state: Room.RoomState,
-    nowMs: number,
-    keepsSeats = false,
-    takesInputs = true
-  ): ReadonlyArray<Room.Draft> {
+  tick(room: LiveRoom, nowMs: number, keepsSeats = false, takesInputs = true): ReadonlyArray<Room.Draft> {
+    const { state } = room
     if (this.skips(state)) return none
-    const drafts = this.ticked(state, nowMs, keepsSeats, takesInputs)
+    const drafts = this.ticked(room, nowMs, keepsSeats, takesInputs)
     if (this.idle === null) return drafts
     const due = this.idle.ordersAll ? 1 : dueInTicks(this.game, state, this.absences.periods(state))
     const events = this.idle.tick(state, drafts, due)
@@ -205,34 +197,35 @@ export class Sequencer {
     return events
   }
 
-  private ticked(
-    state: Room.RoomState,
-    nowMs: number,
-    keepsSeats: boolean,
-    takesInputs: boolean
-  ): ReadonlyArray<Room.Draft> {
-    if (Outbox.isPaused(state) || state.sealed !== undefined) return []
+  private ticked(room: LiveRoom, nowMs: number, keepsSeats: boolean, takesInputs: boolean): ReadonlyArray<Room.Draft> {
+    const { state } = room
+    if (!room.phase.ticks || Outbox.isFull(state)) return none
     if (state.paused !== undefined) {
-      const inputs = this.buffers.get(state.room)?.take(this.settings.inputsPerTick, undefined, state.clock + 1) ?? []
-      return [...this.absences.due(state, nowMs, true), { _tag: "tick", inputs }]
+      return [...this.absences.due(room, nowMs, true), { _tag: "tick", inputs: this.nextInputs(room) }]
     }
     const due = this.supervisor.due(state)
     if (due.length > 0) return due
-    if (this.supervisor.isHeld(state)) return []
+    if (this.supervisor.isHeld(state)) return none
     let rule = "absence"
     try {
       const timed = this.timed(state, 1)
-      const drafts = timed.length > 0 ? timed : this.absences.due(state, nowMs, keepsSeats)
+      const drafts = timed.length > 0 ? timed : this.absences.due(room, nowMs, keepsSeats)
       if (drafts.length === 0 && isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
-      const buffer = takesInputs ? this.buffers.get(state.room) : undefined
-      const given = buffer?.take(this.settings.inputsPerTick, undefined, state.clock + 1) ?? []
+      const given = takesInputs ? this.nextInputs(room) : []
       rule = "bot"
-      if (this.game.ordering !== "committed") return [...drafts, ...this.substitutes.tick(state, given)]
+      if (this.game.ordering !== "committed") {
+        const tick = this.substitutes.tick(room, given)
+        return drafts.length === 0 ? tick : [...drafts, ...tick]
+      }
       const inputs = Inputs.committable(state, null, given, this.isInput)
       // The inputs come first, because they were given while their seats were still present.
       return inputs.length === 0 ? drafts : [{ _tag: "tick", inputs }, ...drafts]
     } catch (thrown) {
       return this.supervisor.halt(state, rule, thrown)
     }
+  }
+
+  private nextInputs({ inputs, state }: LiveRoom): ReadonlyArray<AppliedInput> {
+    return inputs.take(this.settings.inputsPerTick, undefined, state.clock + 1)
   }
 }

@@ -4,9 +4,10 @@
  */
 import type { Schema } from "effect"
 import { type AppliedInput, bySubstitute } from "../../protocol/Event.ts"
-import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { SeatId } from "../../protocol/Ids.ts"
 import { sendable } from "../Actions.ts"
 import { attempt, orThrow } from "../faults/TimeLimit.ts"
+import type { LiveRoom } from "../LiveRoom.ts"
 import { source } from "../Random.ts"
 import type * as Room from "../Room.ts"
 import { privateView } from "../Secrets.ts"
@@ -28,15 +29,15 @@ export interface PlayedByBots
 }
 
 /** A room's active bots. */
-interface Bots {
+export interface Bots {
   readonly memories: Map<SeatId, unknown>
   /** Seeded from the room's seed and the clock at which the bots started: different each time, but reproducible. */
   readonly chance: () => number
 }
 
-export class Substitutes {
-  private readonly rooms = new Map<RoomId, Bots>()
+const emptyTick: ReadonlyArray<Room.Draft> = [{ _tag: "tick", inputs: [] }]
 
+export class Substitutes {
   /** A bot's invalid inputs and actions are dropped, because other nodes would refuse the events. */
   constructor(private readonly game: PlayedByBots) {}
 
@@ -46,12 +47,14 @@ export class Substitutes {
   }
 
   /** The bots' actions, followed by the tick with the players' and the bots' inputs. */
-  tick(state: Room.RoomState, given: ReadonlyArray<AppliedInput>): ReadonlyArray<Room.Draft> {
+  tick(room: LiveRoom, given: ReadonlyArray<AppliedInput>): ReadonlyArray<Room.Draft> {
+    const { state } = room
     if (!this.playIn(state)) {
-      this.rooms.delete(state.room)
-      return [{ _tag: "tick", inputs: given }]
+      room.bots = null
+      return given.length === 0 ? emptyTick : [{ _tag: "tick", inputs: given }]
     }
-    const bots = this.botsOf(state)
+    room.bots ??= { memories: new Map(), chance: source(state.seed + state.clock) }
+    const { bots } = room
     return orThrow(attempt(() => this.played(state, bots, given)))
   }
 
@@ -77,11 +80,5 @@ export class Substitutes {
     }
     const inputs = wanted.length === 0 ? given : [...given, ...wanted].sort(([a], [b]) => a - b)
     return [...drafts, { _tag: "tick", inputs }]
-  }
-
-  private botsOf({ clock, room, seed }: Room.RoomState): Bots {
-    let bots = this.rooms.get(room)
-    if (bots === undefined) this.rooms.set(room, bots = { memories: new Map(), chance: source(seed + clock) })
-    return bots
   }
 }

@@ -8,6 +8,7 @@ import type { Seq } from "../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
 import type { RoomTime } from "../../protocol/RoomTime.ts"
 import { salted } from "../Outbox.ts"
+import { phaseOf } from "../Phase.ts"
 import type { AnyRules, RoomState } from "../Room.ts"
 import { marginOf } from "../RoomTime.ts"
 import { isSearch, suspensionEndMs } from "../sequencer/Lifecycle.ts"
@@ -31,9 +32,9 @@ export const latestMs = ({ time }: RoomState, wallMs: number): number =>
 
 /** Null if the state is not worth keeping. */
 export const copyOf = (rules: Rules, version: number, state: RoomState, wallMs: number): ExpiredCopy | null => {
-  const { backend, closing, ended, nextSeat, suspended, time } = state
+  const { backend, nextSeat, suspended, time } = state
   const sinceMs = suspended?.atMs ?? (time?.originMs == null ? null : time.originMs + time.usedMs)
-  if (sinceMs === null || (nextSeat === 1 && !backend) || ended || closing === true || isExpiring(rules, state)) {
+  if (sinceMs === null || (nextSeat === 1 && !backend) || !phaseOf(state).isOpen || isExpiring(rules, state)) {
     return null
   }
   if (isSearch(state)) return null
@@ -70,7 +71,7 @@ export const nameStatus = (rules: Rules, seed: number, latest: RoomState | Head 
     if (latest.seed === seed) return latest.why === "expired" ? "free" : "obsolete"
     return latest.why === undefined ? "free" : "taken"
   }
-  if (latest.closing === true || latest.sealed !== undefined) return "ending"
+  if (!phaseOf(latest).isOpen || latest.sealed !== undefined) return "ending"
   if (latest.seed === seed) return isExpiring(rules, latest) ? "ending" : "obsolete"
   return hasMoves(latest) || (latest.predecessor?.why ?? "expired") !== "expired" ? "taken" : "unused"
 }

@@ -190,7 +190,7 @@ export class Followers {
    */
   shownSeq(room: RoomId, tip: Seq, nowMs: number): Seq {
     if (this.quorum === null && this.held.size === 0) {
-      for (const untilMs of this.expected.values()) if (nowMs < untilMs) return 0 as Seq
+      if (this.expected.size > 0) { for (const untilMs of this.expected.values()) if (nowMs < untilMs) return 0 as Seq }
       return nowMs < this.cutOffUntilMs ? 0 as Seq : tip
     }
     const held = new Map<PeerId, Seq>()

@@ -6,6 +6,7 @@ import { attemptOf } from "../../core/faults/Suspended.ts"
 import { Failed } from "../../core/faults/TimeLimit.ts"
 import { refusalOf } from "../../core/Moderation.ts"
 import { marksOf } from "../../core/Nonces.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
 import { isMissed } from "../../core/replica/Missed.ts"
 import type * as Room from "../../core/Room.ts"
@@ -57,18 +58,20 @@ const viewing = (
   { allowsRestart, views }: Supervisor,
   onFault?: (fault: Fault | null) => void
 ) => {
-  let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
+  let previous: LocalView | undefined
   let reported: Fault["kind"] | null = null
-  return ({ epoch, state }: Shown): Option.Option<ShownView> => {
-    if (isMissed(state, previous?.state)) return Option.none()
+  return ({ epoch, state }: Shown): ShownView | null => {
+    const before = previous && { state: LocalView.stateOf(previous)!, view: previous.view }
+    if (isMissed(state, before?.state)) return null
     const shared = views.shared(state)
     const hasFailed = shared instanceof Failed
-    const kind = state.ended || state.closing ? null : state.suspended ? "suspended" : hasFailed ? "view" : null
+    const isWell = !hasFailed && state.suspended === undefined
+    const kind = isWell || !phaseOf(state).isOpen ? null : state.suspended ? "suspended" : "view"
     if (kind !== reported) onFault?.(kind && { kind, canRestart: allowsRestart })
     reported = kind
-    if (hasFailed && previous?.state.seed !== state.seed) return Option.none()
-    previous = { state, view: viewAround(game, state, hasFailed ? previous!.view.game : shared, previous) }
-    return Option.some(new LocalView(epoch, previous.view, state))
+    if (hasFailed && before?.state.seed !== state.seed) return null
+    previous = new LocalView(epoch, viewAround(game, state, hasFailed ? before!.view.game : shared, before), state)
+    return previous
   }
 }
 
@@ -139,7 +142,8 @@ export const make = Effect.fnUntraced(
       notices,
       watch: (room) =>
         Stream.unwrapScoped(
-          Effect.map(watching(room), () => Stream.filterMap(replica.shown(room), viewing(game, supervisor)))
+          Effect.map(watching(room), () =>
+            Stream.filterMap(replica.shown(room), Option.liftNullable(viewing(game, supervisor))))
         ),
       follow: (room, listener, onFault) =>
         Effect.gen(function*() {
@@ -155,8 +159,9 @@ export const make = Effect.fnUntraced(
           })
           yield* replica.follow(room, (shown) => {
             const view = viewOf(shown)
-            needsView &&= Option.isNone(view)
-            if (Option.isSome(view)) listener(view.value)
+            if (view === null) return
+            needsView = false
+            listener(view)
           })
         }),
       take: (room, player) =>

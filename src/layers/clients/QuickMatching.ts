@@ -1,5 +1,6 @@
 /** A node's or gateway's side of quick match: it asks the main room's host for reservations, and reports on rooms. */
 import { Clock, Duration, Effect } from "effect"
+import { phaseOf } from "../../core/Phase.ts"
 import * as QuickMatch from "../../core/QuickMatch.ts"
 import type { RoomState } from "../../core/Room.ts"
 import * as Seats from "../../core/Seats.ts"
@@ -25,8 +26,7 @@ const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolea
   seq: state.seq,
   // Bots make way for a newcomer.
   seated: state.seats.filter(({ profile }) => !profile.bot).map(({ tokenHash }) => idOf(tokenHash)),
-  isOpen: hasView && Seats.admits(game, state.match) && state.moderation?.isLocked !== true && !state.ended &&
-    !state.closing &&
+  isOpen: hasView && Seats.admits(game, state.match) && state.moderation?.isLocked !== true && phaseOf(state).isOpen &&
     !state.suspended && !isStalled(game, state),
   atMs
 })

@@ -122,8 +122,10 @@ export const layer = Layer.scoped(
     const post = (input: Bully.Input) => mailbox.offer({ input })
     const wishes = yield* PubSub.sliding<{ readonly to: PeerId }>(1)
     const offers = yield* PubSub.sliding<Stream.Stream.Success<ElectionService["offers"]>>(4)
-    const timers = yield* Timers.make<Bully.TimerName>((name, setting) =>
-      mailbox.offer({ input: { _tag: "timer", name }, setting })
+    const timers = yield* Timers.make<Bully.TimerName>(
+      (name, setting) => mailbox.offer({ input: { _tag: "timer", name }, setting }),
+      // A host without peers has nobody to announce its reign to.
+      () => state.phase._tag === "hosting" && !config.quorum ? detector.restWhileAlone?.() ?? null : null
     )
     inspector?.bully(() => ({ state, timer: timers.progress("phase") }))
 

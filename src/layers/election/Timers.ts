@@ -13,8 +13,10 @@ import { Stalls } from "../../services/Stalls.ts"
  */
 const sleepMsMax = 25
 
+/** While `rest` returns an effect, no timer is urgent. They fire when it completes. */
 export const make = Effect.fnUntraced(function*<Name extends string>(
-  over: (name: Name, setting: object) => Effect.Effect<unknown>
+  over: (name: Name, setting: object) => Effect.Effect<unknown>,
+  rest: () => Effect.Effect<void> | null
 ) {
   const { ranMs, run } = yield* Stalls
   const settings = new Map<Name, { dueAtMs: number; readonly ms: number }>()
@@ -23,6 +25,12 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
   const next = Effect.gen(function*() {
     // Only a host's repetitions run in an idle cluster.
     yield* whileIdle(idleMs)
+    const resting = rest()
+    if (resting !== null) {
+      work.unsafeClose()
+      const isSet = yield* Effect.raceFirst(Effect.as(work.await, true), Effect.as(resting, false))
+      if (isSet) return
+    }
     const nowMs = ranMs()
     const soonestMs = Math.min(...Array.from(settings.values(), ({ dueAtMs }) => dueAtMs))
     if (soonestMs === Infinity) {

@@ -26,6 +26,7 @@ import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { Awaited } from "./Awaited.ts"
+import { Solitude } from "./Solitude.ts"
 
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
@@ -137,6 +138,9 @@ export const layer = Layer.scoped(
     state.countsTraffic = activity?.isTab === true
     const clock = yield* Clock.clockWith(Effect.succeed)
     const tooSlow = new TooSlow(config.beatEveryMs)
+    const solitude = new Solitude(ranMs)
+    // Tabs and runners slow down together with their cluster instead.
+    const restWhileAlone = activity === null ? solitude.rest : () => null
     let held = () => 0
     let isStallExpected = () => false
     let idle: Beat["idle"]
@@ -160,6 +164,12 @@ export const layer = Layer.scoped(
       )
     }
 
+    const pause = (ms: number): Effect.Effect<void> => {
+      const rest = restWhileAlone()
+      if (rest !== null) tooSlow.pause()
+      return rest ?? activity?.rest(ms, activity.slowMs()) ?? clock.sleep(Duration.millis(ms))
+    }
+
     const carryOut = (output: Health.Output<Peer>): Effect.Effect<unknown> => {
       switch (output._tag) {
         case "beat":
@@ -177,7 +187,7 @@ export const layer = Layer.scoped(
         case "abandon":
           return links.disconnect(output.peerId, "abandoned")
         case "wake":
-          return activity?.rest(output.afterMs, activity.slowMs()) ?? clock.sleep(Duration.millis(output.afterMs))
+          return pause(output.afterMs)
         case "recovered":
         case "reported":
         case "leaving":
@@ -209,6 +219,7 @@ export const layer = Layer.scoped(
       Effect.sync(() => {
         activity?.linked(change._tag === "up" ? change.peer.peerId : change.peerId, change._tag === "up")
         take(inputOf(change, links, ranMs()))
+        solitude.count(state.peers.size)
         changes.publish(change)
       })
     )
@@ -237,6 +248,7 @@ export const layer = Layer.scoped(
       watch: (observer) => changes.watch(present, observer),
       behind: Effect.sync(() => state.eventsBehind),
       storers: () => new Map(Array.from(state.peers).flatMap(([id, one]) => one.suspect ? [] : [[id, one.stores]])),
+      restWhileAlone,
       tellHeld: (next) => Effect.sync(() => void (held = next)),
       excuseStall: (isExpected) => Effect.sync(() => void (isStallExpected = isExpected)),
       tellReign: (reign) => Effect.sync(() => void (state.reign = reign)),

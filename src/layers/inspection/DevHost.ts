@@ -1,5 +1,6 @@
 /** The steps from which the inspector's controls are built, on the host of a dev server. */
 import { Effect } from "effect"
+import { phaseOf } from "../../core/Phase.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
 import type { Timeline } from "../../core/timeline/Timeline.ts"
 import { currentOf, Timelines } from "../../core/timeline/Timelines.ts"
@@ -31,7 +32,7 @@ export class DevHost {
   find(room: RoomId): Call<readonly [RoomState, Timeline]> {
     return Effect.suspend(() => {
       const state = this.engine.stateOf(room)
-      return state?.ended === false && state.closing !== true
+      return state !== undefined && phaseOf(state).isOpen
         ? Effect.succeed([state, this.timelines.of(state)] as const)
         : Effect.fail(new RoomsError({ reason: "not-found", detail: `There is no room "${room}".` }))
     })

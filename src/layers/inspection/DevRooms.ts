@@ -1,6 +1,7 @@
 /** Everything that the inspector adds to a dev node. Give the node `measured(game)`, and provide it with `layer`. */
 import { Context, Deferred, Effect, Layer, type Scope } from "effect"
 import * as BotProfiles from "../../core/BotProfiles.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { Meters } from "../../core/timeline/Meters.ts"
 import { currentOf } from "../../core/timeline/Timelines.ts"
@@ -129,9 +130,9 @@ export class DevRooms {
 
   /** Gives each vacant seat of a bot a new one, for which the game would otherwise wait. */
   private refill(host: DevHost, room: RoomId): Effect.Effect<void> {
-    const fill = Effect.flatMap(host.find(room), ([{ paused, seats, suspended }]) =>
+    const fill = Effect.flatMap(host.find(room), ([state]) =>
       Effect.forEach(
-        (paused ?? suspended) ? [] : seats.filter((record) => record.profile.bot && isVacant(record)),
+        phaseOf(state).plays ? state.seats.filter((record) => record.profile.bot && isVacant(record)) : [],
         () => this.bot(host, room, { id: room })
       ))
     return Effect.ignore(Effect.delay(this.inTurn(fill), botsReturnWithinMs))

@@ -40,7 +40,7 @@ export const ofHost = ({ alone, context, isSure, ordering }: Host): Engine => ({
   open: (room) => ordering.open(context.hosting!, room, context.game.match?.defaults),
   order: ({ room }, drafts) => {
     // Inputs are buffered by the number of their seat, and clients resend them.
-    if (drafts.some((draft) => draft._tag === "placed" && draft.seats)) context.buffers.delete(room)
+    if (drafts.some((draft) => draft._tag === "placed" && draft.seats)) context.room(room)?.inputs.clear()
     return ordering.order(context.hosting!, room, drafts)
   }
 })

@@ -81,7 +81,6 @@ export const make = (parts: Parts, spreading: Spreading) => {
         if (!context.hasSlot()) {
           return { answer: rejected(stored === null ? "limit" : "busy", full), state: null, hasEvents: false }
         }
-        context.buffers.delete(room)
       }
       ordering.keepOpen(room)
       const verdict = yield* ordering.order(mine, room, plan.drafts)

@@ -31,7 +31,6 @@ const drop = (parts: Parts, { end, room, seed }: Deletion): void => {
   if (head !== undefined && !set.has(head) && (awake !== undefined || compareHeads(head, position) >= 0)) return
   rooms.conclude({ room, reign: position.reign, seq: position.seq, ...(seed !== undefined && { seed }), why: "closed" })
   stored?.unexpired.delete(room)
-  context.buffers.delete(room)
   context.hosting?.followers.forget(room)
 }
 

@@ -28,6 +28,7 @@ export class Subscribers<A> {
 
   publish(item: A): void {
     for (const listener of this.listeners) listener(item)
+    if (this.mailboxes.size === 0) return
     for (const mailbox of this.mailboxes) {
       if (mailbox.unsafeOffer(item) || this.lag === "sliding") continue
       this.mailboxes.delete(mailbox)

@@ -3,6 +3,7 @@ import type { Plan } from "../../core/backend/Plan.ts"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { hasMove } from "../../core/journal/Durability.ts"
+import { LiveRoom } from "../../core/LiveRoom.ts"
 import { pendingIn } from "../../core/Outbox.ts"
 import * as Room from "../../core/Room.ts"
 import type { Missing } from "../../core/sequencer/Absences.ts"
@@ -45,7 +46,7 @@ export interface RoomContext {
   }
 }
 
-export class HostedRoom {
+export class HostedRoom extends LiveRoom {
   readonly audience = new Audience()
   readonly journal: RoomJournal
   readonly records = new RecordStream<PeerId>()
@@ -80,9 +81,10 @@ export class HostedRoom {
     private readonly context: RoomContext,
     readonly shard: OwnedShard,
     readonly reign: ReignRef,
-    public state: Room.RoomState,
+    state: Room.RoomState,
     lastMove: number = state.seq
   ) {
+    super(state)
     this.moves = [lastMove]
     const { config, counters, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
@@ -97,7 +99,7 @@ export class HostedRoom {
   get needsWrite(): boolean {
     const { journal, shard, state } = this
     if (this.needsCopy) return false
-    return journal.lacks(state) && ((state.sealed === undefined && !state.ended) || shard.isReplicated(state.room))
+    return journal.lacks(state) && (this.phase.takesEvents || shard.isReplicated(state.room))
   }
 
   /** Whether clients must not see this state of the room yet, because it follows a move that is not stored. */
@@ -142,7 +144,7 @@ export class HostedRoom {
   /** Whether the room has stopped ticking, to be unloaded. Call it on every tick. */
   rests(nowMs: number): boolean {
     const { audience, context: { game, wallMs }, state } = this
-    if (state.ended || state.sealed !== undefined) return true
+    if (!this.phase.takesEvents) return true
     if (this.context.supervisor.retries.due(state) !== null) return false
     const [sleeps, hasEffects] = [game.lifetime !== undefined, pendingIn(state).length > 0]
     if (audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))) this.usedAtMs = nowMs
@@ -186,19 +188,19 @@ export class HostedRoom {
 
   /** The room's next tick, which the caller has to try and to `append`. */
   tick(nowMs: number): Proposal | null {
-    const { sequencer, state } = this
+    const { sequencer } = this
     if (this.isPaused) return null
-    sequencer.absences.watch([state], this.missingOf, nowMs)
-    const drafts = sequencer.tick(state, nowMs, this.keepsSeats(nowMs))
+    sequencer.absences.watch([this], this.missingOf, nowMs)
+    const drafts = sequencer.tick(this, nowMs, this.keepsSeats(nowMs))
     return drafts.length > 0 ? this.proposalOf(drafts) : null
   }
 
   /** Handles a client request forwarded by a gateway. */
   handleRequest(from: PeerId, message: InputMessage): { readonly reason: SeatRefusal } | void {
     if (message._tag === "open-room" || message._tag === "seat-refused") return
-    if (message._tag === "inputs") return this.sequencer.offer(this.state, from, message)
+    if (message._tag === "inputs") return this.sequencer.offer(this, from, message)
     if (this.isPaused) return
-    const decision = this.sequencer.request(this.state, from, message)
+    const decision = this.sequencer.request(this, from, message)
     if (typeof decision === "string") return { reason: decision }
     if (decision.length > 0 && this.order(decision).isSeatRefused) return faultRefusal
   }

@@ -1,5 +1,6 @@
 /** Reads what the groups of a storage hold under one name, and decides which of it is the room. Pure. */
 import { hasMoves, isUnused, laterContinues } from "../../core/Namesakes.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { isRelated, mayRun, originOf, withRules } from "../../core/updates/RulesId.ts"
 import { withUndoPoint } from "../../core/updates/UndoPoints.ts"
@@ -58,7 +59,7 @@ export const isRelatedTo = (own: RulesId, { group, state }: Namesake): boolean =
 export const isLive = ({ isMoved, state }: Namesake): boolean => !isMoved && state?.ended !== true
 
 /** Whether its group continues it only after a `transfer`, so that any group may compete for it. */
-export const isReleased = ({ state }: Namesake): boolean => (state?.sealed ?? state?.stranded) !== undefined
+export const isReleased = ({ state }: Namesake): boolean => state !== null && !phaseOf(state).isOwned
 
 const isJustCreated = ({ backend, lineage, seq }: RoomState): boolean =>
   backend !== undefined && seq === lineage[0]!.seq

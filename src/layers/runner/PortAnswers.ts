@@ -1,5 +1,6 @@
 /** A runner's answers to the calls of `cluster/RoomPortCalls`. */
 import { Effect } from "effect"
+import { phaseOf } from "../../core/Phase.ts"
 import { originOf } from "../../core/updates/RulesId.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCalls.ts"
@@ -45,7 +46,7 @@ export const make = Effect.fnUntraced(
       if (!shards.owned.has(shardOf(group, room)) || shards.unstored.has(room)) return yield* away
       const state = yield* archive.read(room)
       if (state === null) return { _tag: "read", found: null }
-      const home = (state.sealed ?? state.stranded) === undefined ? groupOfRules(state.rules!) : group
+      const home = phaseOf(state).isOwned ? groupOfRules(state.rules!) : group
       return home !== group && versions.ownerOf(home, room) !== undefined
         ? { _tag: "elsewhere", group: home }
         : { _tag: "read", found: { state, version: originOf(state)!.version, isAwake: false } }

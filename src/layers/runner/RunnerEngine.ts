@@ -2,6 +2,7 @@
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer } from "effect"
 import { pendingIn } from "../../core/Outbox.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { Membership } from "../../core/standby/Membership.ts"
 import { placementOf } from "../../core/standby/Registry.ts"
@@ -120,9 +121,10 @@ const makeContext = Effect.fnUntraced(
       isThere: (peer) => post.health.get(peer) === "up",
       reject: (peer, detail) => void post.run(links.reject(peer, detail)),
       refused: (state) => post.run(logRefusal(state)),
-      unloaded: ({ ended, room, sealed, why }) => {
+      unloaded: (state) => {
+        const { room, why } = state
         if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
-        else if (!ended && sealed === undefined) measure("passivations", 1)
+        else if (phaseOf(state).takesEvents) measure("passivations", 1)
       },
       supervisor: yield* Supervision.ofHost
     } satisfies RunnerContext as RunnerContext

@@ -5,6 +5,7 @@
  */
 import { Effect } from "effect"
 import { isUnused, reservationOf, whyReserved } from "../../core/Namesakes.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -97,7 +98,7 @@ export const make = (
     put: Effect.fnUntraced(function*(shard: OwnedShard, from: Namesake | undefined, state: RoomState) {
       const isSealed = from !== undefined && (from.isMoved || Namesakes.isReleased(from))
       const isTransfer = storing.hasRooms && from !== undefined && (isSealed || from.group !== group)
-      if (isTransfer || (state.sealed ?? state.stranded) !== undefined) yield* awaitStandby(shard)
+      if (isTransfer || !phaseOf(state).isOwned) yield* awaitStandby(shard)
       if (index !== null) yield* succeeded(index.include(shard, state))
       const row = snapshotRow(game, shard.shard, shard.lock.epoch, state)
       if (!isTransfer) return void (yield* succeeded(storing.append(group, [row])))

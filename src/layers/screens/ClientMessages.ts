@@ -36,7 +36,7 @@ const inputsWaitingMax = 8_192
  * Each message's cost against the rate limit (1 if not listed). Messages that make work for the whole cluster cost
  * more.
  */
-const costs: { readonly [tag: string]: number } = {
+const costs: ReadonlyMap<string, number> = new Map(Object.entries({
   join: 24,
   find: 24,
   "sign-in": 24,
@@ -48,7 +48,7 @@ const costs: { readonly [tag: string]: number } = {
   resync: 8,
   act: 8,
   actions: 2
-}
+}))
 
 const decode = bodyReader(ScreenMessage)
 
@@ -173,16 +173,16 @@ export const make = Effect.fnUntraced(function*(
   }
 
   /** Handles one message. `body` is null for a frame that cannot hold one, such as a WebSocket text frame. */
-  return (screen: Screen, body: Uint8Array | null): void => {
-    if (!screen.allowance.take(1, now())) {
-      if (!screen.patience.take(1, now())) screen.end("invalid")
+  return (screen: Screen, body: Uint8Array | null, nowMs: number): void => {
+    if (!screen.allowance.take(1, nowMs)) {
+      if (!screen.patience.take(1, nowMs)) screen.end("invalid")
       return metrics.limited(1)
     }
     const message = body === null ? null : decode(body)
     if (message === null) return reject(screen)
     screen.hasSpoken = true
-    const cost = (costs[message._tag] ?? 1) - 1
-    if (cost > 0 && !screen.allowance.take(cost, now())) {
+    const cost = (costs.get(message._tag) ?? 1) - 1
+    if (cost > 0 && !screen.allowance.take(cost, nowMs)) {
       if (message._tag === "add-bot") PageBots.refuse(screen, "You are adding bots too quickly.")
       return metrics.limited(1)
     }

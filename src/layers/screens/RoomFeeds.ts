@@ -44,6 +44,12 @@ const sendReigns = (client: Client, screen: Screen, shown: ShownView): void => {
   if (reigns !== undefined) screen.send(encode({ _tag: "reigns", subscription: screen.subscription, reigns }))
 }
 
+/** A room's latest view, until its feed has it. */
+interface Unsent {
+  readonly feed: RoomFeed
+  shown: ShownView | null
+}
+
 const none: ReadonlyArray<Screen> = []
 
 const screensOf = (feed: RoomFeed): ReadonlyArray<Screen> => [...feed.watchers] as Array<Screen>
@@ -95,14 +101,18 @@ export const make = Effect.fnUntraced(
       for (const screen of newcomers) admitted(screen)
     }
 
-    /** Each room's latest unsent view. Sending is deferred so that peers receive a tick first. */
-    let waiting = new Map<RoomFeed, ShownView>()
+    /** The rooms with an unsent view. Sending is deferred so that peers receive a tick first. */
+    let waiting: Array<Unsent> = []
     const work = Effect.unsafeMakeLatch(false)
     const showAll = (): void => {
       const all = waiting
-      waiting = new Map()
+      waiting = []
       work.unsafeClose()
-      all.forEach(show)
+      for (const unsent of all) {
+        const shown = unsent.shown!
+        unsent.shown = null
+        show(shown, unsent.feed)
+      }
       metrics.flushViews()
     }
     yield* organ("view sender", repeatedly(Effect.map(work.await, showAll)))
@@ -125,11 +135,16 @@ export const make = Effect.fnUntraced(
       for (const screen of screensOf(feed)) sendFault(screen, fault)
     }
 
+    const queueing = (feed: RoomFeed) => {
+      const unsent: Unsent = { feed, shown: null }
+      return (shown: ShownView): void => {
+        if (unsent.shown === null && waiting.push(unsent) === 1) work.unsafeOpen()
+        unsent.shown = shown
+      }
+    }
+
     const follow = (room: RoomId, feed: RoomFeed) =>
-      client.follow(room, (shown) => {
-        waiting.set(feed, shown)
-        work.unsafeOpen()
-      }, (fault) => onFault(feed, fault)).pipe(
+      client.follow(room, queueing(feed), (fault) => onFault(feed, fault)).pipe(
         Effect.zipRight(client.barred?.(room) ?? Effect.never),
         // If the room is barred already, the first client's `join` is still being handled.
         Effect.zipLeft(Effect.yieldNow()),

@@ -3,7 +3,7 @@ import type { Effect } from "effect"
 import { uncheckable } from "../../core/ClientValues.ts"
 import { fingerprintOf } from "../../core/InputLedger.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { notBeforeSeen, type Timed } from "../../core/sequencer/Inputs.ts"
+import { markChecked, notBeforeSeen, type Timed } from "../../core/sequencer/Inputs.ts"
 import { withoutCause } from "../../core/text/Disclosure.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
@@ -65,6 +65,7 @@ export const forward = (
   }
   if (valid.length === 0) return true
   if (!seating.audit.sent(valid)) return false
+  markChecked(valid, game.Input)
   const named = ticksFor(game, screen, ticks?.slice(0, valid.length))
   // An input must not overtake the same client's earlier requests.
   if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid, named)) submit(seating.held.input(valid, named))

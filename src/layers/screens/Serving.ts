@@ -103,8 +103,9 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       receive: (body) => {
         // Ignore messages from a client that is closed or closing: a seat that it took now would never be released.
         if (!screens.has(screen) || !screen.isOpen) return
-        ScreenPresence.hear(screen, now(), run)
-        receive(screen, body)
+        const nowMs = now()
+        ScreenPresence.hear(screen, nowMs, run)
+        receive(screen, body, nowMs)
       },
       heard: () => {
         screen.answered()

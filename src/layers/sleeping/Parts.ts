@@ -36,7 +36,6 @@ export const evict = ({ context, stored }: Parts, room: RoomId): void => {
   stored.unexpired.delete(room)
   context.rooms.evict!(room)
   context.journal.release?.(room)
-  context.buffers.delete(room)
   context.hosting?.followers.forget(room)
 }
 

@@ -47,7 +47,6 @@ export const make = (
     }
     if (compare((last ?? entry).reign, mine.reign) > 0) return
     const { salt } = yield* freshSeeds(game)
-    context.buffers.delete(room)
     mine.followers.forget(room)
     yield* resume(mine, Expiry.returned(state, last, { reign: mine.reign, salt, wallMs: wallMs() }))
     yield* Effect.annotateLogs(Effect.logWarning(Expiry.messages.returned), { room })

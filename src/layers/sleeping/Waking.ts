@@ -1,5 +1,6 @@
 /** Wakes sleeping rooms at the host: for a client, or because their time has come. */
 import { Effect } from "effect"
+import { phaseOf } from "../../core/Phase.ts"
 import { renewed, returnedAtMs } from "../../core/Renewal.ts"
 import { compareHeads, type RoomState } from "../../core/Room.ts"
 import * as Lifecycle from "../../core/sequencer/Lifecycle.ts"
@@ -39,9 +40,9 @@ const resuming = ({ context, ordering: { order }, syncing }: Parts) =>
     if (now()?.ended !== false) return
     // Whatever fell due during the sleep comes before any request.
     yield* order(mine, room, sequencer.catchUp(now()!))
-    if (now()?.ended === false) yield* order(mine, room, sequencer.absences.due(now()!, nowMs(), false))
+    if (now()?.ended === false) yield* order(mine, room, sequencer.absences.due(context.room(room)!, nowMs(), false))
     const last = now()
-    if (last?.ended === false && last.closing !== true && Lifecycle.isExpired(game, last)) {
+    if (last !== undefined && phaseOf(last).isOpen && Lifecycle.isExpired(game, last)) {
       yield* order(mine, room, [{ _tag: "ended", why: "expired" }])
     }
   })

@@ -36,7 +36,7 @@ export const successors = (context: HostContext): ReadonlyArray<PeerId> => {
 export type SendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "lag") => Effect.Effect<unknown>
 
 export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, sendSnapshot: SendSnapshot) => {
-  const { buffers, game, journal, rooms, rules, store } = context
+  const { game, journal, rooms, rules, store } = context
 
   const firstEvent = ({ cause, reign }: Hosting, state: RoomState): Effect.Effect<Omit<EventOf<"reigned">, "seq">> =>
     Effect.map(
@@ -52,7 +52,7 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
       ? journal.keepUndone?.(room, seed)
       : null
     if (!rooms.adopt(entry, mine.reign)) return
-    buffers.delete(room)
+    context.room(room)?.inputs.clear()
     mine.followers.began(room, entry.seq)
     for (const peer of mine.followers.peers) yield* sendSnapshot(mine, peer, room, "lag")
     showWhatIsHeld(mine, room)

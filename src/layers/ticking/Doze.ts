@@ -3,8 +3,6 @@ import { Effect } from "effect"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 
-type Lock = <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.Effect<A, E, R>
-
 export class Doze {
   private settle: (() => void) | null = null
 
@@ -27,18 +25,14 @@ export class Doze {
     return Effect.map(Effect.timeoutOption(ended.await, mine.nextTickAt + ticks * periodMs - nowMs()), this.end)
   }
 
-  /** Makes the host's lock bring the rooms' counts up to date. The sync retries take it as soon as the node speeds up. */
-  ending(lock: Lock): Lock {
-    return this.context.activity === null ? lock : (effect) => lock(Effect.zipRight(Effect.sync(this.end), effect))
-  }
-
   /** One of this node's players has a request. */
   stir(): void {
     this.end()
     this.context.activity?.stir()
   }
 
-  private readonly end = (): void => {
+  /** Brings the rooms' counts up to date. The sync retries cause that as soon as the node speeds up. */
+  readonly end = (): void => {
     const { settle } = this
     this.settle = null
     settle?.()

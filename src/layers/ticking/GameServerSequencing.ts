@@ -25,7 +25,8 @@ import { Doze } from "./Doze.ts"
 import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
 import { Hosting, type IsSure } from "./Hosting.ts"
-import * as Ordering from "./Ordering.ts"
+import { HostLock } from "./HostLock.ts"
+import { Ordering } from "./Ordering.ts"
 import * as Seating from "./Seating.ts"
 import { SleepHooks } from "./SleepHooks.ts"
 import * as Succession from "./Succession.ts"
@@ -42,7 +43,7 @@ const atATime = 64
 
 /** Reacts to this node gaining, claiming or losing a reign. `stallEnd` is when its last stall ended. */
 const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, stallEnd: Effect.Effect<number>) => {
-  const { buffers, config, nowMs, rooms, self, store } = context
+  const { config, nowMs, rooms, self, store } = context
   let lastHost = self
   return Effect.fnUntraced(function*(standing: Standing) {
     // A node without live peers becomes the host in one step, so only its previous standing names the silent host.
@@ -53,7 +54,7 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
     if (reign === null) {
       // A host that is only checking with its peers keeps its state. It either resumes or learns of a newer reign.
       if (standing.role === "peer" || context.hosting?.running === false) context.hosting = null
-      if (standing.role === "peer" && context.offered === null) buffers.clear()
+      if (standing.role === "peer" && context.offered === null) context.dropInputs()
       return
     }
     if (context.hosting === null || !equals(context.hosting.reign, reign)) {
@@ -77,7 +78,7 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
     hosting.cause = standing.cause
     // Except after a handover, players may have reused these input numbers elsewhere. Clients resend unacknowledged
     // inputs.
-    if (standing.cause !== "handover") buffers.clear()
+    if (standing.cause !== "handover") context.dropInputs()
     // After a handover or a won heal, no other log can be ahead of this node's. The exception is a reign that continues
     // one of this node's own whose sync had not completed, or that a node with other rules has passed on.
     const isPassedOn = standing.cause === "handover" &&
@@ -132,9 +133,10 @@ export const layer = Layer.scoped(
     /** Open while there may be rooms to tick. */
     const running = yield* Effect.makeLatch(false)
     const doze = new Doze(context)
-    const alone = doze.ending((yield* Effect.makeSemaphore(1)).withPermits(1))
+    const lock = new HostLock(doze.end)
+    const alone = lock.run
 
-    const ordering = Ordering.make(context, yield* Moderator)
+    const ordering = new Ordering(context, yield* Moderator)
     const isSure: IsSure = (mine) => Effect.map(stalls.lastEnd, (atMs) => mine.isSure(election, atMs))
     const giveWay = HandingOver.givingWay(context, election, (to): Effect.Effect<boolean> => handOverTo(to))
     const syncing = Syncing.make(context, ordering, running, isSure, giveWay)
@@ -184,7 +186,8 @@ export const layer = Layer.scoped(
           return Effect.void
       }
     })
-    const askAgain = alone(syncing.askAgain)
+    const rest = Effect.suspend(() => (context.hosting?.running ? detector.restWhileAlone?.() : null) ?? Effect.void)
+    const askAgain = Effect.zipRight(alone(syncing.askAgain), rest)
     yield* organ(
       "sync retries",
       paced(config.repeatMs, idleMs, Effect.suspend(() => context.hosting === null ? Effect.void : askAgain))
@@ -192,7 +195,7 @@ export const layer = Layer.scoped(
     yield* handleMessages(syncing, seating, alone)
     yield* organ(
       "tick loop",
-      TickLoop.make(context, { doze, election, medium, running, stalls, tick: (mine) => alone(ordering.tick(mine)) })
+      TickLoop.make(context, { doze, election, medium, lock, ordering, running, stalls })
     )
 
     const submit: Server["submit"] = (say) =>

@@ -54,7 +54,7 @@ export const handOverTo = (
   election: ElectionService,
   running: Effect.Latch
 ): (to: PeerId) => Effect.Effect<boolean> => {
-  const { buffers, links, store } = context
+  const { links, store } = context
   return Effect.fnUntraced(function*(to: PeerId) {
     const mine = context.hosting
     if (mine === null || !mine.running || !eligibleSuccessors(context).includes(to)) return false
@@ -69,8 +69,8 @@ export const handOverTo = (
       yield* step(mine, { _tag: "resumed" })
       return yield* Effect.as(running.open, false)
     }
-    for (const [room, buffer] of buffers) {
-      for (const [seat, inputs, ticks] of buffer.drain()) {
+    for (const { id: room, inputs: waiting } of context.liveRooms()) {
+      for (const [seat, inputs, ticks] of waiting.drain()) {
         const named = ticks !== undefined && { ticks }
         yield* links.send(to, "input", { _tag: "inputs", reign: mine.reign, room, seat, inputs, ...named })
       }

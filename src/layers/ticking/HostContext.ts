@@ -1,9 +1,9 @@
 /** The services and the mutable host state that the parts of the game server share. */
 import { Clock, Effect } from "effect"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
-import type { InputBuffer } from "../../core/InputBuffer.ts"
+import type { LiveRoom } from "../../core/LiveRoom.ts"
 import type { RoomState } from "../../core/Room.ts"
-import type { HeldRooms } from "../../core/RoomStore.ts"
+import { type HeldRooms, liveIn } from "../../core/RoomStore.ts"
 import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import { mayUndo, type Situation } from "../../core/updates/Rollout.ts"
@@ -108,12 +108,23 @@ export class HostContext {
     this.sequencer = new Sequencer(game, config, wallMs, supervisor, undefined, isResting)
   }
 
-  get buffers(): Map<RoomId, InputBuffer> {
-    return this.sequencer.buffers
-  }
-
   get store(): HeldRooms {
     return this.rooms.store
+  }
+
+  room(id: RoomId): LiveRoom | undefined {
+    return liveIn(this.store, id)
+  }
+
+  /** All rooms in memory, in the order of their names. */
+  liveRooms(): ReadonlyArray<LiveRoom> {
+    const { store } = this
+    return store.ids().map((id) => liveIn(store, id)!)
+  }
+
+  /** Drops all inputs that wait for a tick. Clients resend them. */
+  dropInputs(): void {
+    for (const { inputs } of this.liveRooms()) inputs.clear()
   }
 
   get rules(): RulesId {

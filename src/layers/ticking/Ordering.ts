@@ -1,194 +1,245 @@
 /**
- * Drives the sequencer at the host: numbers the next events of each room, replicates them, and shows those that another
- * node holds too.
+ * A host's rooms, from an input to the view that acknowledges it. `offer` queues an input in its room, and `tick` takes all
+ * rooms through these steps in one synchronous pass:
+ *
+ * 1. Propose: the sequencer turns the room's inputs and timers into events.
+ * 2. Try: the supervisor applies them within the time limit, checks the new state and computes its views.
+ * 3. Append: the events and their states enter the room's log and the journal.
+ * 4. Replicate: one message takes the events of all rooms to each follower.
+ * 5. Show: clients get the state once enough nodes hold it. Its view acknowledges the inputs.
+ *
+ * Actions, joins and a backend's changes take the same steps in `order`, without waiting for a tick.
  */
 import { Effect } from "effect"
 import { digestOf } from "../../core/checks/Digests.ts"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import { longestOf } from "../../core/health/Path.ts"
+import type { LiveRoom } from "../../core/LiveRoom.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import type * as Room from "../../core/Room.ts"
-import { missingBy } from "../../core/sequencer/Absences.ts"
+import { type Missing, missingBy } from "../../core/sequencer/Absences.ts"
 import { isCompared } from "../../core/sequencer/IdleRooms.ts"
 import { emptyKeptMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
 import { opening } from "../../core/sequencer/Opening.ts"
 import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
-import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
+import { mainRoom, type PeerId, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
+import type { SeatInputs } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
+import type { PeerHealth } from "../../services/FailureDetector.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import { freshSeeds } from "./Seeds.ts"
 import { sendRecords } from "./SendingRecords.ts"
 
+type Health = ReadonlyMap<PeerId, PeerHealth>
+
 /** If the main room ends, it reopens after this time. */
 const reopenAfterMs = 1_000
 
-/** Sends the events to the followers that have these rules, each in the encoding that it reads. */
-const send = (
-  { game, links, sequencer }: HostContext,
-  { followers, reign }: Hosting,
-  logs: ReadonlyArray<LogEvents>,
-  isTick: boolean
-): Effect.Effect<void> => {
-  const whole = { _tag: "events", reign, logs } as const
-  if (!isPackable(logs)) return links.broadcast(followers.appliers, "replication", whole)
-  const { asked, plain, unasked } = followers.audience(isTick && sequencer.idle?.ordersAll !== false)
-  const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
-  if (asked.length + unasked.length === 0) return toPlain
-  const bits = logsCodec(game.Input).pack({ epoch: reign.epoch, logs })
-  const toAsked = links.broadcast(asked, "replication", { _tag: "packed", asks: true, bits })
-  if (asked.length === followers.size) return toAsked
-  return toAsked.pipe(
-    Effect.zipRight(links.broadcast(unasked, "replication", { _tag: "packed", asks: false, bits })),
-    Effect.zipRight(toPlain)
-  )
-}
+export class Ordering {
+  /** The states whose hashes the followers have been sent. */
+  readonly compared: CheckedStates
+  private readonly turns = new RoomTurns()
+  private mainRoomMissedAtMs: number | null = null
 
-/** Appends events to the rooms' logs, replicates them and shows them. */
-const logsOf = (context: HostContext) => {
-  const { config, game, nowMs, rooms, store, supervisor } = context
-  const compared = new CheckedStates(game, store)
-
-  /** Appends the events to the room's log. Returns null if none was applied. */
-  const append = (mine: Hosting, { events: tried, proposal: { room }, states }: Verdict): LogEvents | null => {
-    const before = store.get(room)?.state.reign ?? mine.reign
-    const events = rooms.append(room, tried, mine.reign, states)
-    if (events.length === 0) return null
-    const state = store.get(room)!.state
-    const hasDigest = isCompared(events, state, config.digestEvery) && mine.followers.size > 0
-    if (hasDigest) compared.add(state)
-    const digest = hasDigest ? { seq: state.seq, hash: digestOf(state) } : null
-    const shown = mine.shownThere(state, context.tipOf(state), nowMs())
-    return { room, after: equals(before, mine.reign) ? null : before, events, shown, digest }
+  /** `moderator` is this node's token. It moderates the rooms that this node opens, unless there already is a moderator. */
+  constructor(private readonly context: HostContext, private moderator: TokenHash | null) {
+    this.compared = new CheckedStates(context.game, context.store)
   }
 
-  const replicate = (mine: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<void> => {
-    const events = logs.length === 0 || mine.followers.size === 0 ? Effect.void : send(context, mine, logs, isTick)
-    const records = () => sendRecords(context, mine, isTick ? store.ids() : logs.map(({ room }) => room), logs)
-    return Effect.map(mine.followers.feeds.size === 0 ? events : Effect.zipRight(records(), events), () => {
-      for (const { room } of logs) showWhatIsHeld(mine, room)
-    })
+  /** Queues a seat's inputs for their tick. It orders nothing, so it is safe to call at any time. */
+  offer(from: PeerId, message: typeof SeatInputs.Type): void {
+    const { context } = this
+    const room = context.room(message.room)
+    if (room === undefined || !mayRun(context.rules, room.state)) return
+    context.sequencer.offer(room, from, message, message.reign.host === from)
+  }
+
+  /** One tick of every room. Without followers it is complete on return, and otherwise the effect completes it. */
+  tick(mine: Hosting, health: Health): Effect.Effect<void> {
+    const { context } = this
+    const proposals = this.propose(mine, context.liveRooms(), health)
+    const verdicts = context.supervisor.judge(proposals)
+    const logs = this.append(mine, verdicts)
+    const show = (): void => {
+      // A lone host may also have withheld the last events of a room that has since ended or come to rest.
+      this.show(mine, mine.followers.size === 0 ? context.store.ids() : logs.map(({ room }) => room))
+      context.sleep?.ticked(mine)
+    }
+    if (mine.followers.size > 0) return Effect.map(this.replicate(mine, logs, true), show)
+    show()
+    return Effect.void
   }
 
   /** Tries the events, appends them to the room's log and replicates them. Returns null if there are none. */
-  const order = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<Verdict | null> =>
+  readonly order = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<Verdict | null> =>
     Effect.suspend(() => {
+      const { context, context: { store, supervisor } } = this
       if (drafts.length === 0 || context.isOpaque(room)) return Effect.succeed(null)
-      const [state, end] = [store.get(room)?.state ?? null, store.head(room) ?? null]
-      const verdict = supervisor.judge([{ room, state, end, drafts, reign: mine.reign }])[0]!
-      const log = append(mine, verdict)
-      return log === null ? Effect.succeed(verdict) : Effect.as(replicate(mine, [log], false), verdict)
+      const state = store.get(room)?.state ?? null
+      const verdicts = supervisor.judge([{ room, state, end: store.head(room) ?? null, drafts, reign: mine.reign }])
+      const logs = this.append(mine, verdicts)
+      if (logs.length === 0) return Effect.succeed(verdicts[0]!)
+      return Effect.map(this.replicate(mine, logs, false), () => {
+        this.showWhatIsHeld(mine, room)
+        return verdicts[0]!
+      })
     })
+
+  // ------------------------------------------------------------------ the steps
+
+  private propose(mine: Hosting, rooms: ReadonlyArray<LiveRoom>, health: Health): ReadonlyArray<Proposal> {
+    const { context } = this
+    const nowMs = context.nowMs()
+    const { config, deploying: { deploy }, game, rules, self, sequencer, supervisor } = context
+    const { isMixed } = deploy
+    const missingOf = (node: PeerId): Missing | null =>
+      node === self ? null : isMixed && deploy.hasOtherRules(node) ? "gone" : missingBy(health.get(node))
+    sequencer.absences.isSuperseded = isMixed
+    sequencer.absences.watch(rooms, missingOf, nowMs, longestOf(health))
+    supervisor.survey(() => rooms.map(({ state }) => state).filter((state) => mayRun(rules, state)))
+
+    const wait = context.storageWait()
+    // A room that nobody can see must not play on.
+    const isHeld = (room: RoomId): boolean => wait?.relief.length === 0 && wait.holds(room)
+    const due = rooms.filter(({ id, state }) => !sequencer.skips(state) && !isHeld(id))
+    const sinceRestartMs = Math.min(context.rooms.restart?.ranMs() ?? Infinity, nowMs - deploy.changedAtMs)
+    const keepsSeats = keepsAllSeats(game, config, sinceRestartMs)
+    return this.turns.tick(due, (room, takesInputs): Proposal | null => {
+      const { id, state } = room
+      if (state.ended || !mayRun(rules, state)) return null
+      if (this.hasStayedEmpty(room, nowMs)) return { room: id, state, drafts: [{ _tag: "ended" }], reign: mine.reign }
+      if (supervisor.retries.due(state) === null && context.sleep?.rests(mine, state)) return null
+      const drafts = sequencer.tick(room, nowMs, keepsSeats, takesInputs)
+      return drafts.length === 0 ? null : { room: id, state, drafts, reign: mine.reign }
+    })
+  }
+
+  /** Returns the events that have entered a log, as followers get them. */
+  private append(mine: Hosting, verdicts: ReadonlyArray<Verdict>): ReadonlyArray<LogEvents> {
+    const { context, context: { config, rooms, store } } = this
+    const nowMs = context.nowMs()
+    const logs: Array<LogEvents> = []
+    for (const { events: tried, proposal: { room, state: before }, states } of verdicts) {
+      const events = rooms.append(room, tried, mine.reign, states)
+      if (events.length === 0) continue
+      const { state } = store.get(room)!
+      const hasDigest = mine.followers.size > 0 && isCompared(events, state, config.digestEvery)
+      if (hasDigest) this.compared.add(state)
+      logs.push({
+        room,
+        after: before === null || equals(before.reign, mine.reign) ? null : before.reign,
+        events,
+        shown: mine.shownThere(state, context.tipOf(state), nowMs),
+        digest: hasDigest ? { seq: state.seq, hash: digestOf(state) } : null
+      })
+    }
+    return logs
+  }
+
+  /** Followers with other rules get the states instead of the events. */
+  private replicate(mine: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<unknown> {
+    const { context } = this
+    const events = logs.length === 0 || mine.followers.size === 0 ? Effect.void : this.send(mine, logs, isTick)
+    if (mine.followers.feeds.size === 0) return events
+    const rooms = isTick ? context.store.ids() : logs.map(({ room }) => room)
+    return Effect.zipRight(sendRecords(context, mine, rooms, logs), events)
+  }
+
+  /** Sends the events to the followers that have these rules, each in the encoding that it reads. */
+  private send({ followers, reign }: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<void> {
+    const { game, links, sequencer } = this.context
+    const whole = { _tag: "events", reign, logs } as const
+    if (!isPackable(logs)) return links.broadcast(followers.appliers, "replication", whole)
+    const { asked, plain, unasked } = followers.audience(isTick && sequencer.idle?.ordersAll !== false)
+    const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
+    if (asked.length + unasked.length === 0) return toPlain
+    const bits = logsCodec(game.Input).pack({ epoch: reign.epoch, logs })
+    const toAsked = links.broadcast(asked, "replication", { _tag: "packed", asks: true, bits })
+    if (asked.length === followers.size) return toAsked
+    return toAsked.pipe(
+      Effect.zipRight(links.broadcast(unasked, "replication", { _tag: "packed", asks: false, bits })),
+      Effect.zipRight(toPlain)
+    )
+  }
+
+  private show(mine: Hosting, rooms: ReadonlyArray<RoomId>): void {
+    const { context } = this
+    const nowMs = context.nowMs()
+    for (const room of rooms) {
+      const stored = context.store.get(room)
+      if (stored !== undefined && stored.shown !== stored.state) this.showHeld(mine, stored.state, nowMs)
+    }
+  }
 
   /**
    * Clients of this node see a tick once another node holds it too; with a quorum, the same goes for all clients.
    * Returns the newly shown seq, or null if nothing more is shown.
    */
-  const showWhatIsHeld = (mine: Hosting, room: RoomId): Seq | null => {
-    const before = store.get(room)
-    if (before === undefined) return null
-    const { shown: seen, state } = before
-    const shown = mine.shownSeq(state, context.tipOf(state), nowMs())
+  readonly showWhatIsHeld = (mine: Hosting, room: RoomId): Seq | null => {
+    const { nowMs, store } = this.context
+    const stored = store.get(room)
+    if (stored === undefined) return null
+    const before = stored.shown
+    const seq = this.showHeld(mine, stored.state, nowMs())
+    return store.get(room)?.shown === before ? null : seq
+  }
+
+  private showHeld(mine: Hosting, state: Room.RoomState, nowMs: number): Seq {
+    const seq = mine.shownSeq(state, this.context.tipOf(state), nowMs)
     // Call it even without progress: clients may have seen more of a log that this one replaced.
-    rooms.show(room, shown, mine.reign.epoch)
-    return store.get(room)?.shown === seen ? null : shown
+    this.context.rooms.show(state.room, seq, mine.reign.epoch)
+    return seq
   }
 
-  return { append, compared, order, replicate, showWhatIsHeld }
-}
+  // ------------------------------------------------------------------ opening and ending rooms
 
-export type Ordering = ReturnType<typeof make>
-
-/**
- * `own` is this node's moderator token. It moderates the rooms that this node opens, unless there already is a
- * moderator.
- */
-export const make = (context: HostContext, own: TokenHash | null) => {
-  const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store, supervisor } = context
-  const { append, compared, order, replicate, showWhatIsHeld } = logsOf(context)
-  const { deploying: { deploy }, rules } = context
-  const turns = new RoomTurns()
-  const emptySince = new Map<RoomId, number>()
-
-  /** Remembered while the main room does not exist. */
-  let moderator = own
-  const currentModerator = () => moderator = store.get(mainRoom)?.state.moderation?.moderator ?? moderator
-
-  const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
-    if (context.isClosed(room)) return null
-    const options = given && config.isInternet === true ? { ...game.match?.internetDefaults, ...given } : given
-    const seeds = yield* freshSeeds(game)
-    // Inputs buffered for an earlier room of this name belong to other players, or their numbering restarts.
-    buffers.delete(room)
-    return yield* order(mine, room, [opening(room, seeds, options, currentModerator(), store.head(room))])
-  })
-
-  let missedAt: number | null = null
-  const keepMainRoom = (mine: Hosting, now: number): Effect.Effect<void> => {
-    currentModerator()
-    if (store.get(mainRoom) !== undefined) missedAt = null
-    else if (now - (missedAt ??= now) >= reopenAfterMs) {
-      missedAt = now
-      return open(mine, mainRoom, game.match?.defaults)
-    }
-    return Effect.void
-  }
-
-  const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): Proposal | null => {
-    const state = store.get(room)?.state
-    if (state === undefined || state.ended || !mayRun(rules, state)) return null
-    if (!isAbandoned(game, state)) emptySince.delete(room)
-    else if (!emptySince.has(room)) emptySince.set(room, now)
-    else if (now - emptySince.get(room)! >= emptyKeptMs(state)) {
-      emptySince.delete(room)
-      buffers.delete(room)
-      return { room, state, drafts: [{ _tag: "ended" }], reign: mine.reign }
-    }
-    if (supervisor.retries.due(state) === null && context.sleep?.rests(mine, state)) return null
-    const keepsSeats = keepsAllSeats(
-      game,
-      config,
-      Math.min(rooms.restart?.ranMs() ?? Infinity, now - deploy.changedAtMs)
-    )
-    const drafts = sequencer.tick(state, now, keepsSeats, takesInputs)
-    return drafts.length === 0 ? null : { room, state, drafts, reign: mine.reign }
-  }
-
-  /** One tick of every room, in one frame. */
-  const tick = Effect.fnUntraced(function*(mine: Hosting) {
-    const now = nowMs()
-    const health = yield* detector.health
-    const states = store.ids().map((room) => store.get(room)!.state)
-    sequencer.absences.isSuperseded = deploy.isMixed
-    sequencer.absences.watch(
-      states,
-      (node) =>
-        node === self ? null : deploy.isMixed && deploy.hasOtherRules(node) ? "gone" : missingBy(health.get(node)),
-      now,
-      longestOf(health)
-    )
-    supervisor.survey(() => states.filter((state) => mayRun(rules, state)))
-    const wait = context.storageWait()
-    // A room that nobody can see must not play on.
-    const isHeld = (room: RoomId): boolean => wait?.relief.length === 0 && wait.holds(room)
-    const due = states.filter((state) => !sequencer.skips(state) && !isHeld(state.room)).map(({ room }) => room)
-    const proposals = turns.tick(due, (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
-    const logs = supervisor.judge(proposals).map((verdict) => append(mine, verdict)).filter((log) => log !== null)
-    yield* replicate(mine, logs, true)
-    // A lone host may have withheld the last events of a room that has since ended or come to rest.
-    if (mine.followers.size === 0 && logs.length < states.length) {
-      for (const { room } of states) if (store.get(room)?.shown !== store.get(room)?.state) showWhatIsHeld(mine, room)
-    }
-    yield* keepMainRoom(mine, now)
-    context.sleep?.ticked(mine)
-  })
+  readonly open = (mine: Hosting, room: RoomId, given: RoomOptions | undefined): Effect.Effect<Verdict | null> =>
+    Effect.suspend(() => {
+      const { context, context: { config, game, store } } = this
+      if (context.isClosed(room)) return Effect.succeed(null)
+      const options = given && config.isInternet === true ? { ...game.match?.internetDefaults, ...given } : given
+      return Effect.flatMap(
+        freshSeeds(game),
+        (seeds) => this.order(mine, room, [opening(room, seeds, options, this.currentModerator(), store.head(room))])
+      )
+    })
 
   /** Restarts the time after which an empty room ends. */
-  const keepOpen = (room: RoomId): void => void emptySince.delete(room)
+  keepOpen(id: RoomId): void {
+    const room = this.context.room(id)
+    if (room !== undefined) room.emptySinceMs = null
+  }
 
-  return { compared, keepOpen, open, order, showWhatIsHeld, tick }
+  private hasStayedEmpty(room: LiveRoom, nowMs: number): boolean {
+    const sinceMs = room.emptySinceMs ?? nowMs
+    const isEmpty = isAbandoned(this.context.game, room.state)
+    const isOver = isEmpty && nowMs - sinceMs >= emptyKeptMs(room.state)
+    room.emptySinceMs = isEmpty && !isOver ? sinceMs : null
+    return isOver
+  }
+
+  /** The moderator is remembered while the main room does not exist. */
+  private currentModerator(): TokenHash | null {
+    this.moderator = this.context.store.get(mainRoom)?.state.moderation?.moderator ?? this.moderator
+    return this.moderator
+  }
+
+  /** Whether the main room has been missing for long enough. Call it after each tick. */
+  lacksMainRoom(): boolean {
+    const { nowMs, store } = this.context
+    this.currentModerator()
+    this.mainRoomMissedAtMs = store.get(mainRoom) === undefined ? this.mainRoomMissedAtMs ?? nowMs() : null
+    return this.mainRoomMissedAtMs !== null && nowMs() - this.mainRoomMissedAtMs >= reopenAfterMs
+  }
+
+  reopenMainRoom(mine: Hosting): Effect.Effect<unknown> {
+    const { game, nowMs, store } = this.context
+    this.mainRoomMissedAtMs = nowMs()
+    return store.get(mainRoom) === undefined ? this.open(mine, mainRoom, game.match?.defaults) : Effect.void
+  }
 }

@@ -32,7 +32,7 @@ const showing = Effect.fnUntraced(function*(folding: Folding) {
   const show = (room: RoomId, seq: Seq, epoch: Epoch): void => {
     const kept = journal.keptUpTo(room)
     if (kept < seq) owed.set(room, { seq, epoch })
-    else owed.delete(room)
+    else if (owed.size > 0) owed.delete(room)
     // A log that was closed at its current end may hold events that are not in the host's log.
     if (kept < seq && folding.rooms.get(room)?.state.ended === true) return
     // If a newer reign was accepted meanwhile, that reign decides what clients see.

@@ -37,10 +37,7 @@ export const make = (
   /** Only buffers the inputs until their tick and orders nothing, so it is safe to call at any time. */
   const onInputs = (from: PeerId, message: MessageOf<InputMessage, "inputs">): void => {
     if (counts(message) && (context.hosting !== null || equals(context.offered, message.reign))) {
-      const state = store.get(message.room)?.state
-      if (state !== undefined && !context.isOpaque(message.room)) {
-        sequencer.offer(state, from, message, message.reign.host === from)
-      }
+      ordering.offer(from, message)
     }
   }
 
@@ -64,9 +61,9 @@ export const make = (
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
     const opened = wantsSeat ? yield* open(mine, room, message.options ?? game.match?.defaults) : null
-    const state = store.get(room)?.state
+    const live = context.room(room)
     const absent = isBackendRoom(room) ? "no-room" : "too-many-rooms"
-    const decision = state === undefined ? absent : sequencer.request(state, from, message)
+    const decision = live === undefined ? absent : sequencer.request(live, from, message)
     const verdict = typeof decision === "string" ? opened : yield* ordering.order(mine, room, decision)
     const why = verdict?.isSeatRefused ? faultRefusal : typeof decision === "string" && { reason: decision } as const
     if (!wantsSeat || !why || verdict?.isUndecided) return

@@ -14,7 +14,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
  */
 const bytesPerCall = 32 * 1024
 /** The cost charged for a small room, and for an invalid one, which cannot be measured. */
-const roomBytesMin = 4 * 1024
+const roomBytesMin = 16 * 1024
 /** The share of the size limit at which a warning is logged. */
 const nearShare = 0.75
 

@@ -106,7 +106,7 @@ const receiving = (
     const isSuccessor = own?.ended === true && own.seed !== undefined && snapshot.predecessor?.seed === own.seed
     if (wins || isSuccessor || own === undefined || Room.compareHeads(snapshot, own) > 0) {
       rooms.adopt(snapshot, mine.reign)
-      if (wins) context.buffers.delete(room)
+      if (wins) context.room(room)?.inputs.clear()
       yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
     } else if (mine.running && !snapshot.ended) {
       // A later room of this name has ended. The peer's clients would otherwise wait for a host forever.

@@ -7,32 +7,41 @@ import type { StallsService } from "../../services/Stalls.ts"
 import type { Doze } from "./Doze.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
+import type { HostLock } from "./HostLock.ts"
+import type { Ordering } from "./Ordering.ts"
 import { Pace } from "./Pace.ts"
 
 /** A host that falls further behind than this many ticks skips them. */
 export const ticksBehindMax = 8
 /** A host that has worked for a whole period without sleeping pauses for this long, to receive inputs. */
 const restMs = 1
+/** Node's timers count whole milliseconds, and can fire this much too early. That is not worth another wake-up. */
+const earlyMs = 1.5
 /** After a stall, requests are dropped until this loop has seen it. In a slow game that must not take until the next tick. */
 const sleepMaxMs = 100
 
 /** Never ends. `running` is open while there may be rooms to tick. */
 export const make = (
   context: HostContext,
-  { doze, election, medium, running, stalls, tick }: {
+  { doze, election, lock, medium, ordering, running, stalls }: {
     readonly doze: Doze
     readonly election: ElectionService
+    readonly lock: HostLock
     readonly medium: MediumService
+    readonly ordering: Ordering
     readonly running: Effect.Latch
     readonly stalls: StallsService
-    readonly tick: (mine: Hosting) => Effect.Effect<void>
   }
 ): Effect.Effect<never> =>
   Effect.gen(function*() {
-    const { nowMs, periodMs } = context
+    const { detector, nowMs, periodMs } = context
     const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
     const clock = yield* Effect.clock
+    /** The reign may have ended while the tick waited for the lock. */
+    const locked = (mine: Hosting, step: () => Effect.Effect<unknown>): Effect.Effect<unknown> =>
+      lock.run(Effect.suspend(() => context.hosting === mine && mine.running ? step() : Effect.void))
     let restedAtMs = nowMs()
+    let hasSlept = false
     while (true) {
       const mine = context.hosting
       if (mine === null || !mine.running) {
@@ -43,10 +52,11 @@ export const make = (
         continue
       }
       const wait = Math.max(mine.nextTickAt - nowMs(), nowMs() - restedAtMs > periodMs ? restMs : 0)
-      if (wait > 0.5) {
+      if (wait > (hasSlept ? earlyMs : 0.5)) {
         yield* clock.sleep(Duration.millis(Math.min(wait, sleepMaxMs)))
         restedAtMs = nowMs()
-        if (wait <= sleepMaxMs || (yield* stalls.lastEnd) <= mine.knownStall) continue
+        hasSlept = wait <= sleepMaxMs
+        if (hasSlept || (yield* stalls.lastEnd) <= mine.knownStall) continue
       }
       // Do not order events while the transport is down.
       if (medium.away() !== null) yield* medium.there
@@ -60,12 +70,17 @@ export const make = (
         mine.nextTickAt = Math.max(mine.nextTickAt, nowMs())
         continue
       }
-      if (context.hosting !== mine || !mine.isSure(election, stallEnd)) {
+      const health = yield* detector.health
+      if (context.hosting !== mine || !mine.running || !mine.isSure(election, stallEnd)) {
         yield* Effect.sleep(Duration.millis(1))
         continue
       }
+      hasSlept = false
       pace.ticked(nowMs())
-      yield* tick(mine)
+      // Only sending can make a tick wait.
+      const isSynchronous = lock.isFree && mine.followers.size === 0
+      yield* isSynchronous ? ordering.tick(mine, health) : locked(mine, () => ordering.tick(mine, health))
+      if (ordering.lacksMainRoom()) yield* locked(mine, () => ordering.reopenMainRoom(mine))
       mine.nextTickAt += periodMs
       if (nowMs() - mine.nextTickAt > ticksBehindMax * periodMs) mine.nextTickAt = nowMs()
       if (mine.nextTickAt - nowMs() <= restMs) yield* Effect.yieldNow()

@@ -1,6 +1,7 @@
 /** Turns `hostless play` into a node of a dev server (see `protocol/DevChannel.ts`). */
 import { Effect, type Layer, type Queue, Schedule, type Scope } from "effect"
 import { type Development, withDevelopment } from "../../core/faults/Development.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { isVacant } from "../../core/timeline/Vacancies.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -135,7 +136,7 @@ export class DevNode {
   /** Bots die with their node, so the host plays on in their seats. */
   private replaceBots(): Effect.Effect<void> {
     const { rooms, timelines } = this
-    const playing = rooms.hosted().filter(({ paused, suspended }) => (paused ?? suspended) === undefined)
+    const playing = rooms.hosted().filter((state) => phaseOf(state).plays)
     const orphans = playing.flatMap(({ reign, room, seats }) =>
       seats.filter((one) => one.profile.bot && one.awaySince !== null && one.node !== reign.host && !isVacant(one))
         .map(({ seat }) => ({ id: room, seat }))

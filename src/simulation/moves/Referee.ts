@@ -3,6 +3,7 @@ import { summariesOf } from "../../core/backend/Summaries.ts"
 import { stateBytesMax } from "../../core/faults/StateCheck.ts"
 import { attemptEach, Failed } from "../../core/faults/TimeLimit.ts"
 import { type Failure, Trial, Verdict } from "../../core/faults/Trial.ts"
+import { phaseOf } from "../../core/Phase.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { privateView, sharedView } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -35,7 +36,7 @@ export interface Finding extends Pick<Failure, "event" | "rule" | "thrown"> {
 
 const reign = { epoch: Epoch.make(1), host }
 
-export const isOver = ({ closing, ended }: RoomState): boolean => ended || closing === true
+export const isOver = (state: RoomState): boolean => !phaseOf(state).isOpen
 
 /** Whether an action was refused or ignored. */
 const isUnchanged = (before: RoomState, after: RoomState): boolean =>

@@ -2,6 +2,7 @@
 import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import type { Supervisor } from "../../../src/core/faults/Supervisor.ts"
+import { LiveRoom } from "../../../src/core/LiveRoom.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { hashToken, tokenOfAccount } from "../../../src/core/SeatTokens.ts"
 import { Sequencer } from "../../../src/core/sequencer/Sequencer.ts"
@@ -115,7 +116,7 @@ export class Backend {
 
   /** Returns the reason for refusing a seat, or null. */
   request(request: object) {
-    const decision = this.sequencer.request(this.state, reign.host, request as never)
+    const decision = this.sequencer.request(new LiveRoom(this.state), reign.host, request as never)
     if (typeof decision === "string") return decision
     this.order(decision)
     return null
@@ -130,7 +131,7 @@ export class Backend {
   /** Lets this time pass, and then three ticks. */
   pass(ms = 0): void {
     this.ms += ms
-    for (let left = 3; left > 0; left--) this.order(this.sequencer.tick(this.state, this.ms += 100))
+    for (let left = 3; left > 0; left--) this.order(this.sequencer.tick(new LiveRoom(this.state), this.ms += 100))
   }
 }
 

@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { strict as assert } from "node:assert"
 import { type Dependencies, type Halt, Supervisor } from "../../../src/core/faults/Supervisor.ts"
 import type { Failure } from "../../../src/core/faults/Trial.ts"
+import { LiveRoom } from "../../../src/core/LiveRoom.ts"
 import * as Room from "../../../src/core/Room.ts"
 import { Sequencer } from "../../../src/core/sequencer/Sequencer.ts"
 import { rulesOf } from "../../../src/core/updates/RulesId.ts"
@@ -37,7 +38,7 @@ export class Host {
   readonly loops: Array<Halt> = []
   readonly supervisor: Supervisor
   private readonly sequencer: Sequencer
-  state: Room.RoomState
+  private readonly live: LiveRoom
   ms: number
 
   /** With `before`, this is a new process that takes over that host's room. */
@@ -52,8 +53,17 @@ export class Host {
       ...changes
     })
     this.sequencer = new Sequencer(game, ClusterConfig.defaults, now, this.supervisor)
+    this.live = new LiveRoom(before?.state ?? { room } as never)
     this.state = before?.state ?? null as never
     if (before === undefined) this.order({ _tag: "opened", room, seed: 1, salt: "a".repeat(32), options: {} })
+  }
+
+  get state(): Room.RoomState {
+    return this.live.state
+  }
+
+  set state(state: Room.RoomState) {
+    this.live.state = state
   }
 
   /** Also checks that a follower gets the same, valid state from the logged events. */
@@ -69,7 +79,7 @@ export class Host {
   }
 
   request(request: object) {
-    const decision = this.sequencer.request(this.state, reign.host, request as never)
+    const decision = this.sequencer.request(this.live, reign.host, request as never)
     return this.order(...typeof decision === "string" ? [] : decision)
   }
 
@@ -88,7 +98,7 @@ export class Host {
   tick(count = 1): this {
     for (let left = count; left > 0; left--) {
       this.ms += 1_000 / this.game.tickRate
-      const drafts = this.sequencer.tick(this.state, this.ms)
+      const drafts = this.sequencer.tick(this.live, this.ms)
       if (drafts.length > 0) this.order(...drafts)
     }
     return this

@@ -2,13 +2,13 @@
 import { Effect } from "effect"
 import { assert, it } from "vitest"
 import { Supervisor } from "../../../src/core/faults/Supervisor.ts"
-import { InputBuffer } from "../../../src/core/InputBuffer.ts"
 import { Folding } from "../../../src/core/replica/Folding.ts"
 import type { RoomState } from "../../../src/core/Room.ts"
+import { liveIn } from "../../../src/core/RoomStore.ts"
 import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
 import type { Hosting } from "../../../src/layers/ticking/Hosting.ts"
-import * as Ordering from "../../../src/layers/ticking/Ordering.ts"
-import type { InputNumber, RoomId, SeatId } from "../../../src/protocol/Ids.ts"
+import { Ordering } from "../../../src/layers/ticking/Ordering.ts"
+import type { InputNumber, SeatId } from "../../../src/protocol/Ids.ts"
 import { reignOf, room, rules } from "../../core/logs.ts"
 import { stateAfter, ticks } from "../../simulation/staged.ts"
 
@@ -29,12 +29,10 @@ const host = () => {
     ended: idle,
     shown: (one) => shown.push(one)
   })
-  const buffers = new Map<RoomId, InputBuffer>()
   const reports = { failed: idle, failedAlone: idle, requestHalt: idle, resumed: idle }
   const node = { self: mine.reign.host, hasOperator: false, isStored: false, nowMs: () => 0, wallMs: () => 0 }
   const supervisor = new Supervisor(rules, { ...node, ...reports })
   const context = {
-    buffers,
     config: {},
     game: rules,
     nowMs: () => 0,
@@ -46,17 +44,17 @@ const host = () => {
     isOpaque: () => false,
     isClosed: () => false
   }
-  return { buffers, ordering: Ordering.make(context as unknown as HostContext, null), rooms, shown }
+  return { ordering: new Ordering(context as unknown as HostContext, null), rooms, shown }
 }
 
 it("a new room does not inherit the inputs that were buffered for an earlier room of its name", () => {
-  const { buffers, ordering, shown } = host()
-  const buffer = new InputBuffer()
-  buffer.offer(1 as SeatId, 0 as InputNumber, [[1 as InputNumber, { add: 1 }]])
-  buffers.set(room, buffer)
+  const { ordering, rooms, shown } = host()
   Effect.runSync(ordering.open(mine, room, undefined))
-  assert.lengthOf(shown, 1)
-  assert.isEmpty(buffers.get(room)?.take(1) ?? [])
+  liveIn(rooms.rooms, room)!.inputs.offer(1 as SeatId, 0 as InputNumber, [[1 as InputNumber, { add: 1 }]])
+  Effect.runSync(ordering.order(mine, room, [{ _tag: "ended" }]))
+  Effect.runSync(ordering.open(mine, room, undefined))
+  assert.deepStrictEqual(shown.map(({ ended }) => ended), [false, true, false])
+  assert.isEmpty(liveIn(rooms.rooms, room)!.inputs.take(1))
 })
 
 it("a host shows the end of an adopted log, although it has shown more of the log that this one replaced", () => {

@@ -56,7 +56,7 @@ export const events: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping a seat's events out of the shared view",
-    edits: [edit("core/RoomViews.ts", "state.seatEvents && !Secrets.hasSecrets(rules)", "state.seatEvents")],
+    edits: [edit("core/RoomViews.ts", " && !Secrets.hasSecrets(rules)", "")],
     scenario: { ...lossy, game: "secretChimes" },
     caughtBy: /^private: .*events of other seats/
   }

@@ -1,0 +1,37 @@
+/** A room in a node's memory. Everything that a tick needs is reached from here, and leaves the memory with it. */
+import type { PeerId, RoomId } from "../protocol/Ids.ts"
+import { InputBuffer } from "./InputBuffer.ts"
+import { type Phase, phaseOf } from "./Phase.ts"
+import type { RoomState } from "./Room.ts"
+import type { Bots } from "./sequencer/Substitutes.ts"
+
+export class LiveRoom {
+  readonly id: RoomId
+  /** The inputs that wait for a tick. Only the host has any. */
+  readonly inputs = new InputBuffer()
+  /** The bots that play for absent players, on the host. */
+  bots: Bots | null = null
+  /** Since when the host has found it abandoned, in monotonic milliseconds. */
+  emptySinceMs: number | null = null
+  private attendedNode: PeerId | null = null
+  private attendedSeats: RoomState["seats"] | null = null
+
+  /** `state` is the one after the latest event. */
+  constructor(public state: RoomState) {
+    this.id = state.room
+  }
+
+  get phase(): Phase {
+    return phaseOf(this.state)
+  }
+
+  /** The node at which all players are present, if there is one. Most rooms have one, and a tick then skips their seats. */
+  get soleNode(): PeerId | null {
+    const { seats } = this.state
+    if (seats === this.attendedSeats) return this.attendedNode
+    const node = seats[0]?.node ?? null
+    this.attendedSeats = seats
+    this.attendedNode = seats.every((record) => record.node === node && record.awaySince === null) ? node : null
+    return this.attendedNode
+  }
+}

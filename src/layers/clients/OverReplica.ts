@@ -25,6 +25,7 @@ import { runner } from "../../services/Organs.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { LocalActions, requestOf } from "./LocalActions.ts"
 import * as Moderating from "./Moderating.ts"
+import * as RoomNotices from "./RoomNotices.ts"
 import * as SeatsHeld from "./SeatsHeld.ts"
 import { hashToken } from "./Tokens.ts"
 
@@ -97,9 +98,17 @@ export const make = Effect.fnUntraced(
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
     const { peerId } = yield* NodeIdentity
-    const acting = { game, replica, run: yield* runner("action sender") }
+    const roomNotices = yield* RoomNotices.make(replica, server)
+    const { barred } = roomNotices
+    const acting = { game, replica: { ...replica, barred }, run: yield* runner("action sender") }
     const spectators = new Map<RoomId, LocalActions>()
-    const { giveUpOrphans, isOutdated, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf, acting)
+    const { giveUpOrphans, isOutdated, take } = yield* SeatsHeld.make(
+      replica,
+      server,
+      roomNotices,
+      LocalView.stateOf,
+      acting
+    )
     const disputes = { count: 0 }
 
     const supervision = yield* Supervision.ofNode
@@ -177,7 +186,7 @@ export const make = Effect.fnUntraced(
         return state !== null && refusalOf(state, hashToken(token)) === "removed"
       },
       ...roomRequests(replica, server),
-      ...(replica.barred && { barred: replica.barred }),
+      ...(barred && { barred }),
       seatFinder,
       placement: LocalView.stateOf,
       reigns,

@@ -2,7 +2,7 @@
  * Holds seats for this node's players: requests each seat until the log shows it, monitors it, and gives it up when its
  * player leaves. The decisions are made in `core/screen/HeldSeat`.
  */
-import { Clock, Deferred, Duration, Effect, Scope, Stream, SubscriptionRef } from "effect"
+import { Clock, Duration, Effect, Scope, type Stream } from "effect"
 import type * as Room from "../../core/Room.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
 import type { Player } from "../../core/screen/State.ts"
@@ -13,14 +13,7 @@ import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import {
-  type Client,
-  endOf,
-  type HeldSeat,
-  type RelayedBatch,
-  SeatError,
-  type ShownView
-} from "../../services/GameClient.ts"
+import { type Client, type HeldSeat, type RelayedBatch, SeatError, type ShownView } from "../../services/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
@@ -28,14 +21,14 @@ import type { Replica } from "../../services/Replica.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import { Leaving } from "./Leaving.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
+import { keyOf, type RoomNotices } from "./RoomNotices.ts"
 import { SeatMonitor } from "./SeatMonitor.ts"
+import { SeatNumbers } from "./SeatNumbers.ts"
 import { randomToken } from "./Tokens.ts"
 
 /** Read access to rooms, on a node or a gateway. */
 export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
-  /**
-   * A stream with at least the notices of rooms ending. Provide it if `notices` is busy, because every seat subscribes.
-   */
+  /** A stream with at least the notices of rooms ending. Provide it if `notices` is busy enough to drop some. */
   readonly ends?: Replica["Type"]["notices"]
   readonly barred?: Client["barred"]
 }
@@ -53,9 +46,6 @@ export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
 const otherAccount = "You are now signed in as somebody else than the player in your seat. "
   + "Connect again, with keepSeat to keep a guest's seat."
 
-/** An account has the same token in every room. */
-const keyOf = (room: RoomId, tokenHash: TokenHash): string => `${tokenHash} ${room}`
-
 const standingAt = (self: PeerId, claim: Claim, record: SeatRecord | undefined): HeldSeats.Standing => {
   if (record === undefined) return { _tag: "missing" }
   const { awaySince, seat } = record
@@ -68,7 +58,7 @@ interface SeatDeps {
   readonly peerId: PeerId
   readonly replica: Rooms
   readonly server: RequestTarget
-  readonly refused: Refused
+  readonly notices: RoomNotices
   readonly acting: Dependencies
   readonly layerScope: Scope.Scope
   readonly leaving: Leaving
@@ -78,44 +68,6 @@ interface SeatDeps {
   /** The room state behind one of this node's views. */
   readonly stateOf: (shown: ShownView) => Room.RoomState | undefined
 }
-
-/** Fails when the room is ended while it still has players. */
-const untilEnd = (replica: Rooms, room: RoomId): Effect.Effect<never, SeatError> =>
-  (replica.ends ?? replica.notices).pipe(
-    Stream.filter((notice) => notice._tag === "ended"),
-    Stream.filter((notice) => notice.room === room),
-    Stream.runHead,
-    Effect.flatMap((notice) => notice._tag === "None" ? Effect.never : Effect.fail(endOf(notice.value.why)))
-  )
-
-/** Fails when the host refuses to give this token a seat in the room. */
-type Refused = (room: RoomId, tokenHash: TokenHash) => Effect.Effect<never, SeatError>
-
-/** Routes each refusal to the one request that it concerns, since a thousand clients may be asking at once. */
-const refusals = Effect.fnUntraced(function*({ refusals }: RequestTarget) {
-  const waiting = new Map<string, Set<(error: SeatError) => void>>()
-  yield* organ(
-    "seat refusal router",
-    Stream.runForEach(refusals, ({ isFault, reason, room, tokenHash }) =>
-      Effect.sync(() => {
-        for (const fail of Array.from(waiting.get(keyOf(room, tokenHash)) ?? [])) {
-          fail(new SeatError({ reason: isFault ? "refused" : reason }))
-        }
-      }))
-  )
-  const refused: Refused = (room, tokenHash) =>
-    Effect.async((resume) => {
-      const key = keyOf(room, tokenHash)
-      const fail = (error: SeatError) => resume(Effect.fail(error))
-      const all = (waiting.get(key) ?? new Set()).add(fail)
-      waiting.set(key, all)
-      return Effect.sync(() => {
-        all.delete(fail)
-        if (all.size === 0 && waiting.get(key) === all) waiting.delete(key)
-      })
-    })
-  return refused
-})
 
 /** Counts the token as held until the scope closes. Then `quit` reports the player as away, unless they have left. */
 const countHolder = (
@@ -216,8 +168,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     deps.leaving.cancel(keyOf(room, tokenHash))
     const record = () => tenure.recordIn(replica.now(room))
     const standing = () => standingAt(peerId, claim, record())
-    const shownSeat = yield* SubscriptionRef.make<SeatId | null>(null)
-    const gone = yield* Deferred.make<never, SeatError>()
+    const numbers = new SeatNumbers()
     let [held, isHandedOver, moveMs] = [HeldSeats.asked, false, null as number | null]
 
     const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((mine) => requestOf(room, mine, batch))
@@ -240,54 +191,49 @@ const take = (deps: SeatDeps): Client["take"] =>
         ? replica.now(room)?.suspended !== undefined && record() === undefined ? Effect.void : ask
         : wanted === "quit"
         ? quit("away")
-        : SubscriptionRef.set(shownSeat, held.seat)
+        : Effect.sync(() => numbers.publish(next.seat!))
     }
-    const lose = (error: SeatError): Effect.Effect<void> => {
+    const lose = (error: SeatError): void => {
       held = HeldSeats.lost(held)
       actions.close(`the seat was lost (${error.reason})`)
-      return Deferred.fail(gone, error)
+      numbers.fail(error)
     }
     // A node that was cut off finds its seats marked away or removed, and takes them again at once.
-    const look = () => {
+    const look = (): Effect.Effect<void> => {
       const state = replica.now(room)
-      if (held.end === null && tenure.isSuperseded(state)) return lose(new SeatError({ reason: "token" }))
+      if (held.end === null && tenure.isSuperseded(state)) lose(new SeatError({ reason: "token" }))
       if (held.end === null && tenure.hasChangedAccount(state)) {
-        return lose(new SeatError({ reason: "auth", explanation: otherAccount }))
+        lose(new SeatError({ reason: "auth", explanation: otherAccount }))
       }
       if (tenure.observe(state)) held = { ...held, seat: null }
       return perform(HeldSeats.look(held, standing(), 0, 0))
     }
 
+    let isSeated = false
     /** Repeats the request until the log shows the seat, because the host may change in the meantime. */
     const acquire = Effect.gen(function*() {
       while (true) {
         yield* look()
         // If this node is the host, the seat is granted immediately.
         if (held.seat === null && standing()._tag === "here") yield* look()
-        if (held.end !== null) return yield* Deferred.await(gone)
+        if (held.end !== null) return yield* numbers.lost
+        isSeated = held.seat !== null
         if (held.seat !== null) return held.seat
         yield* Effect.sleep(Duration.millis(config.repeatMs / 4))
       }
     })
-    const refused = Effect.raceFirst(deps.refused(room, tokenHash), untilEnd(replica, room))
-    const barred = replica.barred?.(room)
-    const seat = yield* Effect.interruptible(
-      Effect.raceFirst(barred ? Effect.raceFirst(Effect.flip(barred), refused) : refused, acquire)
-    )
-    if (barred) yield* errand("barred room watcher", Effect.flatMap(barred, lose))
-    const forget = monitor.add(room, { look, isSettled: () => held.isPresent && standing()._tag === "here" })
-    yield* Effect.addFinalizer(() =>
-      Effect.sync(() => {
-        forget()
-        actions.close("the player left the seat")
-      })
-    )
-    const lookAtRefusal = Effect.catchAll(refused, (error) =>
-      Effect.suspend(() => {
-        held = HeldSeats.refused(held, standing())
-        return held.end === "gone" ? lose(error) : Effect.void
-      }))
-    yield* organ("seat refusal watcher", Effect.forever(lookAtRefusal))
+    const onRefused = (error: SeatError): void => {
+      if (isSeated) held = HeldSeats.refused(held, standing())
+      if (!isSeated || held.end === "gone") lose(error)
+    }
+    const stops = [deps.notices.onRefused(room, tokenHash, onRefused), deps.notices.onBarred(room, lose)]
+    const stop = Effect.sync(() => {
+      for (const one of stops.splice(0)) one()
+      actions.close("the player left the seat")
+    })
+    yield* Effect.addFinalizer(() => stop)
+    const seat = yield* Effect.onError(Effect.interruptible(Effect.raceFirst(numbers.lost, acquire)), () => stop)
+    stops.push(monitor.add(room, { look, isSettled: () => held.isPresent && standing()._tag === "here" }))
     yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left", () => isHandedOver, () => moveMs)
 
     const submit = (of: (seat: SeatId) => Request): Effect.Effect<void> =>
@@ -302,11 +248,7 @@ const take = (deps: SeatDeps): Client["take"] =>
       })
     return {
       seat,
-      seats: Stream.merge(
-        Stream.filter(shownSeat.changes, (one) => one !== null),
-        Stream.fromEffect(Deferred.await(gone)),
-        { haltStrategy: "either" }
-      ),
+      seats: numbers.stream(),
       handOver: () => void (isHandedOver = true),
       moveOn: (withinMs) => void ([held, moveMs] = [HeldSeats.left(held), withinMs]),
       grant: () => tenure.grant,
@@ -321,8 +263,8 @@ const take = (deps: SeatDeps): Client["take"] =>
         if (moveMs !== null) return Effect.void
         held = HeldSeats.left(held)
         actions.close("the player left the seat")
-        const isSeated = (): boolean => record()?.node === peerId
-        return deps.leaving.begin(keyOf(room, tokenHash), { room, isSeated, request: quit("leave") })
+        const isHere = (): boolean => record()?.node === peerId
+        return deps.leaving.begin(keyOf(room, tokenHash), { room, isSeated: isHere, request: quit("leave") })
       })
     } satisfies HeldSeat
   })
@@ -332,6 +274,7 @@ export const make = Effect.fnUntraced(
   function*(
     replica: Rooms,
     server: RequestTarget,
+    notices: RoomNotices,
     stateOf: (shown: ShownView) => Room.RoomState | undefined,
     acting: Dependencies
   ) {
@@ -339,7 +282,6 @@ export const make = Effect.fnUntraced(
     const { peerId } = yield* NodeIdentity
     const layerScope = yield* Effect.scope
     const leaving = new Leaving(replica, layerScope)
-    const refused = yield* refusals(server)
     /** The number of local holders of each seat, by `keyOf`. */
     const holders = new Map<string, number>()
     /**
@@ -375,7 +317,7 @@ export const make = Effect.fnUntraced(
     return {
       giveUpOrphans,
       isOutdated: (room: RoomId, player: Player) => new Tenure(player).isSuperseded(replica.now(room)),
-      take: take({ acting, config, holders, layerScope, leaving, monitor, peerId, refused, replica, server, stateOf })
+      take: take({ acting, config, holders, layerScope, leaving, monitor, notices, peerId, replica, server, stateOf })
     }
   }
 )

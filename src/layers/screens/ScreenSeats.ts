@@ -2,7 +2,7 @@
  * The seats of this node's clients. Each seat is held by its own fiber, and a token can be used by only one client at a
  * time.
  */
-import { Effect, Fiber, Stream } from "effect"
+import { Effect, Fiber } from "effect"
 import type { Player } from "../../core/screen/State.ts"
 import { tokenOfAccount } from "../../core/SeatTokens.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
@@ -11,6 +11,7 @@ import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
+import { forEachSeat } from "../clients/SeatNumbers.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import * as Refusals from "./Refusals.ts"
 import { encode, type Screen } from "./Screen.ts"
@@ -82,17 +83,13 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const holdSeat = (screen: Screen, { room, seat, subscription }: SeatJoin) =>
     client.take(room, seat).pipe(
       Effect.flatMap((held) =>
-        Effect.zipRight(
-          Stream.runForEach(held.seats, (number) =>
-            Effect.sync(() => {
-              screen.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
-              const [name, grant] = [seat.account && held.name?.(), held.grant?.()]
-              screen.send(
-                encode({ _tag: "seated", subscription, room, seat: number, ...name && { name }, ...grant && { grant } })
-              )
-            })),
-          Effect.never
-        )
+        forEachSeat(held, (number) => {
+          screen.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
+          const [name, grant] = [seat.account && held.name?.(), held.grant?.()]
+          screen.send(
+            encode({ _tag: "seated", subscription, room, seat: number, ...name && { name }, ...grant && { grant } })
+          )
+        })
       ),
       Effect.catchTag("SeatError", (error) =>
         Effect.sync(() => {

@@ -16,8 +16,6 @@ import * as ClientAllowances from "./ClientAllowances.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
 const seatsPerScreen = 16
-/** The fraction of rooms reserved for users on this machine. */
-const roomsKept = 1 / 16
 const loadsWithinMs = 3_000
 const lookEveryMs = 1_000
 
@@ -102,8 +100,9 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     /** Returns null if the room exists or the holder may open it, and otherwise the reason for refusing. */
     enter: (room: RoomId, holder: Holder): "address" | "too-many-rooms" | null => {
       if (exists(room)) return null
+      // The main room always has its slot.
       const isNodeFull = counted.size >= capacity.rooms ||
-        (!holder.isHere && rooms.countIn(counted) >= Math.ceil(capacity.rooms * (1 - roomsKept)))
+        (!holder.isHere && rooms.countIn(counted) >= capacity.rooms - 1)
       if (!allows(kindOf(room), holder, isNodeFull)) return isNodeFull ? "too-many-rooms" : "address"
       if (!allows("sleeping", holder)) return "address"
       rooms.open(room, holder)

@@ -43,7 +43,14 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
   const limiter = new LogLimiter()
   const report = (quota: Resource | "codes", per: "account" | "address" | "node", { account, name }: Holder): void => {
     const admitted = limiter.admit(`${quota} ${per} ${per === "node" ? "" : name}`, now())
-    const fields = { quota, per, address: name, ...(account !== undefined && { account: loggable(account) }) }
+    const option = per === "node" && (quota === "screens" || quota === "seats" ? "--max-screens" : "--max-rooms")
+    const fields = {
+      quota,
+      per,
+      address: name,
+      ...(account !== undefined && { account: loggable(account) }),
+      ...(option && { option })
+    }
     if (admitted !== null) run(Effect.annotateLogs(Effect.logWarning("quota reached"), { ...fields, ...admitted }))
   }
 

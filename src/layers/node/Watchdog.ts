@@ -18,6 +18,7 @@ const layout = {
 } as const
 
 const [taskKey, slowKey] = [Symbol.for("hostless/task"), Symbol.for("hostless/slow")]
+const globals = globalThis as Record<symbol, unknown>
 const taskCall = { expression: "void globalThis[Symbol.for('hostless/task')]()" }
 const startMsMax = 5_000
 const heapEveryMs = 100
@@ -27,7 +28,7 @@ const taskNumberMax = 2 ** 30
 const watch = (shared: Int32Array, { cells, reasons, slowCall, slowMs: noticeMs }: typeof layout): never => {
   const { Session } = process.getBuiltinModule("node:inspector")
   const memoryBytes = Math.min(process.getBuiltinModule("node:os").totalmem(), process.constrainedMemory() || Infinity)
-  const [pollMs, idlePollMs, gapMaxMs, mebibyte] = [10, 40, 200, 2 ** 20]
+  const [pollMs, idlePollMs, gapMaxMs, mebibyte] = [10, 20, 200, 2 ** 20]
   Atomics.store(shared, cells.isReady, 1)
   Atomics.notify(shared, cells.isReady)
   for (let batches = 0, task = 0;;) {
@@ -119,7 +120,7 @@ export class Watchdog {
     shared[cells.withinMs] = withinMs
     this.measureHeap()
     Atomics.add(shared, cells.batches, 1)
-    Reflect.set(globalThis, taskKey, () => {
+    globals[taskKey] = () => {
       for (; at < count; at++) {
         const number = this.taskNumber = this.taskNumber % taskNumberMax + 1
         Atomics.store(shared, cells.task, number)
@@ -128,11 +129,11 @@ export class Watchdog {
         // Once the watchdog has decided to stop this task, its order must not hit any other code.
         if (Atomics.compareExchange(shared, cells.task, number, 0) !== number) Atomics.wait(shared, cells.never, 0)
       }
-    })
+    }
     // The call may arrive late, in the middle of code that must not be entered twice.
-    Reflect.set(globalThis, slowKey, () => Atomics.load(shared, cells.task) > 0 && onSlow())
+    globals[slowKey] = () => Atomics.load(shared, cells.task) > 0 && onSlow()
     this.session.post("Runtime.evaluate", taskCall)
-    Reflect.set(globalThis, taskKey, null)
+    globals[taskKey] = null
     const reason = Atomics.exchange(shared, cells.task, 0)
     if (at === count) return null
     if (reason >= 0) throw new Error("The inspector has not run the rules.")

@@ -37,6 +37,9 @@ export const setFlag = (flag) => {
 setFlag("--semi-space-growth-factor=1")
 // Collections are so short that helper threads cost more than they save, especially on a busy machine.
 setFlag("--no-parallel-scavenge")
+// V8 can decide during start-up that a tick's objects are long-lived. From then on it would put them, and every state that
+// they refer to, into the old generation, and need a full collection every few seconds.
+setFlag("--no-allocation-site-pretenuring")
 // The failover code is compiled in advance and rarely runs, so V8 must not discard its bytecode.
 setFlag("--no-flush-bytecode")
 // A cached bundle's top level runs once, but is long enough for V8 to compile it to 3 MB of machine code afterwards.

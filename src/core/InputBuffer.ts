@@ -13,7 +13,7 @@ const seatWeightMax = 4_096
 const none: ReadonlyArray<AppliedInput> = []
 
 export class InputBuffer {
-  private readonly waiting = new Map<SeatId, Array<NumberedInput>>()
+  private waiting = new Map<SeatId, Array<NumberedInput>>()
   /** The tick of each waiting input, in ascending order, for the seats whose inputs have one. */
   private readonly ticks = new Map<SeatId, ReadonlyArray<number>>()
   /** Most ticks have no inputs, and this spares them a read of the map. */
@@ -66,6 +66,7 @@ export class InputBuffer {
     let weight = 0
     const fits = (queue: ReadonlyArray<NumberedInput>): boolean =>
       queue.length > 0 && (weight === 0 || weight + weightOf(queue[0]![1]) <= weightMax)
+    let served = 0
     for (const seat of due) {
       const queue = this.waiting.get(seat)!
       if (queue.length > 0 && !fits(queue)) break
@@ -76,14 +77,25 @@ export class InputBuffer {
         weight += weightOf(input)
         taken.push([seat, number, input])
       }
+      served++
       const ticks = this.ticks.get(seat)
-      this.forget(seat)
-      if (queue.length === 0) continue
-      this.waiting.set(seat, queue)
-      if (ticks !== undefined) this.ticks.set(seat, ticks.slice(count))
+      if (ticks !== undefined && queue.length > 0) this.ticks.set(seat, ticks.slice(count))
+      else if (ticks !== undefined) this.ticks.delete(seat)
     }
+    this.moveToEnd(due.slice(0, served))
     this.isEmpty = this.waiting.size === 0
     return due.length === 1 ? taken : taken.sort((a, b) => a[0] - b[0])
+  }
+
+  /** It builds a new map, because deleting from an old one chains V8's tables together until a full collection. */
+  private moveToEnd(seats: ReadonlyArray<SeatId>): void {
+    const before = this.waiting
+    this.waiting = new Map()
+    if (seats.length < before.size) {
+      const moved = new Set(seats)
+      for (const [seat, queue] of before) if (!moved.has(seat)) this.waiting.set(seat, queue)
+    }
+    for (const seat of seats) if (before.get(seat)!.length > 0) this.waiting.set(seat, before.get(seat)!)
   }
 
   /** Removes and returns all queued inputs by seat, to hand them to a successor. */

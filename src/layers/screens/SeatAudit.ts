@@ -1,6 +1,6 @@
 /** Checks that a seat's inputs were applied exactly once and in order, using the running hash in each view. */
 import { type Acknowledged, follows, type Numbered } from "../../core/InputLedger.ts"
-import { continues } from "../../core/screen/Views.ts"
+import { continues, type Position } from "../../core/screen/Views.ts"
 import { hash } from "../../core/StateHash.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { inputsPerMessageMax } from "../../protocol/Input.ts"
@@ -11,7 +11,9 @@ export class SeatAudit {
   private from: Acknowledged | null = null
   /** The inputs sent after `from`. No others may be applied. */
   private pending: Array<Numbered> = []
-  private newest: RoomView | null = null
+  /** Keeping the whole view until the player's next input would move it to the old generation, which is costly to collect. */
+  private newest: Position | null = null
+  private wasHere = false
   /**
    * Whether the client has sent inputs through this node yet. Until it has, inputs that it sent through another node
    * may still be applied.
@@ -52,12 +54,14 @@ export class SeatAudit {
     const to = view.acks[this.seat]
     if (to === undefined) return true
     const before = this.newest
-    if (before !== null && !(continues(before, view) && this.isHere(before) && this.isHere(view))) {
+    const isHere = view.seats[this.seat]?.node === this.node
+    if (before !== null && !(continues(before, view) && this.wasHere && isHere)) {
       this.from = null
       this.pending = []
       this.isReported = false
     }
-    this.newest = view
+    this.newest = { clock: view.clock, lineage: view.lineage, seq: view.seq }
+    this.wasHere = isHere
     const from = this.from
     if (from !== null && to[0] <= from[0]) return to[0] < from[0] || to[1] === from[1]
     const agrees = from === null || !this.isReported || follows(from, this.pending, to)
@@ -65,9 +69,5 @@ export class SeatAudit {
     const rest = this.pending.filter(([number]) => number > to[0])
     this.pending = rest[0]?.[0] === to[0] + 1 ? rest : []
     return agrees
-  }
-
-  private isHere({ seats }: RoomView): boolean {
-    return seats[this.seat]?.node === this.node
   }
 }

@@ -1,15 +1,21 @@
-/** A room in a node's memory. Everything that a tick needs is reached from here, and leaves the memory with it. */
-import type { PeerId, RoomId } from "../protocol/Ids.ts"
+/** A room in a node's memory. What its host keeps between two ticks lives here, and leaves the memory with it. */
+import type { PeerId, RoomId, SeatId } from "../protocol/Ids.ts"
 import { InputBuffer } from "./InputBuffer.ts"
 import { type Phase, phaseOf } from "./Phase.ts"
 import type { RoomState } from "./Room.ts"
-import type { Bots } from "./sequencer/Substitutes.ts"
+
+/** The bots that play for a room's absent players. */
+export interface Bots {
+  readonly memories: Map<SeatId, unknown>
+  /** Seeded from the room's seed and the clock at which the bots started: different each time, but reproducible. */
+  readonly chance: () => number
+}
 
 export class LiveRoom {
   readonly id: RoomId
   /** The inputs that wait for a tick. Only the host has any. */
   readonly inputs = new InputBuffer()
-  /** The bots that play for absent players, on the host. */
+  /** Only the host has any. */
   bots: Bots | null = null
   /** Since when the host has found it abandoned, in monotonic milliseconds. */
   emptySinceMs: number | null = null

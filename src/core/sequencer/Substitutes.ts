@@ -7,7 +7,7 @@ import { type AppliedInput, bySubstitute } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import { sendable } from "../Actions.ts"
 import { attempt, orThrow } from "../faults/TimeLimit.ts"
-import type { LiveRoom } from "../LiveRoom.ts"
+import type { Bots, LiveRoom } from "../LiveRoom.ts"
 import { source } from "../Random.ts"
 import type * as Room from "../Room.ts"
 import { privateView } from "../Secrets.ts"
@@ -26,13 +26,6 @@ export interface PlayedByBots
       readonly action?: unknown
     }
   }
-}
-
-/** A room's active bots. */
-export interface Bots {
-  readonly memories: Map<SeatId, unknown>
-  /** Seeded from the room's seed and the clock at which the bots started: different each time, but reproducible. */
-  readonly chance: () => number
 }
 
 const emptyTick: ReadonlyArray<Room.Draft> = [{ _tag: "tick", inputs: [] }]

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { type ClusterView, SeatError } from "../../services/GameClient.ts"
-import type { Rooms } from "./SeatsHeld.ts"
+import type { Rooms } from "./RoomAccess.ts"
 
 /** A new host may be about to convert the room, and remote clients are sent to another node first. */
 const refuseAfterMs = 900

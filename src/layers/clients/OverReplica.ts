@@ -25,6 +25,7 @@ import { runner } from "../../services/Organs.ts"
 import * as Supervision from "../faults/Supervision.ts"
 import { LocalActions, requestOf } from "./LocalActions.ts"
 import * as Moderating from "./Moderating.ts"
+import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import * as RoomNotices from "./RoomNotices.ts"
 import * as SeatsHeld from "./SeatsHeld.ts"
 import { hashToken } from "./Tokens.ts"
@@ -76,9 +77,18 @@ const viewing = (
   }
 }
 
+const seatQueries = (replica: Rooms): Pick<Client, "hasSeat" | "isRemoved"> => ({
+  hasSeat: (room, token) =>
+    replica.now(room)?.seats.map(({ tokenHash }) => tokenHash).includes(hashToken(token)) === true,
+  isRemoved: (room, token) => {
+    const state = replica.now(room)
+    return state !== null && refusalOf(state, hashToken(token)) === "removed"
+  }
+})
+
 const roomRequests = (
-  replica: SeatsHeld.Rooms,
-  server: SeatsHeld.RequestTarget
+  replica: Rooms,
+  server: RequestTarget
 ): Pick<Client, "keepTicking" | "restart"> => ({
   restart: (room) =>
     Effect.flatMap(
@@ -94,7 +104,7 @@ const roomRequests = (
 
 /** Creates the client. The caller should run `giveUpOrphans` about once a second. */
 export const make = Effect.fnUntraced(
-  function*(replica: SeatsHeld.Rooms, server: SeatsHeld.RequestTarget, nameOf: (peer: PeerId) => string) {
+  function*(replica: Rooms, server: RequestTarget, nameOf: (peer: PeerId) => string) {
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
     const { peerId } = yield* NodeIdentity
@@ -179,12 +189,7 @@ export const make = Effect.fnUntraced(
           return { ...held, own: ownIn, privateView: (shown) => ownIn(shown)?.privateView ?? null }
         }),
       isOutdated,
-      hasSeat: (room, token) =>
-        replica.now(room)?.seats.map(({ tokenHash }) => tokenHash).includes(hashToken(token)) === true,
-      isRemoved: (room, token) => {
-        const state = replica.now(room)
-        return state !== null && refusalOf(state, hashToken(token)) === "removed"
-      },
+      ...seatQueries(replica),
       ...roomRequests(replica, server),
       ...(barred && { barred }),
       seatFinder,

@@ -13,7 +13,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { runner } from "../../services/Organs.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
 import * as Supervision from "../faults/Supervision.ts"
-import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
+import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
 
 const [askAgainMs, lookEveryMs, reportEveryMs, checkViewsEveryMs] = [200, 20, 100, 1_000]

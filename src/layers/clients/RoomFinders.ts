@@ -13,7 +13,7 @@ import { RoomOrdering } from "../../services/RoomOrdering.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import { Rooms as CommittedRooms } from "../committed/Rooms.ts"
 import * as QuickMatching from "./QuickMatching.ts"
-import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
+import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
 import { randomBytes } from "./Tokens.ts"
 

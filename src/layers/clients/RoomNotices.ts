@@ -6,7 +6,7 @@ import { Effect, type Fiber, FiberId, Stream } from "effect"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import { endOf, SeatError } from "../../services/GameClient.ts"
 import { organ, runner } from "../../services/Organs.ts"
-import type { RequestTarget, Rooms } from "./SeatsHeld.ts"
+import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 
 type Listener = (error: SeatError) => void
 

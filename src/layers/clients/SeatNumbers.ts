@@ -2,6 +2,7 @@
 import { Deferred, Effect, FiberId, Mailbox, Stream } from "effect"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { HeldSeat, SeatError } from "../../services/GameClient.ts"
+import { errand } from "../../services/Organs.ts"
 
 type Listener = (seat: SeatId) => void
 
@@ -30,7 +31,7 @@ export class SeatNumbers {
   stream(): HeldSeat["seats"] {
     const stream = Stream.unwrapScoped(Effect.flatMap(Mailbox.make<SeatId, SeatError>(), (mailbox) => {
       const forwarding = Mailbox.into(this.listen((seat) => mailbox.unsafeOffer(seat)), mailbox)
-      return Effect.as(Effect.forkScoped(Effect.interruptible(forwarding)), Mailbox.toStream(mailbox))
+      return Effect.as(errand("seat numbers", Effect.interruptible(forwarding)), Mailbox.toStream(mailbox))
     }))
     sources.set(stream, this)
     return stream

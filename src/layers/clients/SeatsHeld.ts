@@ -2,7 +2,7 @@
  * Holds seats for this node's players: requests each seat until the log shows it, monitors it, and gives it up when its
  * player leaves. The decisions are made in `core/screen/HeldSeat`.
  */
-import { Clock, Duration, Effect, Scope, type Stream } from "effect"
+import { Clock, Duration, Effect, Scope } from "effect"
 import type * as Room from "../../core/Room.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
 import type { Player } from "../../core/screen/State.ts"
@@ -14,34 +14,16 @@ import type { NumberedInput } from "../../protocol/Input.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { type Client, type HeldSeat, type RelayedBatch, SeatError, type ShownView } from "../../services/GameClient.ts"
-import type { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
-import type { Replica } from "../../services/Replica.ts"
 import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import { Leaving } from "./Leaving.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
+import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { keyOf, type RoomNotices } from "./RoomNotices.ts"
 import { SeatMonitor } from "./SeatMonitor.ts"
 import { SeatNumbers } from "./SeatNumbers.ts"
 import { randomToken } from "./Tokens.ts"
-
-/** Read access to rooms, on a node or a gateway. */
-export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
-  /** A stream with at least the notices of rooms ending. Provide it if `notices` is busy enough to drop some. */
-  readonly ends?: Replica["Type"]["notices"]
-  readonly barred?: Client["barred"]
-}
-export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
-  readonly refusals: Stream.Stream<
-    {
-      readonly room: RoomId
-      readonly tokenHash: TokenHash
-      readonly reason: SeatError["reason"]
-      readonly isFault?: true
-    }
-  >
-}
 
 const otherAccount = "You are now signed in as somebody else than the player in your seat. "
   + "Connect again, with keepSeat to keep a guest's seat."

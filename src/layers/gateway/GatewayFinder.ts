@@ -2,8 +2,8 @@
 import { Effect, Schedule } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { PlacementError, RoomPlacementService } from "../../services/RoomPlacement.ts"
+import type { RequestTarget, Rooms } from "../clients/RoomAccess.ts"
 import * as RoomFinders from "../clients/RoomFinders.ts"
-import type { RequestTarget, Rooms } from "../clients/SeatsHeld.ts"
 import { retry } from "../queues/Retry.ts"
 
 const retryWhileAway = <A>(call: Effect.Effect<A, PlacementError>): Effect.Effect<A, PlacementError> =>

@@ -2,7 +2,7 @@
  * Implements `FailureDetector` with heartbeats, sent as datagrams if the transport has them and over the links
  * otherwise. It drives `core/health` with link changes, heartbeats and time.
  */
-import { Clock, Duration, Effect, Layer } from "effect"
+import { Duration, Effect, Layer } from "effect"
 import * as Path from "../../core/health/Path.ts"
 import * as Health from "../../core/health/State.ts"
 import { reachOf, step } from "../../core/health/Step.ts"
@@ -124,23 +124,34 @@ const reporter = Effect.map(
   }
 )
 
+/** Tabs and runners slow down together with their cluster, and other nodes while they are alone. */
+const pacing = Effect.fnUntraced(function*(tooSlow: TooSlow) {
+  const activity = yield* Activity
+  const clock = yield* Effect.clock
+  const solitude = new Solitude((yield* Stalls).ranMs)
+  const restWhileAlone = activity === null ? solitude.rest : () => null
+  const pause = (ms: number): Effect.Effect<void> => {
+    const rest = restWhileAlone()
+    if (rest !== null) tooSlow.pause()
+    return rest ?? activity?.rest(ms, activity.slowMs()) ?? clock.sleep(Duration.millis(ms))
+  }
+  return { pause, restWhileAlone, solitude }
+})
+
 export const layer = Layer.scoped(
   FailureDetector,
   Effect.gen(function*() {
     const [config, identity] = [yield* ClusterConfig, yield* NodeIdentity]
     const [links, queues, channel] = [yield* PeerLinks, yield* MessageQueues, yield* usableChannel]
     const { ranMs } = yield* Stalls
-    const activity = yield* Activity
+    const [activity, clock] = [yield* Activity, yield* Effect.clock]
     const ownReports = yield* reporter
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
     state.countsTraffic = activity?.isTab === true
-    const clock = yield* Clock.clockWith(Effect.succeed)
     const tooSlow = new TooSlow(config.beatEveryMs)
-    const solitude = new Solitude(ranMs)
-    // Tabs and runners slow down together with their cluster instead.
-    const restWhileAlone = activity === null ? solitude.rest : () => null
+    const { pause, restWhileAlone, solitude } = yield* pacing(tooSlow)
     let held = () => 0
     let isStallExpected = () => false
     let idle: Beat["idle"]
@@ -162,12 +173,6 @@ export const layer = Layer.scoped(
         channel.send(to, whole),
         (accepted) => accepted && way === "datagram" ? Effect.void : links.send(to.peerId, "beat", whole)
       )
-    }
-
-    const pause = (ms: number): Effect.Effect<void> => {
-      const rest = restWhileAlone()
-      if (rest !== null) tooSlow.pause()
-      return rest ?? activity?.rest(ms, activity.slowMs()) ?? clock.sleep(Duration.millis(ms))
     }
 
     const carryOut = (output: Health.Output<Peer>): Effect.Effect<unknown> => {
@@ -252,9 +257,7 @@ export const layer = Layer.scoped(
       tellHeld: (next) => Effect.sync(() => void (held = next)),
       excuseStall: (isExpected) => Effect.sync(() => void (isStallExpected = isExpected)),
       tellReign: (reign) => Effect.sync(() => void (state.reign = reign)),
-      tellLeaving: Effect.sync(() => {
-        state.leaving = true
-      })
+      tellLeaving: Effect.sync(() => void (state.leaving = true))
     }
   })
 )

@@ -44,10 +44,31 @@ const sendReigns = (client: Client, screen: Screen, shown: ShownView): void => {
   if (reigns !== undefined) screen.send(encode({ _tag: "reigns", subscription: screen.subscription, reigns }))
 }
 
-/** A room's latest view, until its feed has it. */
-interface Unsent {
-  readonly feed: RoomFeed
-  shown: ShownView | null
+/** Each room's latest unsent view. Sending is deferred so that peers receive a tick first. */
+class UnsentViews {
+  /** Open while there are any. */
+  readonly work = Effect.unsafeMakeLatch(false)
+  private waiting: Array<{ readonly feed: RoomFeed; shown: ShownView | null }> = []
+
+  /** Returns the listener for a room's views. */
+  listenerFor(feed: RoomFeed): (shown: ShownView) => void {
+    const unsent: UnsentViews["waiting"][number] = { feed, shown: null }
+    return (shown) => {
+      if (unsent.shown === null && this.waiting.push(unsent) === 1) this.work.unsafeOpen()
+      unsent.shown = shown
+    }
+  }
+
+  drain(show: (shown: ShownView, feed: RoomFeed) => void): void {
+    const all = this.waiting
+    this.waiting = []
+    this.work.unsafeClose()
+    for (const unsent of all) {
+      const shown = unsent.shown!
+      unsent.shown = null
+      show(shown, unsent.feed)
+    }
+  }
 }
 
 const none: ReadonlyArray<Screen> = []
@@ -101,21 +122,12 @@ export const make = Effect.fnUntraced(
       for (const screen of newcomers) admitted(screen)
     }
 
-    /** The rooms with an unsent view. Sending is deferred so that peers receive a tick first. */
-    let waiting: Array<Unsent> = []
-    const work = Effect.unsafeMakeLatch(false)
+    const unsent = new UnsentViews()
     const showAll = (): void => {
-      const all = waiting
-      waiting = []
-      work.unsafeClose()
-      for (const unsent of all) {
-        const shown = unsent.shown!
-        unsent.shown = null
-        show(shown, unsent.feed)
-      }
+      unsent.drain(show)
       metrics.flushViews()
     }
-    yield* organ("view sender", repeatedly(Effect.map(work.await, showAll)))
+    yield* organ("view sender", repeatedly(Effect.map(unsent.work.await, showAll)))
 
     const faults = new WeakMap<RoomFeed, Fault | null>()
 
@@ -135,16 +147,8 @@ export const make = Effect.fnUntraced(
       for (const screen of screensOf(feed)) sendFault(screen, fault)
     }
 
-    const queueing = (feed: RoomFeed) => {
-      const unsent: Unsent = { feed, shown: null }
-      return (shown: ShownView): void => {
-        if (unsent.shown === null && waiting.push(unsent) === 1) work.unsafeOpen()
-        unsent.shown = shown
-      }
-    }
-
     const follow = (room: RoomId, feed: RoomFeed) =>
-      client.follow(room, queueing(feed), (fault) => onFault(feed, fault)).pipe(
+      client.follow(room, unsent.listenerFor(feed), (fault) => onFault(feed, fault)).pipe(
         Effect.zipRight(client.barred?.(room) ?? Effect.never),
         // If the room is barred already, the first client's `join` is still being handled.
         Effect.zipLeft(Effect.yieldNow()),

@@ -3,7 +3,7 @@ import { Effect, type Scope, Stream } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { SeatError } from "../../services/GameClient.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
-import type { Rooms } from "../clients/SeatsHeld.ts"
+import type { Rooms } from "../clients/RoomAccess.ts"
 import { reopened, type Rules } from "./Reopening.ts"
 import type { SleepStore } from "./SleepStore.ts"
 

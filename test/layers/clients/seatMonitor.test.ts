@@ -12,7 +12,11 @@ const looksAfter = (change: object | null, isSettled = true, more = (_: SeatMoni
   let state: object | null = first
   let looks = 0
   const monitor = new SeatMonitor(() => state as RoomState | null)
-  monitor.add(room, { look: () => (looks++, Effect.void), isSettled: () => isSettled })
+  const look = () => {
+    looks++
+    return Effect.void
+  }
+  monitor.add(room, { look, isSettled: () => isSettled })
   Effect.runSync(monitor.lookAtAll)
   looks = 0
   state = change && { ...first, ...change }

@@ -14,7 +14,7 @@ const loopOf = (context: object, tick: () => void, lock = new HostLock(() => {})
     election: {} as never,
     lock,
     medium: { away: () => null } as never,
-    ordering: { tick: () => (tick(), Effect.void), lacksMainRoom: () => false } as never,
+    ordering: { tick: () => Effect.sync(tick), lacksMainRoom: () => false } as never,
     running: Effect.unsafeMakeLatch(true),
     stalls: { lastEnd: Effect.succeed(0) } as never
   })

@@ -113,8 +113,8 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "layers/screens/SeatAudit.ts",
-        "!(continues(before, view) && this.isHere(before) && this.isHere(view))",
-        "!(continues(before, before) && this.isHere(before) && this.isHere(view))"
+        "!(continues(before, view) && this.wasHere && isHere)",
+        "!(continues(before, before) && this.wasHere && isHere)"
       )
     ],
     scenario: {

@@ -1,0 +1,24 @@
+/** What a client needs of its node or gateway: the rooms, and a way to their host. */
+import type { Stream } from "effect"
+import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
+import type { Client, SeatError } from "../../services/GameClient.ts"
+import type { GameServer } from "../../services/GameServer.ts"
+import type { Replica } from "../../services/Replica.ts"
+
+/** Read access to rooms, on a node or a gateway. */
+export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
+  /** A stream with at least the notices of rooms ending. Provide it if `notices` is busy enough to drop some. */
+  readonly ends?: Replica["Type"]["notices"]
+  readonly barred?: Client["barred"]
+}
+
+export interface RequestTarget extends Pick<GameServer["Type"], "submit"> {
+  readonly refusals: Stream.Stream<
+    {
+      readonly room: RoomId
+      readonly tokenHash: TokenHash
+      readonly reason: SeatError["reason"]
+      readonly isFault?: true
+    }
+  >
+}

@@ -48,27 +48,32 @@ const isOpenIn = (lines: ReadonlyArray<string>, problem: RegExp, allClear: RegEx
 type Fault = Effect.Effect<never, ClusterStorageError>
 
 /** Runners on a storage that behaves like a database, and a gateway. */
-const onDatabase = Effect.fnUntraced(function*(count: number, rules: AnyGame = game, probe?: Effect.Effect<void>) {
-  const faults: Partial<Record<"commit" | "read" | "rows" | "write", Fault | undefined>> = {}
-  const breakable = Layer.effect(
-    ClusterStorage,
-    Effect.map(ClusterStorage, (storage): typeof storage => ({
-      outageMs: 60_000,
-      probe,
-      registry: Effect.suspend(() => faults.read ?? storage.registry),
-      journal: (group, room) => faults.read ?? storage.journal(group, room),
-      commit: (command) => faults.write ?? faults.commit ?? storage.commit(command),
-      append: (group, rows) => faults.write ?? faults.rows ?? storage.append(group, rows)
-    }))
-  )
-  const machines = yield* fleet((peerId) => Layer.provide(breakable, raftOf(1)(peerId)))
-  const [runners, gateway] = [
-    yield* Effect.replicateEffect(machines.runner(rules), count),
-    yield* machines.gateway(rules)
-  ]
-  yield* settle(runners)
-  return { faults, gateway, runner: runners[0]! }
-})
+const onDatabase = Effect.fnUntraced(
+  function*(count: number, rules: AnyGame = game, probe?: Effect.Effect<void>, journalSync?: number) {
+    const faults: Partial<Record<"commit" | "read" | "rows" | "write", Fault | undefined>> = {}
+    const breakable = Layer.effect(
+      ClusterStorage,
+      Effect.map(ClusterStorage, (storage): typeof storage => ({
+        outageMs: 60_000,
+        probe,
+        registry: Effect.suspend(() => faults.read ?? storage.registry),
+        journal: (group, room) => faults.read ?? storage.journal(group, room),
+        commit: (command) => faults.write ?? faults.commit ?? storage.commit(command),
+        append: (group, rows) => faults.write ?? faults.rows ?? storage.append(group, rows)
+      }))
+    )
+    const machines = yield* fleet((peerId) => Layer.provide(breakable, raftOf(1)(peerId)))
+    const [runners, gateway] = [
+      yield* Effect.replicateEffect(
+        machines.runner(rules, undefined, journalSync === undefined ? {} : { journalSync }),
+        count
+      ),
+      yield* machines.gateway(rules)
+    ]
+    yield* settle(runners)
+    return { faults, gateway, runner: runners[0]! }
+  }
+)
 
 const unwritable = (fault: Fault) =>
   Effect.fnUntraced(function*(lines: ReadonlyArray<string>) {
@@ -121,7 +126,8 @@ export const scenarios = {
 
   "a working storage that rejects a room's rows": Effect.fnUntraced(function*() {
     const { migrations: _, ...letters } = lettersOf(1)
-    const { faults, gateway, runner } = yield* onDatabase(1, letters, Effect.void)
+    // By default, every move waits for its write anyway.
+    const { faults, gateway, runner } = yield* onDatabase(1, letters, Effect.void, 100)
     const { held } = yield* gateway.run(stay("table", "Ada", 1))
     faults.rows = Effect.fail(new ClusterStorageError({ reason: "away", detail: "out of range" }))
     yield* Effect.sleep(1_500)

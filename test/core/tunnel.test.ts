@@ -41,6 +41,20 @@ describe("the choice of replica", () => {
     ])
   })
 
+  it("replaces a spare that has lost its host only if an election would be over", () => {
+    const choose = chooser()
+    choose(0, {}, {}, far)
+    const hostless = (ms: number) => choose(ms, {}, { host: null }, far)
+    expect([hostless(3_000), choose(3_040, {}, {}, far)]).toEqual(["a ab", "a ab"])
+    expect([5_000, 6_499, 6_500].map(hostless)).toEqual(["a ab", "a ab", "a abc"])
+  })
+
+  it("dials another replica at once if both of its own have lost their host", () => {
+    const choose = chooser()
+    choose(0, {}, {}, far)
+    expect(choose(3_000, { host: null }, { host: null }, far)).toBe("a abc")
+  })
+
   it("leaves a failing replica at once, and is slow to return", () => {
     const choose = chooser()
     choose(0, {}, {})

@@ -7,29 +7,33 @@ import { witness } from "./witness.ts"
 /** Changes on every tick, so that the replicas never rest. */
 const game: typeof ledgerGame = { ...ledgerGame, step: (ledger) => ({ ...ledger }) }
 
-it("replicas that keep stalling cause no new connections and no search for routes", () =>
-  inClassroom({ game, isMeet: true }, async (classroom) => {
-    const { internet, world } = classroom
-    const count = census(classroom)
-    await classroom.join(6)
-    await classroom.settle(3)
-    await world.sleep(10_000)
-    const stall = async (times: number) => {
-      for (let done = 0; done < times; done++) {
-        const { replicas } = classroom
-        for (const { tab } of replicas) tab.freeze(false)
-        await world.sleep(1_200)
-        for (const { tab } of replicas) tab.thaw()
-        await world.sleep(1_300)
+// The seed decides which replicas each light client prefers.
+it.each([1, 2, 3])(
+  "replicas that keep stalling cause no new connections and no search for routes (seed %i)",
+  (seed) =>
+    inClassroom({ game, isMeet: true, seed }, async (classroom) => {
+      const { internet, world } = classroom
+      const count = census(classroom)
+      await classroom.join(6)
+      await classroom.settle(3)
+      await world.sleep(10_000)
+      const stall = async (times: number) => {
+        for (let done = 0; done < times; done++) {
+          const { replicas } = classroom
+          for (const { tab } of replicas) tab.freeze(false)
+          await world.sleep(1_200)
+          for (const { tab } of replicas) tab.thaw()
+          await world.sleep(1_300)
+        }
       }
-    }
-    await stall(4)
-    const connections = internet.created()
-    const [rate] = await Promise.all([count(10), stall(4)])
-    assert.deepEqual([internet.created() - connections, rate(/ other$/)], [0, 0])
-    await classroom.act()
-    await classroom.check()
-  }))
+      await stall(4)
+      const connections = internet.created()
+      const [rate] = await Promise.all([count(10), stall(4)])
+      assert.deepEqual([internet.created() - connections, rate(/ other$/)], [0, 0])
+      await classroom.act()
+      await classroom.check()
+    })
+)
 
 it("a replica that thaws in an idle game stops reconnecting", () =>
   inClassroom({ game: witness({ step: undefined }) }, async (classroom) => {

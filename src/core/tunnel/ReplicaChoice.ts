@@ -41,6 +41,8 @@ interface History {
   /** Since when it has been wanted without a link. */
   dialledAtMs: number | null
   wasLinked: boolean
+  /** Null while it has a host. */
+  hostlessSinceMs: number | null
   failures: number
   shunnedUntilMs: number
 }
@@ -66,6 +68,10 @@ export class ReplicaChoice {
   /** In a crowd, clients start their dials at different times within `spreadMs`. */
   choose(all: ReadonlyArray<Candidate>, nowMs: number, spreadMs: number = 0): Choice {
     this.againAtMs = Infinity
+    for (const { host, id } of all) {
+      const history = this.histories.get(id)
+      if (history !== undefined) history.hostlessSinceMs = host === null ? history.hostlessSinceMs ?? nowMs : null
+    }
     const fitting = all.filter(({ hasRules }) => hasRules)
     // A replica with other rules still admits the tab, and tells it about the party.
     const ranked = (fitting.length > 0 ? fitting : [...all])
@@ -128,15 +134,23 @@ export class ReplicaChoice {
   ): ReadonlyArray<PeerId> {
     const isUrgent = server === null || server.isFailing
     if (!isUrgent && !this.hasCome(this.spareAtMs ??= nowMs + spareAfterMs * this.jitter, nowMs)) return []
+    const awaitsSpare = !isUrgent && server.host !== null && others.some((one) => this.isRegainingHost(one, nowMs))
     const wanted: Array<PeerId> = []
     for (const { id, isLinked } of others) {
+      const history = this.historyOf(id)
+      if (awaitsSpare && !isLinked && history.dialledAtMs === null) continue
       wanted.push(id)
       if (isLinked) break
-      const history = this.historyOf(id)
       history.dialledAtMs ??= history.wasLinked ? -Infinity : nowMs
       if (!this.hasCome(history.dialledAtMs + dialMs[isUrgent ? "urgent" : "spare"] + 2 * spreadMs, nowMs)) break
     }
     return wanted
+  }
+
+  /** A replica that has stalled loses its host for a moment. Replacing it as a spare would add to the load. */
+  private isRegainingHost({ id, isFailing, isLinked }: Candidate, nowMs: number): boolean {
+    const { hostlessSinceMs } = this.historyOf(id)
+    return isLinked && !isFailing && hostlessSinceMs !== null && !this.hasCome(hostlessSinceMs + hostlessMs, nowMs)
   }
 
   private hasCome(atMs: number, nowMs: number): boolean {
@@ -146,7 +160,14 @@ export class ReplicaChoice {
 
   private historyOf(id: PeerId): History {
     const history = this.histories.get(id)
-      ?? { rank: this.random(), dialledAtMs: null, wasLinked: false, failures: 0, shunnedUntilMs: -Infinity }
+      ?? {
+        rank: this.random(),
+        dialledAtMs: null,
+        wasLinked: false,
+        hostlessSinceMs: null,
+        failures: 0,
+        shunnedUntilMs: -Infinity
+      }
     setBounded(this.histories, id, history, rememberedMax)
     return history
   }

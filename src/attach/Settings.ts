@@ -8,9 +8,9 @@ import * as Proxies from "../layers/http/Proxies.ts"
 import { outsideOf } from "../layers/http/RequestChecks.ts"
 import { hooksProblem } from "../layers/node/StartChecks.ts"
 import * as StorageAddress from "../layers/node/StorageAddress.ts"
-import { roomsMax } from "../protocol/Event.ts"
 import { Name } from "../protocol/Ids.ts"
 import * as Invitation from "../protocol/Invitation.ts"
+import { shardedRoomsMax } from "../protocol/Limits.ts"
 import { defineServer, type ServerHooks } from "../server/ServerHooks.ts"
 import { usual } from "../services/AddressLimits.ts"
 import { ClusterConfig } from "../services/ClusterConfig.ts"
@@ -67,7 +67,7 @@ const checks: Readonly<Record<keyof AttachOptions, Check>> = {
       Predicate.isRecord(value) &&
       Object.entries(value).every(([name, count]) => quotas.includes(name) && between(1, 10_000)(count))
   ],
-  roomsMax: integer(1, roomsMax),
+  roomsMax: integer(1, shardedRoomsMax),
   screensMax: integer(1, 65_536),
   journalSync: ["\"100ms\", \"actions\" or \"ack\"", Schema.is(Schema.Literal("100ms", "actions", "ack"))],
   undoVersion: ["a version of the game", Number.isSafeInteger],

@@ -4,10 +4,11 @@
  */
 import type { Schema } from "effect"
 import { check, stripped } from "../core/ClientValues.ts"
+import * as Match from "../core/Match.ts"
 import * as Acts from "../core/screen/Acts.ts"
 import { BotRequests } from "../core/screen/BotRequests.ts"
 import type { NodeLink } from "../core/screen/NodeLink.ts"
-import { pingEveryMs, Pings } from "../core/screen/Pings.ts"
+import { mayRest, pingEveryMs, Pings, type Resting } from "../core/screen/Pings.ts"
 import type * as Positions from "../core/screen/Positions.ts"
 import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
@@ -67,7 +68,9 @@ export class Client {
   private pings: ReadonlyArray<number> = []
   private readonly pinging = new Pings()
   private stopPings = (): void => {}
-  private stopFlushes = (): void => {}
+  /** Null while nothing has to be resent quickly. */
+  private stopFlushes: (() => void) | null = null
+  private isRunning = false
   /** Until when the node was idle; infinity while it is. */
   private restedUntilMs = -Infinity
   private readonly actions = new Map<number, (error: ClientError | null) => void>()
@@ -103,6 +106,7 @@ export class Client {
       },
       message: (message) => this.put({ _tag: "received", message })
     }, clock)
+    this.connection.isResting = () => this.offeredRest !== null
     this.signIn = new SignIn(token, clock, { ...events, send: this.connection.send })
     this.play = new Play(
       60,
@@ -127,17 +131,23 @@ export class Client {
 
   start(endpoint: Endpoint): void {
     void this.connection.run(endpoint)
+    this.isRunning = true
     this.stopPings = repeat(this.clock, pingEveryMs, () => {
-      this.ping(this.pinging.periodic(this.clock.nowMs()))
-      if (this.isResting) this.flush()
+      const { offeredRest } = this
+      const nowMs = this.clock.nowMs()
+      // Not every message has an answer, and the connection would take that for a failure.
+      if (this.connection.isUnanswered) this.pinging.endRest()
+      this.ping(offeredRest ? this.pinging.rest(nowMs, offeredRest, pingEveryMs) : this.pinging.periodic(nowMs))
+      if (this.stopFlushes === null) this.flush()
     })
-    this.stopFlushes = repeat(this.clock, flushEveryMs, () => this.flush())
+    this.planFlushes()
   }
 
   close(): void {
+    this.isRunning = false
     this.rest(false)
     this.stopPings()
-    this.stopFlushes()
+    this.planFlushes()
     this.signIn.reset(false)
     this.connection.close()
     this.put({ _tag: "close" })
@@ -190,6 +200,7 @@ export class Client {
     const checked = check("input", known, Input)
     if (typeof checked === "string") throw new ClientError("invalid", checked)
     this.play.want(checked.value, this.clock.nowMs())
+    this.planFlushes()
   }
 
   /** Resolves once the action has been applied. */
@@ -205,6 +216,7 @@ export class Client {
   setReady(isReady: boolean): void {
     this.acts = Acts.want(this.acts, isReady)
     this.attendMatch()
+    this.planFlushes()
   }
 
   /** Only a tab's node recognises a repeated request. @internal */
@@ -232,12 +244,34 @@ export class Client {
     return this.restedUntilMs === Infinity
   }
 
-  /** Any request wakes an idle node, so nothing needs to be resent quickly meanwhile. */
+  /** The rest that the client may take now, or null. */
+  private get offeredRest(): Resting | null {
+    const { isWelcome, node } = this.session
+    return isWelcome && node?.resting && mayRest(node.resting, this.play.shown?.view.match) ? node.resting : null
+  }
+
+  /** Whether the client waits for the node to confirm something. */
+  private get hasPending(): boolean {
+    const { seat, shown } = this.play
+    const match = shown?.view.match
+    return this.play.hasPending || Session.wakeAtMs(this.session) !== null ||
+      (match != null && seat !== null && Match.due(match, seat, this.acts.wants) !== null)
+  }
+
   private rest(isResting: boolean): void {
     if (isResting === this.isResting) return
     this.restedUntilMs = isResting ? Infinity : this.clock.nowMs()
-    this.stopFlushes()
-    if (!isResting) this.stopFlushes = repeat(this.clock, flushEveryMs, () => this.flush())
+    this.planFlushes()
+  }
+
+  /** Any request wakes an idle node, so nothing needs to be resent quickly while it rests. */
+  private planFlushes(): void {
+    const isNeeded = this.isRunning && !this.isResting && (this.offeredRest === null || this.hasPending)
+    if (isNeeded) this.stopFlushes ??= repeat(this.clock, flushEveryMs, () => this.flush())
+    else {
+      this.stopFlushes?.()
+      this.stopFlushes = null
+    }
   }
 
   /** Listeners may call back into the client, so outputs are queued to keep them in order. */
@@ -251,6 +285,7 @@ export class Client {
       for (let next = this.outputs.shift(); next !== undefined; next = this.outputs.shift()) this.handle(next)
     } finally {
       this.isHandling = false
+      this.planFlushes()
     }
   }
 
@@ -265,6 +300,7 @@ export class Client {
       case "welcomed":
         this.rest(false)
         this.pings = []
+        this.pinging.endRest()
         this.pinging.inInputs = output.node.pingsInInputs === true
         this.play.reconnected()
         this.signIn.reset(output.node.accounts === true)
@@ -343,6 +379,7 @@ export class Client {
       (node!.idles || nowMs - this.play.viewedAtMs > 1_000 / promptingTickRate || node!.tickRate < promptingTickRate)
     ) this.attendMatch()
     if ((Session.wakeAtMs(this.session) ?? Infinity) <= nowMs) this.put({ _tag: "wake" })
+    else this.planFlushes()
   }
 
   /** Runs on each view or prompt rather than on a timer, because browsers throttle timers in hidden tabs. */
@@ -353,7 +390,10 @@ export class Client {
     if (seat === null) return
     const nowMs = this.clock.nowMs()
     const silentMsMax = heardEveryMs + (this.session.node?.isQuiet ? pingEveryMs : 0)
-    if (isPrompted || !this.isResting) this.ping(this.pinging.keepAlive(nowMs, silentMsMax))
+    const { offeredRest } = this
+    if (isPrompted || offeredRest === null) this.pinging.endRest()
+    if (offeredRest !== null) this.ping(this.pinging.rest(nowMs, offeredRest, 0))
+    else if (isPrompted || !this.isResting) this.ping(this.pinging.keepAlive(nowMs, silentMsMax))
     const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
     this.acts = acts
     if (due !== null) this.connection.send({ _tag: "act", ...due })

@@ -12,7 +12,7 @@ import type { Endpoint, Socket } from "./Transport.ts"
 
 /** The backoff between connection attempts. */
 export const backoffMs = { first: 250, max: 2_000 }
-/** The client pings every second, so silence for `silentMsMax` means that the node or the network is stuck. */
+/** The client pings every second while it waits for the node, so silence for `silentMsMax` means that the node or the network is stuck. */
 const times: KeepAlive.Times = {
   openMsMax: 2_000,
   silentMsMax: 3_500,
@@ -50,6 +50,10 @@ export class Connection {
   slackMs = 0
   /** Whether the session has begun again on an open socket, as when a light client changes replica. @internal */
   hasSwitched = false
+  /** While this holds, the node's silence counts only if a message is unanswered. @internal */
+  isResting: () => boolean = () => false
+  /** Whether something was sent after the node's last message. @internal */
+  isUnanswered = false
   cable: Cable = (_direction, _bytes, deliver) => deliver()
   private socket: Socket | null = null
   /** Ends the current socket. Another one follows, unless the connection is closed. */
@@ -86,6 +90,7 @@ export class Connection {
   readonly send = (message: ScreenMessage): boolean => {
     const { socket } = this
     if (socket === null) return false
+    this.isUnanswered = true
     const body = encodeBody(message, "msgpack")
     this.cable("up", body.length, () => socket.send(body))
     return true
@@ -138,6 +143,7 @@ export class Connection {
       const { slackMs } = this
       const patient = { ...times, openMsMax: openMs + slackMs, silentMsMax: times.silentMsMax + slackMs }
       const stopWatching = repeat(this.clock, times.lookEveryMs, () => {
+        if (alive.isOpen && !this.isUnanswered && this.isResting()) alive = KeepAlive.excused(alive, this.clock.nowMs())
         const [looked, finding] = KeepAlive.look(alive, patient, this.clock.nowMs())
         alive = looked
         if (finding !== null) end()
@@ -156,6 +162,7 @@ export class Connection {
         message: (body) =>
           this.cable("down", body.length, () => {
             alive = KeepAlive.heard(alive, this.clock.nowMs())
+            this.isUnanswered = false
             const message = readFromNode(body)
             if (message === null || isOver) return
             if (this.drained === null) this.events.message(message)

@@ -305,6 +305,11 @@ export class Play {
     }
   }
 
+  /** Whether `flush` may have something to send. */
+  get hasPending(): boolean {
+    return (this.wish !== null && this.wish !== this.pushed) || (this.ledger?.pending.length ?? 0) > 0
+  }
+
   /** What to draw now, or null before the first view. */
   draw(nowMs: number): Drawn | null {
     if (this.shown === null) return null

@@ -7,6 +7,7 @@ import { roomsMax } from "../protocol/Event.ts"
 import type { RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import { setBounded } from "./BoundedMap.ts"
+import { ChangedRooms, type Tracker } from "./ChangedRooms.ts"
 import { LiveRoom } from "./LiveRoom.ts"
 import { RecentEvents } from "./RecentEvents.ts"
 import * as Room from "./Room.ts"
@@ -63,6 +64,9 @@ export type HeldRooms = Pick<RoomStore, "get" | "head" | "heads" | "ids">
 export const liveIn = (rooms: HeldRooms, room: RoomId): LiveRoom | undefined =>
   rooms.get(room) as LoggedRoom | undefined
 
+/** See `RoomStore.changes`. @internal */
+export const trackerOf = (rooms: HeldRooms): Tracker => (rooms as Partial<RoomStore>).changes?.track() ?? (() => null)
+
 export const headOf = ({ clock, reign, room, seed, seq, why }: RoomState): Head => ({
   room,
   reign,
@@ -77,6 +81,10 @@ export const isEndOf = (end: Head | undefined, head: Head): boolean =>
   end?.ended === true && head.ended !== true && end.seed === head.seed && Room.compareHeads(end, head) >= 0
 
 export class RoomStore {
+  /** Marks a room whenever its latest state changes. @internal */
+  readonly changes: ChangedRooms = new ChangedRooms()
+  /** The most rooms that it holds. @internal */
+  limit: number = roomsMax
   private readonly rooms = new Map<RoomId, LoggedRoom>()
   /**
    * The heads of ended rooms. They stop a node that missed the end from reviving the room, and let a new room of the
@@ -125,21 +133,23 @@ export class RoomStore {
       Room.fold(this.rules, state, event, reign, () => {})
   ): RoomState | Room.Refusal | "failed" | "too-many-rooms" {
     const entry = this.rooms.get(room)
-    if (entry === undefined && this.rooms.size >= roomsMax) return "too-many-rooms"
+    if (entry === undefined && this.rooms.size >= this.limit) return "too-many-rooms"
     const next = typeof after === "function" ? after(entry?.state ?? null) : after
     if (typeof next === "string") return next
     if (entry !== undefined) entry.append(event, next, next.reign)
     else if (next.room === room) this.add(next).append(event, next, reign)
     else return "not-open"
+    this.changes.mark(room)
     return next
   }
 
   /** Replaces a room's state with a snapshot. Returns false if there are too many rooms. */
   adopt(snapshot: RoomSnapshot): boolean {
     const entry = this.rooms.get(snapshot.room)
-    if (entry === undefined && this.rooms.size >= roomsMax) return false
+    if (entry === undefined && this.rooms.size >= this.limit) return false
     const room = entry ?? this.add(snapshot)
     room.replace(snapshot)
+    this.changes.mark(room.id)
     return true
   }
 
@@ -163,6 +173,7 @@ export class RoomStore {
   /** Discards a room's state. */
   evict(room: RoomId): void {
     this.rooms.delete(room)
+    this.changes.mark(room)
     this.sorted = null
   }
 

@@ -8,6 +8,7 @@ import { parse as parseBroker } from "../layers/broker/BrokerUrl.ts"
 import * as Embedding from "../layers/http/Embedding.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { roomsMax } from "../protocol/Event.ts"
+import { shardedRoomsMax } from "../protocol/Limits.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
 import * as BackendToken from "./BackendToken.ts"
 import * as Invitations from "./Invitations.ts"
@@ -149,9 +150,9 @@ export const all = {
     `the maximum number of clients from other machines (default: ${ofPlayer.screens}, or ${ofServer.screens} on a server)`
   ),
   roomsMax: OptionChecks.optional(
-    OptionChecks.integer("max-rooms", 1, roomsMax),
+    OptionChecks.integer("max-rooms", 1, shardedRoomsMax),
     "N",
-    `the maximum number of rooms (default: ${ofPlayer.rooms}, or ${ofServer.rooms} on a server)`
+    `the maximum number of rooms (default: ${ofPlayer.rooms}, or ${ofServer.rooms} on a server); up to ${shardedRoomsMax} with --storage, and otherwise ${roomsMax}`
   ),
   noPreempt: Options.boolean("no-preempt").pipe(
     Options.withDescription("keeps the current host even if this node has a higher id")

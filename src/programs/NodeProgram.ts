@@ -10,6 +10,7 @@ import * as PageFiles from "../layers/assets/PageFiles.ts"
 import * as OwnAddress from "../layers/node/OwnAddress.ts"
 import { StartError } from "../layers/node/StartChecks.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
+import { roomsMax } from "../protocol/Event.ts"
 import { ClusterMembers } from "../services/ClusterMembers.ts"
 import { GameServer } from "../services/GameServer.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
@@ -55,16 +56,17 @@ export const checkApp = (app: Given["app"], dataDir: Given["dataDir"] = Option.n
 
 /** Rejects conflicting options before anything starts. */
 export const check = Effect.fnUntraced(function*(
-  { app, dataDir, election, journalKeep, journalSync, peer, scene, storage = Option.none(), transport, undoVersion }:
-    & Given
-    & {
-      readonly storage?: Option.Option<unknown>
-      readonly transport: string | object
-    },
+  given: Given & { readonly storage?: Option.Option<unknown>; readonly transport: string | object },
   game: AnyGame
 ) {
-  yield* checkScene(scene)
-  yield* checkApp(app, dataDir)
+  const { dataDir, election, journalKeep, journalSync, peer, storage = Option.none(), transport, undoVersion } = given
+  yield* checkScene(given.scene)
+  yield* checkApp(given.app, dataDir)
+  if (Option.isNone(storage) && Option.exists(given.roomsMax, (count) => count > roomsMax)) {
+    return yield* new StartError({
+      detail: `--max-rooms above ${roomsMax} needs "hostless serve --storage". Without it, every node holds every room.`
+    })
+  }
   if (game.ordering === "committed" && Option.contains(election, "bully" as const)) {
     return yield* new StartError({
       detail: `${game.name} always uses Raft, because every move needs a majority. `

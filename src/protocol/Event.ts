@@ -418,7 +418,7 @@ export const Head = Schema.Struct({
 })
 export type Head = typeof Head.Type
 
-/** The maximum number of rooms in a cluster. */
+/** The maximum number of rooms on nodes that each hold all of them. It also bounds the lists in messages and snapshots. */
 export const roomsMax = 1_024
 
 /** A position in a room's log, such as the last event that a host ordered or that a follower holds. */

@@ -9,5 +9,7 @@ export const effectBytesMax = 16_384
 export const eventBytesMax = 1_024
 /** The maximum number of inputs in one message, and of unacknowledged inputs that a client keeps. */
 export const inputsPerMessageMax = 64
+/** The maximum number of awake rooms on a runner or gateway, which send and store their rooms by shard or one by one. */
+export const shardedRoomsMax = 10_000
 /** An empty room frees its slot after this time. A host or a leader ends it, and a runner unloads it. */
 export const emptyRoomMs = 60_000

@@ -5,8 +5,9 @@
 import { Schema } from "effect"
 import { Account } from "./Account.ts"
 import { ArchiveQuery } from "./ArchiveQuery.ts"
-import { roomsMax, RoomSnapshot } from "./Event.ts"
+import { RoomSnapshot } from "./Event.ts"
 import { Count, RoomId } from "./Ids.ts"
+import { shardedRoomsMax } from "./Limits.ts"
 import { OwnRoom, ownRoomsMax, RoomStatus } from "./Listing.ts"
 import { Operation, Outcome } from "./Operation.ts"
 import { optional } from "./Optional.ts"
@@ -67,7 +68,7 @@ export const RoomAnswer = Schema.Union(
     next: Schema.NullOr(RoomId)
   }),
   Schema.TaggedStruct("mentions", { rooms: Schema.Array(RoomId), next: Schema.NullOr(RoomId) }),
-  Schema.TaggedStruct("awake", { rooms: Schema.Array(RoomId).pipe(Schema.maxItems(roomsMax)) }),
+  Schema.TaggedStruct("awake", { rooms: Schema.Array(RoomId).pipe(Schema.maxItems(shardedRoomsMax)) }),
   Schema.TaggedStruct("recent", { recording: Schema.NullOr(Schema.Uint8ArrayFromSelf) }),
   Schema.TaggedStruct("failures", { found: Schema.Array(SavedFailure) }),
   Schema.TaggedStruct("operate", { outcome: Outcome }),

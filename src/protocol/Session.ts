@@ -16,6 +16,7 @@ import { Deploy } from "./Deploy.ts"
 import { Diagnosis, Label } from "./Diagnosis.ts"
 import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./Ids.ts"
+import { listChangesOf } from "./ListChanges.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { ReignMarks } from "./ReignMarks.ts"
@@ -123,6 +124,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   idles: optional(Schema.Literal(true)),
   /** The periodic ping is enough to show that a player in a match is present. */
   isQuiet: optional(Schema.Literal(true)),
+  /** A waiting client may ping only every `restMs`, if it says so with `Ping.rests`. Not during a match that `pauses`. */
+  resting: optional(Schema.Struct({ restMs: Count, pauses: Schema.Boolean })),
   /** Whether the game has a bot. */
   hasBots: optional(Schema.Boolean),
   /** Whether a node needs an invitation to join the cluster. */
@@ -188,10 +191,7 @@ export type Cluster = typeof Cluster.Type
 const Changes = Schema.TaggedStruct("changes", {
   details: optional(Cluster.omit("_tag", "log", "rooms")),
   log: optional(Cluster.fields.log),
-  /** The new list, in order: runs of the old one as `[from, count]`, old rooms with other players, and whole rooms. */
-  rooms: Schema.Array(
-    Schema.Union(Schema.Tuple(Count, Count), Schema.Struct({ at: Count, players: Count }), RoomSummary)
-  )
+  rooms: listChangesOf(RoomSummary)
 })
 
 /** Sent periodically, because round-trip times do not count as changes. */

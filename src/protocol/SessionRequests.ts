@@ -78,7 +78,9 @@ export const Ping = Schema.TaggedStruct("ping", {
   /** On lossy transports, the number of the latest view received. The node may use it as the base of later deltas. */
   holds: optional(Count),
   /** `later` lets the pong wait briefly for the next view. Older releases ignore this and answer at once. */
-  answer: optional(Schema.Literal("later", "never"))
+  answer: optional(Schema.Literal("later", "never")),
+  /** The next ping may take as long as `Welcome.resting` allows. */
+  rests: optional(Schema.Literal(true))
 })
 
 /** A match action (see `Match.due`), repeated until the view shows it. */

@@ -7,6 +7,7 @@ import { Head, roomsMax, RoomSnapshot } from "./Event.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Introduction } from "./Handshake.ts"
 import { Count, Epoch, RoomId } from "./Ids.ts"
+import { listChangesOf } from "./ListChanges.ts"
 import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { Registry, Shard, shardCount, ShardGroup } from "./Registry.ts"
@@ -68,7 +69,9 @@ export const ShardMessage = Schema.Union(
   // Gateway to runner. `accounts` is set if the gateway has `onAuth`.
   Schema.TaggedStruct("gateway", {
     group: ShardGroup,
-    accounts: Schema.optionalWith(Schema.Literal(true), { exact: true })
+    accounts: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+    /** It holds the rooms of the runner's latest `lobby`, and so can read `changes`. */
+    holdsRooms: optional(Schema.Literal(true))
   }),
   Schema.TaggedStruct("watch", { room: RoomId, epoch: Epoch, head: Schema.NullOr(Head), fingerprint }),
   Schema.TaggedStruct("unwatch", { room: RoomId }),
@@ -77,7 +80,10 @@ export const ShardMessage = Schema.Union(
   Schema.TaggedStruct("room", { epoch: Epoch, state: RoomSnapshot }),
   Schema.TaggedStruct("absent", { room: RoomId }),
   Schema.TaggedStruct("lobby", {
+    /** Empty if there are `changes`, which apply to the lobby with the previous `number`. */
     rooms: upTo(roomsMax, RoomSummary),
+    changes: optional(listChangesOf(RoomSummary).pipe(Schema.maxItems(roomsMax))),
+    number: optional(Count),
     /** `paused`: the runner has no lease, so it hosts nothing. `storage`: its rooms play, but its storage fails. */
     problem: optional(Schema.Literal("paused", "storage")),
     /** Also set while the runner is `paused`. */

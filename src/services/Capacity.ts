@@ -9,8 +9,8 @@ export interface NodeCapacity {
    */
   readonly screens: number
   /**
-   * The maximum number of rooms, from 1 to 1,024. At the limit the node neither opens nor requests another room, and
-   * players are asked to join an existing one.
+   * The maximum number of awake rooms: up to 1,024 on a node, and up to 10,000 on a runner or gateway. At the limit the node
+   * neither opens nor requests another room, and players are asked to join an existing one.
    * @default 256
    */
   readonly rooms: number

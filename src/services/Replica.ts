@@ -48,6 +48,8 @@ export interface ReplicaService {
   readonly trouble?: () => Trouble | null
   /** The other members leave out the rooms that this node's rules may not run. @internal */
   readonly update?: () => UpdateStatus
+  /** Starts to collect the rooms whose latest state changes. @internal */
+  readonly track?: () => () => Iterable<RoomId> | null
   /** The last 64 reigns, newest last. */
   readonly reigns: Effect.Effect<ReadonlyArray<ReignStatus>>
   readonly counters: Effect.Effect<ReplicaCounters>

@@ -104,8 +104,8 @@ describe("on a long path", () => {
     const allowanceOf = (isHere: boolean, roundTripMs: number): number => {
       let nowMs = 0
       const socket = { isOpen: () => true, bufferedBytes: () => 0, sendNewest: null, ask: () => nowMs += roundTripMs }
-      const screen = new Screen(socket as never, { name: "Ada", isHere }, null as never, () => nowMs, () => {})
-      screen.ping()
+      const screen = new Screen(socket as never, { name: "Ada", isHere }, null as never, { now: () => nowMs } as never)
+      screen.probe()
       screen.answered()
       return screen.allowanceMs
     }

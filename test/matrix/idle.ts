@@ -67,7 +67,76 @@ const begin = async ({ ada, bo, until }: Stage): Promise<void> => {
   await until("start", 3_500, () => ada.match!.stage === "playing")
 }
 
+/** The messages that the client sends in this time. */
+const sentIn = async (room: Room, world: World, ms: number): Promise<number> => {
+  const { connection } = clientOf(room)
+  const { cable } = connection
+  let count = 0
+  connection.cable = (direction, bytes, deliver) => {
+    if (direction === "up") count++
+    cable(direction, bytes, deliver)
+  }
+  await world.sleep(ms)
+  connection.cable = cable
+  return count
+}
+
+/** The connection stays open, but nothing more reaches the node. */
+const mute = (room: Room): void => {
+  clientOf(room).connection.cable = (direction, _bytes, deliver) => direction === "down" && deliver()
+}
+
+const isAway = (room: Room, other: Room): boolean => positionOf(room).seats[other.seat!]!.away
+
 const table = {
+  "a waiting player pings every few seconds, and is missed within four": {
+    rules: { match: { ...match, absence: () => "forfeit", pauseWhenAway: false } },
+    usual: ["LAN", "runners"],
+    tell: async (stage) => {
+      const { ada, bo, quiet, until, world } = stage
+      await begin(stage)
+      const [sent] = await Promise.all([sentIn(bo, world, 12_000), quiet(12_000)])
+      near("pings", sent, 3, 5)
+      mute(bo)
+      await until("absence", 4_000, () => isAway(ada, bo))
+    }
+  },
+
+  "a match that pauses misses a player at once, although the lobby was quiet": {
+    rules: { match: { ...match, absence: () => "forfeit" } },
+    usual: ["LAN", "runners"],
+    tell: async ({ ada, bo, until, world }) => {
+      await world.sleep(1_000)
+      near("pings", await sentIn(bo, world, 9_000), 2, 4)
+      // The match begins early in a rest.
+      while (await sentIn(bo, world, 50) === 0);
+      for (const room of [ada, bo]) room.setReady()
+      await until("countdown", 700, () => ada.match!.stage === "countdown")
+      mute(bo)
+      await until("absence", 900, () => isAway(ada, bo))
+    }
+  },
+
+  "a resting client keeps its connection, and gives up a silent node as soon as a move is unanswered": {
+    usual: ["servers"],
+    tell: async ({ bo, until, world }) => {
+      const statuses = new Set<string>()
+      bo.subscribe(() => statuses.add(bo.connection.status))
+      near("pings", await sentIn(bo, world, 15_000), 4, 7)
+      assert.deepEqual([...statuses].filter((status) => status !== "connected"), [], "connection: it was lost")
+      // The link fails early in a rest.
+      while (await sentIn(bo, world, 50) === 0);
+      await world.sleep(100)
+      const { connection } = clientOf(bo)
+      const { cable } = connection
+      const socket: unknown = Reflect.get(connection, "socket")
+      connection.cable = (...message) => void (Reflect.get(connection, "socket") !== socket && cable(...message))
+      const sent = bo.send("late")
+      await until("timeout", 4_050, () => statuses.has("reconnecting"))
+      await sent
+    }
+  },
+
   "an idle room gets no events, and its clock and its deadline keep time": {
     rules: { onDeadline, onWake: (notes: Notes) => [...notes, "woken"] },
     usual: ["quorum", "runners", "tabs"],

@@ -19,6 +19,27 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^quiet/
   },
   {
+    lacks: "excusing a resting client",
+    edits: [edit("layers/screens/ScreenPresence.ts", "now() + resting.restMs", "now()")],
+    scenario: { way: "LAN", title: "a waiting player pings every few seconds, and is missed within four" },
+    caughtBy: /^pings/
+  },
+  {
+    lacks: "ending a rest when a match that pauses begins",
+    edits: [edit("layers/screens/ScreenPresence.ts", "Math.min(screen.restsUntilMs, nowMs)", "screen.restsUntilMs")],
+    scenario: { way: "LAN", title: "a match that pauses misses a player at once, although the lobby was quiet" },
+    caughtBy: /^absence/
+  },
+  {
+    lacks: "a timeout for an unanswered message during a rest",
+    edits: [edit("client/Connection.ts", "!this.isUnanswered && ", "")],
+    scenario: {
+      way: "servers",
+      title: "a resting client keeps its connection, and gives up a silent node as soon as a move is unanswered"
+    },
+    caughtBy: /^timeout/
+  },
+  {
     lacks: "an event for a follower that is behind",
     edits: [edit("layers/ticking/Reminding.ts", "idle?.nudge(state)", "void state")],
     scenario: { way: "quorum", title: "a last move that no follower has received is sent again" },

@@ -22,9 +22,19 @@ it("a failover claims only what the node knows", () => {
 
 it("--journal-sync needs either --data-dir or --storage", () => {
   const none = Option.none()
-  const unset = { app: none, dataDir: none, journalKeep: none, scene: none, undoVersion: none }
+  const unset = { app: none, dataDir: none, journalKeep: none, roomsMax: none, scene: none, undoVersion: none }
   const start = (storage: Option.Option<string>) =>
     Effect.runSync(check({ ...unset, journalSync: Option.some("actions"), storage } as never, Pong))
   assert.throws(() => start(none), /Add --data-dir/)
   assert.doesNotThrow(() => start(Option.some("postgres://db/game")))
+})
+
+it("more than 1,024 rooms need --storage", () => {
+  const none = Option.none()
+  const unset = { app: none, dataDir: none, journalKeep: none, journalSync: none, scene: none, undoVersion: none }
+  const start = (rooms: number, storage: Option.Option<string>) =>
+    Effect.runSync(check({ ...unset, roomsMax: Option.some(rooms), storage } as never, Pong))
+  assert.throws(() => start(1_025, none), /--max-rooms above 1024 needs "hostless serve --storage"/)
+  assert.doesNotThrow(() => start(1_024, none))
+  assert.doesNotThrow(() => start(10_000, Option.some("raft")))
 })

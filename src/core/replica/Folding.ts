@@ -94,6 +94,15 @@ export class Folding {
     this.rooms = this.store = new RoomStore(game)
   }
 
+  /** The most rooms that it holds. */
+  get limit(): number {
+    return this.store.limit
+  }
+
+  set limit(count: number) {
+    this.store.limit = count
+  }
+
   /** As the host, numbers and applies the events. Returns those that could be applied, possibly none. `states` are their results, if known. */
   append(
     room: RoomId,

@@ -41,6 +41,9 @@ export const opened = (alive: KeepAlive, nowMs: number): KeepAlive => ({ ...aliv
 /** Records that a message arrived. */
 export const heard = (alive: KeepAlive, nowMs: number): KeepAlive => ({ ...alive, heardAtMs: nowMs })
 
+/** Silence up to now is not held against the node, because it owes no answer. */
+export const excused = (alive: KeepAlive, nowMs: number): KeepAlive => ({ ...alive, grantedAtMs: nowMs })
+
 /** The result of a check: send a `ping`, or drop the connection because of `no answer` or because it is `silent`. */
 export type Finding = "ping" | "no answer" | "silent" | null
 

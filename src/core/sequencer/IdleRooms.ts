@@ -16,9 +16,10 @@ import type { AnyRules, Draft, Event, RoomState } from "../Room.ts"
 import { isDue } from "../RoomTime.ts"
 import { idlesNow, mayIdle } from "../Stepless.ts"
 import { isUnchanged } from "./Stillness.ts"
+import { TickSchedule } from "./TickSchedule.ts"
 
-/** How often an idle room is checked for changes that neither its state nor a request announces, such as a clock's jump. */
-const checkEveryMs = 500
+/** How often an idle room is checked while its host may have to end it, unload it or free a seat. */
+export const checkEveryMs = 500
 
 /** How long one `keep-ticking` request lasts. */
 const tickingMs = 2_000
@@ -50,7 +51,8 @@ export class IdleRooms {
   /** `isResting` returns whether all nodes are idle tabs, and is null outside a tab. */
   constructor(
     private readonly game: AnyRules,
-    readonly isResting: (() => boolean) | null = null
+    readonly isResting: (() => boolean) | null = null,
+    readonly schedule: TickSchedule = new TickSchedule(1_000 / game.tickRate)
   ) {}
 
   /** Whether every tick is ordered at present. */
@@ -60,7 +62,7 @@ export class IdleRooms {
 
   /** The ticks that the room's clock lacks. No time passes in a room that is suspended or paused. */
   skipped(state: RoomState): number {
-    const count = this.counts.get(state.lineage)
+    const count = this.currentCount(state)
     return count?.clock === state.clock && phaseOf(state).plays && this.mayLog(state) ? count.skipped : 0
   }
 
@@ -73,20 +75,21 @@ export class IdleRooms {
   /** Counts a tick and returns true if the last check has found that it can be skipped. */
   skips(state: RoomState): boolean {
     if (this.skippable(state) <= 0) return false
-    this.skip(state, 1)
+    const count = this.countOf(state)
+    count.unchecked--
+    count.skipped++
     return true
   }
 
-  /** How many more ticks need no check. */
-  skippable(state: RoomState): number {
-    const count = this.counts.get(state.lineage)
-    return count?.seq !== state.seq || this.ordersAll ? 0 : count.unchecked
-  }
-
-  skip(state: RoomState, ticks: number): void {
+  /** Takes the room off the schedule for the ticks that need no check. Whatever wakes it has it checked. */
+  rest(state: RoomState): void {
+    const ticks = this.skippable(state)
+    if (ticks <= 0) return
     const count = this.countOf(state)
-    count.unchecked -= ticks
-    count.skipped += ticks
+    this.schedule.rest(state, ticks, (missedTicks) => {
+      count.unchecked = 0
+      count.skipped += missedTicks
+    })
   }
 
   /** Has the room's next tick checked. */
@@ -104,21 +107,35 @@ export class IdleRooms {
     this.check(state)
   }
 
-  /** The events to order in the place of a tick's `drafts`. `dueInTicks` counts from the room's clock. */
-  tick(state: RoomState, drafts: ReadonlyArray<Draft>, dueInTicks: number): ReadonlyArray<Draft> {
+  /**
+   * The events to order in the place of a tick's `drafts`. `dueInTicks` counts from the room's clock. A room that `isQuiet`
+   * needs no check before then.
+   */
+  tick(state: RoomState, drafts: ReadonlyArray<Draft>, dueInTicks: number, isQuiet = false): ReadonlyArray<Draft> {
     if (drafts.length === 0 || !this.mayLog(state)) return drafts
-    if (mayIdle(this.game)) return this.condensed(state, drafts, dueInTicks)
+    if (mayIdle(this.game)) return this.condensed(state, drafts, dueInTicks, isQuiet)
     const count = this.countOf(state)
     const { before } = count
     const isStill = !this.ordersAll && before?.seq === state.seq - 1 && isUnchanged(before, state)
     const events = isStill
-      ? this.condensed(state, drafts, Math.min(dueInTicks, this.ticksIn(stillEveryMs)))
+      ? this.condensed(state, drafts, Math.min(dueInTicks, this.ticksIn(stillEveryMs)), false)
       : [...this.catchUp(state), ...drafts]
     if (events.length > 0) count.before = events.length === 1 && isEmptyTick(drafts[0]!) ? state : undefined
     return events
   }
 
-  private condensed(state: RoomState, drafts: ReadonlyArray<Draft>, dueInTicks: number): ReadonlyArray<Draft> {
+  /** How many more ticks need no check. */
+  private skippable(state: RoomState): number {
+    const count = this.currentCount(state)
+    return count?.seq !== state.seq || this.ordersAll ? 0 : count.unchecked
+  }
+
+  private condensed(
+    state: RoomState,
+    drafts: ReadonlyArray<Draft>,
+    dueInTicks: number,
+    isQuiet: boolean
+  ): ReadonlyArray<Draft> {
     const [count, revision] = [this.countOf(state), revisionOf(this.game)]
     const ticks = this.skipped(state) + 1
     const isEmpty = count.demanded === 0 && isEmptyTick(drafts.at(-1)!)
@@ -130,7 +147,7 @@ export class IdleRooms {
       count.clock = state.clock
       count.skipped = state.suspended === undefined ? ticks : 0
       if (state.suspended === undefined && developmentOf(this.game) === undefined) {
-        count.unchecked = Math.min(dueInTicks - ticks, this.ticksIn(checkEveryMs)) - 1
+        count.unchecked = Math.min(dueInTicks - ticks, isQuiet ? Infinity : this.ticksIn(checkEveryMs)) - 1
       }
       return []
     }
@@ -155,8 +172,16 @@ export class IdleRooms {
     return Math.ceil(ms * this.game.tickRate / 1_000)
   }
 
-  private countOf({ clock, lineage }: RoomState): Count {
-    const count = this.counts.get(lineage) ?? { skipped: 0, clock, seq: 0, revision: "", unchecked: 0, demanded: 0 }
+  /** The count of a resting room lacks the ticks that it has missed, so this wakes the room. */
+  private currentCount({ lineage, room }: RoomState): Count | undefined {
+    const count = this.counts.get(lineage)
+    if (count !== undefined) this.schedule.wake(room)
+    return count
+  }
+
+  private countOf(state: RoomState): Count {
+    const { clock, lineage } = state
+    const count = this.currentCount(state) ?? { skipped: 0, clock, seq: 0, revision: "", unchecked: 0, demanded: 0 }
     this.counts.set(lineage, count)
     return count
   }

@@ -7,7 +7,7 @@
  */
 import { roomsMax, type SeatRecord } from "../../protocol/Event.ts"
 import { mainRoom, type SeatId } from "../../protocol/Ids.ts"
-import { emptyRoomMs } from "../../protocol/Limits.ts"
+import { emptyRoomMs, shardedRoomsMax } from "../../protocol/Limits.ts"
 import { codeOfRoom, isQuickRoom } from "../../protocol/Unlisted.ts"
 import { isManaged, isUnclaimed } from "../backend/Record.ts"
 import { isOn } from "../Match.ts"
@@ -151,13 +151,18 @@ export const suspendedIn = (states: Iterable<RoomState>): number =>
 
 /**
  * Whether one more room fits in memory. `suspended` counts those among the open rooms. Work that is due ignores
- * `--max-rooms`, and the protocol's own limit holds for all.
+ * `--max-rooms`, and the protocol's `hardLimit` holds for all.
  */
 export const hasSlot = (
   openRooms: number,
   suspended: () => number,
   limit: number,
-  demand: Demand = "client"
+  demand: Demand = "client",
+  hardLimit: number = roomsMax
 ): boolean =>
-  openRooms < roomsMax &&
+  openRooms < hardLimit &&
   (demand === "due" || openRooms < limit || openRooms - Math.min(suspended(), suspendedMax) < limit)
+
+/** The `hardLimit` of a runner or gateway. A process of 0.5.0 cannot read a list of more than `roomsMax`. */
+export const shardedLimit = (limit: number, hasOlderPeers: boolean): number =>
+  limit <= roomsMax || hasOlderPeers ? roomsMax : shardedRoomsMax

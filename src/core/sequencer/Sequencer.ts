@@ -22,10 +22,11 @@ import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
 import * as Boundary from "./Boundary.ts"
 import { IdleRooms } from "./IdleRooms.ts"
 import * as Inputs from "./Inputs.ts"
-import { isExpired } from "./Lifecycle.ts"
+import { hasPlayers, isExpired } from "./Lifecycle.ts"
 import { type AwayMs, decide, type Decision, type Request } from "./Requests.ts"
 import * as Sleep from "./Sleep.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
+import type { TickSchedule } from "./TickSchedule.ts"
 import { dueInTicks } from "./Timers.ts"
 
 export interface SequencedGame
@@ -65,11 +66,12 @@ export class Sequencer {
     private readonly wallMs: () => number,
     private readonly supervisor: Supervisor,
     readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 },
-    isResting: IdleRooms["isResting"] = null
+    isResting: IdleRooms["isResting"] = null,
+    schedule?: TickSchedule
   ) {
     this.absences = new Absences(game, settings)
     this.isInput = guards.get(game) ?? guards.set(game, guard(game.Input)).get(game)!
-    this.idle = mayIdle(game) || isResting !== null ? new IdleRooms(game, isResting) : null
+    this.idle = mayIdle(game) || isResting !== null ? new IdleRooms(game, isResting, schedule) : null
     this.substitutes = new Substitutes(game)
   }
 
@@ -185,6 +187,11 @@ export class Sequencer {
     return this.idle !== null && !this.absences.isMissingAny(state) && this.idle.skips(state)
   }
 
+  /** Call after a tick, to leave an idle room out of the next ones. */
+  rest(state: Room.RoomState): void {
+    if (!this.absences.isMissingAny(state)) this.idle?.rest(state)
+  }
+
   /** The room's next tick and the events before it. An idle room has none, nor has a committed game without inputs. */
   tick(room: LiveRoom, nowMs: number, keepsSeats = false, takesInputs = true): ReadonlyArray<Room.Draft> {
     const { state } = room
@@ -192,7 +199,9 @@ export class Sequencer {
     const drafts = this.ticked(room, nowMs, keepsSeats, takesInputs)
     if (this.idle === null) return drafts
     const due = this.idle.ordersAll ? 1 : dueInTicks(this.game, state, this.absences.periods(state))
-    const events = this.idle.tick(state, drafts, due)
+    // A seat that is kept beyond its time has no timer.
+    const isSeatHeld = room.soleNode === null && (keepsSeats || this.absences.isSuperseded)
+    const events = this.idle.tick(state, drafts, due, hasPlayers(state) && !isSeatHeld)
     if (!takesInputs || this.substitutes.playIn(state)) this.idle.check(state)
     return events
   }

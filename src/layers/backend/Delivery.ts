@@ -22,7 +22,7 @@ import * as Slots from "./Slots.ts"
 
 /** The rooms of one kind of host. */
 export interface Source {
-  /** The latest state of each room that this node hosts now. */
+  /** The latest state of the rooms that this node hosts now. Those without waiting effects may be left out. */
   readonly hosted: Effect.Effect<ReadonlyArray<RoomState>>
   /** The last event of the room that no failure which this mode survives can undo. */
   readonly safeSeq: (state: RoomState) => number

@@ -11,6 +11,7 @@ import { GameServer } from "../../services/GameServer.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
 import { Replica } from "../../services/Replica.ts"
 import { RoomOrdering } from "../../services/RoomOrdering.ts"
+import { select } from "../queues/Select.ts"
 import * as Delivery from "./Delivery.ts"
 
 const withoutQuorum =
@@ -30,6 +31,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const store = isCommitted ? null : Option.getOrThrow(yield* Effect.serviceOption(RoomOrdering)).store
   if (!isCommitted && !(yield* ClusterConfig).quorum) yield* Effect.logWarning(withoutQuorum)
   let isShared = false
+  const withEffects = select(replica, (state) => pendingIn(state).length > 0 ? state : undefined)
   yield* Delivery.start({
     hosted: Effect.suspend(() => {
       const { reign, role } = election.now()
@@ -37,7 +39,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       // A new host has all earlier answers only once its own first event is in the log.
       return role !== "host"
         ? Effect.succeed([])
-        : Effect.map(replica.rooms, (rooms) => rooms.filter((state) => equals(state.reign, reign)))
+        : Effect.map(withEffects, (rooms) => rooms.filter((state) => equals(state.reign, reign)))
     }),
     // What clients may see is held by a follower or a majority, and by the journal.
     safeSeq: (state) => {

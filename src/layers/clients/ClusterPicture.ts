@@ -23,6 +23,7 @@ import { SharedPage } from "../../services/SharedPage.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
 import * as StorageWait from "../faults/StorageWait.ts"
+import { select } from "../queues/Select.ts"
 import * as Networks from "../sockets/Networks.ts"
 
 /** Rules that throw end their room, but must not stop the list. */
@@ -81,6 +82,11 @@ export const make = Effect.gen(function*() {
   const readDeploy = yield* deployReader
   const journal = yield* Journal
   const storageWait = yield* StorageWait.make
+  const undoneRooms = select(replica, (state) => state.undo === undefined ? undefined : state)
+  const summaries = select(replica, (state): RoomSummary => ({
+    ...summaryOf(game, state),
+    ...(moderator !== null && state.moderation?.moderator === moderator && { isOurs: true })
+  }))
 
   const collect = Effect.gen(function*() {
     const { reign, role } = yield* election.standing
@@ -95,8 +101,8 @@ export const make = Effect.gen(function*() {
     const routes = yield* links.routes ?? Effect.succeed(null)
     const diagnoses = relevant(routes?.diagnoses ?? [], reign !== null)
     const host = role === "electing" || reign === null ? null : reign.host
-    const rooms = yield* replica.rooms
-    const { deploy, isHosted, lacksRules, updating } = readDeploy(host, peers, rooms)
+    const rooms = yield* summaries
+    const { deploy, isHosted, lacksRules, updating } = readDeploy(host, peers, yield* undoneRooms)
     const nodes: Array<NodeView> = peers.map((peer) => {
       const { behind, state } = states.of(peer.peerId)
       const { route, via } = routes?.peers.find(({ peerId }) => peerId === peer.peerId) ?? {}
@@ -156,10 +162,7 @@ export const make = Effect.gen(function*() {
       ...(wait !== null && wait.relief.length > 0 && { isRelieved: true }),
       ...(unavailableRooms.length > 0 && { unavailableRooms }),
       nodes,
-      rooms: rooms.map((state) => ({
-        ...summaryOf(game, state),
-        ...(moderator !== null && state.moderation?.moderator === moderator ? { isOurs: true as const } : {})
-      })),
+      rooms,
       log: term === null || index === null ? null : { term, index, voters: voters.length },
       // Nodes without the rules in force must not send their pages back and forth between them.
       pages: (deploy?.lacksRules

@@ -13,6 +13,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { runner } from "../../services/Organs.ts"
 import type { RoomFinderService } from "../../services/RoomFinder.ts"
 import * as Supervision from "../faults/Supervision.ts"
+import { select } from "../queues/Select.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
 
@@ -42,10 +43,19 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: Pick<Req
   let askedAtMs = -Infinity
   const { views } = (yield* Supervision.ofNode).supervisor
   let unviewable = { rooms: views.failing([]), atMs: -Infinity }
+  const quickRooms = select(replica, ({ room }) => isQuickRoom(room) || undefined)
+  const joinable = select(
+    replica,
+    (state) =>
+      isQuickRoom(state.room) && QuickMatch.matters(game, [], reportOf(game, state, 0, true)) ? state : undefined
+  )
 
   const report = Effect.gen(function*() {
     const [atMs, main] = [yield* Clock.currentTimeMillis, replica.now(mainRoom)]
-    const rooms = (yield* replica.rooms).filter(({ room }) => isQuickRoom(room))
+    const all = yield* quickRooms
+    const listed = new Set(main?.fillings?.map(({ room }) => room))
+    // No other room's report would matter.
+    const rooms = [...new Set([...yield* joinable, ...[...listed].flatMap((room) => replica.now(room) ?? [])])]
     if (Math.abs(atMs - unviewable.atMs) >= checkViewsEveryMs) {
       unviewable = { rooms: views.failing(rooms.filter(({ nextSeat }) => nextSeat > 1)), atMs }
     }
@@ -56,7 +66,7 @@ export const make = Effect.fnUntraced(function*(replica: Rooms, server: Pick<Req
     ) {
       if (QuickMatch.matters(game, main!.fillings ?? [], request)) yield* submit(request)
     }
-    return rooms.length > 0 || atMs - askedAtMs < QuickMatch.reservedForMs
+    return all.length > 0 || atMs - askedAtMs < QuickMatch.reservedForMs
   })
 
   /** Follows the main room and reports, for as long as this node has anything to do with quick match. */

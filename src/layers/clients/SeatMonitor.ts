@@ -1,5 +1,6 @@
-/** Checks the seats that this node holds against their rooms. It skips a room while nothing but play happens there. */
+/** Checks the seats that this node holds against their rooms. It visits only the rooms that have changed, or have an unsettled seat. */
 import { Effect } from "effect"
+import type { Tracker } from "../../core/ChangedRooms.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -28,35 +29,56 @@ const isUnchanged = ({ settledAt }: Watched, state: RoomState | null): boolean =
 
 export class SeatMonitor {
   private readonly rooms = new Map<RoomId, Watched>()
+  private readonly due = new Set<RoomId>()
+  /** Open while there are seats. */
+  readonly isNeeded: Effect.Latch = Effect.unsafeMakeLatch(false)
 
-  constructor(private readonly stateOf: (room: RoomId) => RoomState | null) {}
+  constructor(
+    private readonly stateOf: (room: RoomId) => RoomState | null,
+    private readonly changed: Tracker = () => null
+  ) {}
 
   /** Returns a function that removes the seat. */
   add(room: RoomId, seat: Seat): () => void {
     const watched = this.rooms.get(room) ?? { seats: new Set(), settledAt: null }
     this.rooms.set(room, watched)
     watched.seats.add(seat)
-    watched.settledAt = null
+    this.unsettle(room)
+    this.isNeeded.unsafeOpen()
     return () => {
       watched.seats.delete(seat)
       if (watched.seats.size === 0) this.rooms.delete(room)
+      if (this.rooms.size === 0) this.isNeeded.unsafeClose()
     }
   }
 
   /** A seat has sent a request, which may be lost. */
   unsettle(room: RoomId): void {
     const watched = this.rooms.get(room)
-    if (watched !== undefined) watched.settledAt = null
+    if (watched === undefined) return
+    watched.settledAt = null
+    this.due.add(room)
   }
 
-  readonly lookAtAll: Effect.Effect<void> = Effect.gen(this, function*() {
-    for (const [room, watched] of this.rooms) {
+  readonly look: Effect.Effect<void> = Effect.suspend(() => {
+    for (const room of this.changed() ?? this.rooms.keys()) {
+      const watched = this.rooms.get(room)
+      if (watched !== undefined && !isUnchanged(watched, this.stateOf(room))) this.due.add(room)
+    }
+    return this.due.size === 0 ? Effect.void : this.lookAtDue
+  })
+
+  private readonly lookAtDue: Effect.Effect<void> = Effect.gen(this, function*() {
+    const rooms = [...this.due]
+    this.due.clear()
+    for (const room of rooms) {
+      const watched = this.rooms.get(room)
+      if (watched === undefined) continue
       const state = this.stateOf(room)
-      if (isUnchanged(watched, state)) continue
       watched.settledAt = state && { lineage: state.lineage, seats: state.seats }
       for (const seat of watched.seats) {
         const wanted = seat.look()
-        if (wanted !== Effect.void || !seat.isSettled()) watched.settledAt = null
+        if (wanted !== Effect.void || !seat.isSettled()) this.unsettle(room)
         if (wanted !== Effect.void) yield* wanted
       }
     }

@@ -46,6 +46,8 @@ interface SeatDeps {
   readonly leaving: Leaving
   /** The number of local holders of each seat, by `keyOf`. */
   readonly holders: Map<string, number>
+  /** Gets each room in which a seat has lost a holder. */
+  readonly vacated: Set<RoomId>
   readonly monitor: SeatMonitor
   /** The room state behind one of this node's views. */
   readonly stateOf: (shown: ShownView) => Room.RoomState | undefined
@@ -53,7 +55,7 @@ interface SeatDeps {
 
 /** Counts the token as held until the scope closes. Then `quit` reports the player as away, unless they have left. */
 const countHolder = (
-  { config, holders, layerScope, replica }: SeatDeps,
+  { config, holders, layerScope, replica, vacated }: SeatDeps,
   room: RoomId,
   tokenHash: TokenHash,
   quit: Effect.Effect<void>,
@@ -81,6 +83,7 @@ const countHolder = (
     const others = holders.get(key)! - 1
     if (others === 0) holders.delete(key)
     else holders.set(key, others)
+    vacated.add(room)
   })
   // A moving seat still counts as held, so that it is not taken for an orphan.
   const awaitMove = (withinMs: number) =>
@@ -270,9 +273,12 @@ export const make = Effect.fnUntraced(
      * Seats that the log assigns to this node but that have no local player, with the time when each was first noticed.
      */
     const orphans = new Map<string, number>()
+    /** The rooms that may have such a seat although they have not changed. */
+    const vacated = new Set<RoomId>()
+    const changed = replica.track?.()
 
-    const monitor = new SeatMonitor((room) => replica.now(room))
-    yield* organ("seat monitor", paced(config.repeatMs, idleMs, monitor.lookAtAll))
+    const monitor = new SeatMonitor((room) => replica.now(room), replica.track?.())
+    yield* organ("seat monitor", paced(config.repeatMs, idleMs, Effect.zipRight(monitor.look, monitor.isNeeded.await)))
 
     /**
      * Releases seats that have no player. A player's departure is sent only once, so it can be lost in a failover or
@@ -281,12 +287,18 @@ export const make = Effect.fnUntraced(
     const giveUpOrphans = Effect.gen(function*() {
       const nowMs = yield* Clock.currentTimeMillis
       const found = new Set<string>()
-      for (const { room, seats } of yield* replica.rooms) {
+      const rooms = changed?.() ?? null
+      const states = rooms === null
+        ? yield* replica.rooms
+        : [...new Set([...rooms, ...vacated])].flatMap((room) => replica.now(room) ?? [])
+      vacated.clear()
+      for (const { room, seats } of states) {
         for (const { awaySince, node, seat, tokenHash } of seats) {
           if (node !== peerId || awaySince !== null) continue
           const key = keyOf(room, tokenHash)
           if (holders.has(key)) continue
           found.add(key)
+          vacated.add(room)
           const since = orphans.get(key) ?? nowMs
           orphans.set(key, since)
           if (nowMs - since < config.freezeAfterMs) continue
@@ -299,7 +311,20 @@ export const make = Effect.fnUntraced(
     return {
       giveUpOrphans,
       isOutdated: (room: RoomId, player: Player) => new Tenure(player).isSuperseded(replica.now(room)),
-      take: take({ acting, config, holders, layerScope, leaving, monitor, notices, peerId, replica, server, stateOf })
+      take: take({
+        acting,
+        config,
+        holders,
+        layerScope,
+        leaving,
+        monitor,
+        notices,
+        peerId,
+        replica,
+        server,
+        stateOf,
+        vacated
+      })
     }
   }
 )

@@ -24,7 +24,7 @@ export interface Own
 {
   /** Why the process is not ready for players, or null if it is. Anyone can read this at `/ready`. */
   readonly notReady: string | null
-  readonly rooms: ReadonlyArray<RoomState>
+  readonly rooms: () => ReadonlyArray<RoomState>
   readonly counters: Partial<Counters> & { readonly inputsInvalid?: number }
 }
 
@@ -69,7 +69,9 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
   }
   const status = Effect.gen(function*() {
     const now = yield* own
-    const [{ counters, isDrained, isServing, role, rooms, waitsFor }, notReady] = [now, reasonOf(now)]
+    const { counters, isDrained, isServing, role, waitsFor } = now
+    const notReady = reasonOf(now)
+    const rooms = now.rooms()
     const { inputsInvalid = 0, ...counted } = counters
     const [voters, promotion] = [knownVoters.status(), knownVoters.waitsFor()]
     const frames = yield* links.counters
@@ -115,7 +117,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>, answer?
     } satisfies Status as Status
   })
   const rooms = yield* RoomList.make(
-    Effect.map(own, ({ rooms }) => rooms.filter(({ ended }) => !ended).map((state) => summaryOf(game, state))),
+    Effect.map(own, ({ rooms }) => rooms().filter(({ ended }) => !ended).map((state) => summaryOf(game, state))),
     answer
   )
   return { status, rooms, notReady: Effect.map(own, reasonOf) }

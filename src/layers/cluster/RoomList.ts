@@ -1,8 +1,8 @@
 /** Lists the rooms of the whole cluster by asking every runner for its own. */
 import { Effect, Schema } from "effect"
-import { roomsMax } from "../../protocol/Event.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { shardedRoomsMax } from "../../protocol/Limits.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { type RoomAnswer, RoomCall } from "../../protocol/RoomCalls.ts"
 import type { RoomList } from "../../protocol/RoomList.ts"
@@ -11,7 +11,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Calls } from "../links/Calls.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
-const readRooms = bodyReader(Schema.Array(RoomSummary).pipe(Schema.maxItems(roomsMax)))
+const readRooms = bodyReader(Schema.Array(RoomSummary).pipe(Schema.maxItems(shardedRoomsMax)))
 const readCall = bodyReader(RoomCall)
 
 /** Serves the other calls to the same callee. */
@@ -23,7 +23,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<ReadonlyArray
   calls.serve("rooms", (body, from) => {
     const call = body.length === 0 ? null : readCall(body)
     const found: Effect.Effect<unknown> = call === null || answer === undefined
-      ? Effect.map(own, (rooms) => rooms.slice(0, roomsMax))
+      ? Effect.map(own, (rooms) => rooms.slice(0, shardedRoomsMax))
       : answer(call, from)
     return Effect.map(found, (value) => encodeBody(value, "msgpack"))
   })

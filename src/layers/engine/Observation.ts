@@ -29,6 +29,7 @@ import * as NodeLabels from "../../services/NodeLabels.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as NoHostReason from "../election/NoHostReason.ts"
+import { select } from "../queues/Select.ts"
 import { inline } from "../queues/Subscribers.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 
@@ -93,7 +94,8 @@ const makeAudit = Effect.gen(function*() {
   const [game, election, replica] = [yield* Effect.serviceOption(CurrentGame), yield* Election, yield* Replica]
   if (Option.isNone(game)) return Effect.void
   const audit = StateAudit.make(game.value, game.value.ordering === "tick")
-  return Effect.suspend(() => election.now().role === "host" ? Effect.flatMap(replica.rooms, audit) : Effect.void)
+  const rooms = select(replica, (state) => state)
+  return Effect.suspend(() => election.now().role === "host" ? Effect.flatMap(rooms, audit) : Effect.void)
 })
 
 /** Creates the regular update of the node's gauges. */

@@ -5,6 +5,7 @@
 import { matchesDigest } from "../../core/checks/Digests.ts"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
+import { Deadlines } from "../../core/Deadlines.ts"
 import type { Applier } from "../../core/faults/Applier.ts"
 import { Folding, type Observer } from "../../core/replica/Folding.ts"
 import type { ReignChange } from "../../core/replica/ReignHistory.ts"
@@ -78,6 +79,8 @@ export class AttachedRooms {
     (logs) => this.folding.prepare(logs),
     (logs) => areOrderedBy(this.rules, logs, this.stateOf)
   )
+  /** When each subscription next needs a check. */
+  private readonly checks = new Deadlines<RoomId>()
   private readonly rules: RulesId
   private readonly records = new RecordStream<RoomId>()
 
@@ -114,6 +117,7 @@ export class AttachedRooms {
       this.watch(room)
     }
     attached.usedAtMs = usedAtMs
+    this.checks.advance(room, usedAtMs)
     return attached
   }
 
@@ -134,6 +138,7 @@ export class AttachedRooms {
     const lock = this.lockOf(attached)
     const reign = attached.reign = lock && { epoch: lock.epoch, host: memberOf(registry(), lock.owner)!.peerId }
     attached.heardAtMs = post.nowMs()
+    this.checks.advance(room, attached.heardAtMs + againMs)
     if (reign !== null) this.subscribe(reign.host, room, reign.epoch, from)
   }
 
@@ -163,7 +168,9 @@ export class AttachedRooms {
   /** Call when the room's owner should have something to send. */
   expect(room: RoomId): void {
     const attached = this.all.get(room)
-    if (attached !== undefined) attached.expectedAtMs = this.deps.post.nowMs()
+    if (attached === undefined) return
+    attached.expectedAtMs = this.deps.post.nowMs()
+    this.checks.advance(room, attached.expectedAtMs)
   }
 
   /** Whether silence is normal, because the room's owner has sent its state and nothing has been asked of it since. */
@@ -180,23 +187,14 @@ export class AttachedRooms {
     return [...this.all].filter(([, { last }]) => last === null || last.atMs < sinceMs).map(([room]) => room)
   }
 
-  /** Call periodically and after each registry change. `relinked` is a runner whose link has just been replaced. */
+  /** Call after each registry change. `relinked` is a runner whose link has just been replaced. */
   look(relinked?: PeerId): void {
-    const { post } = this.deps
-    const nowMs = post.nowMs()
-    for (const [room, attached] of this.all) {
-      const { heardAtMs, reign, usedAtMs, users } = attached
-      if (reign?.host === relinked) attached.expectedAtMs = nowMs
-      const isSilent = nowMs - heardAtMs > (this.isIdle(room, nowMs) ? idleAgainMs : againMs)
-      if (users === 0 && nowMs - usedAtMs > lingerMs) {
-        this.all.delete(room)
-        this.folding.forget(room)
-        this.records.forget(room)
-        if (reign !== null) post.send(reign.host, { _tag: "unwatch", room })
-      } else if (
-        this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || isSilent
-      ) this.watch(room)
-    }
+    for (const room of this.all.keys()) this.check(room, relinked)
+  }
+
+  /** Call periodically. */
+  lookAtDue(): void {
+    for (const room of this.checks.takeDue(this.deps.post.nowMs())) this.check(room)
   }
 
   events(from: PeerId, { bits, epochs }: ShardMessageOf<"events">): void {
@@ -226,6 +224,26 @@ export class AttachedRooms {
     const state = this.records.read(room, record)
     if (state !== null) this.room(from, { _tag: "room", epoch, state })
     else if (record.sum !== undefined) this.watch(room, null)
+  }
+
+  private check(room: RoomId, relinked?: PeerId): void {
+    const { post } = this.deps
+    const nowMs = post.nowMs()
+    const attached = this.all.get(room)!
+    const { heardAtMs, reign, usedAtMs, users } = attached
+    if (users === 0 && nowMs - usedAtMs > lingerMs) {
+      this.all.delete(room)
+      this.checks.delete(room)
+      this.folding.forget(room)
+      this.records.forget(room)
+      if (reign !== null) post.send(reign.host, { _tag: "unwatch", room })
+      return
+    }
+    if (reign?.host === relinked) attached.expectedAtMs = nowMs
+    const isSilent = nowMs - heardAtMs > (this.isIdle(room, nowMs) ? idleAgainMs : againMs)
+    if (this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || isSilent) this.watch(room)
+    const silentAtMs = attached.heardAtMs + (this.isIdle(room, nowMs) ? idleAgainMs : againMs)
+    this.checks.set(room, Math.min(silentAtMs, users === 0 ? usedAtMs + lingerMs : Infinity))
   }
 
   private subscribe(runner: PeerId, room: RoomId, epoch: Epoch, from: Room.RoomState | null): void {
@@ -259,12 +277,13 @@ export class AttachedRooms {
     this.watch(room, null)
   }
 
-  private show({ clock, reign, room, seq }: Room.RoomState, nowMs: number): void {
+  private show({ clock, reign, room, sealed, seq }: Room.RoomState, nowMs: number): void {
     const attached = this.all.get(room)!
     const { last } = attached
     attached.heardAtMs = nowMs
     attached.expectedAtMs = -Infinity
     attached.options = undefined
+    if (sealed !== undefined) this.checks.advance(room, nowMs + againMs)
     this.folding.show(room, seq)
     if (last?.clock === clock) return
     attached.last = { reign, clock, atMs: nowMs, isLost: false }

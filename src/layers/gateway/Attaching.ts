@@ -3,10 +3,12 @@
  * wants to play.
  */
 import { Effect, Either, PubSub, Stream } from "effect"
-import { roomsMax } from "../../protocol/Event.ts"
+import { trackerOf } from "../../core/RoomStore.ts"
+import { shardedLimit } from "../../core/sequencer/Lifecycle.ts"
 import type { Epoch, RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { isBackendRoom } from "../../protocol/Unlisted.ts"
+import { Capacity } from "../../services/Capacity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { SeatError } from "../../services/GameClient.ts"
 import { refusalsMax } from "../../services/GameServer.ts"
@@ -53,7 +55,7 @@ const requestsFor = Effect.fnUntraced(function*(
         if (message._tag !== "open-room") rooms.expect(message.room)
         if (state !== null) return links.send(state.reign.host, "input", { ...message, reign: state.reign })
         if (message._tag !== "take-seat" && message._tag !== "open-room") return Effect.void
-        if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= roomsMax) {
+        if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= rooms.folding.limit) {
           return Effect.void
         }
         const attached = rooms.want(message.room)
@@ -108,6 +110,7 @@ const earlyRetries = (rooms: AttachedRooms) => {
 export const make = Effect.fnUntraced(
   function*(group: string, post: Post, placement: RoomPlacementService, measure: Measure) {
     const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
+    const roomsMax = shardedLimit((yield* Capacity).rooms, false)
     const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * roomsMax)
     const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(roomsMax)
     const refusals = yield* PubSub.sliding<Stream.Stream.Success<RequestTarget["refusals"]>>(refusalsMax)
@@ -143,6 +146,7 @@ export const make = Effect.fnUntraced(
         barred.refused(rooms.all.get(state.room)!, unloadable)
       }
     })
+    rooms.folding.limit = roomsMax
     yield* handleEach(
       "refusals",
       (yield* MessageQueues).take("input"),
@@ -191,6 +195,7 @@ export const make = Effect.fnUntraced(
       rooms: Effect.sync(states),
       state: (room) => Effect.sync(() => rooms.stateOf(room)),
       now: rooms.stateOf,
+      track: () => trackerOf(rooms.folding.rooms),
       shown: (room) => Stream.unwrapScoped(Effect.as(use(room), screens.stream(room))),
       follow: (room, listener) => Effect.zipRight(use(room), screens.follow(room, listener)),
       notices: Stream.merge(Stream.fromPubSub(notices), Stream.fromPubSub(changes)),

@@ -3,7 +3,7 @@ import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer, SubscriptionRef } from "effect"
 import { isRetiring } from "../../core/standby/Registry.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import type { ShardMessage } from "../../protocol/Shards.ts"
+import type { ShardMessage, ShardMessageOf } from "../../protocol/Shards.ts"
 import { Accounts } from "../../services/Accounts.ts"
 import { idleMs, paced } from "../../services/Activity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -27,31 +27,49 @@ import * as RoomPortCalls from "../cluster/RoomPortCalls.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { hidePrivate } from "../engine/PrivateServices.ts"
 import { handleInline } from "../queues/Inline.ts"
+import { select } from "../queues/Select.ts"
 import * as Attaching from "./Attaching.ts"
 import * as GatewayFinder from "./GatewayFinder.ts"
 import * as GatewayOwnRooms from "./GatewayOwnRooms.ts"
 import * as GatewayView from "./GatewayView.ts"
 import * as OwnRunner from "./OwnRunner.ts"
-import * as RunnerReports from "./RunnerReports.ts"
+import { lacksOnAuth, RunnerReports } from "./RunnerReports.ts"
 
 const lookEveryMs = 250
 const clusterEveryMs = 1_000
+
+/** Returns a function that adds the bytes which have arrived from runners since its last call to the metric. */
+const byteCounter = (links: PeerLinks["Type"], { health }: Post.Post, measure: ClusterMetrics.Measure): () => void => {
+  let received = new Map<PeerId, number>()
+  return () => {
+    const before = received
+    received = new Map(Array.from(health.keys(), (peer) => [peer, links.received?.(peer) ?? 0]))
+    measure(
+      "received",
+      [...received].reduce((sum, [peer, bytes]) => sum + Math.max(0, bytes - (before.get(peer) ?? 0)), 0)
+    )
+  }
+}
 
 export const layer = Layer.scopedContext(Effect.gen(function*() {
   const [game, known, links] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks])
   const [post, measure] = yield* Effect.all([Post.make, ClusterMetrics.make])
   const group = Ring.groupOf(game)
-  const greeting: ShardMessage = { _tag: "gateway", group, ...((yield* Accounts) !== null && { accounts: true }) }
+  const greeting: ShardMessageOf<"gateway"> = {
+    _tag: "gateway",
+    group,
+    ...((yield* Accounts) !== null && { accounts: true })
+  }
   const listing = Layer.succeed(RunnerStorage, ShardingLinks.listing(() => known.now, group, null))
   const sharding = yield* Layer.build(Layer.provide(ShardingLinks.layer(group, null), listing))
   const placement = yield* Effect.provide(RoomEntity.placement(group), sharding)
   const { replica, rooms, states, use, wake, requests } = yield* Attaching.make(group, post, placement, measure)
-  const view = yield* GatewayView.make(group, post, {
-    attached: () => states().map((state) => summaryOf(game, state)),
+  const runners = new RunnerReports()
+  const view = yield* GatewayView.make(group, post, runners, {
+    attached: select(replica, (state) => summaryOf(game, state)),
     isIdle: (room) => rooms.isIdle(room),
     stalled: () => rooms.stalled(clusterEveryMs)
   })
-  const runners = RunnerReports.of(view.lobbies)
   const { client, giveUpOrphans } = yield* OverReplica.make(replica, requests, view.nameOf)
 
   const hasRunners = (): boolean => {
@@ -79,7 +97,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         // A standby also answers this if the expected takeover did not happen.
         return rooms.all.get(message.room)?.reign?.host === from && wake(message.room)
       case "lobby":
-        return view.lobbies.set(from, message)
+        return runners.receive(from, message)
       case "registry":
         return known.hear(message)
     }
@@ -88,23 +106,20 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     for (const { from, message } of all) handle(from, message)
     rooms.batch.flush()
   })
-  yield* organ("room subscriptions", paced(lookEveryMs, idleMs, Effect.sync(() => rooms.look())))
+  yield* organ("room subscriptions", paced(lookEveryMs, idleMs, Effect.sync(() => rooms.lookAtDue())))
 
   const cluster = yield* SubscriptionRef.make(yield* view.current)
-  let received = new Map<PeerId, number>()
+  const countBytes = byteCounter(links, post, measure)
   yield* organ(
     "cluster view",
     paced(
       clusterEveryMs,
       clusterEveryMs,
       Effect.gen(function*() {
-        const before = received
-        received = new Map(Array.from(post.health.keys(), (peer) => [peer, links.received?.(peer) ?? 0]))
-        measure(
-          "received",
-          [...received].reduce((sum, [peer, bytes]) => sum + Math.max(0, bytes - (before.get(peer) ?? 0)), 0)
-        )
-        yield* links.broadcast(post.health.keys(), "shards", greeting)
+        countBytes()
+        for (const peer of post.health.keys()) {
+          post.send(peer, runners.holdsRoomsOf(peer) ? { ...greeting, holdsRooms: true } : greeting)
+        }
         yield* SubscriptionRef.set(cluster, yield* view.current)
         yield* giveUpOrphans
       })
@@ -118,7 +133,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     const isCutOff = problems.includes("unreachable") &&
       problems.every((one) => one === "unreachable" || one === "paused")
     return {
-      rooms: states(),
+      rooms: states,
       counters: { ...rooms.folding.counters, inputsDisputed },
       role: isLinked ? "peer" : "electing",
       waitsFor: isLinked
@@ -127,7 +142,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         ? ClusterStatus.handover
         : `a runner of ${game.name}, version ${game.version}`,
       notReady: runners.needAccounts()
-        ? RunnerReports.lacksOnAuth
+        ? lacksOnAuth
         : view.awaitsHandover()
         ? null
         : !isLinked

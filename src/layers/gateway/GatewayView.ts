@@ -3,14 +3,14 @@
  * gateways.
  */
 import { Effect, Struct } from "effect"
+import { memoized } from "../../core/Memoized.ts"
+import * as RoomChanges from "../../core/screen/RoomChanges.ts"
 import { ConditionTimer } from "../../core/standby/ConditionTimer.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
-import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
-import type { Member } from "../../protocol/Registry.ts"
+import type { Member, Registry } from "../../protocol/Registry.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { NodeView, RoomSummary } from "../../protocol/Session.ts"
-import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
@@ -20,6 +20,7 @@ import { SharedPage } from "../../services/SharedPage.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import type { Post } from "../cluster/Post.ts"
 import * as Ring from "../cluster/Ring.ts"
+import type { RunnerReports } from "./RunnerReports.ts"
 
 /** Maximum rooms listed in addition to those in use here. The others can still be joined by name. */
 const listedMax = 256
@@ -32,106 +33,120 @@ export const publicName = ({ address, name, number }: Pick<Member, "address" | "
 
 /** The rooms that this gateway's clients use. */
 interface Used {
-  readonly attached: () => ReadonlyArray<RoomSummary>
+  readonly attached: Effect.Effect<ReadonlyArray<RoomSummary>>
   readonly stalled: () => ReadonlyArray<RoomId>
   readonly isIdle: (room: RoomId) => boolean
 }
 
-export const make = Effect.fnUntraced(function*(group: string, post: Post, { attached, isIdle, stalled }: Used) {
-  const [known, detector, self, page, clientPort] = yield* Effect.all([
-    KnownRegistry,
-    FailureDetector,
-    NodeIdentity,
-    SharedPage,
-    ClientPort
-  ])
-  const lobbies = new Map<PeerId, ShardMessageOf<"lobby">>()
-  /** Includes runners that have left. */
-  const names = new Map<PeerId, string>()
-  known.watch(({ members }) => {
-    if (names.size > 4 * membersMax) names.clear()
-    for (const member of members) names.set(member.peerId, publicName(member))
-  })
-  const problemOf = (runner: PeerId): "unreachable" | "paused" | "storage" | null =>
-    post.health.get(runner) === "up" ? lobbies.get(runner)?.problem ?? null : "unreachable"
-  const canHost = (runner: PeerId): boolean => problemOf(runner) === null || problemOf(runner) === "storage"
-  const isSuccessor = (runner: PeerId): boolean =>
-    post.health.get(runner) === "up" && lobbies.get(runner)?.awaitsHandover === true
-  /** Whether this gateway reaches only runners that wait for the old ones to stop. */
-  const awaitsHandover = (): boolean =>
-    [...lobbies.keys()].some(isSuccessor) && !Ring.membersOf(known.now, group).some(({ peerId }) => canHost(peerId))
-  const down = new ConditionTimer<PeerId | "all">(downAfterMs)
-
-  const ownerOf = (room: RoomId): PeerId | undefined =>
-    memberOf(known.now, locksOf(known.now, group)[Ring.shardOf(group, room)]?.owner ?? 0)?.peerId
-  const placed = (summary: RoomSummary): RoomSummary => {
-    const host = ownerOf(summary.room)
-    return host === undefined ? summary : { ...summary, host }
-  }
-
-  // A failing storage stops only some rooms: those that have to open, and those that wait for the journal.
-  const blocked = new ConditionTimer<RoomId>(downAfterMs)
-  const unavailable = (): ReadonlyArray<RoomId> => {
-    const rooms = stalled().filter((room) => {
-      const owner = ownerOf(room)
-      return owner === undefined || (problemOf(owner) === "storage" ? !isIdle(room) : problemOf(owner) !== null)
+export const make = Effect.fnUntraced(
+  function*(group: string, post: Post, reports: RunnerReports, { attached, isIdle, stalled }: Used) {
+    const [known, detector, self, page, clientPort] = yield* Effect.all([
+      KnownRegistry,
+      FailureDetector,
+      NodeIdentity,
+      SharedPage,
+      ClientPort
+    ])
+    const { lobbies } = reports
+    /** Includes runners that have left. */
+    const names = new Map<PeerId, string>()
+    known.watch(({ members }) => {
+      if (names.size > 4 * membersMax) names.clear()
+      for (const member of members) names.set(member.peerId, publicName(member))
     })
-    blocked.look(rooms, post.nowMs())
-    return rooms.filter((room) => blocked.has(room)).slice(0, roomsMax)
-  }
+    const problemOf = (runner: PeerId): "unreachable" | "paused" | "storage" | null =>
+      post.health.get(runner) === "up" ? lobbies.get(runner)?.problem ?? null : "unreachable"
+    const canHost = (runner: PeerId): boolean => problemOf(runner) === null || problemOf(runner) === "storage"
+    const isSuccessor = (runner: PeerId): boolean =>
+      post.health.get(runner) === "up" && lobbies.get(runner)?.awaitsHandover === true
+    /** Whether this gateway reaches only runners that wait for the old ones to stop. */
+    const awaitsHandover = (): boolean =>
+      [...lobbies.keys()].some(isSuccessor) && !Ring.membersOf(known.now, group).some(({ peerId }) => canHost(peerId))
+    const down = new ConditionTimer<PeerId | "all">(downAfterMs)
 
-  const current = Effect.map(detector.health, (health): ClusterView => {
-    const members = Ring.membersOf(known.now, group)
-    for (const from of lobbies.keys()) {
-      if (!isSuccessor(from) && !members.some(({ peerId }) => peerId === from)) lobbies.delete(from)
+    const ownerOf = (room: RoomId): PeerId | undefined =>
+      memberOf(known.now, locksOf(known.now, group)[Ring.shardOf(group, room)]?.owner ?? 0)?.peerId
+    let placed = { registry: known.now, summaries: new WeakMap<RoomSummary, RoomSummary>() }
+    /** Gives the same object for the same summary, so that the later steps see what has not changed. */
+    const withHost = (summary: RoomSummary): RoomSummary => {
+      if (placed.registry !== known.now) placed = { registry: known.now, summaries: new WeakMap() }
+      if (!placed.summaries.has(summary)) {
+        const host = ownerOf(summary.room)
+        placed.summaries.set(summary, host === undefined ? summary : { ...summary, host })
+      }
+      return placed.summaries.get(summary)!
     }
-    const told = [...lobbies.values()]
-    const listed = told.flatMap(({ rooms }) => rooms).filter(({ room }) => !isUnlisted(room)).sort((a, b) =>
-      Number(a.players >= a.seatsMax) - Number(b.players >= b.seatsMax)
-    )
-    const rooms = new Map(
-      [...listed.slice(0, listedMax), ...attached()].map((summary) => [summary.room, placed(summary)])
-    )
-    const own = { peerId: self.peerId, name: self.name, address: "", clientPort, page }
-    const gateways = [
-      ...new Map([own, ...told.flatMap((one) => one.gateways)].map((one) => [one.peerId, one])).values()
-    ]
-    const failing = members.map(({ peerId }) => peerId).filter((runner) => !canHost(runner))
-    down.look(failing.length === members.length ? [...failing, "all"] : failing, post.nowMs())
-    const runners = members.map((member): NodeView => {
-      const [{ peerId }, name] = [member, publicName(member)]
-      const state = canHost(peerId) ? "up" : down.has(peerId) ? "down" : "suspect"
-      const rttMs = health.get(peerId)?.rttMs ?? null
-      return { peerId, name, address: "", state, rttMs, self: false, role: "host", clientPort: null, epoch: null }
+    const roomsOf = memoized((_: Registry, reported: ReadonlyArray<RoomSummary>, used: ReadonlyArray<RoomSummary>) => {
+      const listed = RoomChanges.shortened(reported.filter(({ room }) => !isUnlisted(room)), listedMax)
+      const others = new Map(listed.map((summary) => [summary.room, summary]))
+      for (const { room } of used) others.delete(room)
+      return [...used, ...others.values()].sort((a, b) => a.room < b.room ? -1 : 1).map(withHost)
     })
-    const isHolding = awaitsHandover()
-    const unavailableRooms = isHolding ? [] : unavailable()
-    const isStorageFailing = [...lobbies].some(([from, one]) => one.isStorageFailing && post.health.get(from) === "up")
-    const host = runners.find(({ state }) => state === "up")
-    return {
-      epoch: known.now.version as Epoch,
-      // Lets a client that has not joined a room see that a host is available.
-      host: host === undefined ? null : Struct.pick(host, "peerId", "name", "self", "rttMs"),
-      ...(known.now.foundedMs > 0 && { foundedMs: known.now.foundedMs }),
-      servers: down.has("all") && !isHolding ? "unavailable" : "available",
-      ...(isHolding && known.now.members.length > 0 && { updating: known.now.members.map(publicName) }),
-      ...(unavailableRooms.length > 0 && { unavailableRooms }),
-      ...(isStorageFailing && { isStorageFailing }),
-      nodes: [
-        ...runners,
-        ...gateways.map(({ page: _, ...one }): NodeView => ({
-          ...one,
-          self: one.peerId === self.peerId,
-          role: "peer",
-          state: "up",
-          rttMs: null,
-          epoch: null
-        }))
-      ],
-      rooms: [...rooms.values()].sort((a, b) => a.room < b.room ? -1 : 1),
-      log: null,
-      pages: gateways.flatMap(({ name, page }) => page === null ? [] : [{ name, page }])
+
+    // A failing storage stops only some rooms: those that have to open, and those that wait for the journal.
+    const blocked = new ConditionTimer<RoomId>(downAfterMs)
+    const unavailable = (): ReadonlyArray<RoomId> => {
+      const isWell = locksOf(known.now, group).every((lock) => {
+        const owner = memberOf(known.now, lock?.owner ?? 0)
+        return owner !== undefined && problemOf(owner.peerId) === null
+      })
+      const rooms = isWell ? [] : stalled().filter((room) => {
+        const owner = ownerOf(room)
+        return owner === undefined || (problemOf(owner) === "storage" ? !isIdle(room) : problemOf(owner) !== null)
+      })
+      blocked.look(rooms, post.nowMs())
+      return rooms.filter((room) => blocked.has(room))
     }
-  })
-  return { awaitsHandover, lobbies, current, problemOf, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
-})
+
+    const current = Effect.zipWith(detector.health, attached, (health, used): ClusterView => {
+      const members = Ring.membersOf(known.now, group)
+      for (const from of lobbies.keys()) {
+        if (!isSuccessor(from) && !members.some(({ peerId }) => peerId === from)) reports.forget(from)
+      }
+      const told = [...lobbies.values()]
+      const own = { peerId: self.peerId, name: self.name, address: "", clientPort, page }
+      const gateways = [
+        ...new Map([own, ...told.flatMap((one) => one.gateways)].map((one) => [one.peerId, one])).values()
+      ]
+      const failing = members.map(({ peerId }) => peerId).filter((runner) => !canHost(runner))
+      down.look(failing.length === members.length ? [...failing, "all"] : failing, post.nowMs())
+      const runners = members.map((member): NodeView => {
+        const [{ peerId }, name] = [member, publicName(member)]
+        const state = canHost(peerId) ? "up" : down.has(peerId) ? "down" : "suspect"
+        const rttMs = health.get(peerId)?.rttMs ?? null
+        return { peerId, name, address: "", state, rttMs, self: false, role: "host", clientPort: null, epoch: null }
+      })
+      const isHolding = awaitsHandover()
+      const unavailableRooms = isHolding ? [] : unavailable()
+      const isStorageFailing = [...lobbies].some(([from, one]) =>
+        one.isStorageFailing && post.health.get(from) === "up"
+      )
+      const host = runners.find(({ state }) => state === "up")
+      return {
+        epoch: known.now.version as Epoch,
+        // Lets a client that has not joined a room see that a host is available.
+        host: host === undefined ? null : Struct.pick(host, "peerId", "name", "self", "rttMs"),
+        ...(known.now.foundedMs > 0 && { foundedMs: known.now.foundedMs }),
+        servers: down.has("all") && !isHolding ? "unavailable" : "available",
+        ...(isHolding && known.now.members.length > 0 && { updating: known.now.members.map(publicName) }),
+        ...(unavailableRooms.length > 0 && { unavailableRooms }),
+        ...(isStorageFailing && { isStorageFailing }),
+        nodes: [
+          ...runners,
+          ...gateways.map(({ page: _, ...one }): NodeView => ({
+            ...one,
+            self: one.peerId === self.peerId,
+            role: "peer",
+            state: "up",
+            rttMs: null,
+            epoch: null
+          }))
+        ],
+        rooms: roomsOf(known.now, reports.rooms(), used),
+        log: null,
+        pages: gateways.flatMap(({ name, page }) => page === null ? [] : [{ name, page }])
+      }
+    })
+    return { awaitsHandover, current, problemOf, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
+  }
+)

@@ -1,13 +1,13 @@
 /** Writes the rooms whose actions or backend calls wait for the journal. Those that arrive during one write share the next. */
 import { Effect } from "effect"
-import type { RoomId } from "../../protocol/Ids.ts"
 import { repeatedly } from "../../services/Organs.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
+import type { Shards } from "./Shards.ts"
 
 const retryAfterMs = 20
 
-export const longestWaitingFirst = (hosted: ReadonlyMap<RoomId, HostedRoom>): ReadonlyArray<HostedRoom> =>
-  [...hosted.values()].sort((a, b) => a.writtenAtMs - b.writtenAtMs || 0)
+const longestWaitingFirst = (rooms: ReadonlyArray<HostedRoom>): ReadonlyArray<HostedRoom> =>
+  rooms.toSorted((a, b) => a.writtenAtMs - b.writtenAtMs || 0)
 
 export class ActionWrites {
   private waiting = new Set<HostedRoom>()
@@ -30,13 +30,13 @@ export class ActionWrites {
 
   /** `write` may fail or leave rooms out. They are tried again for as long as they are hosted. */
   run(
-    hosted: ReadonlyMap<RoomId, HostedRoom>,
+    shards: Pick<Shards, "awake" | "rooms">,
     write: (rooms: ReadonlyArray<HostedRoom>) => Effect.Effect<boolean>
   ): Effect.Effect<never> {
     return repeatedly(this.work.whenOpen(Effect.suspend(() => {
-      const rooms = [...this.waiting].filter((room) => hosted.get(room.state.room) === room && room.isWriteUrgent)
+      const rooms = [...this.waiting].filter((room) => shards.rooms.get(room.id) === room && room.isWriteUrgent)
       this.waiting.clear()
-      const all = this.includesAll ? [...new Set([...rooms, ...longestWaitingFirst(hosted)])] : rooms
+      const all = this.includesAll ? [...new Set([...rooms, ...longestWaitingFirst(shards.awake())])] : rooms
       const isIdle = rooms.length === 0 && !this.includesAll
       this.includesAll = false
       if (isIdle) {

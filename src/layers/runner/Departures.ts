@@ -52,7 +52,7 @@ export const make = Effect.fnUntraced(function*(
 
   /** The journal writer would store the seal too, but only at its next turn. */
   const store = Effect.fnUntraced(function*(room: HostedRoom) {
-    while (!room.journal.close(room.state)) {
+    while (!room.closeJournal()) {
       if (!isHosted(room)) return later
       if (!room.needsWrite) yield* Effect.sleep(askStandbyEveryMs)
       else {

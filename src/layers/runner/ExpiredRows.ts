@@ -107,7 +107,7 @@ export const make = (context: RunnerContext, shards: Shards, storing: Storing, t
     /** Copies the rooms that have begun to expire. */
     keepAll: Effect.suspend(() =>
       Effect.forEach(
-        storing.mayAppend() ? [...shards.rooms.values()].filter(({ needsCopy }) => needsCopy) : [],
+        storing.mayAppend() ? shards.awake().filter(({ needsCopy }) => needsCopy) : [],
         (hosted) => Effect.ignore(shards.roomLocks.hold(hosted.state.room, keep(hosted))),
         { concurrency: roomsAtOnce, discard: true }
       )

@@ -12,6 +12,7 @@ import { emptyRoomMs, isEmpty, keepsAllSeats } from "../../core/sequencer/Lifecy
 import { faultRefusal } from "../../core/sequencer/Requests.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import * as Sleep from "../../core/sequencer/Sleep.ts"
+import type { TickSchedule } from "../../core/sequencer/TickSchedule.ts"
 import { isExpiring } from "../../core/sleep/Expiry.ts"
 import { Audience } from "../../core/standby/Audience.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
@@ -52,7 +53,7 @@ export class HostedRoom extends LiveRoom {
   readonly records = new RecordStream<PeerId>()
   /** When the journal writer last took a row. */
   writtenAtMs = -Infinity
-  /** When the room last had a player or spectator. */
+  /** When the room last had a player or spectator, or infinity while it has one. */
   usedAtMs: number
   /** The last event after which effects were waiting, or 0. */
   pendingAtSeq = 0
@@ -82,13 +83,14 @@ export class HostedRoom extends LiveRoom {
     readonly shard: OwnedShard,
     readonly reign: ReignRef,
     state: Room.RoomState,
-    lastMove: number = state.seq
+    lastMove: number = state.seq,
+    private readonly schedule?: TickSchedule
   ) {
     super(state)
     this.moves = [lastMove]
     const { config, counters, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
-    this.sequencer = new Sequencer(game, config, context.wallMs, context.supervisor, counters)
+    this.sequencer = new Sequencer(game, config, context.wallMs, context.supervisor, counters, null, schedule)
     this.usedAtMs = this.hostedAtMs = nowMs()
   }
 
@@ -147,13 +149,32 @@ export class HostedRoom extends LiveRoom {
     if (!this.phase.takesEvents) return true
     if (this.context.supervisor.retries.due(state) !== null) return false
     const [sleeps, hasEffects] = [game.lifetime !== undefined, pendingIn(state).length > 0]
-    if (audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))) this.usedAtMs = nowMs
+    const isUsed = audience.watchers.size > 0 || (!sleeps && !isEmpty(game, state))
+    this.usedAtMs = isUsed ? Infinity : Math.min(this.usedAtMs, nowMs)
     if (hasEffects || nowMs - this.usedAtMs < (sleeps ? Sleep.restMs : emptyRoomMs)) {
       return false
     }
     return sleeps
       ? Sleep.maySleep(game, state, wallMs())
       : Sleep.isIdle(game, state, wallMs())
+  }
+
+  /** Call after a tick. It takes an idle room off the schedule, unless the runner's periodic tasks still have work for it. */
+  rest(): void {
+    const { audience, journal, state } = this
+    if (this.sequencer.idle === null || audience.shown !== state || journal.lacks(state)) return
+    if (!this.needsCopy && pendingIn(state).length === 0) this.sequencer.rest(state)
+  }
+
+  /** A gateway no longer watches the room. */
+  unwatch(gateway: PeerId): void {
+    if (this.audience.watchers.delete(gateway)) this.schedule?.wake(this.id)
+  }
+
+  /** Asks for the journal to end with a snapshot. Returns whether it does. */
+  closeJournal(): boolean {
+    this.schedule?.wake(this.id)
+    return this.journal.close(this.state)
   }
 
   /** The event that tells a room from the journal how much time has passed. */
@@ -172,6 +193,7 @@ export class HostedRoom extends LiveRoom {
     // A step without events announces a new room.
     if (events.length === 0 && proposal.drafts.length > 0 && this.shard.rooms.has(proposal.room)) return
     const before = this.state
+    this.schedule?.wake(this.id)
     this.state = state!
     this.isCopied &&= isExpiring(this.context.game, this.state)
     for (const event of events) {

@@ -1,9 +1,8 @@
 /** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
 import * as Entity from "@effect/cluster/Entity"
 import { Effect, Schema } from "effect"
-import { suspendedIn, suspendedMax } from "../../core/sequencer/Lifecycle.ts"
+import { shardedLimit, suspendedMax } from "../../core/sequencer/Lifecycle.ts"
 import { memberOf } from "../../core/standby/Registry.ts"
-import { roomsMax } from "../../protocol/Event.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { Capacity } from "../../services/Capacity.ts"
@@ -17,7 +16,7 @@ import type { Wake } from "./Waking.ts"
 
 const isRoom = Schema.is(RoomId)
 
-export const layer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
+export const layer = ({ group, supervisor }: RunnerContext, shards: Shards, wake: Wake) =>
   RoomEntity.toLayer(Effect.gen(function*() {
     const known = yield* KnownRegistry
     const capacity = yield* Capacity
@@ -25,6 +24,7 @@ export const layer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
 
     const status = Effect.suspend((): Effect.Effect<Placement, PlacementError> => {
       const shard = isRoom(room) ? shards.owned.get(shardOf(group, room)) : undefined
+      const limit = shardedLimit(capacity.rooms, supervisor.olderPeers.size > 0)
       shards.flush()
       return shard === undefined ? away : Effect.succeed({
         reign: shards.reignOf(shard),
@@ -32,7 +32,7 @@ export const layer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
         isOpen: shards.rooms.get(room)?.state.ended === false,
         free: Math.max(
           0,
-          Math.min(roomsMax, capacity.rooms + Math.min(suspendedIn(shards.states()), suspendedMax)) - shards.rooms.size
+          Math.min(limit, capacity.rooms + Math.min(shards.suspended, suspendedMax)) - shards.rooms.size
         )
       })
     })

@@ -1,16 +1,13 @@
-/** A runner's periodic tasks: ticking rooms, writing the journal, checking states and publishing the lobby. */
-import { Duration, Effect, Struct } from "effect"
+/** A runner's periodic tasks: ticking rooms, writing the journal and checking states. */
+import { Duration, Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
-import { roomsMax } from "../../protocol/Event.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
 import { idleMs } from "../../services/Activity.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
-import { summaryOf } from "../clients/ClusterPicture.ts"
+import { select } from "../queues/Select.ts"
 import { Pace } from "../ticking/Pace.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 import { ticksBehindMax } from "../ticking/TickLoop.ts"
-import { longestWaitingFirst } from "./ActionWrites.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { OutboxIndex } from "./OutboxIndex.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
@@ -39,7 +36,7 @@ export const ticking = Effect.fnUntraced(
       yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
       if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs += Math.floor((nowMs() - dueMs) / periodMs) * periodMs
       pace.ticked(nowMs())
-      shards.tick()
+      shards.tickAll()
       shards.flush()
       afterwards()
     }
@@ -47,7 +44,7 @@ export const ticking = Effect.fnUntraced(
 )
 
 /**
- * Writes the pending events of all rooms, or `only` of some, and returns whether it has left some for another write. Must
+ * Writes the pending events of these rooms, and returns whether it has left some for another write. Must
  * not run concurrently with itself.
  */
 export const journaling = (
@@ -55,14 +52,14 @@ export const journaling = (
   shards: Shards,
   { append, mayAppend, probedAtMs }: Storing,
   index: OutboxIndex | null,
-  only?: ReadonlyArray<HostedRoom>
+  rooms: ReadonlyArray<HostedRoom>
 ): Effect.Effect<boolean> =>
   Effect.suspend(() => {
     const taken = new Map<HostedRoom, JournalRow>()
     let bytes = 0
     if (!mayAppend()) return Effect.succeed(false)
     const [atMs, probedMs] = [nowMs(), probedAtMs()]
-    for (const room of only ?? longestWaitingFirst(shards.rooms)) {
+    for (const room of rooms) {
       if (!room.needsWrite || index?.admits(room.shard, room.state) === false) continue
       const row = room.journal.take(room.state)
       taken.set(room, row)
@@ -84,39 +81,19 @@ export const journaling = (
   })
 
 /** Checks some of the rooms' states for mistakes in the rules. */
-export const auditing = ({ game }: RunnerContext, { rooms }: Shards): Effect.Effect<void> => {
-  const audit = StateAudit.make(game, true)
-  return Effect.suspend(() => audit(Array.from(rooms.values(), ({ state }) => state)))
-}
+export const auditing = ({ game }: RunnerContext, shards: Shards): Effect.Effect<void> =>
+  Effect.flatMap(selectShown(shards, (state) => state), StateAudit.make(game, true))
 
 export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
   [...rooms.values()].flatMap(({ audience }) => audience.shown ?? [])
 
-/** Sends the room list and the gateway list to the gateways of this game version, and updates the metrics. */
-export const publishLobby = (
-  { game, gateways: linked, measure, membership, nowMs }: RunnerContext,
+/** Like `select`, for the states that clients may see. */
+export const selectShown = <A>(
   shards: Shards,
-  { trouble }: Storing
-) =>
-  Effect.gen(function*() {
-    const links = yield* PeerLinks
-    const gateways = (yield* links.peers).filter(({ peerId }) => linked.has(peerId))
-      .map(Struct.pick("peerId", "name", "address", "clientPort", "page"))
-    const rooms = shownOf(shards).filter(({ ended }) => !ended).slice(0, roomsMax).map((state) =>
-      summaryOf(game, state)
-    )
-    const problem = !membership.hasLease(nowMs()) ? "paused" as const : trouble() === null ? null : "storage" as const
-    yield* links.broadcast(linked, "shards", {
-      _tag: "lobby",
-      rooms,
-      gateways,
-      ...(problem && { problem }),
-      ...(trouble() !== null && { isStorageFailing: true }),
-      ...(trouble() === null && membership.awaitsHandover(nowMs()) && { awaitsHandover: true }),
-      readsLongIds: true
-    })
-    const [hosted, now] = [[...shards.rooms.values()], nowMs()]
-    measure("rooms", hosted.length)
-    measure("unprotected", hosted.filter(({ shard }) => shard.lock.standby === 0).length)
-    measure("lag", Math.max(0, ...hosted.map(({ shard }) => shard.lagMs(now))) / 1_000)
-  })
+  pick: (state: RoomState) => A | undefined
+): Effect.Effect<ReadonlyArray<A>> =>
+  select({
+    rooms: Effect.sync(() => shownOf(shards)),
+    now: (room) => shards.rooms.get(room)?.audience.shown ?? null,
+    track: () => shards.shownRooms.track()
+  }, pick)

@@ -1,4 +1,5 @@
 /** Sends an owner's steps to its standbys, and to the gateways once the standbys hold them. Synchronous. */
+import type { ChangedRooms } from "../../core/ChangedRooms.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { oversized } from "../../core/standby/CopySize.ts"
@@ -6,15 +7,15 @@ import { MoveTiming } from "../../core/standby/MoveTiming.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { memberOf } from "../../core/standby/Registry.ts"
 import type { ShardLocks } from "../../core/standby/ShardLocks.ts"
-import { roomsMax } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import { shardedRoomsMax } from "../../protocol/Limits.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { Bundles } from "./Bundles.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 
 /** The most watch requests that wait for a newer registry. Gateways repeat those that are dropped. */
-const earlyMax = 4 * roomsMax
+const earlyMax = 4 * shardedRoomsMax
 
 export class Replication {
   readonly moveTiming: MoveTiming
@@ -32,7 +33,9 @@ export class Replication {
     private readonly context: RunnerContext,
     private readonly locks: ShardLocks,
     private readonly owned: ReadonlyMap<number, OwnedShard>,
-    private readonly rooms: ReadonlyMap<RoomId, HostedRoom>
+    private readonly rooms: ReadonlyMap<RoomId, HostedRoom>,
+    /** Marks each room of which clients may see more. */
+    private readonly shownRooms: ChangedRooms
   ) {
     const { config: { digestEvery }, game, post } = context
     this.moveTiming = new MoveTiming(1_000 / game.tickRate)
@@ -56,9 +59,9 @@ export class Replication {
 
   unlinked(peer: PeerId): void {
     this.withOtherRules.delete(peer)
-    for (const { audience, records } of this.rooms.values()) {
-      audience.watchers.delete(peer)
-      records.forget(peer)
+    for (const room of this.rooms.values()) {
+      room.unwatch(peer)
+      room.records.forget(peer)
     }
   }
 
@@ -165,6 +168,7 @@ export class Replication {
       const room = this.rooms.get(step.state.room)!
       room.audience.show(step)
       this.shown.add(room)
+      this.shownRooms.mark(room.id)
       released(step.state, nowMs - step.atMs)
     }
   }

@@ -18,9 +18,7 @@ export const start = Effect.fnUntraced(function*(context: RunnerContext, shards:
   const { peerId } = yield* NodeIdentity
   const index = new OutboxIndex(context, shards, storing)
   yield* Delivery.start({
-    hosted: Effect.sync(() =>
-      [...shards.rooms.values()].flatMap(({ state }) => state.sealed === undefined ? state : [])
-    ),
+    hosted: Effect.sync(() => shards.awake().flatMap(({ state }) => state.sealed === undefined ? state : [])),
     // The standby holds what has been shown, and the journal outlives them both.
     safeSeq: ({ room }) => {
       const hosted = shards.rooms.get(room)

@@ -39,6 +39,7 @@ import { ActionWrites } from "./ActionWrites.ts"
 import * as Enrolment from "./Enrolment.ts"
 import * as GatewayGuard from "./GatewayGuard.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
+import * as Lobby from "./Lobby.ts"
 import * as Opening from "./Opening.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
@@ -138,6 +139,7 @@ const listen = Effect.fnUntraced(
     const { replication, standby } = shards
     const known = yield* KnownRegistry
     const enrolment = yield* Enrolment.make(context, storing)
+    const lobby = yield* Lobby.make(context, shards, storing)
     const admitsGateway = yield* GatewayGuard.make(post)
     const [supervision, { peerId: self }] = [yield* Supervision.ofNode, yield* NodeIdentity]
     supervision.submit = (say, { room }) =>
@@ -187,12 +189,13 @@ const listen = Effect.fnUntraced(
         case "copy":
           return standby.copy(from, message)
         case "gateway":
-          if (message.group !== group || !post.health.has(from) || gateways.has(from)) return
+          if (message.group !== group || !post.health.has(from)) return
+          if (gateways.has(from)) return lobby.greeted(from, message.holdsRooms === true)
           return admitsGateway(from, message) && gateways.add(from)
         case "watch":
           return gateways.has(from) && replication.watch(from, message)
         case "unwatch":
-          return shards.rooms.get(message.room)?.audience.watchers.delete(from)
+          return shards.rooms.get(message.room)?.unwatch(from)
         case "registry":
           if (!isRunner(from)) return
           post.versions.set(from, Math.max(post.versions.get(from) ?? 0, message.version))
@@ -216,7 +219,7 @@ const listen = Effect.fnUntraced(
       "membership check",
       paced(lookEveryMs, idleMs, Effect.sync(enrolment.look))
     )
-    yield* organ("lobby publisher", paced(1_000, 1_000, PeriodicTasks.publishLobby(context, shards, storing)))
+    yield* organ("lobby publisher", paced(1_000, 1_000, lobby.publish))
     yield* organ("state audit", paced(1_000, idleMs, PeriodicTasks.auditing(context, shards)))
     yield* enrolment.start
   }
@@ -242,7 +245,7 @@ const retire = Effect.fnUntraced(
       lastWriteWithinMs
     )
     // The next runner may have other rules, which would drop the ticks after the last snapshot.
-    const isClosed = () => [...shards.rooms.values()].filter(({ journal, state }) => !journal.close(state)).length === 0
+    const isClosed = () => [...shards.rooms.values()].filter((room) => !room.closeJournal()).length === 0
     if (storing.trouble() === null && !isClosed()) yield* until(isClosed, snapshotsWithinMs)
     const rooms =
       [...shards.rooms.values()].filter(({ audience, journal }) => (audience.shown?.seq ?? 0) > journal.kept).length
@@ -282,10 +285,9 @@ export const layer = (options: Options = {}) =>
       : typeof journalSync === "number"
       ? journalSync
       : usualWriteMs
-    const write = (rooms?: ReadonlyArray<HostedRoom>) =>
-      PeriodicTasks.journaling(context, shards, storing, index, rooms)
+    const write = (rooms: ReadonlyArray<HostedRoom>) => PeriodicTasks.journaling(context, shards, storing, index, rooms)
     yield* organ("journal writer", paced(writeEveryMs, idleMs, actionWrites.includeAll))
-    yield* organ("action writer", actionWrites.run(shards.rooms, write))
+    yield* organ("action writer", actionWrites.run(shards, write))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
         Layer.provide(Opening.layer(context, shards, stored.wake)),
@@ -299,7 +301,8 @@ export const layer = (options: Options = {}) =>
 
     const status = yield* ClusterStatus.make(
       Effect.sync(() => {
-        const [hasLease, rooms] = [membership.hasLease(nowMs()), PeriodicTasks.shownOf(shards)]
+        const hasLease = membership.hasLease(nowMs())
+        const rooms = (): ReadonlyArray<RoomState> => PeriodicTasks.shownOf(shards)
         const [trouble, awaitsHandover] = [storing.trouble(), membership.awaitsHandover(nowMs())]
         return {
           rooms,
@@ -327,7 +330,7 @@ export const layer = (options: Options = {}) =>
             ? null
             : "shards are still moving or being copied to their standbys",
           isDrained: membership.wantsToDrain && isRelieved() &&
-            rooms.every((state) => state.seats.length + pendingIn(state).length === 0)
+            rooms().every((state) => state.seats.length + pendingIn(state).length === 0)
         }
       }),
       stored.answer

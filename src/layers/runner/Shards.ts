@@ -6,8 +6,11 @@
  * owner. As soon as B learns this, it stops acknowledging A's events and continues from its own copy. Clients have only
  * seen events that B acknowledged.
  */
+import { ChangedRooms } from "../../core/ChangedRooms.ts"
 import type { Proposal, Verdict } from "../../core/faults/Trial.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
+import { suspendedIn } from "../../core/sequencer/Lifecycle.ts"
+import { TickSchedule } from "../../core/sequencer/TickSchedule.ts"
 import { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { memberOf } from "../../core/standby/Registry.ts"
 import { ShardLocks } from "../../core/standby/ShardLocks.ts"
@@ -29,6 +32,8 @@ export class Shards {
   readonly rooms = new Map<RoomId, HostedRoom>()
   /** The rooms that came with a shard but that these rules cannot host, until they are in the journal. */
   readonly unstored = new Map<RoomId, { readonly shard: OwnedShard; readonly state: RoomState }>()
+  /** Marks a room when clients may see more of it, and when it leaves. */
+  readonly shownRooms = new ChangedRooms()
   readonly standby: Standby
   readonly replication: Replication
   readonly roomLocks = new RoomLocks()
@@ -39,13 +44,15 @@ export class Shards {
   /** Called with each state that clients have seen but the journal lacks, when the others have removed this runner. */
   onDeposed: (shown: RoomState) => void = () => {}
   private readonly locks: ShardLocks
+  private readonly schedule: TickSchedule
   /** For each shard, the latest epoch that began without a copy. Rooms from before it have come from the journal. */
   private readonly coldStarts = new Map<number, Epoch>()
 
   constructor(private readonly context: RunnerContext) {
     this.locks = new ShardLocks(context.group)
     this.standby = new Standby(context, this.locks)
-    this.replication = new Replication(context, this.locks, this.owned, this.rooms)
+    this.replication = new Replication(context, this.locks, this.owned, this.rooms, this.shownRooms)
+    this.schedule = new TickSchedule(1_000 / context.game.tickRate)
   }
 
   learn(registry: Registry): void {
@@ -74,8 +81,9 @@ export class Shards {
 
   /** Starts hosting a room from `state`. Only plain ticks follow the event `lastMove`. */
   host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>, lastMove: number = state.seq): HostedRoom {
-    const room = new HostedRoom(this.context, shard, this.reignOf(shard), state, lastMove)
+    const room = new HostedRoom(this.context, shard, this.reignOf(shard), state, lastMove, this.schedule)
     this.rooms.set(state.room, room)
+    this.schedule.wake(state.room)
     this.context.post.activity.stir()
     this.context.membership.isUsed = true
     this.order(room, isWornOut(state) ? [...first, { _tag: "ended", why: "numbers" }] : first)
@@ -109,28 +117,42 @@ export class Shards {
     return { epoch: lock.epoch, host: this.locks.peerOf(lock.owner) }
   }
 
-  tick(rooms: Iterable<HostedRoom> = this.rooms.values()): void {
+  /** The rooms that do not rest. They include all that have something to store, show, deliver or retry. */
+  awake(): ReadonlyArray<HostedRoom> {
+    return Array.from(this.schedule.awake, (room) => this.rooms.get(room)!)
+  }
+
+  get suspended(): number {
+    return suspendedIn(this.awake().map(({ state }) => state))
+  }
+
+  /** The runner's periodic tick. */
+  tickAll(): void {
+    const { isThere, supervisor, wallMs } = this.context
+    this.schedule.begin(wallMs(), (gateway) => !isThere(gateway))
+    const rooms = this.awake()
+    supervisor.survey(() => rooms.map(({ state }) => state))
+    this.tick(rooms)
+    for (const room of rooms) if (this.rooms.has(room.id)) room.rest()
+  }
+
+  tick(rooms: Iterable<HostedRoom>): void {
     const nowMs = this.context.nowMs()
     const { supervisor } = this.context
     const proposals: Array<Proposal> = []
-    supervisor.survey(() => this.states())
     for (const room of rooms) {
       const { audience, journal, shard, state } = room
       if (!room.rests(nowMs)) {
         const proposal = this.mayOrder(shard, nowMs, state.room) ? room.tick(nowMs) : null
         if (proposal !== null) proposals.push(proposal)
       } else if (journal.close(state) && audience.shown === state) {
-        this.rooms.delete(state.room)
+        this.remove(state.room)
         shard.drop(state.room)
         this.context.unloaded(state)
       }
     }
     for (const verdict of supervisor.judge(proposals)) this.rooms.get(verdict.proposal.room)!.append(verdict, nowMs)
     for (const shard of this.owned.values()) if (shard.isWaiting) this.touch(shard)
-  }
-
-  states(): ReadonlyArray<RoomState> {
-    return Array.from(this.rooms.values(), ({ state }) => state)
   }
 
   /** Marks a shard for the next flush, after a change to its followers or its journal. */
@@ -157,6 +179,12 @@ export class Shards {
     for (const observer of this.observers) observer()
   }
 
+  private remove(room: RoomId): void {
+    this.rooms.delete(room)
+    this.schedule.remove(room)
+    this.shownRooms.mark(room)
+  }
+
   private stepDown(held: OwnedShard): void {
     const { lock: { epoch, turn }, rooms, shard, step } = held
     this.owned.delete(shard)
@@ -166,7 +194,7 @@ export class Shards {
       const hosted = this.rooms.get(room)
       const shown = hosted?.audience.shown
       if (this.locks.self === 0 && shown != null && shown.seq > hosted!.journal.kept) this.onDeposed(shown)
-      this.rooms.delete(room)
+      this.remove(room)
     }
     this.standby.copies.keep(shard, { epoch, turn, step, rooms })
   }

@@ -4,7 +4,7 @@ import type { RoomState } from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { keepsTime } from "../../core/RoomTime.ts"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
-import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
+import { type Demand, hasSlot, shardedLimit } from "../../core/sequencer/Lifecycle.ts"
 import { opening, type Seeds } from "../../core/sequencer/Opening.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { isRetiring } from "../../core/standby/Registry.ts"
@@ -35,6 +35,10 @@ const refusals = {
   "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
 }
 const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
+const heldBack = new PlacementError({
+  reason: "too-many-rooms",
+  detail: "A runner holds at most 1,024 rooms while a process of hostless 0.5.0 is linked. Finish the upgrade."
+})
 const storageFull = new PlacementError({
   reason: "too-many-rooms",
   detail: "The Raft storage is full of sleeping rooms. Close some, or use PostgreSQL."
@@ -93,9 +97,13 @@ export const make = Effect.fnUntraced(
     /** Ask again after every wait. */
     const admit = (shard: OwnedShard, room: RoomId, demand: Demand): Effect.Effect<void, PlacementError> => {
       if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return away
-      const isFree = claiming.has(room) ||
-        hasSlot(shards.rooms.size + claiming.size, () => suspendedIn(shards.states()), capacity.rooms, demand)
-      return isFree ? Effect.void : refuse("too-many-rooms")
+      const hasOlderPeers = context.supervisor.olderPeers.size > 0
+      const openRooms = shards.rooms.size + claiming.size
+      const limit = shardedLimit(capacity.rooms, hasOlderPeers)
+      if (claiming.has(room) || hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, limit)) {
+        return Effect.void
+      }
+      return hasOlderPeers && openRooms < capacity.rooms ? heldBack : refuse("too-many-rooms")
     }
 
     const load = Effect.fnUntraced(

@@ -6,18 +6,16 @@ import { SeatCharges } from "../../core/admission/SeatCharges.ts"
 import { suspendedMax } from "../../core/sequencer/Lifecycle.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import type { RoomSummary } from "../../protocol/Session.ts"
-import { paced } from "../../services/Activity.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
-import { organ, runner } from "../../services/Organs.ts"
+import { runner } from "../../services/Organs.ts"
 import { Sleeping } from "../../services/Sleeping.ts"
 import * as ClientAllowances from "./ClientAllowances.ts"
 
 /** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
 const seatsPerScreen = 16
 const loadsWithinMs = 3_000
-const lookEveryMs = 1_000
 
 /** `keptMs` is how long the host reserves the seat of a disconnected player. */
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
@@ -26,8 +24,8 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   const clients = yield* ClientAllowances.make(now)
   const { allowances, allows } = clients
   const isGateway = client.runners !== undefined
-  const seats = new SeatCharges(allowances.seats)
-  const rooms = new RoomCharges({
+  const seats = new SeatCharges(allowances.seats, (room): void => rooms.touch(room))
+  const rooms: RoomCharges = new RoomCharges({
     allowances,
     nowMs: now,
     seatedIn: (room) => seats.holdersIn(room),
@@ -36,7 +34,8 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   /** The rooms that count towards this node's capacity. A gateway's runners have more. */
   let counted: ReadonlySet<RoomId> = new Set([mainRoom])
   let awake = new Map<RoomId, RoomSummary | null>()
-  yield* organ("seat quota cleanup", paced(lookEveryMs, lookEveryMs, Effect.sync(() => seats.expire(now()))))
+  /** The lists that `awake` was built from. Null if it holds more. */
+  let sources: readonly [listed: unknown, elsewhere: unknown] | null = null
 
   const exists = (room: RoomId): boolean =>
     room === mainRoom || awake.has(room) || rooms.has(room) || sleeping?.has(room) === true
@@ -48,7 +47,10 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   const load = Effect.fnUntraced(function*(room: RoomId, token: SeatToken) {
     const found = yield* Deferred.make<boolean>()
     yield* client.follow(room, () => {
-      if (!awake.has(room)) awake.set(room, null)
+      if (!awake.has(room)) {
+        awake.set(room, null)
+        sources = null
+      }
       Deferred.unsafeDone(found, Exit.succeed(hasSeat(room, token)))
     })
     return yield* Effect.orElseSucceed(Effect.timeout(found, loadsWithinMs), () => false)
@@ -73,6 +75,18 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     return true
   }
 
+  /** Suspended rooms are free. */
+  const count = (listed: ReadonlyArray<RoomSummary>, elsewhere: ReadonlyArray<RoomSummary>): void => {
+    const all = new Map([...elsewhere, ...listed].map((one) => [one.room, one]))
+    const suspended = [...all.values()].flatMap(({ isSuspended, room }) => isSuspended ? room : [])
+    const exempt = new Set(suspended.slice(0, suspendedMax))
+    counted = new Set([mainRoom, ...listed.map(({ room }) => room)].filter((room) => !exempt.has(room)))
+    for (const room of exempt) rooms.release(room)
+    for (const [room, summary] of all) if (summary !== awake.get(room)) rooms.touch(room)
+    for (const room of awake.keys()) if (!all.has(room)) rooms.touch(room)
+    awake = all
+  }
+
   return {
     ...clients,
     holdersIn: (room: RoomId): ReadonlyArray<Holder> => seats.holdersIn(room),
@@ -84,15 +98,16 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     },
     /** Charges a seat. Returns false if the holder's quota is used up. */
     sit: (room: RoomId, token: SeatToken, holder: Holder): boolean => {
+      seats.expire(now())
       const charge = seats.get(room, token)
-      if (charge !== undefined) charge.freeAtMs = null
+      if (charge !== undefined) seats.keepUntil(charge, Infinity)
       return charge !== undefined || take(room, token, holder)
     },
     /** Records that a seat's player has left. `isKept` means that the host still reserves the seat. */
     rise: (room: RoomId, token: SeatToken, isKept: boolean): void => {
       const charge = seats.get(room, token)
       if (charge === undefined) return
-      if (isKept && !charge.isVisit) charge.freeAtMs = now() + keptMs
+      if (isKept && !charge.isVisit) seats.keepUntil(charge, now() + keptMs)
       else seats.release(room, token)
       if (!isKept) rooms.left(room, charge.holder)
     },
@@ -102,21 +117,19 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
       if (exists(room)) return null
       // The main room always has its slot.
       const isNodeFull = counted.size >= capacity.rooms ||
-        (!holder.isHere && rooms.countIn(counted) >= capacity.rooms - 1)
+        (!holder.isHere && rooms.reaches(capacity.rooms - 1, counted))
       if (!allows(kindOf(room), holder, isNodeFull)) return isNodeFull ? "too-many-rooms" : "address"
       if (!allows("sleeping", holder)) return "address"
       rooms.open(room, holder)
       return null
     },
-    /** Updates the charges from the node's list of rooms. Suspended rooms are free. */
+    /** Updates the charges from the node's list of rooms. */
     look: (listed: ReadonlyArray<RoomSummary>): void => {
-      const all = new Map([...client.runners?.rooms() ?? [], ...listed].map((one) => [one.room, one]))
-      const suspended = [...all.values()].flatMap(({ isSuspended, room }) => isSuspended ? room : [])
-      const exempt = new Set(suspended.slice(0, suspendedMax))
-      counted = new Set([mainRoom, ...listed.map(({ room }) => room)].filter((room) => !exempt.has(room)))
-      for (const room of exempt) rooms.release(room)
-      rooms.look(all)
-      awake = all
+      const elsewhere = client.runners?.rooms()
+      if (sources?.[0] !== listed || sources[1] !== elsewhere) count(listed, elsewhere ?? [])
+      sources = [listed, elsewhere]
+      seats.expire(now())
+      rooms.look(awake)
     }
   }
 })

@@ -71,6 +71,15 @@ const noteAbilities = (screen: Screen, join: ScreenSeats.Join): void => {
   screen.wantsReigns = join.reigns === true
 }
 
+const faultLogger = (now: () => number, run: (effect: Effect.Effect<void>) => void): (problem: string) => void => {
+  const limiter = new LogLimiter()
+  return (problem) => {
+    const admitted = limiter.admit(problem, now())
+    if (admitted === null) return
+    run(Effect.annotateLogs(Effect.logError("the Input schema threw"), { reason: loggable(problem), ...admitted }))
+  }
+}
+
 export const make = Effect.fnUntraced(function*(
   feeds: Effect.Effect.Success<ReturnType<typeof RoomFeeds.make>>,
   seats: Effect.Effect.Success<ReturnType<typeof ScreenSeats.make>>,
@@ -78,6 +87,7 @@ export const make = Effect.fnUntraced(function*(
   quotas: AddressQuotas,
   gate: Gate,
   metrics: GatewayMetrics,
+  rest: (screen: Screen) => void,
   now: () => number
 ) {
   const client = yield* GameClient
@@ -90,13 +100,7 @@ export const make = Effect.fnUntraced(function*(
     rejections.add()
     metrics.rejected(1)
   }
-  const limiter = new LogLimiter()
-  const logFault = (problem: string): void => {
-    const admitted = limiter.admit(problem, now())
-    if (admitted === null) return
-    run(Effect.annotateLogs(Effect.logError("the Input schema threw"), { reason: loggable(problem), ...admitted }))
-  }
-  const forInputs = { game, submit, countRejection, logFault }
+  const forInputs = { game, submit, countRejection, logFault: faultLogger(now, run) }
   const reject = (screen: Screen): void => {
     countRejection()
     if (++screen.invalidMessages >= invalidMessagesMax) {
@@ -137,7 +141,8 @@ export const make = Effect.fnUntraced(function*(
         screen.actions ??= new ScreenActions(screen, game, client, submit)
         return screen.actions.receive(message) ? undefined : reject(screen)
       case "ping":
-        return answerPing(screen, message)
+        answerPing(screen, message)
+        return message.rests && rest(screen)
       case "resync":
         screen.views.announced(message, feeds.codec.hash)
         return screen.resync()
@@ -173,7 +178,7 @@ export const make = Effect.fnUntraced(function*(
   }
 
   /** Handles one message. `body` is null for a frame that cannot hold one, such as a WebSocket text frame. */
-  return (screen: Screen, body: Uint8Array | null, nowMs: number): void => {
+  const receive = (screen: Screen, body: Uint8Array | null, nowMs: number): void => {
     if (!screen.allowance.take(1, nowMs)) {
       if (!screen.patience.take(1, nowMs)) screen.end("invalid")
       return metrics.limited(1)
@@ -188,4 +193,5 @@ export const make = Effect.fnUntraced(function*(
     }
     gate.pass(screen, message, handle)
   }
+  return { countRejection, receive }
 })

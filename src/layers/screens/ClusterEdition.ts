@@ -1,6 +1,8 @@
 /** One view of the cluster, in the forms that its clients may see. Each message is encoded lazily, and only once. */
 import * as RoomChanges from "../../core/screen/RoomChanges.ts"
 import { hash } from "../../core/StateHash.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
 import type { Cluster, Elsewhere, RoomSummary } from "../../protocol/Session.ts"
 import { isUnlisted } from "../../protocol/Unlisted.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
@@ -17,7 +19,13 @@ export interface Sight {
 
 type Details = Omit<Cluster, "_tag" | "log" | "rooms">
 
-const newsOfRoom = ({ clock: _, ...room }: RoomSummary): number => hash(room)
+const roomNews = new WeakMap<RoomSummary, number>()
+
+const newsOfRoom = (summary: RoomSummary | undefined): number | undefined => {
+  if (summary === undefined) return undefined
+  if (!roomNews.has(summary)) roomNews.set(summary, hash({ ...summary, clock: 0 }))
+  return roomNews.get(summary)
+}
 
 const newsOfDetails = ({ host, nodes, ...rest }: Details): number =>
   hash([rest, host?.peerId ?? null, nodes.map(({ rttMs: _, ...node }) => node)])
@@ -50,41 +58,101 @@ export class Form {
   }
 }
 
+/** The rooms of an edition. Editions share it for as long as no room changes. */
+class Rooms {
+  readonly byName: ReadonlyMap<string | null, RoomSummary>
+  /** The list that clients get. It leaves space for a client's own room. */
+  readonly listed: ReadonlyArray<RoomSummary>
+  readonly listedNames: ReadonlySet<string>
+  readonly listNews: number
+
+  constructor(readonly all: ReadonlyArray<RoomSummary>) {
+    const listed = all.filter(({ room }) => !isUnlisted(room))
+    this.byName = new Map(all.map((one) => [one.room, one]))
+    this.listed = all.length > roomsMax ? RoomChanges.shortened(listed, roomsMax - 1) : listed
+    this.listedNames = new Set(this.listed.map(({ room }) => room))
+    this.listNews = hash(this.listed.map(newsOfRoom))
+  }
+}
+
 export class Edition {
-  private readonly news: number
-  private readonly listNews: number
-  private readonly roomNews: ReadonlyMap<string | null, number>
+  /** A change of this concerns every client. */
+  readonly news: number
+  /** A change of this concerns the clients that get the list. */
+  readonly listNews: number
+  private readonly rooms: Rooms
   private readonly unavailable: ReadonlySet<string | null>
   private readonly forms = new Map<string, Form>()
+  private roundTripsBody: Uint8Array | undefined
 
-  constructor(private readonly view: ClusterView, private readonly nearby: ReadonlyArray<Elsewhere>) {
+  constructor(
+    private readonly view: ClusterView,
+    private readonly nearby: ReadonlyArray<Elsewhere>,
+    before: Edition | null
+  ) {
     const { log, pages, rooms, unavailableRooms = [], ...rest } = view
-    const listed = rooms.filter(({ room }) => !isUnlisted(room))
+    this.rooms = before?.rooms.all === rooms ? before.rooms : new Rooms(rooms)
     this.news = hash([newsOfDetails({ ...rest, elsewhere: pages }), log, nearby])
-    this.roomNews = new Map(rooms.map((one) => [one.room, newsOfRoom(one)]))
     this.unavailable = new Set(unavailableRooms)
-    this.listNews = hash([
-      listed.map(({ room }) => this.roomNews.get(room)),
-      unavailableRooms.filter((room) => !isUnlisted(room))
-    ])
+    this.listNews = hash([this.rooms.listNews, unavailableRooms.filter((room) => !isUnlisted(room))])
+  }
+
+  get listLength(): number {
+    return this.rooms.listed.length
+  }
+
+  get roundTrips(): Uint8Array {
+    return this.roundTripsBody ??= encode({ _tag: "round-trips", host: this.view.host, nodes: this.view.nodes })
+  }
+
+  /** Whether a client that gets the list needs its own room in addition. */
+  omits(room: string): boolean {
+    return isUnlisted(room) || (this.rooms.byName.has(room) && !this.rooms.listedNames.has(room))
+  }
+
+  /** The rooms that look different than they did `before`. */
+  changedSince(before: Edition): ReadonlySet<string> {
+    const changed = new Set<string>()
+    const compare = (one: Edition, other: Edition): void => {
+      for (const room of one.unavailable) if (!other.unavailable.has(room)) changed.add(room!)
+      if (one.rooms === other.rooms) return
+      for (const summary of one.rooms.all) {
+        const counterpart = other.rooms.byName.get(summary.room)
+        if (counterpart !== summary && newsOfRoom(counterpart) !== newsOfRoom(summary)) changed.add(summary.room)
+      }
+    }
+    compare(this, before)
+    compare(before, this)
+    return changed
   }
 
   /** It differs between two editions if they look different, apart from round trips and clocks. */
   newsFor({ hasList, own }: Sight): string {
-    return `${this.news} ${hasList && this.listNews} ${this.roomNews.get(own)} ${this.unavailable.has(own)} ${own}`
+    const ownNews = newsOfRoom(this.rooms.byName.get(own))
+    return `${this.news} ${hasList && this.listNews} ${ownNews} ${this.unavailable.has(own)} ${own}`
   }
 
   formFor({ hasList, isNearby, own }: Sight): Form {
     const key = JSON.stringify([isNearby, hasList, own])
     const known = this.forms.get(key)
     if (known !== undefined) return known
-    const { log, pages, rooms, unavailableRooms = [], ...rest } = this.view
-    const isShown = (room: string): boolean => room === own || (hasList && !isUnlisted(room))
-    const unavailable = unavailableRooms.filter(isShown)
+    const { log, pages, rooms: _, unavailableRooms = [], ...rest } = this.view
+    const { byName, listed } = this.rooms
+    const isListed = (room: string): boolean => hasList && room !== own && !this.omits(room)
+    const unavailable = [
+      ...this.unavailable.has(own) ? [own as RoomId] : [],
+      ...hasList ? unavailableRooms.filter(isListed) : []
+    ].slice(0, roomsMax)
     const elsewhere = isNearby ? [...this.nearby, ...pages] : pages
     const details = { ...rest, elsewhere, ...unavailable.length > 0 && { unavailableRooms: unavailable } }
-    const form = new Form(details, log, rooms.filter(({ room }) => isShown(room)))
+    const form = new Form(details, log, withRoom(hasList ? listed : [], byName.get(own)))
     this.forms.set(key, form)
     return form
   }
+}
+
+/** The lists are in the order of the rooms' names. */
+const withRoom = (rooms: ReadonlyArray<RoomSummary>, extra: RoomSummary | undefined): ReadonlyArray<RoomSummary> => {
+  if (extra === undefined) return rooms
+  return [...rooms.filter(({ room }) => room < extra.room), extra, ...rooms.filter(({ room }) => room > extra.room)]
 }

@@ -2,17 +2,19 @@
  * Keeps clients informed about the cluster: the whole view once, then its changes, and round-trip times periodically. A client
  * that has not asked for changes gets the whole view each time. An unlisted room appears only in the view of its own clients.
  */
-import { Effect } from "effect"
+import { Effect, Iterable } from "effect"
 import { isOpen } from "../../core/Match.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
 import type { RoomListWish } from "../../protocol/SessionRequests.ts"
-import { isUnlisted } from "../../protocol/Unlisted.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
 import { NearbyPages } from "../../services/NearbyPages.ts"
 import { Edition, type Form, type Sight } from "./ClusterEdition.ts"
-import { encode, type Screen } from "./Screen.ts"
+import type { Screen } from "./Screen.ts"
 
-const roundTripsEveryMs = 5_000
+/** A change of the list reaches this many clients with each view of the cluster. The others wait for their turn. */
+const listUpdatesMax = 1_024
+/** A list of this length is not sent to a newcomer at once, because its first message may decline it. */
+const longList = 32
 
 interface Reader {
   /** Null until the client has asked for changes. */
@@ -27,62 +29,89 @@ const isPlaying = ({ feed, seating }: Screen): boolean => {
   return seating !== null && (match === null || !isOpen(match))
 }
 
-const sightOf = (screen: Screen, wish: RoomListWish | null): Sight => {
+const sightOf = (screen: Screen, wish: RoomListWish | null, edition: Edition): Sight => {
   const { awaitsAdmission, isNearby, room } = screen
   const hasList = wish === "lobby" ? !isPlaying(screen) : wish !== false
-  const isExtra = room !== null && !awaitsAdmission && (!hasList || isUnlisted(room))
+  const isExtra = room !== null && !awaitsAdmission && (!hasList || edition.omits(room))
   return { isNearby, hasList, own: isExtra ? room : null }
 }
 
-export const make = Effect.fnUntraced(function*(screens: ReadonlySet<Screen>, now: () => number) {
-  const nearbyPages = yield* NearbyPages
-  let latest: Edition | null = null
-  let sentAtMs = -Infinity
+export const make = Effect.fnUntraced(
+  function*(screens: ReadonlySet<Screen>, screensIn: (room: string) => ReadonlyArray<Screen>) {
+    const nearbyPages = yield* NearbyPages
+    let latest: Edition | null = null
+    const nearbyScreens = new Set<Screen>()
+    const listReaders = new Set<Screen>()
+    /** The readers whose list is out of date, the longest wait first. */
+    const waiting = new Set<Screen>()
 
-  const nearbyOf = ({ deploy, nodes, pages: shared }: ClusterView): Effect.Effect<ReadonlyArray<Elsewhere>> =>
-    nodes.length < 2 || ![...screens].some(({ isNearby }) => isNearby)
-      ? Effect.succeed([])
-      : Effect.map(nearbyPages, (pages) =>
-        nodes.flatMap(({ lacksRules, name, peerId, self }) => {
-          const page = deploy?.lacksRules && lacksRules ? undefined : pages.get(peerId)
-          return self || page === undefined || shared.some((one) => one.page === page) ? [] : [{ name, page }]
-        }))
+    const nearbyOf = ({ deploy, nodes, pages: shared }: ClusterView): Effect.Effect<ReadonlyArray<Elsewhere>> =>
+      nodes.length < 2 || nearbyScreens.size === 0
+        ? Effect.succeed([])
+        : Effect.map(nearbyPages, (pages) =>
+          nodes.flatMap(({ lacksRules, name, peerId, self }) => {
+            const page = deploy?.lacksRules && lacksRules ? undefined : pages.get(peerId)
+            return self || page === undefined || shared.some((one) => one.page === page) ? [] : [{ name, page }]
+          }))
 
-  const readers = new WeakMap<Screen, Reader>()
-  const readerOf = (screen: Screen): Reader =>
-    readers.get(screen) ?? readers.set(screen, { wish: null, news: null, sent: null }).get(screen)!
+    const readers = new WeakMap<Screen, Reader>()
+    const readerOf = (screen: Screen): Reader =>
+      readers.get(screen) ?? readers.set(screen, { wish: null, news: null, sent: null }).get(screen)!
 
-  const update = (screen: Screen): void => {
-    const reader = readerOf(screen)
-    const sight = sightOf(screen, reader.wish)
-    if (latest === null || reader.news === (reader.news = latest.newsFor(sight))) return
-    const form = latest.formFor(sight)
-    screen.sendCluster(() => {
-      const base = reader.wish === null ? null : reader.sent
-      reader.sent = form
-      return form.bodyAfter(base)
-    })
-  }
-
-  return {
-    /** Call when a client has been admitted, or has begun to watch a room. */
-    update,
-    /** A client asks again if it has lost track, and then gets the whole view. */
-    subscribe: (screen: Screen, wish: RoomListWish): void => {
+    const update = (screen: Screen): void => {
+      if (latest === null || !screens.has(screen)) return
       const reader = readerOf(screen)
-      if (reader.wish !== null) reader.news = reader.sent = null
-      reader.wish = wish
-      if (screens.has(screen)) update(screen)
-    },
-    /** Publishes the current view of the cluster. */
-    publish: (view: ClusterView): Effect.Effect<void> =>
-      Effect.map(nearbyOf(view), (nearby) => {
-        latest = new Edition(view, nearby)
-        screens.forEach(update)
-        if (now() - sentAtMs < roundTripsEveryMs) return
-        sentAtMs = now()
-        const roundTrips = encode({ _tag: "round-trips", host: view.host, nodes: view.nodes })
-        for (const screen of screens) screen.sendUnlessBusy(roundTrips)
+      const sight = sightOf(screen, reader.wish, latest)
+      waiting.delete(screen)
+      if (sight.hasList) listReaders.add(screen)
+      else listReaders.delete(screen)
+      const news = latest.newsFor(sight)
+      if (reader.news === news) return
+      reader.news = news
+      const form = latest.formFor(sight)
+      screen.sendCluster(() => {
+        const base = reader.wish === null ? null : reader.sent
+        reader.sent = form
+        return form.bodyAfter(base)
       })
+    }
+
+    const publish = (edition: Edition): void => {
+      const before = latest
+      latest = edition
+      if (edition.news !== before?.news) return screens.forEach(update)
+      for (const room of edition.changedSince(before)) screensIn(room).forEach(update)
+      if (edition.listNews !== before.listNews) { for (const screen of listReaders) waiting.add(screen) }
+      Array.from(Iterable.take(waiting, listUpdatesMax)).forEach(update)
+    }
+
+    return {
+      /** Call when a client has been added to `screens`. */
+      admit: (screen: Screen): void => {
+        if (screen.isNearby) nearbyScreens.add(screen)
+        if (readerOf(screen).wish === null && (latest?.listLength ?? 0) >= longList) waiting.add(screen)
+        else update(screen)
+      },
+      /** Call when a client has been removed from `screens`. */
+      forget: (screen: Screen): void => {
+        for (const set of [nearbyScreens, listReaders, waiting]) set.delete(screen)
+      },
+      /** Call when a client's room, seat or stage has changed. */
+      update,
+      /** A client asks again if it has lost track, and then gets the whole view. */
+      subscribe: (screen: Screen, wish: RoomListWish): void => {
+        const reader = readerOf(screen)
+        if (reader.wish !== null) reader.news = reader.sent = null
+        reader.wish = wish
+        update(screen)
+      },
+      /** Call periodically, because round-trip times do not count as changes. */
+      sendRoundTrips: (screen: Screen): void => {
+        if (latest !== null && screens.has(screen)) screen.sendUnlessBusy(latest.roundTrips)
+      },
+      /** Publishes the current view of the cluster. */
+      publish: (view: ClusterView): Effect.Effect<void> =>
+        Effect.map(nearbyOf(view), (nearby) => publish(new Edition(view, nearby, latest)))
+    }
   }
-})
+)

@@ -117,8 +117,10 @@ export const make = Effect.fnUntraced(
       const newcomers = isNews
         ? screensOf(feed).filter((screen) => !turnsAway(screen, shown) && screen.awaitsAdmission)
         : none
+      const stage = feed.newest?.view.match?.stage
       announce(client, feed, shown)
       feed.show(shown)
+      if (shown.view.match?.stage !== stage) { for (const screen of screensOf(feed)) screen.moved() }
       for (const screen of newcomers) admitted(screen)
     }
 
@@ -196,6 +198,11 @@ export const make = Effect.fnUntraced(
       run(FiberMap.remove(feedFibers, room))
     }
 
-    return { watch, unwatch, restart, showAll, codec }
+    const screensIn = (room: string): ReadonlyArray<Screen> => {
+      const feed = feeds.get(room as RoomId)
+      return feed === undefined ? none : screensOf(feed)
+    }
+
+    return { watch, unwatch, restart, showAll, screensIn, codec }
   }
 )

@@ -29,6 +29,9 @@ const slowBytes = 4 * 1024 * 1024
 export const slowAfterMs = 10_000
 /** A client that sends nothing for this long, not even a pong, is disconnected. */
 const silentAfterMs = 15_000
+/** The interval between keepalive probes. A resting client's pings do their job, apart from measuring the round trip. */
+const probeEveryMs = 5_000
+const restingProbeEveryMs = 30_000
 /** A client must send its first valid message within this time. */
 const speaksWithinMs = 10_000
 /** A client is disconnected after this many invalid messages. */
@@ -66,6 +69,15 @@ interface Actions extends Watcher {
   readonly result: () => Result | null
 }
 
+/** What a screen reports to the service that owns it. */
+export interface ScreenOwner {
+  readonly now: () => number
+  /** The seat's inputs were not applied as they were sent. */
+  readonly disputed: (screen: Screen, seating: Seating) => void
+  /** Asks for a check of the client's timeouts within `delayMs`. */
+  readonly remind: (screen: Screen, delayMs: number) => void
+}
+
 export class Screen implements Watcher {
   readonly allowance: TokenBucket
   /** Counts the messages that exceed `allowance`. */
@@ -100,6 +112,10 @@ export class Screen implements Watcher {
   onSent: ((room: string, seat: SeatId, bytes: number, nowMs: number) => void) | undefined
   /** See `Welcome.isQuiet`. */
   isQuiet = false
+  /** The client owes no keepalive before this time. See `Welcome.resting`. */
+  restsUntilMs = -Infinity
+  /** Whether its room, its seat or its match's stage has changed since the last check. */
+  hasMoved = false
   invalidMessages = 0
   heardAtMs: number
   /** Whether the client has ever sent a valid message. */
@@ -108,6 +124,8 @@ export class Screen implements Watcher {
   private readonly path = Path.make(0)
   /** When the unanswered keepalive probe was sent, if there is one. */
   private askedAtMs: number | null = null
+  private probedAtMs: number
+  private readonly now: () => number
 
   private busySinceMs: number | null = null
   private cluster: (() => Uint8Array) | null = null
@@ -123,12 +141,12 @@ export class Screen implements Watcher {
     private readonly socket: ScreenSocket,
     readonly source: Source,
     private readonly metrics: GatewayMetrics,
-    private readonly now: () => number,
-    /** Called when the seat's inputs were not applied as they were sent. */
-    private readonly disputed: (screen: Screen, seating: Seating) => void
+    private readonly owner: ScreenOwner
   ) {
+    const { now } = owner
+    this.now = now
     this.views = new ViewSender(socket.sendNewest !== null)
-    this.heardAtMs = this.sinceMs = now()
+    this.heardAtMs = this.probedAtMs = this.sinceMs = now()
     this.allowance = new TokenBucket(messagesPerSecond, messagesAtOnce, now())
     this.patience = new TokenBucket(messagesPerSecond, excessMax, now())
   }
@@ -143,7 +161,7 @@ export class Screen implements Watcher {
 
   /** For how long the client has owed a keepalive. */
   silentMs(nowMs: number): number {
-    return nowMs - this.heardAtMs - (this.isQuiet ? pingEveryMs : 0)
+    return nowMs - Math.max(this.restsUntilMs, this.heardAtMs + (this.isQuiet ? pingEveryMs : 0))
   }
 
   get isNearby(): boolean {
@@ -178,13 +196,18 @@ export class Screen implements Watcher {
   /** Answers a ping together with the next view, which saves a write. Outside a room it answers at once. */
   pongLater(at: number): void {
     if (this.pinged !== null) this.send(this.takePong())
-    if (this.socket.sendBoth === undefined || this.room === null) this.send(encode({ _tag: "pong", at }))
-    else this.pinged = { at, sinceMs: this.now() }
+    if (this.socket.sendBoth === undefined || this.room === null) return this.send(encode({ _tag: "pong", at }))
+    this.pinged = { at, sinceMs: this.now() }
+    this.owner.remind(this, heartbeatMs + 1)
   }
 
-  /** Call periodically, to send a pong for which no view has come. */
-  pongIfLate(nowMs: number): void {
-    if (this.pinged !== null && nowMs - this.pinged.sinceMs > heartbeatMs) this.send(this.takePong())
+  /** Sends a pong for which no view has come. Returns the time until the next call. */
+  pongIfLate(nowMs: number): number {
+    if (this.pinged === null) return Infinity
+    const leftMs = this.pinged.sinceMs + heartbeatMs - nowMs
+    if (leftMs >= 0) return Math.min(leftMs, heartbeatMs) + 1
+    this.send(this.takePong())
+    return Infinity
   }
 
   private takePong(): Uint8Array {
@@ -201,6 +224,20 @@ export class Screen implements Watcher {
     this.feed?.eager.add(this)
     this.audit()
     this.acknowledge(seating)
+    this.moved()
+  }
+
+  unseat(): void {
+    this.token = null
+    this.seating = null
+    this.views.own.viewer = null
+    this.moved()
+  }
+
+  /** See `hasMoved`. */
+  moved(): void {
+    this.hasMoved = true
+    this.owner.remind(this, 0)
   }
 
   /** Taking over a seat that is still present needs no event, so there may be no next view to carry its ack. */
@@ -249,7 +286,7 @@ export class Screen implements Watcher {
     this.auditedLineage = lineage
     this.auditedInput = ack?.[0]
     this.auditedHash = ack?.[1]
-    if (!seating.audit.viewed(newest.view)) this.disputed(this, seating)
+    if (!seating.audit.viewed(newest.view)) this.owner.disputed(this, seating)
   }
 
   /** Makes the next view a full one, because the client lacks the baseline for deltas. */
@@ -268,6 +305,7 @@ export class Screen implements Watcher {
     feed.watchers.add(this)
     this.views.begin(feed)
     this.resync()
+    this.moved()
   }
 
   unwatch(): RoomFeed | null {
@@ -277,10 +315,20 @@ export class Screen implements Watcher {
     this.feed = null
     this.room = null
     this.views.reset()
+    this.moved()
     return feed
   }
 
-  ping(): void {
+  /** The time until `probe` is due. It is due at once if the clock has been set back. */
+  probeInMs(nowMs: number): number {
+    const { path, probedAtMs, restsUntilMs } = this
+    const mayWait = restsUntilMs > nowMs && path.samples > 0
+    return nowMs < probedAtMs ? 0 : probedAtMs + (mayWait ? restingProbeEveryMs : probeEveryMs) - nowMs
+  }
+
+  /** Sends a keepalive probe, or disconnects a client that is silent or slow. */
+  probe(): void {
+    this.probedAtMs = this.now()
     const isMute = !this.hasSpoken && this.now() - this.sinceMs >= speaksWithinMs
     if (isMute || this.now() - this.heardAtMs > silentAfterMs) this.socket.end("silent")
     else if (this.isOpen && !this.closeIfSlow()) {

@@ -1,66 +1,118 @@
-/** Pings clients, and marks a player as absent while the client is silent. */
-import { Effect, Schedule } from "effect"
+/**
+ * Runs each client's timeouts from one queue of deadlines: it probes the connection, and marks a player as absent while the
+ * client is silent. A client whose pings arrive in time is not visited in between.
+ */
+import { Effect } from "effect"
 import * as Timeouts from "../../core/health/Timeouts.ts"
-import { Activity, idleMs, paced, tabIdleMs } from "../../services/Activity.ts"
+import { mayRest } from "../../core/screen/Pings.ts"
+import { restingOf } from "../../core/screen/RestOffer.ts"
+import { Activity, paced, tabIdleMs } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { organ } from "../../services/Organs.ts"
+import * as DeadlineTimer from "../queues/DeadlineTimer.ts"
 import { RestingClients } from "./RestingClients.ts"
 import type { Screen } from "./Screen.ts"
 
-/** How often clients are pinged. */
-const pingEveryMs = 5_000
-
-/** How often to check for silent players. */
-const silenceEveryMs = 50
+/** The precision of all timeouts. */
+const stepMs = 50
 
 type Run = (effect: Effect.Effect<void>) => void
 
-export const hear = (screen: Screen, nowMs: number, run: Run): void => {
-  screen.heardAtMs = nowMs
-  if (screen.seating === null || screen.isPresent) return
-  screen.isPresent = true
-  run(screen.seating.held.present(true))
+/** The other work that a check of a client includes. */
+export interface Checks {
+  /** Called if the client `hasMoved`. */
+  readonly moved: (screen: Screen) => void
+  /** Called with each probe. */
+  readonly probed: (screen: Screen) => void
+  /** Called unless a tab's node is idle. Returns the time until the next call. */
+  readonly attend: (screen: Screen, nowMs: number) => number
 }
 
-/** Marks a player as absent after `freezeAfterMs` of silence, which pauses the match. */
-const lookForSilent = (screen: Screen, silentMs: number, freezeAfterMs: number, run: Run): void => {
-  const match = screen.feed?.newest?.view.match ?? null
-  if (match === null || screen.seating === null || !screen.isPresent) return
-  // A light client whose link has failed needs time to notice that, and to reach its spare.
-  const moveMs = screen.isTunnelled ? freezeAfterMs : 0
-  if (silentMs - moveMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
-  screen.isPresent = false
-  run(screen.seating.held.present(false))
-}
-
-/** `onCheck` runs after each check for silent players. */
-export const monitor = Effect.fnUntraced(
-  function*(
-    screens: ReadonlySet<Screen>,
-    now: () => number,
-    run: Run,
-    onCheck: (nowMs: number, isResting: boolean) => void
-  ) {
+/** `keptMs` is how long the host reserves the seat of an absent player. */
+export const make = Effect.fnUntraced(
+  function*(screens: ReadonlySet<Screen>, keptMs: number, now: () => number, run: Run, checks: Checks) {
+    const game = yield* CurrentGame
     const { freezeAfterMs } = yield* ClusterConfig
     const activity = yield* Activity
-    const resting = activity?.isTab ? new RestingClients(activity, screens) : null
-    const ping = Effect.sync(() => screens.forEach((screen) => screen.ping()))
-    const check = Effect.sync(() => {
+    const tab = activity?.isTab ? new RestingClients(activity, screens) : null
+    const resting = tab === null ? restingOf(game, freezeAfterMs, keptMs) : null
+
+    /** Marks a player as absent after `freezeAfterMs` of silence, which pauses the match. */
+    const checkPresence = (screen: Screen, nowMs: number): number => {
+      if (screen.feed?.newest?.view.match == null || screen.seating === null || !screen.isPresent) return Infinity
+      // A light client whose link has failed needs time to notice that, and to reach its spare.
+      const moveMs = screen.isTunnelled ? freezeAfterMs : 0
+      const silentMs = Math.min(screen.silentMs(nowMs), nowMs - (tab?.excusedUntilMs ?? -Infinity))
+      const leftMs = Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs) + moveMs - silentMs
+      if (leftMs > 0) return leftMs
+      screen.isPresent = false
+      run(screen.seating.held.present(false))
+      return Infinity
+    }
+
+    const mayRestNow = ({ feed }: Screen): boolean => resting !== null && mayRest(resting, feed?.newest?.view.match)
+
+    /** Returns the time until the client's next check. */
+    const check = (screen: Screen): number => {
       const nowMs = now()
-      resting?.look(nowMs)
-      const awakeMs = nowMs - (resting?.excusedUntilMs ?? -Infinity)
-      for (const screen of screens) {
-        screen.pongIfLate(nowMs)
-        lookForSilent(
-          screen,
-          Math.min(screen.silentMs(nowMs), awakeMs),
-          freezeAfterMs,
-          run
-        )
+      if (screen.hasMoved) {
+        screen.hasMoved = false
+        if (!mayRestNow(screen)) screen.restsUntilMs = Math.min(screen.restsUntilMs, nowMs)
+        checks.moved(screen)
       }
-      onCheck(nowMs, resting?.isResting === true)
+      if (screen.probeInMs(nowMs) <= 0) {
+        screen.probe()
+        checks.probed(screen)
+      }
+      // A rest that ends may make a probe due.
+      const restEndsInMs = screen.restsUntilMs > nowMs ? screen.restsUntilMs - nowMs + freezeAfterMs : Infinity
+      return Math.min(
+        restEndsInMs,
+        screen.probeInMs(nowMs),
+        screen.pongIfLate(nowMs),
+        checkPresence(screen, nowMs),
+        tab?.isResting ? Infinity : checks.attend(screen, nowMs)
+      )
+    }
+
+    const checkAndPlan = (screen: Screen): void => {
+      const delayMs = check(screen)
+      if (screens.has(screen)) timer?.set(screen, screen.hasMoved ? 0 : delayMs)
+    }
+    // A tab has few clients, and they all depend on whether its node is idle.
+    const checkAll = Effect.sync(() => {
+      tab?.look(now())
+      screens.forEach(check)
     })
-    yield* organ("client pings", Effect.repeat(ping, Schedule.spaced(pingEveryMs)))
-    yield* organ("silent player check", paced(silenceEveryMs, resting === null ? idleMs : tabIdleMs, check))
+    const timer = tab === null ? yield* DeadlineTimer.make("client timeouts", stepMs, checkAndPlan) : null
+    if (tab !== null) yield* organ("client timeouts", paced(stepMs, tabIdleMs, checkAll))
+
+    const remind = (screen: Screen, delayMs: number): void => {
+      if (screens.has(screen)) timer?.advance(screen, delayMs)
+    }
+
+    return {
+      /** What the node's welcome offers. */
+      resting,
+      remind,
+      forget: (screen: Screen): void => timer?.delete(screen),
+      /** Records a sign of life. */
+      hear: (screen: Screen, nowMs: number): void => {
+        screen.heardAtMs = nowMs
+        if (screen.seating === null || screen.isPresent) return
+        screen.isPresent = true
+        run(screen.seating.held.present(true))
+        remind(screen, 0)
+      },
+      /** The client has announced that its next ping comes after a rest. */
+      rest: (screen: Screen): void => {
+        if (resting === null || !mayRestNow(screen)) return
+        screen.restsUntilMs = now() + resting.restMs
+        checkAndPlan(screen)
+      }
+    }
   }
 )
+
+export type ScreenPresence = Effect.Effect.Success<ReturnType<typeof make>>

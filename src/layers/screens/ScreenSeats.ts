@@ -69,9 +69,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
    */
   const releaseSeat = (screen: Screen, isKept = true): Effect.Effect<unknown> => {
     withdraw(screen, isKept)
-    screen.token = null
-    screen.seating = null
-    screen.views.own.viewer = null
+    screen.unseat()
     const fiber = seatFibers.get(screen)
     seatFibers.delete(screen)
     return fiber === undefined ? Effect.void : Fiber.interrupt(fiber)

@@ -10,9 +10,8 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import { Activity } from "../../services/Activity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient } from "../../services/GameClient.ts"
+import { type Client, GameClient } from "../../services/GameClient.ts"
 import { errand, runner } from "../../services/Organs.ts"
-import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
 import { DevHooks } from "../ticking/DevHooks.ts"
 import * as AddressQuotas from "./AddressQuotas.ts"
@@ -22,7 +21,7 @@ import type { Gate, GateMaker } from "./Gate.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as IdleClients from "./IdleClients.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
-import { Screen } from "./Screen.ts"
+import { Screen, type ScreenOwner } from "./Screen.ts"
 import * as ScreenNotices from "./ScreenNotices.ts"
 import * as ScreenPresence from "./ScreenPresence.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
@@ -34,11 +33,51 @@ const unnamedSources = (): () => Source => {
   return () => ({ name: `client ${++count}`, isHere: false })
 }
 
+type Run = (effect: Effect.Effect<void>) => void
+
+const disputing = (client: Client, run: Run): ScreenOwner["disputed"] => ({ room }, { seat }) => {
+  if (room !== null) {
+    run(client.dispute(room as RoomId, seat, "the input hash does not match the inputs that were sent"))
+  }
+}
+
+/** What becomes of a transport's reports on a client. */
+interface Handlers extends Pick<ScreenPresence.ScreenPresence, "hear"> {
+  readonly now: () => number
+  readonly receive: (screen: Screen, body: Uint8Array | null, nowMs: number) => void
+  readonly broke: () => void
+  readonly gone: (screen: Screen) => void
+}
+
+const callbacksOf = (screen: Screen, { broke, gone, hear, now, receive }: Handlers): AttachedScreen => {
+  let isGone = false
+  return {
+    receive: (body) => {
+      // Ignore messages from a client that is closed or closing: a seat that it took now would never be released.
+      if (isGone || !screen.isOpen) return
+      const nowMs = now()
+      hear(screen, nowMs)
+      receive(screen, body, nowMs)
+    },
+    heard: () => {
+      screen.answered()
+      hear(screen, now())
+    },
+    drained: () => screen.drained(),
+    broke,
+    moving: (withinMs) => screen.seating?.held.moveOn?.(withinMs),
+    gone: () => {
+      if (isGone) return
+      isGone = true
+      gone(screen)
+    }
+  }
+}
+
 export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const client = yield* GameClient
   const game = yield* CurrentGame
   const { dropAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
-  const rejections = yield* Rejections
   const clock = yield* Effect.clock
   const run = yield* runner("clients")
   const now = () => clock.unsafeCurrentTimeMillis()
@@ -52,18 +91,20 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
   const quotas = yield* AddressQuotas.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
   const seats = yield* ScreenSeats.make(quotas)
-  const cluster = yield* ClusterUpdates.make(admitted, now)
+  const cluster = yield* ClusterUpdates.make(admitted, (room): ReadonlyArray<Screen> => feeds.screensIn(room))
   const feeds = yield* RoomFeeds.make(metrics, (screen, error): void => {
     ScreenNotices.notifyBarred(client, screen, error)
     feeds.unwatch(screen)
     seats.release(screen)
   }, cluster.update)
   const admit = (screen: Screen): void => {
-    if (!admitted.has(screen)) cluster.update(screen)
+    if (admitted.has(screen)) return
     admitted.add(screen)
+    cluster.admit(screen)
   }
   const expel = (screen: Screen): void => {
     admitted.delete(screen)
+    cluster.forget(screen)
     feeds.unwatch(screen)
     seats.release(screen)
   }
@@ -72,59 +113,60 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
     gate.entered(screen)
     cluster.update(screen)
   }
-  const welcomes = yield* Welcomes.make(keptMs, gate.offers)
+  const storedLosses = yield* ScreenNotices.forward(client, admitted, now, feeds)
+  const presence = yield* ScreenPresence.make(screens, keptMs, now, run, {
+    moved: (screen) => {
+      cluster.update(screen)
+      storedLosses.deliver(screen, now())
+    },
+    probed: cluster.sendRoundTrips,
+    attend: mayIdle(game) ? IdleClients.make(client, run) : () => Infinity
+  })
+  const welcomes = yield* Welcomes.make(keptMs, gate.offers, presence.resting)
   const pass: Gate["pass"] = (screen, message, handle) => {
     if (message._tag === "list-rooms") cluster.subscribe(screen, message.wish)
     else if (!welcomes.turnsAway(screen, message)) gate.pass(screen, message, handle)
   }
   const bots = yield* TabBots.make(quotas)
-  const receive = yield* ClientMessages.make(feeds, seats, bots, quotas, { ...gate, entered, pass }, metrics, now)
+  const { countRejection, receive } = yield* ClientMessages.make(
+    feeds,
+    seats,
+    bots,
+    quotas,
+    { ...gate, entered, pass },
+    metrics,
+    presence.rest,
+    now
+  )
   const welcomeAgain = (screen: Screen): void => {
     feeds.unwatch(screen)
     seats.release(screen)
     welcomes.greet(screen)
   }
 
+  const gone = (screen: Screen): void => {
+    screens.delete(screen)
+    presence.forget(screen)
+    quotas.disconnect(screen.source)
+    metrics.screens(screens.size)
+    gate.gone(screen)
+    expel(screen)
+  }
+  const handlers: Handlers = { now, receive, broke: countRejection, gone, hear: presence.hear }
+  const owner: ScreenOwner = { now, remind: presence.remind, disputed: disputing(client, run) }
   const [activity, unnamedSource] = [yield* Activity, unnamedSources()]
   const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
     if (activity?.isTab) activity.stir()
-    const screen = new Screen(socket, quotas.connect(source), metrics, now, (_, { seat }) => {
-      if (screen.room === null) return
-      run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
-    })
+    const screen = new Screen(socket, quotas.connect(source), metrics, owner)
     screen.isQuiet = screen.isTunnelled && mayIdle(game)
     screen.onSent = dev?.sent
     screens.add(screen)
+    presence.remind(screen, screen.probeInMs(now()))
     metrics.screens(screens.size)
     welcomes.greet(screen)
     gate.arrived?.(screen)
     if (gate.offers.accounts !== true) admit(screen)
-    return {
-      receive: (body) => {
-        // Ignore messages from a client that is closed or closing: a seat that it took now would never be released.
-        if (!screens.has(screen) || !screen.isOpen) return
-        const nowMs = now()
-        ScreenPresence.hear(screen, nowMs, run)
-        receive(screen, body, nowMs)
-      },
-      heard: () => {
-        screen.answered()
-        ScreenPresence.hear(screen, now(), run)
-      },
-      drained: () => screen.drained(),
-      broke: () => {
-        rejections.add()
-        metrics.rejected(1)
-      },
-      moving: (withinMs) => screen.seating?.held.moveOn?.(withinMs),
-      gone: () => {
-        if (!screens.delete(screen)) return
-        quotas.disconnect(screen.source)
-        metrics.screens(screens.size)
-        gate.gone(screen)
-        expel(screen)
-      }
-    }
+    return callbacksOf(screen, handlers)
   }
 
   yield* errand(
@@ -138,12 +180,6 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
       })
     })
   )
-  const storedLosses = yield* ScreenNotices.forward(client, admitted, now, feeds.showAll)
-  const attendIdle = mayIdle(game) ? IdleClients.make(client, screens, run) : null
-  yield* ScreenPresence.monitor(screens, now, run, (nowMs, isResting) => {
-    storedLosses.deliver(screens, nowMs)
-    if (!isResting) attendIdle?.(nowMs)
-  })
   yield* Effect.addFinalizer(() => Effect.sync(() => screens.forEach((screen) => screen.end("leaving"))))
 
   return Screens.of({

@@ -16,15 +16,12 @@ export class StoredLosses<Client extends { readonly room: string | null }> {
     this.held.set(room, { send, untilMs: nowMs + heldMs, sent: new WeakSet() })
   }
 
-  /** Sends each notice to the clients of its room that have not had it. */
-  deliver(clients: Iterable<Client>, nowMs: number): void {
+  /** Sends the notice of the client's room, unless the client has had it. */
+  deliver(client: Client, nowMs: number): void {
     for (const [room, { untilMs }] of this.held) if (nowMs > untilMs) this.held.delete(room)
-    if (this.held.size === 0) return
-    for (const client of clients) {
-      const notice = this.held.get(client.room)
-      if (notice === undefined || notice.sent.has(client)) continue
-      notice.sent.add(client)
-      notice.send(client)
-    }
+    const notice = this.held.get(client.room)
+    if (notice === undefined || notice.sent.has(client)) return
+    notice.sent.add(client)
+    notice.send(client)
   }
 }

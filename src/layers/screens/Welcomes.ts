@@ -1,5 +1,6 @@
 /** A node's welcome. It changes during a deploy, and the clients that are connected then get it again. */
 import { Effect, Option } from "effect"
+import type { Resting } from "../../core/screen/Pings.ts"
 import { mayIdle } from "../../core/Stepless.ts"
 import type { Deploy } from "../../protocol/Deploy.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
@@ -19,7 +20,7 @@ const needingRules: ReadonlySet<ScreenMessage["_tag"]> = new Set(["find", "open"
 /** Clients of 0.4.0 know only `gameVersion`. One that is older than theirs makes them try another node. */
 const noVersion = 0
 
-export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offers"]) {
+export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["offers"], resting: Resting | null) {
   const [game, { cluster, invitation }, { name, peerId }] = yield* Effect.all([
     CurrentGame,
     ClusterConfig,
@@ -46,6 +47,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, offers: Gate["of
       ...game.lifetime && { lifetimeMs: game.lifetime.roomMs },
       ...mayIdle(game) && { idles: true },
       ...screen.isQuiet && { isQuiet: true },
+      ...resting && !screen.isTunnelled && { resting },
       lateLeaves: true,
       listsChanges: true,
       pingsInInputs: true,

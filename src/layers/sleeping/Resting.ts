@@ -70,7 +70,8 @@ export const make = (parts: Parts, copying: Copying) => {
     rests: (mine: Hosting, state: RoomState): boolean => {
       const { room } = state
       const uses = usesOf(mine)
-      if (!uses.has(room) || hasPlayers(state)) uses.set(room, nowMs())
+      // A room with players may not be visited again until they have left.
+      uses.set(room, hasPlayers(state) ? Infinity : Math.min(uses.get(room) ?? Infinity, nowMs()))
       if (nowMs() - uses.get(room)! < restMs || !maySleep(game, state, wallMs()) || !isAllowed(mine)) return false
       if (room === mainRoom) return true
       // A follower counts as a holder of all rooms once it has acknowledged those that are awake.

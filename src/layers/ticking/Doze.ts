@@ -1,5 +1,6 @@
-/** Lets an idle host sleep through the ticks that all its rooms skip, and counts those ticks afterwards. */
+/** Lets a host without followers, or an idle tab, sleep through the ticks that visit no room, and counts them afterwards. */
 import { Effect } from "effect"
+import { checkEveryMs } from "../../core/sequencer/IdleRooms.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 
@@ -10,15 +11,15 @@ export class Doze {
 
   /** Sleeps until a tick has to be checked, or the host's lock is taken. Returns null if there is no tick to sleep through. */
   begin(mine: Hosting): Effect.Effect<unknown> | null {
-    const { nowMs, periodMs, sequencer: { idle }, store } = this.context
-    if (idle?.isResting?.() !== true) return null
-    const states = store.ids().map((room) => store.get(room)!.state)
-    const ticks = Math.min(...states.map((state) => idle.skippable(state)))
-    if (ticks < 1 || ticks === Infinity) return null
+    const { nowMs, periodMs, sequencer: { idle } } = this.context
+    const isIdle = idle?.isResting?.() ?? (idle !== null && mine.followers.size === 0)
+    const schedule = isIdle ? this.context.schedule() : null
+    const ticks = Math.min(schedule?.emptyTicks ?? 0, Math.floor(checkEveryMs / periodMs))
+    if (schedule === null || ticks < 1) return null
     const ended = Effect.unsafeMakeLatch(false)
     this.settle = () => {
       const passed = Math.max(0, Math.min(ticks, Math.ceil((nowMs() - mine.nextTickAt) / periodMs)))
-      for (const state of states) idle.skip(state, passed)
+      schedule.pass(passed)
       mine.nextTickAt += passed * periodMs
       ended.unsafeOpen()
     }

@@ -1,11 +1,13 @@
 /** The services and the mutable host state that the parts of the game server share. */
 import { Clock, Effect } from "effect"
+import type { Tracker } from "../../core/ChangedRooms.ts"
 import type { Supervisor } from "../../core/faults/Supervisor.ts"
 import type { LiveRoom } from "../../core/LiveRoom.ts"
 import type { RoomState } from "../../core/Room.ts"
-import { type HeldRooms, liveIn } from "../../core/RoomStore.ts"
+import { type HeldRooms, liveIn, trackerOf } from "../../core/RoomStore.ts"
 import { type Demand, hasSlot, suspendedIn } from "../../core/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../core/sequencer/Sequencer.ts"
+import type { TickSchedule } from "../../core/sequencer/TickSchedule.ts"
 import { mayUndo, type Situation } from "../../core/updates/Rollout.ts"
 import { mayRun } from "../../core/updates/RulesId.ts"
 import type * as Change from "../../games/Change.ts"
@@ -85,6 +87,7 @@ export class HostContext {
   undoNotices: UndoNotices = { isTold: () => true, untilTold: () => Effect.void }
   storageWait: () => StorageWait | null = () => null
   readonly sequencer: Sequencer
+  private changed: Tracker | undefined
 
   constructor(
     readonly self: PeerId,
@@ -120,6 +123,26 @@ export class HostContext {
   liveRooms(): ReadonlyArray<LiveRoom> {
     const { store } = this
     return store.ids().map((id) => liveIn(store, id)!)
+  }
+
+  /** The schedule, in which all rooms that have changed are awake. Null if the game needs every tick. */
+  schedule(): TickSchedule | null {
+    const { sequencer: { idle }, store } = this
+    if (idle === null) return null
+    this.changed ??= trackerOf(store)
+    const changed = this.changed()
+    if (changed === null || idle.ordersAll) idle.schedule.wakeAll()
+    for (const room of changed ?? store.ids()) idle.schedule.wake(room)
+    for (const room of idle.schedule.awake) if (store.get(room) === undefined) idle.schedule.remove(room)
+    return idle.schedule
+  }
+
+  /** Begins a tick, and returns the rooms that it has to visit, in the order of their names. */
+  beginTick(isMissing: (node: PeerId) => boolean): ReadonlyArray<LiveRoom> {
+    const schedule = this.schedule()
+    if (schedule === null) return this.liveRooms()
+    schedule.begin(this.wallMs(), isMissing)
+    return [...schedule.awake].sort().map((id) => liveIn(this.store, id)!)
   }
 
   /** Drops all inputs that wait for a tick. Clients resend them. */

@@ -19,7 +19,7 @@ import type { LiveRoom } from "../../core/LiveRoom.ts"
 import { CheckedStates } from "../../core/replica/CheckedStates.ts"
 import type * as Room from "../../core/Room.ts"
 import { type Missing, missingBy } from "../../core/sequencer/Absences.ts"
-import { isCompared } from "../../core/sequencer/IdleRooms.ts"
+import { checkEveryMs, isCompared } from "../../core/sequencer/IdleRooms.ts"
 import { emptyKeptMs, isAbandoned, keepsAllSeats } from "../../core/sequencer/Lifecycle.ts"
 import { opening } from "../../core/sequencer/Opening.ts"
 import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
@@ -59,15 +59,19 @@ export class Ordering {
     context.sequencer.offer(room, from, message, message.reign.host === from)
   }
 
-  /** One tick of every room. Without followers it is complete on return, and otherwise the effect completes it. */
+  /** One tick of every room that does not rest. Without followers it is complete on return, and otherwise the effect completes it. */
   tick(mine: Hosting, health: Health): Effect.Effect<void> {
     const { context } = this
-    const proposals = this.propose(mine, context.liveRooms(), health)
+    const missingOf = this.missingBy(health)
+    const rooms = context.beginTick((node) => missingOf(node) !== null)
+    context.sequencer.absences.watch(rooms, missingOf, context.nowMs(), longestOf(health))
+    const proposals = this.propose(mine, rooms)
     const verdicts = context.supervisor.judge(proposals)
     const logs = this.append(mine, verdicts)
     const show = (): void => {
       // A lone host may also have withheld the last events of a room that has since ended or come to rest.
-      this.show(mine, mine.followers.size === 0 ? context.store.ids() : logs.map(({ room }) => room))
+      this.show(mine, mine.followers.size === 0 ? rooms.map(({ id }) => id) : logs.map(({ room }) => room))
+      if (context.sequencer.idle?.ordersAll === false) this.rest(rooms)
       context.sleep?.ticked(mine)
     }
     if (mine.followers.size > 0) return Effect.map(this.replicate(mine, logs, true), show)
@@ -92,15 +96,17 @@ export class Ordering {
 
   // ------------------------------------------------------------------ the steps
 
-  private propose(mine: Hosting, rooms: ReadonlyArray<LiveRoom>, health: Health): ReadonlyArray<Proposal> {
+  private missingBy(health: Health): (node: PeerId) => Missing | null {
+    const { deploying: { deploy }, self } = this.context
+    const { isMixed } = deploy
+    return (node) => node === self ? null : isMixed && deploy.hasOtherRules(node) ? "gone" : missingBy(health.get(node))
+  }
+
+  private propose(mine: Hosting, rooms: ReadonlyArray<LiveRoom>): ReadonlyArray<Proposal> {
     const { context } = this
     const nowMs = context.nowMs()
-    const { config, deploying: { deploy }, game, rules, self, sequencer, supervisor } = context
-    const { isMixed } = deploy
-    const missingOf = (node: PeerId): Missing | null =>
-      node === self ? null : isMixed && deploy.hasOtherRules(node) ? "gone" : missingBy(health.get(node))
-    sequencer.absences.isSuperseded = isMixed
-    sequencer.absences.watch(rooms, missingOf, nowMs, longestOf(health))
+    const { config, deploying: { deploy }, game, rules, sequencer, supervisor } = context
+    sequencer.absences.isSuperseded = deploy.isMixed
     supervisor.survey(() => rooms.map(({ state }) => state).filter((state) => mayRun(rules, state)))
 
     const wait = context.storageWait()
@@ -113,7 +119,7 @@ export class Ordering {
       const { id, state } = room
       if (state.ended || !mayRun(rules, state)) return null
       if (this.hasStayedEmpty(room, nowMs)) return { room: id, state, drafts: [{ _tag: "ended" }], reign: mine.reign }
-      if (supervisor.retries.due(state) === null && context.sleep?.rests(mine, state)) return null
+      if (supervisor.retries.due(state) === null && context.sleep?.rests(mine, state)) return this.leaveAsleep(state)
       const drafts = sequencer.tick(room, nowMs, keepsSeats, takesInputs)
       return drafts.length === 0 ? null : { room: id, state, drafts, reign: mine.reign }
     })
@@ -174,6 +180,23 @@ export class Ordering {
       const stored = context.store.get(room)
       if (stored !== undefined && stored.shown !== stored.state) this.showHeld(mine, stored.state, nowMs)
     }
+  }
+
+  /** A room has to stay on the schedule until clients can see its last event. */
+  private rest(rooms: ReadonlyArray<LiveRoom>): void {
+    const { sequencer, store } = this.context
+    for (const { id, state } of rooms) {
+      if (sequencer.idle!.schedule.awake.has(id) && store.get(id)?.shown === state) sequencer.rest(state)
+    }
+  }
+
+  /** Other rooms leave the memory when they sleep. The main room stays, but no time passes in it. */
+  private leaveAsleep(state: Room.RoomState): null {
+    const { periodMs, sequencer: { idle }, store } = this.context
+    if (state.room === mainRoom && store.get(mainRoom)?.shown === state) {
+      idle?.schedule.rest(state, Math.floor(checkEveryMs / periodMs), () => {})
+    }
+    return null
   }
 
   /**

@@ -7,7 +7,7 @@ import { logsCodec } from "../../core/codec/Logs.ts"
 import { Folding } from "../../core/replica/Folding.ts"
 import { Interregna } from "../../core/replica/Interregna.ts"
 import { weigh } from "../../core/replica/Weighing.ts"
-import type { HeldRooms } from "../../core/RoomStore.ts"
+import { type HeldRooms, trackerOf } from "../../core/RoomStore.ts"
 import { hasPlayers } from "../../core/sequencer/Lifecycle.ts"
 import { mayRun, rulesOf } from "../../core/updates/RulesId.ts"
 import type { Cut } from "../../protocol/Event.ts"
@@ -159,6 +159,7 @@ export const layer = Layer.scopedContext(
       state: (room) => Effect.sync(() => folding.runnable(room)),
       now: (room) => folding.runnable(room),
       update: deploying.status,
+      track: () => trackerOf(rooms),
       shown: (room) => screens.stream(room),
       follow: (room, listener) => screens.follow(room, listener),
       notices: Stream.fromPubSub(notices),

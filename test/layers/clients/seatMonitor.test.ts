@@ -17,11 +17,11 @@ const looksAfter = (change: object | null, isSettled = true, more = (_: SeatMoni
     return Effect.void
   }
   monitor.add(room, { look, isSettled: () => isSettled })
-  Effect.runSync(monitor.lookAtAll)
+  Effect.runSync(monitor.look)
   looks = 0
   state = change && { ...first, ...change }
   more(monitor)
-  Effect.runSync(Effect.repeatN(monitor.lookAtAll, 1))
+  Effect.runSync(Effect.repeatN(monitor.look, 1))
   return looks
 }
 

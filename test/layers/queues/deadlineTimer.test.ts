@@ -1,0 +1,36 @@
+import { it } from "@effect/vitest"
+import { type Clock, Effect, TestClock } from "effect"
+import { assert } from "vitest"
+import * as DeadlineTimer from "../../../src/layers/queues/DeadlineTimer.ts"
+
+it.scoped("wakes for a deadline that is earlier than the one it sleeps for", () =>
+  Effect.gen(function*() {
+    const due: Array<string> = []
+    const timer = yield* DeadlineTimer.make("test", 50, (key: string) => void due.push(key))
+    timer.set("late", 5_000)
+    yield* TestClock.adjust(100)
+    timer.set("early", 120)
+    yield* TestClock.adjust(149)
+    assert.deepEqual(due, [])
+    yield* TestClock.adjust(1)
+    assert.deepEqual(due, ["early"])
+  }))
+
+it.scoped("after a stall, a message that was waiting can still postpone a deadline", () =>
+  Effect.gen(function*() {
+    const clock = yield* Effect.clock
+    let stalledNanos = 0n
+    const stalling: Clock.Clock = Object.create(clock, {
+      unsafeCurrentTimeNanos: { value: () => clock.unsafeCurrentTimeNanos() + stalledNanos },
+      sleep: { value: clock.sleep.bind(clock) }
+    })
+    const due: Array<string> = []
+    const timer = yield* Effect.withClock(DeadlineTimer.make("test", 50, (key: string) => void due.push(key)), stalling)
+    for (const key of ["heard", "silent"]) timer.set(key, 500)
+    yield* TestClock.adjust(100)
+    stalledNanos = 2_000_000_000n
+    yield* TestClock.adjust(410)
+    timer.set("heard", 500)
+    yield* TestClock.adjust(50)
+    assert.deepEqual(due, ["silent"])
+  }))

@@ -22,6 +22,12 @@ export interface StallsService {
   readonly ranMs: () => number
   /** Waits until `ranMs` has advanced by `ms`. */
   readonly run: (ms: number) => Effect.Effect<void>
+  /**
+   * Lets the detector sleep whenever `rest` returns a wait, which lasts at most `restMs`. It then misses shorter stalls, which
+   * matter only to peers.
+   * @internal
+   */
+  readonly restWith?: (restMs: number, rest: () => Effect.Effect<void> | null) => void
 }
 
 export class Stalls extends Context.Tag("hostless/Stalls")<Stalls, StallsService>() {}

@@ -58,6 +58,7 @@ export const make = Effect.gen(function*() {
     }
     return states
   })
-  yield* organ("node state poller", paced(lookEveryMs, idleMs, look))
+  const rest = Effect.suspend(() => detector.restWhileAlone?.() ?? Effect.void)
+  yield* organ("node state poller", paced(lookEveryMs, idleMs, Effect.zipRight(look, rest)))
   return look
 })

@@ -26,7 +26,7 @@ import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { Awaited } from "./Awaited.ts"
-import { Solitude } from "./Solitude.ts"
+import { restMs, Solitude } from "./Solitude.ts"
 
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
@@ -128,8 +128,10 @@ const reporter = Effect.map(
 const pacing = Effect.fnUntraced(function*(tooSlow: TooSlow) {
   const activity = yield* Activity
   const clock = yield* Effect.clock
-  const solitude = new Solitude((yield* Stalls).ranMs)
+  const stalls = yield* Stalls
+  const solitude = new Solitude(stalls.ranMs)
   const restWhileAlone = activity === null ? solitude.rest : () => null
+  stalls.restWith?.(restMs, restWhileAlone)
   const pause = (ms: number): Effect.Effect<void> => {
     const rest = restWhileAlone()
     if (rest !== null) tooSlow.pause()

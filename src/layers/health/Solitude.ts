@@ -3,7 +3,7 @@ import { Effect } from "effect"
 
 /** Peers that start together, or restart, link within this time. */
 const aloneAfterMs = 5_000
-const restMs = 1_000
+export const restMs = 1_000
 
 export class Solitude {
   private readonly linked = Effect.unsafeMakeLatch(false)

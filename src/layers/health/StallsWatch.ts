@@ -54,10 +54,12 @@ export const layer = Layer.scoped(
     })
 
     const sleep = clock.sleep(Duration.millis(everyMs))
+    let alone = { restMs: 0, rest: (): Effect.Effect<void> | null => null }
     const pause = Effect.suspend(() => {
-      slowMs = activity?.slowMs() ?? 0
+      const rest = medium.away() === null ? alone.rest() : null
+      slowMs = rest === null ? activity?.slowMs() ?? 0 : alone.restMs
       running.countedMs = everyMs * lateFactor + slowMs
-      return activity?.rest(everyMs, slowMs) ?? sleep
+      return rest ?? activity?.rest(everyMs, slowMs) ?? sleep
     })
     yield* organ(
       "stall detector",
@@ -76,6 +78,7 @@ export const layer = Layer.scoped(
       changes: Stream.fromPubSub(stalled),
       lastEnd: look,
       ranMs,
+      restWith: (restMs, rest) => void (alone = { restMs, rest }),
       run: (ms) => Effect.suspend(() => runUntil(ranMs() + ms))
     }
   })

@@ -18,6 +18,8 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly relay?: ReadonlyArray<string>
   /** Whether the server was started with `--storage`. */
   readonly isSharded?: boolean
+  /** Whether that is a bare `raft`, which names no other server. */
+  readonly hasOwnStorage?: boolean
   readonly app?: Option.Option<string>
   readonly dataDir?: Option.Option<string>
   readonly peer?: ReadonlyArray<string>
@@ -114,7 +116,9 @@ export const lines = (
       ],
       [
         "More servers",
-        setup.isSharded === true
+        setup.hasOwnStorage === true
+          ? "need a shared storage. Give all of them --storage raft:HOST,HOST,HOST or a PostgreSQL address."
+          : setup.isSharded === true
           ? `start them with the same --game, ${hasServerFile(setup) ? "--server, " : ""}--cluster and --storage${
             isPrivate(setup) ? ", and --join INVITATION" : ""
           }.`

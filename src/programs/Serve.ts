@@ -77,7 +77,8 @@ const setupOf = (given: Given, address: string, privacy: Invitations.Chosen): Co
   gameArgument: given.game.file ?? given.game.game.name,
   address,
   privacy,
-  isSharded: Option.isSome(given.storage)
+  isSharded: Option.isSome(given.storage),
+  hasOwnStorage: Option.exists(given.storage, (storage) => "voters" in storage && storage.voters.length === 0)
 })
 
 /** Runs a runner and a gateway in one process. */

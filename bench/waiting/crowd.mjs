@@ -1,0 +1,80 @@
+/** The players, in a process of their own. It does what `run.mjs` asks, and answers when that is done. */
+import { setTimeout as sleep } from "node:timers/promises"
+
+const [url, colyseusPlayers] = process.argv.slice(2)
+const withinMs = 30_000
+
+/** A server must not look cheap because it has lost players or moves. */
+const troubles = []
+const onTrouble = (trouble) => void troubles.push(`${trouble}`)
+
+const hostlessRooms = async () => {
+  const [{ connect }, { WebSocket }, { default: game }] = await Promise.all(
+    ["hostless/client", "ws", "./game.mjs"].map((name) => import(name))
+  )
+  const begin = (room) =>
+    new Promise((done) => {
+      const stop = room.subscribe(() => {
+        if (room.match?.stage !== "playing") return
+        stop()
+        done()
+      })
+      room.setReady(true)
+    })
+  let count = 0
+  return async () => {
+    const options = { game, url, WebSocket, room: `room-${++count}`, roomList: false, timeoutMs: withinMs }
+    const players = [await connect({ ...options, name: "Ada" }), await connect({ ...options, name: "Bo" })]
+    for (const room of players) room.onError((error) => error.reason === "closed" || onTrouble(error))
+    if (game.match !== undefined) await Promise.all(players.map(begin))
+    const watching = players.map((room) =>
+      room.subscribe(() => room.connection.status === "connected" || onTrouble(`a player is ${room.connection.status}`))
+    )
+    return {
+      move: (cell) => players[0].send({ cell }),
+      close: async () => {
+        for (const stop of watching) stop()
+        await players[0].send({ cell: null })
+        for (const room of players) room.close()
+      }
+    }
+  }
+}
+
+const open = colyseusPlayers ? (await import(colyseusPlayers)).roomsAt(url, onTrouble) : await hostlessRooms()
+const rooms = []
+let turn = 0
+
+const tasks = {
+  open: async () => rooms.push(await open()),
+  move: () => rooms[++turn % rooms.length].move(turn % 64),
+  close: () => rooms.pop().close(),
+  match: async () => {
+    const room = await open()
+    await room.move(0)
+    await room.close()
+  }
+}
+
+const inTime = async (task) => {
+  const late = new AbortController()
+  const timeout = sleep(withinMs, null, late).then(() => onTrouble(`"${task}" took more than ${withinMs} ms`), () => {})
+  await Promise.race([tasks[task](), timeout]).finally(() => late.abort())
+}
+
+/** Starts `perSecond` tasks a second, and slows down only if `pendingMax` are unfinished. */
+process.on("message", async ({ count, pendingMax, perSecond, task }) => {
+  const pending = new Set()
+  const beganMs = performance.now()
+  for (let number = 0; number < count && troubles.length === 0; number++) {
+    const earlyMs = beganMs + 1_000 * number / perSecond - performance.now()
+    if (earlyMs > 0) await sleep(earlyMs)
+    if (pending.size >= pendingMax) await Promise.race(pending)
+    const running = inTime(task).catch(onTrouble).finally(() => pending.delete(running))
+    pending.add(running)
+  }
+  await Promise.all(pending)
+  process.send({ troubles: troubles.splice(0) })
+})
+process.on("disconnect", () => process.exit())
+process.send("ready")

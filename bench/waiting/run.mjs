@@ -1,0 +1,207 @@
+/** Measures a server whose players mostly wait: `idle`, `scale` or `heap`. See bench/README.md. */
+import { fork } from "node:child_process"
+import { randomBytes } from "node:crypto"
+import { once } from "node:events"
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join, resolve } from "node:path"
+import { createInterface } from "node:readline"
+import { setTimeout as sleep } from "node:timers/promises"
+import { fileURLToPath } from "node:url"
+import { parseArgs } from "node:util"
+
+const { positionals: [study], values: options } = parseArgs({
+  allowPositionals: true,
+  options: {
+    servers: { type: "string", default: "memory,disk,raft" },
+    postgres: { type: "string" },
+    against: { type: "string" },
+    players: { type: "string" },
+    "drop-in": { type: "boolean", default: false },
+    seconds: { type: "string", default: "20" },
+    at: { type: "string", default: "5000,10000,15000,20000" },
+    rate: { type: "string", default: "30" },
+    profiles: { type: "string" },
+    snapshots: { type: "string" }
+  }
+})
+const seconds = Number(options.seconds)
+process.env.WAITING_MATCH = `${!options["drop-in"]}`
+
+const fileAt = (path) => fileURLToPath(new URL(path, import.meta.url))
+const cleanUps = []
+const cleanUp = () => cleanUps.splice(0).reverse().forEach((task) => task())
+process.on("exit", cleanUp)
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(2))
+
+const run = (file, args, more) => {
+  const child = fork(file, args, more)
+  const fail = () => {
+    throw new Error(`${file} has stopped.`)
+  }
+  cleanUps.push(() => child.off("exit", fail).kill("SIGKILL"))
+  return child.on("exit", fail)
+}
+
+const ask = async (child, question) => {
+  child.send(question)
+  return (await once(child, "message"))[0]
+}
+
+/** A project that uses the build's own server and client. */
+const projectOf = (build) => {
+  const project = mkdtempSync(join(tmpdir(), "hostless-waiting-"))
+  cleanUps.push(() => rmSync(project, { recursive: true, maxRetries: 5 }))
+  cpSync(fileAt("."), project, { recursive: true })
+  mkdirSync(join(project, "node_modules"))
+  symlinkSync(build, join(project, "node_modules/hostless"))
+  for (const name of ["effect", "ws"]) {
+    symlinkSync(join(build, "node_modules", name), join(project, "node_modules", name))
+  }
+  return project
+}
+
+const serveFlags = (kind, project, rooms) => {
+  const storage = {
+    memory: {},
+    disk: { "data-dir": join(project, "data") },
+    raft: { "data-dir": join(project, "data"), storage: "raft" },
+    postgres: options.postgres && { storage: options.postgres }
+  }[kind]
+  if (storage === undefined) {
+    throw new Error("--servers takes colyseus, memory, disk, raft, and postgres with --postgres URL.")
+  }
+  return Object.entries({
+    ...storage,
+    game: join(project, "game.mjs"),
+    cluster: `waiting-${Date.now()}`,
+    ip: `127.78.0.${1 + process.pid % 250}`,
+    "http-port": 0,
+    "max-rooms": Math.max(1_024, rooms),
+    "max-screens": Math.max(4_096, 2 * rooms),
+    "log-level": "warning"
+  }).flatMap(([name, value]) => [`--${name}`, `${value}`])
+}
+
+const start = async (kind, build, rooms) => {
+  const project = projectOf(build)
+  const isColyseus = kind === "colyseus"
+  const server = run(
+    isColyseus ? fileAt("../hosted/colyseusWaitingServer.mjs") : join(build, "bin/hostless.js"),
+    isColyseus ? [] : ["serve", ...serveFlags(kind, project, rooms)],
+    {
+      env: { ...process.env, GAME_KEY: randomBytes(16).toString("hex"), GAME_QUIET: "1", XDG_STATE_HOME: project },
+      execArgv: [...process.execArgv, "--expose-gc", "--import", new URL("probe.mjs", import.meta.url).href],
+      stdio: ["ignore", "pipe", "pipe", "ipc"]
+    }
+  )
+  createInterface(server.stderr).on("line", (line) => line.includes("has ended") || console.error(line))
+  const url = await new Promise((found) =>
+    createInterface(server.stdout).on("line", (line) => line.match(/http:\/\/\S+/)?.forEach(found))
+  )
+  if (!isColyseus) { while (!(await fetch(new URL("/ready", url))).ok) await sleep(300) }
+  const players = isColyseus ? [fileAt("../hosted/colyseusWaitingPlayers.mjs")] : []
+  const crowd = run(join(project, "crowd.mjs"), [url, ...players], { execArgv: [] })
+  await once(crowd, "message")
+
+  const order = async (task, count, perSecond, pendingMax = 400) => {
+    const { troubles } = await ask(crowd, { task, count, perSecond, pendingMax })
+    if (troubles.length > 0) throw new Error(`${troubles.length} failures, such as: ${troubles[0]}`)
+  }
+  let measured = 0
+  const measure = async (work) => {
+    if (options.profiles) await ask(server, { profile: true })
+    const before = await ask(server, {})
+    await work()
+    const after = await ask(server, {})
+    if (options.profiles) await ask(server, { profile: resolve(options.profiles, `${kind}-${++measured}.cpuprofile`) })
+    const [cpuMs, tookMs] = [after.cpuMs - before.cpuMs, after.atMs - before.atMs]
+    return { cpuMs, tookMs, cores: cpuMs / tookMs, megabytes: after.rss / 1e6 }
+  }
+  const measureIdle = async () => {
+    await sleep(seconds * 500)
+    return measure(() => sleep(seconds * 1_000))
+  }
+  return { measure, measureIdle, order, server }
+}
+
+const idle = async (kind, build) => {
+  const players = Number(options.players ?? 1_000)
+  const { measure, measureIdle, order } = await start(kind, build, players / 2 + 1)
+  const empty = await measureIdle()
+  await order("open", players / 2, 30, 120)
+  const waiting = await measureIdle()
+  await order("move", 1_000, 200)
+  const moving = await measure(() => order("move", 200 * seconds, 200))
+  return Object.fromEntries(
+    Object.entries({ empty, waiting, moving }).flatMap((
+      [name, { cores, megabytes }]
+    ) => [[`${name}Cores`, cores], [`${name}Mb`, megabytes]])
+  )
+}
+
+const scale = async (kind, build) => {
+  const players = Number(options.players ?? 10_000)
+  const [batch, rounds] = [150, 4]
+  const { measure, measureIdle, order } = await start(kind, build, players / 2 + 2 * batch)
+  /** The CPU time of each task, without that of the players who wait meanwhile. */
+  const costs = async () => {
+    const { cores, megabytes } = await measureIdle()
+    const spentMs = { move: 0, open: 0, close: 0 }
+    const counts = { move: 5 * batch, open: batch, close: batch }
+    for (let round = 0; round < rounds; round++) {
+      for (const [task, count] of Object.entries(counts)) {
+        const { cpuMs, tookMs } = await measure(() => order(task, count, count / 3).then(() => sleep(1_500)))
+        spentMs[task] += (cpuMs - cores * tookMs) / count / rounds
+      }
+    }
+    return { idleCores: cores, megabytes, moveMs: spentMs.move, joinMs: spentMs.open / 2, closeMs: spentMs.close }
+  }
+  await order("open", 50, 50)
+  // The code is still being compiled during the first matches.
+  await order("match", 600, Number(options.rate))
+  await order("move", 2_000, 250)
+  const few = await costs()
+  console.log(kind, "with 100 players:", rounded(few))
+  await order("open", players / 2 - 50, Number(options.rate))
+  const many = await costs()
+  console.log(kind, `with ${players} players:`, rounded(many))
+  return ratios(many, few)
+}
+
+const heap = async (kind, build) => {
+  const { measure, order, server } = await start(kind, build, 1_024)
+  const megabytes = {}
+  let played = 0
+  for (const matches of options.at.split(",").map(Number)) {
+    const { cpuMs } = await measure(() => order("match", matches - played, Number(options.rate), 250))
+    const matchMs = cpuMs / (matches - played)
+    played = matches
+    await sleep(seconds * 1_000)
+    const snapshot = options.snapshots && resolve(options.snapshots, `${kind}-${matches}.heapsnapshot`)
+    const { arrayBuffers, heapUsed } = await ask(server, { collects: true, snapshot })
+    megabytes[matches] = heapUsed / 1e6
+    console.log(
+      kind,
+      `after ${matches} matches:`,
+      rounded({ heapMb: heapUsed / 1e6, buffersMb: arrayBuffers / 1e6, matchMs })
+    )
+  }
+  return megabytes
+}
+
+const mapValues = (record, change) =>
+  Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value, name)]))
+const rounded = (figures) => JSON.stringify(mapValues(figures, (value) => Number(value.toPrecision(3))))
+const ratios = (figures, base) => mapValues(figures, (value, name) => value / base[name])
+
+const measureOne = { idle, scale, heap }[study]
+if (measureOne === undefined) throw new Error("Name a study: idle, scale or heap.")
+for (const kind of options.servers.split(",")) {
+  const figures = await measureOne(kind, fileAt("../..")).finally(cleanUp)
+  console.log(kind, rounded(figures))
+  if (options.against === undefined || kind === "colyseus") continue
+  const base = await measureOne(kind, resolve(options.against)).finally(cleanUp)
+  console.log(kind, `in ${options.against}`, rounded(base))
+  console.log(kind, "as a ratio to that", rounded(ratios(figures, base)))
+}

@@ -5,6 +5,8 @@ import { define } from "../../src/games/index.ts"
 import * as OwnIntroduction from "../../src/layers/links/OwnIntroduction.ts"
 import { story } from "./ways.ts"
 
+const idOf = (number: number): string => `0b9f6c1e-7a52-4d38-9c44-${`${number}`.padStart(12, "0")}`
+
 it("a runner exceeds 1,024 rooms once no older process is linked, and another one takes them all over", () => {
   const older = new Set(["gateway 2"])
   const { make } = OwnIntroduction
@@ -19,7 +21,7 @@ it("a runner exceeds 1,024 rooms once no older process is linked, and another on
     initial: () => 0,
     onAction: (n) => n + 1
   })
-  return story("runners", game, null, async (running, world) => {
+  return story("runners", game, { onAuth: ({ token }) => ({ id: token! }) }, async (running, world) => {
     running.release = { ...running.release, roomsMax: 2_000 }
     await running.start("A", "gateway 1", "gateway 2")
     await running.settle()
@@ -27,15 +29,19 @@ it("a runner exceeds 1,024 rooms once no older process is linked, and another on
     const create = async (from: number, count: number) => {
       const results: Array<string> = []
       for (let first = from; first < from + count; first += 50) {
-        const ids = Array.from({ length: 50 }, (_, at) => `room-${first + at}`)
+        const ids = Array.from({ length: 50 }, (_, at) => idOf(first + at))
         results.push(
-          ...await Promise.all(ids.map((id) => backend.create({ id }).then(() => "", ({ message }) => message)))
+          ...await Promise.all(
+            ids.map((id) =>
+              backend.create({ id, seats: [{ account: "Ada" }] }).then(() => "", ({ message }) => message)
+            )
+          )
         )
       }
       return results.filter((problem) => problem !== "")
     }
     const refusals = await create(0, 1_050)
-    assert.closeTo(refusals.length, 26, 1)
+    assert.closeTo(refusals.length, 26, 1, refusals[0])
     assert.match(refusals[0]!, /0\.5\.0/)
 
     running.kill("gateway 2")
@@ -43,7 +49,7 @@ it("a runner exceeds 1,024 rooms once no older process is linked, and another on
     assert.deepEqual(await create(1_050, 100), [])
     assert.isAbove((await running.status("A")).rooms.length, 1_024)
 
-    const ada = await running.join("Ada", { room: "room-1149" })
+    const ada = await running.join("Ada", { room: idOf(1_149) })
     await running.start("B")
     await running.settle()
     await running.stop("A")

@@ -3,7 +3,6 @@
  * gateways.
  */
 import { Effect, Struct } from "effect"
-import { memoized } from "../../core/Memoized.ts"
 import * as RoomChanges from "../../core/screen/RoomChanges.ts"
 import { ConditionTimer } from "../../core/standby/ConditionTimer.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
@@ -30,6 +29,17 @@ const downAfterMs = 1_900
 /** A runner is named after its address unless it was given a name. Players have no use for a private address. */
 export const publicName = ({ address, name, number }: Pick<Member, "address" | "name" | "number">): string =>
   name.includes(address) ? `Server ${number}` : name
+
+/** Returns a function that repeats its last result while it gets the very same arguments. */
+const memoized = <Args extends ReadonlyArray<unknown>, A>(
+  compute: (...args: Args) => A
+): (...args: Args) => A => {
+  let last: { readonly args: Args; readonly result: A } | null = null
+  return (...args) => {
+    if (last === null || args.some((arg, at) => arg !== last?.args[at])) last = { args, result: compute(...args) }
+    return last.result
+  }
+}
 
 /** The rooms that this gateway's clients use. */
 interface Used {

@@ -13,7 +13,7 @@ import { define, type Outcome, type SeatInput } from "./Game.ts"
 import { gatherBot } from "./gather/Bot.ts"
 import { gatherRules, overlap } from "./gather/Field.ts"
 import { replaceGatherables, spawnPlace } from "./gather/Places.ts"
-import { run, runAll, seatsOf, steer } from "./gather/Running.ts"
+import { run, runAll, steer } from "./gather/Running.ts"
 import {
   GatherInput,
   type GatherPlace,
@@ -23,9 +23,10 @@ import {
   GatherView
 } from "./gather/Schemas.ts"
 import { changed, gather, nextRound, playing, rob, wear } from "./gather/Scoring.ts"
+import { seatsIn } from "./Schemas.ts"
 
 const step = (state: GatherState, inputs: ReadonlyArray<SeatInput<GatherInput>>): GatherState => {
-  const seats = seatsOf(state.players)
+  const seats = seatsIn(state.scoreboard)
   const players = runAll(state, seats, inputs)
   const moved = players === state.players ? state : changed(state, { players })
   if (moved.phase.name !== "celebrating") return wear(gather(rob(moved, seats), seats), seats)
@@ -96,7 +97,7 @@ const predict = (before: GatherView, seat: SeatId, inputs: ReadonlyArray<GatherI
 }
 
 const ahead = (view: GatherView): GatherView => {
-  const players = runAll(view, seatsOf(view.players), [])
+  const players = runAll(view, seatsIn(view.scoreboard), [])
   return players === view.players ? view : viewWith(view, players)
 }
 

@@ -31,6 +31,7 @@ import {
 import { pongBot } from "./pong/Bot.ts"
 import * as LateHits from "./pong/LateHits.ts"
 import { type PongGoal, PongInput, PongOptions, type PongPaddle, PongState, PongView } from "./pong/Schemas.ts"
+import { seatsIn } from "./Schemas.ts"
 
 // --- paddles ---------------------------------------------------------------------------------------------------------
 
@@ -55,12 +56,6 @@ const movePaddles = (paddles: Paddles, board: Board, guards: Guards, moves: Move
     next[seat] = { side: paddle.side, at, move }
   }
   return next ?? paddles
-}
-
-/** Like `guardsOf`, for paddles that have only moved. Listing a record's numeric keys is slow. */
-const movedGuards = ({ bottom, left, right, top }: Guards, paddles: Paddles): Guards => {
-  const moved = (guard: Guards[Side]): Guards[Side] => guard && { seat: guard.seat, at: paddles[guard.seat].at }
-  return { left: moved(left), right: moved(right), top: moved(top), bottom: moved(bottom) }
 }
 
 /** Moves paddles into their allowed ranges, which shrink when a neighbour joins. */
@@ -108,12 +103,15 @@ const score = (state: PongState, side: Side): PongState => {
 
 // --- a tick ----------------------------------------------------------------------------------------------------------
 
+/** For the changes of every tick. V8 copies and reads the result of a spread several times more slowly. */
+const changed = <View extends PongView>(view: View, change: Partial<PongView>): View => Object.assign({}, view, change)
+
 const landed = <View extends PongView>(
   view: View,
   paddles: Paddles,
   { ball, hits }: Pick<Flight, "ball" | "hits">
 ): View => {
-  if (hits.length === 0) return { ...view, paddles, ball }
+  if (hits.length === 0) return changed(view, { paddles, ball })
   const touched = [...new Set([...[...hits].reverse(), ...view.touched])]
   return { ...view, paddles, ball, rally: view.rally + hits.length, touched }
 }
@@ -126,19 +124,20 @@ const advance = <View extends PongView>(
   moves: Moves
 ): { readonly view: View; readonly goal: Side | null; readonly miss?: Flight["miss"] } => {
   const board = boardOf(view.seats)
-  const guards = guardsOf(view.paddles)
+  const seats = seatsIn(view.scores)
+  const guards = guardsOf(view.paddles, seats)
   const paddles = movePaddles(view.paddles, board, guards, moves)
   switch (view.phase) {
     case "over":
       return { view, goal: null }
     case "waiting":
-      return { view: paddles === view.paddles ? view : { ...view, paddles }, goal: null }
+      return { view: paddles === view.paddles ? view : changed(view, { paddles }), goal: null }
     case "serving": {
       const serveIn = view.serveIn - 1
-      return { view: { ...view, paddles, serveIn, phase: serveIn > 0 ? "serving" : "playing" }, goal: null }
+      return { view: changed(view, { paddles, serveIn, phase: serveIn > 0 ? "serving" : "playing" }), goal: null }
     }
     case "playing": {
-      const flight = fly(view.ball, board, paddles === view.paddles ? guards : movedGuards(guards, paddles), view.rally)
+      const flight = fly(view.ball, board, paddles === view.paddles ? guards : guardsOf(paddles, seats), view.rally)
       return { view: landed(view, paddles, flight), goal: flight.goal, miss: flight.miss }
     }
   }

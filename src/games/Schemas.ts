@@ -16,6 +16,15 @@ export const bySeat = <A>(value: Schema.Schema<A>) =>
     value
   })
 
+const listed = /* @__PURE__ */ new WeakMap<object, ReadonlyArray<SeatId>>()
+
+/** The seats of such a record, in ascending order. Listing numeric keys is slow, so pass a record that seldom changes. */
+export const seatsIn = (record: object): ReadonlyArray<SeatId> => {
+  let seats = listed.get(record)
+  if (seats === undefined) listed.set(record, seats = Object.keys(record).map((key) => Number(key) as SeatId))
+  return seats
+}
+
 export const Count = Schema.NonNegativeInt
 export const Ordinal = /* @__PURE__ */ Schema.Int.pipe(Schema.positive())
 

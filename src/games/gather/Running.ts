@@ -39,28 +39,21 @@ export const run = (player: GatherPlayer, isCrowned: boolean): GatherPlayer => {
   return x === player.x && y === player.y ? player : { x, y, dx, dy }
 }
 
-/** In ascending order. Listing a record's numeric keys is slow, so a tick does it once. */
-export const seatsOf = (players: GatherState["players"]): ReadonlyArray<SeatId> => {
-  const seats: Array<SeatId> = []
-  for (const key of Object.keys(players)) seats.push(Number(key) as SeatId)
-  return seats
-}
-
 /** Applies the inputs and moves all players by one tick. Players who do not change keep their identity. */
 export const runAll = (
   { crown, players }: Pick<GatherState, "crown" | "players">,
   seats: ReadonlyArray<SeatId>,
   inputs: ReadonlyArray<SeatInput<GatherInput>>
 ): GatherState["players"] => {
-  const next: Record<string, GatherPlayer> = {}
-  let changed = false
+  let next: Record<string, GatherPlayer> | null = null
   for (const seat of seats) {
     const isCrowned = crown === seat
     let player = players[seat]
     for (const each of inputs) if (each.seat === seat) player = steer(player, each.input, isCrowned)
     player = run(player, isCrowned)
-    if (player !== players[seat]) changed = true
+    if (player === players[seat]) continue
+    next ??= { ...players }
     next[seat] = player
   }
-  return changed ? next : players
+  return next ?? players
 }

@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import { optional } from "../../protocol/Optional.ts"
 import * as Wire from "../../protocol/Wire.ts"
-import { bySeat, Count, flag, Random, Seat, strict } from "../Schemas.ts"
+import { bySeat, Count, flag, Random, Seat, seatsIn, strict } from "../Schemas.ts"
 import { gatherRules, onLattice, xMax, yMax } from "./Field.ts"
 
 const { breathTicks, celebrationTicks, dashTicks, handful, pointsToWin, rounds, roundsToWin, tickRate, triumphTicks } =
@@ -90,10 +90,9 @@ const ticksFit = ({ phase, ticks }: GatherState): boolean =>
 
 export const GatherState: Schema.Schema<GatherState> = State.pipe(
   Schema.filter((state) => {
-    const seats = Object.keys(state.players)
-    const lines = Object.keys(state.scoreboard)
-    return seats.length <= gatherRules.seatsMax && lines.length === seats.length &&
-      seats.every((seat, index) => lines[index] === seat) && ticksFit(state)
+    const seats = seatsIn(state.scoreboard)
+    return seats.length <= gatherRules.seatsMax && Object.keys(state.players).length === seats.length &&
+      seats.every((seat) => state.players[seat] !== undefined) && ticksFit(state)
   }, {
     message: () =>
       "expected at most 16 players, one scoreboard entry for each, and ticks within the range of the phase",

@@ -52,7 +52,7 @@ const get = (state: GatherState, seat: SeatId): GatherState => {
   return point(held < handful ? withLine(state, seat, { held: held + 1 }) : state, seat)
 }
 
-const canWear = ({ players, scoreboard }: GatherState, seat: string | number): boolean =>
+const canWear = ({ players, scoreboard }: GatherState, seat: SeatId): boolean =>
   scoreboard[seat]?.held === handful && !players[seat].away
 
 // --- dashing into others ---------------------------------------------------------------------------------------------
@@ -122,7 +122,7 @@ const touches = (state: GatherState, seats: Seats): ReadonlyArray<Touch> => {
     }
     if (nearest !== null) found.push(nearest)
   }
-  return found.sort((a, b) => a.distance - b.distance || a.seat - b.seat)
+  return found.length < 2 ? found : found.sort((a, b) => a.distance - b.distance || a.seat - b.seat)
 }
 
 /** Awards each touched item, stopping if someone wins. */
@@ -140,7 +140,8 @@ export const gather = (state: GatherState, seats: Seats): GatherState => {
 /** The wearer keeps the crown while eligible. After that it goes to the lowest eligible seat. */
 const wearerOf = (state: GatherState, seats: Seats): SeatId | null => {
   if (state.crown !== null && canWear(state, state.crown)) return state.crown
-  return seats.find((seat) => canWear(state, seat)) ?? null
+  for (const seat of seats) if (canWear(state, seat)) return seat
+  return null
 }
 
 /** Updates the crown and awards its wearer a point each second. */

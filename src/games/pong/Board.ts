@@ -107,36 +107,38 @@ export const atDepth = (side: Side, board: Board, ball: PongBall, depth: number)
   return isAcross(side) ? { ...ball, x: at } : { ...ball, y: at }
 }
 
-/** Indexes the paddles by side. */
+/** Indexes the paddles by side. Code that runs in every tick passes their seats, because listing them is slow. */
 export const guardsOf = (
-  paddles: { readonly [seat: string]: { readonly side: Side; readonly at: number } }
+  paddles: { readonly [seat: string]: { readonly side: Side; readonly at: number } },
+  seats: ReadonlyArray<SeatId> = Object.keys(paddles).map((seat) => Number(seat) as SeatId)
 ): Guards => {
   const guards: { [side in Side]: Guard | null } = { left: null, right: null, top: null, bottom: null }
-  for (const seat in paddles) {
+  for (const seat of seats) {
     const { at, side } = paddles[seat]
-    guards[side] = { seat: Number(seat) as SeatId, at }
+    guards[side] = { seat, at }
   }
   return guards
 }
+
+/** The width of the lane that a neighbour's paddle takes up. */
+const laneOf = (neighbour: Guard | null): number =>
+  neighbour === null ? 0 : pongRules.paddleInset + pongRules.paddleThickness
+
+const leastOf = (side: Side, { left, top }: Guards): number => laneOf(isAcross(side) ? top : left) + paddleHalf
+
+const mostOf = (side: Side, { height, width }: Board, { bottom, right }: Guards): number =>
+  (isAcross(side) ? height - laneOf(bottom) : width - laneOf(right)) - paddleHalf
 
 /**
  * The range of a paddle's middle along its side. Next to a wall it extends to the wall. Next to another paddle it stops
  * short of that paddle's lane, so the two never overlap; a ball that enters the corner has already passed the
  * neighbour.
  */
-export const rangeOf = (side: Side, board: Board, guards: Guards): readonly [least: number, most: number] => {
-  const [before, after, length]: readonly [Side, Side, number] = isAcross(side)
-    ? ["top", "bottom", board.height]
-    : ["left", "right", board.width]
-  const strip = pongRules.paddleInset + pongRules.paddleThickness
-  return [
-    (guards[before] === null ? 0 : strip) + paddleHalf,
-    length - (guards[after] === null ? 0 : strip) - paddleHalf
-  ]
-}
+export const rangeOf = (side: Side, board: Board, guards: Guards): readonly [least: number, most: number] => [
+  leastOf(side, guards),
+  mostOf(side, board, guards)
+]
 
 /** Clamps a position to the paddle's range. */
-export const within = (side: Side, board: Board, guards: Guards, at: number): number => {
-  const [least, most] = rangeOf(side, board, guards)
-  return Math.max(least, Math.min(most, at))
-}
+export const within = (side: Side, board: Board, guards: Guards, at: number): number =>
+  Math.max(leastOf(side, guards), Math.min(mostOf(side, board, guards), at))

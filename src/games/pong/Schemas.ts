@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { unhashed } from "../../core/Shape.ts"
 import { optional } from "../../protocol/Optional.ts"
 import * as Wire from "../../protocol/Wire.ts"
-import { bySeat, Count, Random, Seat, strict } from "../Schemas.ts"
+import { bySeat, Count, Random, Seat, seatsIn, strict } from "../Schemas.ts"
 import { ballHalf, boardOf, guardsOf, paddleHalf, pongRules, sides, within } from "./Board.ts"
 
 const lagMsMax = 250
@@ -121,12 +121,12 @@ const isOnBoard = ({ ball: { x, y }, seats }: PongState): boolean => {
 }
 
 /** Whether each paddle is on a different side that this match uses, and within its range. */
-const areGuarding = ({ paddles, seats }: PongState, many: number): boolean => {
-  const guards = guardsOf(paddles)
+const areGuarding = ({ paddles, scores, seats }: PongState, many: number): boolean => {
+  const guards = guardsOf(paddles, seatsIn(scores))
   let guarding = 0
-  for (const side of sides.slice(0, seats)) {
-    const guard = guards[side]
-    if (guard !== null && within(side, boardOf(seats), guards, guard.at) === guard.at) guarding++
+  for (let at = 0; at < seats; at++) {
+    const guard = guards[sides[at]]
+    if (guard !== null && within(sides[at], boardOf(seats), guards, guard.at) === guard.at) guarding++
   }
   return guarding === many
 }
@@ -139,10 +139,10 @@ const isPhaseRight = ({ phase, serveIn, serves, winner, seats }: PongState, many
 
 const isConsistent = (state: PongState): boolean => {
   const { paddles, points, scores, touched } = state
-  const seats = Object.keys(paddles)
-  const lines = Object.keys(scores)
-  return isOnBoard(state) && areGuarding(state, seats.length) && isPhaseRight(state, seats.length) &&
-    seats.length === lines.length && lines.every((seat) => paddles[seat] !== undefined && scores[seat]! <= points) &&
+  const seats = seatsIn(scores)
+  return Object.keys(paddles).length === seats.length &&
+    seats.every((seat) => paddles[seat] !== undefined && scores[seat]! <= points) &&
+    isOnBoard(state) && areGuarding(state, seats.length) && isPhaseRight(state, seats.length) &&
     touched.every((seat, at) => touched.indexOf(seat) === at && paddles[seat] !== undefined)
 }
 

@@ -69,6 +69,15 @@ export interface Drawn {
   readonly prediction?: PredictionMeasures
 }
 
+/** A codec takes milliseconds to compile and 100 KB to keep, and a process may have thousands of clients. */
+const codecs = /* @__PURE__ */ new WeakMap<Viewed, ViewCodec>()
+
+const codecOf = (rules: Viewed): ViewCodec => {
+  const codec = codecs.get(rules) ?? viewCodec(rules)
+  codecs.set(rules, codec)
+  return codec.predicted?.forRoom() ?? codec
+}
+
 export class Play {
   /** The latest view, or null before the first. */
   shown: ReceivedView | null = null
@@ -164,7 +173,7 @@ export class Play {
   /** Reads views by the game's rules instead of the scene's `game`, and returns their codec. */
   useRules(rules: Viewed): ViewCodec {
     this.rules = rules
-    this.codec = viewCodec(rules)
+    this.codec = codecOf(rules)
     this.restartPredictors()
     return this.codec
   }

@@ -1,4 +1,5 @@
 /** Derives the public values of a room from a client. */
+import { isSame } from "../core/prediction/Same.ts"
 import { majority } from "../core/raft/Quorum.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
 import { seenFrom } from "../core/tab/Viewpoint.ts"
@@ -8,7 +9,7 @@ import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
 
 /** Keeps the identity of small, plain values that have not changed. */
-const stable = <A>(before: A | undefined, now: A): A => JSON.stringify(before) === JSON.stringify(now) ? before! : now
+const stable = <A>(before: A | undefined, now: A): A => isSame(before, now) ? before! : now
 
 const sourcesOf = new WeakMap<object, ReadonlyArray<unknown>>()
 

@@ -21,7 +21,9 @@ export class TabStore {
   write(name: string, value: string): void {
     this.written.set(name, value)
     try {
-      this.backing!.setItem(`${this.prefix}:${name}`, value)
+      const { backing } = this
+      if (backing === undefined) return
+      backing.setItem(`${this.prefix}:${name}`, value)
       // Another client of this page may change it.
       this.written.delete(name)
     } catch {

@@ -19,6 +19,8 @@ export interface ScreenSocket {
   /** The bots of the client's tab, which `runBots` has returned. @internal */
   readonly bots?: () => TabBots | undefined
   readonly isOpen: () => boolean
+  /** Whether the client has sent something that this node has been too busy to read. @internal */
+  readonly hasUnread?: () => boolean
   /** Bytes queued but not yet transmitted. */
   readonly bufferedBytes: () => number
   /** Sends one message, reliably and in order. */

@@ -20,6 +20,7 @@ import { isForwarded, refuseUpgrade } from "../http/RequestChecks.ts"
 import * as WebSocketWriter from "../http/WebSocketWriter.ts"
 import { atOnce } from "../screens/Screen.ts"
 import * as Guarded from "../sockets/Guarded.ts"
+import * as Turns from "../sockets/Turns.ts"
 import * as PageInfo from "./PageInfo.ts"
 import * as PageMembers from "./PageMembers.ts"
 import * as PageOperations from "./PageOperations.ts"
@@ -52,10 +53,12 @@ const make = Effect.gen(function*() {
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
       Guarded.upgraded(duplex)
+      Turns.promote(duplex)
       const { send, sendBoth } = WebSocketWriter.make(ws, duplex)
       const screen = screens.attach({
         isNearby: visitor.isHere && !socket.isProxied && !isForwarded(request.headers),
         isOpen: () => ws.readyState === 1,
+        hasUnread: () => Turns.hasUnread(duplex),
         bufferedBytes: () => duplex.writableLength,
         send,
         sendBoth,

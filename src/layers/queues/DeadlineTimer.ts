@@ -12,13 +12,13 @@ export interface DeadlineTimer<K> {
 }
 
 /**
- * Deadlines are rounded up to a multiple of `stepMs`, so that many share one wake-up. After a stall the timer waits one more
- * step, because timers run before the process reads the messages that have arrived meanwhile.
+ * Deadlines are rounded up to a multiple of `stepMs`, so that many share one wake-up. Timers run before the process reads its
+ * messages, so a wake-up that comes late handles only what was due when the timer went to sleep. `lagMs` is the time since then.
  */
 export const make = <K>(
   name: string,
   stepMs: number,
-  onDue: (key: K) => void
+  onDue: (key: K, lagMs: number) => void
 ): Effect.Effect<DeadlineTimer<K>, never, Scope.Scope> =>
   Effect.flatMap(Effect.clock, (clock) => {
     const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -26,6 +26,7 @@ export const make = <K>(
     const moved = Effect.unsafeMakeLatch(false)
     /** Minus infinity unless it sleeps until a deadline. */
     let wakesAtMs = -Infinity
+    let sleptAtMs = -Infinity
 
     const timeIn = (delayMs: number): number => {
       const atMs = Math.ceil((nowMs() + Math.max(1, delayMs)) / stepMs) * stepMs
@@ -34,15 +35,17 @@ export const make = <K>(
     }
 
     const turn = Effect.suspend(() => {
-      const isLate = wakesAtMs !== -Infinity && nowMs() - wakesAtMs > stepMs
+      const wokeAtMs = nowMs()
+      const isLate = wakesAtMs !== -Infinity && wokeAtMs - wakesAtMs > stepMs
+      const lagMs = isLate ? wokeAtMs - sleptAtMs : 0
       wakesAtMs = -Infinity
-      if (isLate) return clock.sleep(Duration.millis(stepMs))
       // A timer may fire up to a millisecond early.
-      for (const key of deadlines.takeDue(nowMs() + 1)) onDue(key)
-      wakesAtMs = deadlines.next
+      for (const key of deadlines.takeDue(wokeAtMs - lagMs + 1)) onDue(key, lagMs)
+      sleptAtMs = nowMs()
+      wakesAtMs = isLate ? sleptAtMs + stepMs : deadlines.next
       moved.unsafeClose()
       if (wakesAtMs === Infinity) return moved.await
-      const delayMs = Math.ceil(wakesAtMs - nowMs())
+      const delayMs = isLate ? stepMs : Math.ceil(wakesAtMs - sleptAtMs)
       const sleep = clock.sleep(Duration.millis(delayMs))
       return delayMs <= stepMs ? sleep : Effect.raceFirst(moved.await, sleep)
     })

@@ -27,8 +27,15 @@ const newsOfRoom = (summary: RoomSummary | undefined): number | undefined => {
   return roomNews.get(summary)
 }
 
-const newsOfDetails = ({ host, nodes, ...rest }: Details): number =>
-  hash([rest, host?.peerId ?? null, nodes.map(({ rttMs: _, ...node }) => node)])
+const detailsNews = new WeakMap<Details, number>()
+
+const newsOfDetails = (details: Details): number => {
+  const { host, nodes, ...rest } = details
+  if (!detailsNews.has(details)) {
+    detailsNews.set(details, hash([rest, host?.peerId ?? null, nodes.map(({ rttMs: _, ...node }) => node)]))
+  }
+  return detailsNews.get(details)!
+}
 
 export class Form {
   private readonly news: number
@@ -83,6 +90,8 @@ export class Edition {
   private readonly rooms: Rooms
   private readonly unavailable: ReadonlySet<string | null>
   private readonly forms = new Map<string, Form>()
+  /** Indexed by `isNearby`. All forms share them, unless they have unavailable rooms. */
+  private readonly details: Array<Details> = []
   private roundTripsBody: Uint8Array | undefined
 
   constructor(
@@ -143,8 +152,11 @@ export class Edition {
       ...this.unavailable.has(own) ? [own as RoomId] : [],
       ...hasList ? unavailableRooms.filter(isListed) : []
     ].slice(0, roomsMax)
-    const elsewhere = isNearby ? [...this.nearby, ...pages] : pages
-    const details = { ...rest, elsewhere, ...unavailable.length > 0 && { unavailableRooms: unavailable } }
+    const shared = this.details[Number(isNearby)] ??= {
+      ...rest,
+      elsewhere: isNearby ? [...this.nearby, ...pages] : pages
+    }
+    const details = unavailable.length === 0 ? shared : { ...shared, unavailableRooms: unavailable }
     const form = new Form(details, log, withRoom(hasList ? listed : [], byName.get(own)))
     this.forms.set(key, form)
     return form

@@ -8,11 +8,15 @@ import type { Elsewhere } from "../../protocol/Session.ts"
 import type { RoomListWish } from "../../protocol/SessionRequests.ts"
 import type { ClusterView } from "../../services/GameClient.ts"
 import { NearbyPages } from "../../services/NearbyPages.ts"
+import { runner } from "../../services/Organs.ts"
 import { Edition, type Form, type Sight } from "./ClusterEdition.ts"
 import type { Screen } from "./Screen.ts"
 
 /** A change of the list reaches this many clients with each view of the cluster. The others wait for their turn. */
 const listUpdatesMax = 1_024
+/** News for everybody reaches this many clients at a time. Telling thousands at once would stall the process, which is news too. */
+const newsAtOnce = 256
+const newsPauseMs = 20
 /** A list of this length is not sent to a newcomer at once, because its first message may decline it. */
 const longList = 32
 
@@ -45,6 +49,10 @@ export const make = Effect.fnUntraced(
     /** The readers whose list is out of date, the longest wait first. */
     const waiting = new Set<Screen>()
 
+    const uninformed = new Set<Screen>()
+    const run = yield* runner("cluster news")
+    let isPausing = false
+
     const nearbyOf = ({ deploy, nodes, pages: shared }: ClusterView): Effect.Effect<ReadonlyArray<Elsewhere>> =>
       nodes.length < 2 || nearbyScreens.size === 0
         ? Effect.succeed([])
@@ -63,6 +71,7 @@ export const make = Effect.fnUntraced(
       const reader = readerOf(screen)
       const sight = sightOf(screen, reader.wish, latest)
       waiting.delete(screen)
+      uninformed.delete(screen)
       if (sight.hasList) listReaders.add(screen)
       else listReaders.delete(screen)
       const news = latest.newsFor(sight)
@@ -76,10 +85,23 @@ export const make = Effect.fnUntraced(
       })
     }
 
+    const inform = (): void => {
+      Array.from(Iterable.take(uninformed, newsAtOnce)).forEach(update)
+      if (uninformed.size === 0 || isPausing) return
+      isPausing = true
+      run(Effect.map(Effect.sleep(newsPauseMs), () => {
+        isPausing = false
+        inform()
+      }))
+    }
+
     const publish = (edition: Edition): void => {
       const before = latest
       latest = edition
-      if (edition.news !== before?.news) return screens.forEach(update)
+      if (edition.news !== before?.news) {
+        for (const screen of screens) uninformed.add(screen)
+        return inform()
+      }
       for (const room of edition.changedSince(before)) screensIn(room).forEach(update)
       if (edition.listNews !== before.listNews) { for (const screen of listReaders) waiting.add(screen) }
       Array.from(Iterable.take(waiting, listUpdatesMax)).forEach(update)
@@ -94,7 +116,7 @@ export const make = Effect.fnUntraced(
       },
       /** Call when a client has been removed from `screens`. */
       forget: (screen: Screen): void => {
-        for (const set of [nearbyScreens, listReaders, waiting]) set.delete(screen)
+        for (const set of [nearbyScreens, listReaders, waiting, uninformed]) set.delete(screen)
       },
       /** Call when a client's room, seat or stage has changed. */
       update,

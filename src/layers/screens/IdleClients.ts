@@ -12,6 +12,7 @@ const requestEveryMs = 200
 /** Returns a function to call with each check of a client. That returns the time until the next call. */
 export const make = (client: Client, run: (effect: Effect.Effect<void>) => void) => {
   const prompt = encode({ _tag: "prompt" })
+  const promptedAtMs = new WeakMap<Screen, number>()
   const requestedAtMs = new WeakMap<RoomFeed, number>()
 
   const keepTicking = (feed: RoomFeed, nowMs: number): number => {
@@ -31,7 +32,12 @@ export const make = (client: Client, run: (effect: Effect.Effect<void>) => void)
     if (!knowsFaults) return keepTicking(feed, nowMs)
     if (feed.newest?.view.match == null || seating === null || !isPresent) return Infinity
     const leftMs = promptAfterMs - screen.silentMs(nowMs)
-    if (leftMs <= 0) screen.send(prompt)
+    if (leftMs > 0) return leftMs
+    // A brief outage makes thousands of resting clients late at once, so each is prompted only once.
+    const { heardAtMs, restsUntilMs } = screen
+    if (restsUntilMs > heardAtMs && (promptedAtMs.get(screen) ?? -Infinity) > heardAtMs) return promptAfterMs
+    promptedAtMs.set(screen, nowMs)
+    screen.send(prompt)
     return leftMs
   }
 }

@@ -155,6 +155,10 @@ export class Screen implements Watcher {
     return this.socket.isTunnelled === true
   }
 
+  get hasUnread(): boolean {
+    return this.socket.hasUnread?.() === true
+  }
+
   get bots(): ScreenSocket["bots"] {
     return this.socket.bots
   }

@@ -3,6 +3,7 @@
  * client is silent. A client whose pings arrive in time is not visited in between.
  */
 import { Effect } from "effect"
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import * as Timeouts from "../../core/health/Timeouts.ts"
 import { mayRest } from "../../core/screen/Pings.ts"
 import { restingOf } from "../../core/screen/RestOffer.ts"
@@ -16,6 +17,13 @@ import type { Screen } from "./Screen.ts"
 
 /** The precision of all timeouts. */
 const stepMs = 50
+
+/**
+ * The limit on absences that pause no match. If more players fall silent at once, the outage is probably at this node's end.
+ * They are back within seconds, and logging all their absences and returns would overload it.
+ */
+const [absencesPerSecond, absencesAtOnce] = [25, 100]
+const postponedMs = 1_000
 
 type Run = (effect: Effect.Effect<void>) => void
 
@@ -38,7 +46,10 @@ export const make = Effect.fnUntraced(
     const tab = activity?.isTab ? new RestingClients(activity, screens) : null
     const resting = tab === null ? restingOf(game, freezeAfterMs, keptMs) : null
 
-    /** Marks a player as absent after `freezeAfterMs` of silence, which pauses the match. */
+    const mayRestNow = ({ feed }: Screen): boolean => resting !== null && mayRest(resting, feed?.newest?.view.match)
+    const absences = new TokenBucket(absencesPerSecond, absencesAtOnce, now())
+
+    /** Marks a player as absent after `freezeAfterMs` of silence, which may pause the match. */
     const checkPresence = (screen: Screen, nowMs: number): number => {
       if (screen.feed?.newest?.view.match == null || screen.seating === null || !screen.isPresent) return Infinity
       // A light client whose link has failed needs time to notice that, and to reach its spare.
@@ -46,16 +57,16 @@ export const make = Effect.fnUntraced(
       const silentMs = Math.min(screen.silentMs(nowMs), nowMs - (tab?.excusedUntilMs ?? -Infinity))
       const leftMs = Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs) + moveMs - silentMs
       if (leftMs > 0) return leftMs
+      if (mayRestNow(screen) && !absences.take(1, now())) return postponedMs
       screen.isPresent = false
       run(screen.seating.held.present(false))
       return Infinity
     }
 
-    const mayRestNow = ({ feed }: Screen): boolean => resting !== null && mayRest(resting, feed?.newest?.view.match)
-
-    /** Returns the time until the client's next check. */
-    const check = (screen: Screen): number => {
+    /** Returns the time until the client's next check. Messages of the last `lagMs` may still be unread. */
+    const check = (screen: Screen, lagMs: number): number => {
       const nowMs = now()
+      if (screen.hasUnread) screen.heardAtMs = nowMs
       if (screen.hasMoved) {
         screen.hasMoved = false
         if (!mayRestNow(screen)) screen.restsUntilMs = Math.min(screen.restsUntilMs, nowMs)
@@ -71,19 +82,19 @@ export const make = Effect.fnUntraced(
         restEndsInMs,
         screen.probeInMs(nowMs),
         screen.pongIfLate(nowMs),
-        checkPresence(screen, nowMs),
-        tab?.isResting ? Infinity : checks.attend(screen, nowMs)
+        checkPresence(screen, nowMs - lagMs),
+        tab?.isResting ? Infinity : checks.attend(screen, nowMs - lagMs)
       )
     }
 
-    const checkAndPlan = (screen: Screen): void => {
-      const delayMs = check(screen)
+    const checkAndPlan = (screen: Screen, lagMs = 0): void => {
+      const delayMs = check(screen, lagMs)
       if (screens.has(screen)) timer?.set(screen, screen.hasMoved ? 0 : delayMs)
     }
     // A tab has few clients, and they all depend on whether its node is idle.
     const checkAll = Effect.sync(() => {
       tab?.look(now())
-      screens.forEach(check)
+      for (const screen of screens) check(screen, 0)
     })
     const timer = tab === null ? yield* DeadlineTimer.make("client timeouts", stepMs, checkAndPlan) : null
     if (tab !== null) yield* organ("client timeouts", paced(stepMs, tabIdleMs, checkAll))

@@ -5,6 +5,9 @@
  * a short time slice (a turn), after which other work runs. Connections that send at a player's normal rate go first.
  * The rest are read in small chunks and get at most a quarter of the time. Unread data costs nothing, and TCP
  * backpressure slows its sender.
+ *
+ * Players and visitors have separate turns. An overloaded process thus admits newcomers slowly, and still answers the pings
+ * of its players, who would otherwise all reconnect and add to the load.
  */
 import type { Socket } from "node:net"
 import { performance } from "node:perf_hooks"
@@ -15,6 +18,8 @@ import { TokenBucket } from "../../core/admission/TokenBucket.ts"
  * that a busy process still reads all of its players.
  */
 const [turnMsLeast, turnMsMost] = [0.5, 8]
+/** The upper bound for players whom the previous turn has left unread. */
+const catchUpMsMost = 100
 /** The most that one piece of work is charged, so that at least two fit in a turn. */
 const pieceMsMost = turnMsLeast / 2
 /** The chunk size for queued input: about thirty small messages. */
@@ -30,11 +35,28 @@ interface Reader {
   readonly resume: () => void
 }
 
-/** The two queues: `first` for connections within the rate limit, and `last` for the others. */
-const first = new Set<Reader>()
+/** The connections within the rate limit that share a turn. */
+class Lane {
+  readonly readers = new Set<Reader>()
+  turnMs = turnMsLeast
+  spentMs = 0
+
+  get isOver(): boolean {
+    return this.spentMs >= this.turnMs
+  }
+
+  /** Starts a turn of about this length. */
+  read(wantedMs: number, mostMs: number): void {
+    this.turnMs = Math.min(mostMs, Math.max(turnMsLeast, wantedMs))
+    while (this.readers.size > 0 && !this.isOver) resumeNext(this.readers, this)
+    this.turnMs = Math.min(this.turnMs, turnMsMost)
+  }
+}
+
+const [players, visitors] = [new Lane(), new Lane()]
+/** The connections above the rate limit. */
 const last = new Set<Reader>()
-let turnMs = turnMsLeast
-let spentMs = 0
+let arePlayersBehind = false
 /** The time actually used in this turn. `spentMs` is the capped amount that was charged. */
 let tookMs = 0
 /** The event loop's total active time at the start of this turn, in milliseconds. */
@@ -45,22 +67,22 @@ let isScheduled = false
 let lastFromMs = 0
 let timer: NodeJS.Timeout | null = null
 
-/** Whether the current turn is used up. */
-export const isOver = (): boolean => spentMs >= turnMs
+/** Whether the visitors' current turn is used up. */
+export const isOver = (): boolean => visitors.isOver
 
 /** Runs `work`, charges it to the current turn and returns its duration. `most` caps the charge, in milliseconds. */
-export const spend = (work: () => void, most = pieceMsMost): number => {
+export const spend = (work: () => void, most = pieceMsMost, lane = visitors): number => {
   const began = performance.now()
   // After such a gap, other work has had its turn.
-  if (began - endedMs > turnMsLeast && !isScheduled) spentMs = 0
+  if (began - endedMs > turnMsLeast && !isScheduled) players.spentMs = visitors.spentMs = 0
   work()
   endedMs = performance.now()
   const pieceMs = endedMs - began
   tookMs += pieceMs
   // Cap the charge: the OS may have preempted the process, and charging for that would starve the connections.
-  spentMs += Math.min(pieceMs, most)
+  lane.spentMs += Math.min(pieceMs, most)
   // Starting a turn takes an iteration of the event loop, which costs more than reading a player's message.
-  if (isOver()) schedule()
+  if (lane.isOver) schedule()
   return pieceMs
 }
 
@@ -70,25 +92,27 @@ const schedule = (): void => {
   setImmediate(next)
 }
 
-const resumeNext = (readers: Set<Reader>): number => {
+const resumeNext = (readers: Set<Reader>, lane: Lane): number => {
   const reader = readers.values().next().value!
   readers.delete(reader)
-  return spend(reader.resume)
+  return spend(reader.resume, pieceMsMost, lane)
 }
 
 /** Starts the next turn. Timers have run since the previous one. */
 const next = (): void => {
   isScheduled = false
-  spentMs = 0
+  players.spentMs = visitors.spentMs = 0
   const { active } = performance.eventLoopUtilization()
-  turnMs = Math.min(turnMsMost, Math.max(turnMsLeast, (active - workedMs - tookMs) / 2))
+  const wantedMs = (active - workedMs - tookMs) / 2
   workedMs = active
   tookMs = 0
-  while (first.size > 0 && !isOver()) resumeNext(first)
-  if (last.size > 0 && !isOver() && performance.now() >= lastFromMs) {
-    lastFromMs = performance.now() + restFactor * resumeNext(last)
+  players.read(wantedMs, arePlayersBehind ? catchUpMsMost : turnMsMost)
+  visitors.read(wantedMs, turnMsMost)
+  if (last.size > 0 && !players.isOver && !visitors.isOver && performance.now() >= lastFromMs) {
+    lastFromMs = performance.now() + restFactor * resumeNext(last, visitors)
   }
-  if (first.size > 0) schedule()
+  arePlayersBehind = players.readers.size > 0
+  if (arePlayersBehind || visitors.readers.size > 0) schedule()
   if (last.size > 0) {
     timer ??= setTimeout(() => {
       timer = null
@@ -105,6 +129,16 @@ export const exempt = (socket: Socket): () => void => {
   return () => void exempted.delete(socket)
 }
 
+const unread = new WeakSet<object>()
+
+/** Whether input from this socket waits for its turn. */
+export const hasUnread = (socket: object): boolean => unread.has(socket)
+
+const promoted = new WeakSet<object>()
+
+/** The connection has been admitted as a player's. */
+export const promote = (socket: object): void => void promoted.add(socket)
+
 /** Puts a socket's input under time slicing. This also works for the sockets of an HTTP server. */
 export const keep = (socket: Socket): void => {
   const push = socket.push.bind(socket)
@@ -113,11 +147,13 @@ export const keep = (socket: Socket): void => {
   /** Input that has been received but not delivered. Reading is paused while there is any. */
   let rest: Buffer | null = null
 
+  const laneNow = (): Lane => promoted.has(socket) ? players : visitors
   const reader: Reader = {
     resume: () => {
       if (rest === null || socket.destroyed) return
       const portion = exempted.has(socket) ? rest : rest.subarray(0, portionBytes)
       rest = rest.length > portion.length ? rest.subarray(portion.length) : null
+      if (rest === null) unread.delete(socket)
       // Send all replies to this chunk in one write.
       socket.cork()
       push(portion)
@@ -126,16 +162,17 @@ export const keep = (socket: Socket): void => {
   }
   const wait = (bytes: number): void => {
     const isFirst = exempted.has(socket) || allowance.take(Math.min(bytes, portionBytes), performance.now())
-    const readers = isFirst ? first : last
+    const readers = isFirst ? laneNow().readers : last
     readers.add(reader)
     schedule()
   }
   // Node delivers incoming data through `push`, and the stream requests more through `_read`.
   socket.push = (chunk: Buffer | null): boolean => {
     if (chunk === null) {
-      const unread = rest
+      const remainder = rest
       rest = null
-      if (unread !== null) push(unread)
+      unread.delete(socket)
+      if (remainder !== null) push(remainder)
       return push(null)
     }
     // A TLS socket delivers all that it has decrypted, even after it is asked to pause.
@@ -143,12 +180,14 @@ export const keep = (socket: Socket): void => {
       rest = Buffer.concat([rest, chunk])
       return false
     }
-    if (chunk.length <= portionBytes && !isOver() && allowance.take(chunk.length, performance.now())) {
+    const lane = laneNow()
+    if (chunk.length <= portionBytes && !lane.isOver && allowance.take(chunk.length, performance.now())) {
       let takesMore = true
-      spend(() => takesMore = push(chunk))
+      spend(() => takesMore = push(chunk), pieceMsMost, lane)
       return takesMore
     }
     rest = chunk
+    unread.add(socket)
     wait(chunk.length)
     return false
   }

@@ -1,5 +1,5 @@
 import { it } from "@effect/vitest"
-import { type Clock, Effect, TestClock } from "effect"
+import { type Clock, Duration, Effect, TestClock } from "effect"
 import { assert } from "vitest"
 import * as DeadlineTimer from "../../../src/layers/queues/DeadlineTimer.ts"
 
@@ -33,4 +33,22 @@ it.scoped("after a stall, a message that was waiting can still postpone a deadli
     timer.set("heard", 500)
     yield* TestClock.adjust(50)
     assert.deepEqual(due, ["silent"])
+  }))
+
+it.scoped("while every wake-up is late, a deadline passes only after the messages before it could be read", () =>
+  Effect.gen(function*() {
+    const clock = yield* Effect.clock
+    const overloaded: Clock.Clock = Object.create(clock, {
+      unsafeCurrentTimeNanos: { value: () => clock.unsafeCurrentTimeNanos() },
+      sleep: { value: () => clock.sleep(Duration.millis(400)) }
+    })
+    const due: Array<readonly [string, number]> = []
+    const making = DeadlineTimer.make("test", 50, (key: string, lagMs) => void due.push([key, lagMs]))
+    const timer = yield* Effect.withClock(making, overloaded)
+    timer.set("early", 100)
+    timer.set("late", 600)
+    yield* TestClock.adjust(800)
+    assert.deepEqual(due, [["early", 400]])
+    yield* TestClock.adjust(400)
+    assert.deepEqual(due, [["early", 400], ["late", 400]])
   }))

@@ -1,5 +1,5 @@
-import { Effect } from "effect"
-import { assert, it } from "vitest"
+import { Effect, Exit, Scope } from "effect"
+import { assert, it, onTestFinished, vi } from "vitest"
 import * as RoomChanges from "../../../src/core/screen/RoomChanges.ts"
 import * as ClusterUpdates from "../../../src/layers/screens/ClusterUpdates.ts"
 import type { Screen } from "../../../src/layers/screens/Screen.ts"
@@ -20,12 +20,15 @@ const summary = (at: number, players = 2) => ({
 const server = (length = 3_000) => {
   let rooms = Array.from({ length }, (_, at) => summary(at))
   const screens = new Set<Screen>()
+  const scope = Effect.runSync(Scope.make())
+  onTestFinished(() => Effect.runPromise(Scope.close(scope, Exit.void)))
   const updates = Effect.runSync(
-    ClusterUpdates.make(screens, (room) => [...screens].filter((one) => one.room === room))
+    Scope.extend(ClusterUpdates.make(screens, (room) => [...screens].filter((one) => one.room === room)), scope)
   )
+  let epoch = null
   const publish = (...changed: ReadonlyArray<ReturnType<typeof summary>>) => {
     rooms = rooms.map((one) => changed.find(({ room }) => room === one.room) ?? one)
-    Effect.runSync(updates.publish({ epoch: null, host: null, nodes: [], rooms, log: null, pages: [] } as never))
+    Effect.runSync(updates.publish({ epoch, host: null, nodes: [], rooms, log: null, pages: [] } as never))
   }
   const connect = (at: number, wish: boolean) => {
     const screen = {
@@ -48,7 +51,11 @@ const server = (length = 3_000) => {
     return screen
   }
   publish()
-  return { connect, publish }
+  const announce = (next: number | null) => {
+    epoch = next
+    publish()
+  }
+  return { announce, connect, publish }
 }
 
 it("a list of more than 1,024 rooms keeps the client's own room and those with a free seat", () => {
@@ -77,4 +84,17 @@ it("when a list has very many readers, they get its changes in turns", () => {
   assert.equal(informed(), 1_024)
   publish()
   assert.equal(informed(), 1_100)
+})
+
+it("news for everybody reaches a few clients at a time, and the others miss news that is taken back", async () => {
+  const { announce, connect } = server()
+  const clients = Array.from({ length: 1_000 }, (_, at) => connect(at, false))
+  const informed = () => clients.filter(({ messages }) => messages > 1).length
+  announce(1)
+  assert.equal(informed(), 256)
+  announce(null)
+  await vi.waitUntil(() => clients[0]!.messages === 3)
+  assert.equal(informed(), 256)
+  announce(2)
+  await vi.waitUntil(() => informed() === 1_000)
 })

@@ -61,6 +61,32 @@ it("a flood is handled completely, in small batches with other work in between",
   assert.ok(before !== null && before < sent.length / 4, `a player is heard after ${before} bytes of another one`)
 })
 
+it("an overloaded process reads all of its players, and its visitors only a few at a time", async () => {
+  const count = 200
+  const heard = { player: [] as Array<number>, visitor: [] as Array<number> }
+  const accepted = new Set<unknown>()
+  let turn = 0
+  const server = Guarded.server({}).on("connection", (socket) => {
+    Turns.keep(socket)
+    const kind = accepted.add(socket).size % 2 === 0 ? "player" : "visitor"
+    if (kind === "player") Turns.promote(socket)
+    socket.on("data", () => {
+      heard[kind].push(turn)
+      busyFor(0.3)
+    })
+  })
+  await once(server.listen(0, "127.0.0.1"), "listening")
+  const clients = Array.from({ length: 2 * count }, () => connect((server.address() as AddressInfo).port, "127.0.0.1"))
+  closing.push(() => clients.forEach((client) => client.destroy()), () => server.close())
+  const nextTurn = () => new Promise((resolve) => setImmediate(resolve))
+  await Promise.all(clients.map((client) => once(client, "connect")))
+  while (accepted.size < 2 * count) await nextTurn()
+  for (const client of clients) client.write("a word")
+  for (; heard.player.length + heard.visitor.length < 2 * count; turn++) await nextTurn().then(() => busyFor(120))
+  assert.ok(new Set(heard.player).size <= 3, `players are read in ${new Set(heard.player).size} turns`)
+  assert.ok(new Set(heard.visitor).size >= 6, `visitors are read in ${new Set(heard.visitor).size} turns`)
+})
+
 it("a trusted request's body is not throttled, but the next request on its connection is", async () => {
   const limited = LimitedServer.make((request, response) => {
     let largest = 0

@@ -9,22 +9,35 @@ const troubles = []
 const onTrouble = (trouble) => void troubles.push(`${trouble}`)
 
 const hostlessRooms = async () => {
-  const [{ connect }, { WebSocket }, { default: game }] = await Promise.all(
-    ["hostless/client", "ws", "./game.mjs"].map((name) => import(name))
+  const [{ connect }, { ParkableSocket }, { default: game }] = await Promise.all(
+    ["hostless/client", "./parking.mjs", "./game.mjs"].map((name) => import(name))
   )
   const begin = (room) =>
     new Promise((done) => {
       const stop = room.subscribe(() => {
         if (room.match?.stage !== "playing") return
         stop()
+        clearTimeout(timer)
         done()
       })
+      const report = () => onTrouble(`a match has not begun: ${JSON.stringify([room.connection, room.match])}`)
+      const timer = setTimeout(report, withinMs / 2)
       room.setReady(true)
     })
   let count = 0
+  // A few at a time, so that players arrive no faster than the server admits them.
+  const doors = Array.from({ length: 8 }, () => Promise.resolve())
+  const seatBoth = async (
+    options
+  ) => [await connect({ ...options, name: "Ada" }), await connect({ ...options, name: "Bo" })]
   return async () => {
+    const sockets = []
+    const WebSocket = function(...given) {
+      return sockets[sockets.length] = new ParkableSocket(...given)
+    }
     const options = { game, url, WebSocket, room: `room-${++count}`, roomList: false, timeoutMs: withinMs }
-    const players = [await connect({ ...options, name: "Ada" }), await connect({ ...options, name: "Bo" })]
+    const door = count % doors.length
+    const players = await (doors[door] = doors[door].then(() => seatBoth(options)))
     for (const room of players) room.onError((error) => error.reason === "closed" || onTrouble(error))
     if (game.match !== undefined) await Promise.all(players.map(begin))
     const watching = players.map((room) =>
@@ -32,6 +45,11 @@ const hostlessRooms = async () => {
     )
     return {
       move: (cell) => players[0].send({ cell }),
+      park: () => {
+        for (const stop of watching) stop()
+        for (const socket of sockets) if (socket.readyState === socket.OPEN) socket.park(onTrouble)
+        for (const room of players) room.close()
+      },
       close: async () => {
         for (const stop of watching) stop()
         await players[0].send({ cell: null })
@@ -47,6 +65,7 @@ let turn = 0
 
 const tasks = {
   open: async () => rooms.push(await open()),
+  park: async () => (await open()).park(),
   move: () => rooms[++turn % rooms.length].move(turn % 64),
   close: () => rooms.pop().close(),
   match: async () => {

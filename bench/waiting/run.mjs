@@ -55,7 +55,7 @@ const projectOf = (build) => {
   cpSync(fileAt("."), project, { recursive: true })
   mkdirSync(join(project, "node_modules"))
   symlinkSync(build, join(project, "node_modules/hostless"))
-  for (const name of ["effect", "ws"]) {
+  for (const name of ["@msgpack", "effect", "ws"]) {
     symlinkSync(join(build, "node_modules", name), join(project, "node_modules", name))
   }
   return project
@@ -85,12 +85,13 @@ const serveFlags = (kind, project, rooms) => {
 
 const start = async (kind, build, rooms) => {
   const project = projectOf(build)
+  const key = randomBytes(16).toString("hex")
   const isColyseus = kind === "colyseus"
   const server = run(
     isColyseus ? fileAt("../hosted/colyseusWaitingServer.mjs") : join(build, "bin/hostless.js"),
     isColyseus ? [] : ["serve", ...serveFlags(kind, project, rooms)],
     {
-      env: { ...process.env, GAME_KEY: randomBytes(16).toString("hex"), GAME_QUIET: "1", XDG_STATE_HOME: project },
+      env: { ...process.env, GAME_KEY: key, GAME_QUIET: "1", XDG_STATE_HOME: project },
       execArgv: [...process.execArgv, "--expose-gc", "--import", new URL("probe.mjs", import.meta.url).href],
       stdio: ["ignore", "pipe", "pipe", "ipc"]
     }
@@ -122,7 +123,19 @@ const start = async (kind, build, rooms) => {
     await sleep(seconds * 500)
     return measure(() => sleep(seconds * 1_000))
   }
-  return { measure, measureIdle, order, server }
+  const expectPlayers = async (count) => {
+    const headers = { "hostless-key": key }
+    const { players } = await (await fetch(new URL("/api/status", url), { headers })).json()
+    const present = players.filter(({ away }) => !away).length
+    if (present !== count) throw new Error(`The server has ${present} of ${count} players.`)
+  }
+  /** Like a brief outage of the network. */
+  const silence = async (ms) => {
+    crowd.kill("SIGSTOP")
+    await sleep(ms)
+    crowd.kill("SIGCONT")
+  }
+  return { expectPlayers, measure, measureIdle, order, server, silence }
 }
 
 const idle = async (kind, build) => {
@@ -142,8 +155,8 @@ const idle = async (kind, build) => {
 
 const scale = async (kind, build) => {
   const players = Number(options.players ?? 10_000)
-  const [batch, rounds] = [150, 4]
-  const { measure, measureIdle, order } = await start(kind, build, players / 2 + 2 * batch)
+  const [batch, rounds, wholeClientsMax] = [60, 5, 1_000]
+  const { expectPlayers, measure, measureIdle, order, silence } = await start(kind, build, players / 2 + 2 * batch)
   /** The CPU time of each task, without that of the players who wait meanwhile. */
   const costs = async () => {
     const { cores, megabytes } = await measureIdle()
@@ -163,9 +176,14 @@ const scale = async (kind, build) => {
   await order("move", 2_000, 250)
   const few = await costs()
   console.log(kind, "with 100 players:", rounded(few))
-  await order("open", players / 2 - 50, Number(options.rate))
+  const parked = Math.max(0, players - wholeClientsMax) / 2
+  await order("park", parked, Number(options.rate))
+  await order("open", players / 2 - 50 - parked, Number(options.rate))
   const many = await costs()
   console.log(kind, `with ${players} players:`, rounded(many))
+  await silence(1_500)
+  await order("move", 500, 50)
+  await expectPlayers(players)
   return ratios(many, few)
 }
 

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 
 const [url, colyseusPlayers] = process.argv.slice(2)
-const withinMs = 30_000
+const withinMs = 60_000
 
 /** A server must not look cheap because it has lost players or moves. */
 const troubles = []

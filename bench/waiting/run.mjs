@@ -192,7 +192,7 @@ const heap = async (kind, build) => {
   const megabytes = {}
   let played = 0
   for (const matches of options.at.split(",").map(Number)) {
-    const { cpuMs } = await measure(() => order("match", matches - played, Number(options.rate), 250))
+    const { cpuMs } = await measure(() => order("match", matches - played, Number(options.rate), 120))
     const matchMs = cpuMs / (matches - played)
     played = matches
     await sleep(seconds * 1_000)

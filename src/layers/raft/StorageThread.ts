@@ -20,6 +20,7 @@ export type Answer =
   | { readonly _tag: "broken"; readonly detail: string }
 
 const packr = new Packr()
+const keptBytesMax = 1024 * 1024
 
 /**
  * Packs the writes into their own transferable buffer. Cloning an entry would copy the whole buffer that it is a view
@@ -38,7 +39,10 @@ export const packed = (writes: ReadonlyArray<StoredWrite>): Uint8Array<ArrayBuff
       ...(tip !== undefined && at === writes.length - 1 && { tip })
     }
   ))
-  return new Uint8Array(packr.pack(plain))
+  const bytes = new Uint8Array(packr.pack(plain))
+  // The library would keep a buffer of four times the largest snapshot.
+  if (bytes.length > keptBytesMax) packr.useBuffer(Buffer.allocUnsafeSlow(8 * 1024))
+  return bytes
 }
 
 export const unpacked = (bytes: Uint8Array): ReadonlyArray<StoredWrite> => packr.unpack(bytes)

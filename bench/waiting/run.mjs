@@ -157,18 +157,25 @@ const scale = async (kind, build) => {
   const players = Number(options.players ?? 10_000)
   const [batch, rounds, wholeClientsMax] = [60, 5, 1_000]
   const { expectPlayers, measure, measureIdle, order, silence } = await start(kind, build, players / 2 + 2 * batch)
-  /** The CPU time of each task, without that of the players who wait meanwhile. */
+  /**
+   * The CPU time of each task, without that of the players who wait meanwhile. A large heap is collected seldom and at length,
+   * so the waiting is measured in every round, and for as long as the moves.
+   */
   const costs = async () => {
-    const { cores, megabytes } = await measureIdle()
-    const spentMs = { move: 0, open: 0, close: 0 }
-    const counts = { move: 5 * batch, open: batch, close: batch }
+    const { megabytes } = await measureIdle()
+    const loads = { wait: [0, 0], move: [10 * batch, 100], open: [batch, 20], close: [batch, 20] }
+    const spent = Object.fromEntries(Object.keys(loads).map((task) => [task, { cpuMs: 0, tookMs: 0 }]))
     for (let round = 0; round < rounds; round++) {
-      for (const [task, count] of Object.entries(counts)) {
-        const { cpuMs, tookMs } = await measure(() => order(task, count, count / 3).then(() => sleep(1_500)))
-        spentMs[task] += (cpuMs - cores * tookMs) / count / rounds
+      for (const [task, [count, perSecond]] of Object.entries(loads)) {
+        const work = () => count === 0 ? sleep(6_000) : order(task, count, perSecond)
+        const { cpuMs, tookMs } = await measure(() => work().then(() => sleep(1_500)))
+        spent[task].cpuMs += cpuMs
+        spent[task].tookMs += tookMs
       }
     }
-    return { idleCores: cores, megabytes, moveMs: spentMs.move, joinMs: spentMs.open / 2, closeMs: spentMs.close }
+    const idleCores = spent.wait.cpuMs / spent.wait.tookMs
+    const each = (task) => (spent[task].cpuMs - idleCores * spent[task].tookMs) / loads[task][0] / rounds
+    return { idleCores, megabytes, moveMs: each("move"), joinMs: each("open") / 2, closeMs: each("close") }
   }
   await order("open", 50, 50)
   // The code is still being compiled during the first matches.
